@@ -1,5 +1,5 @@
 // @ts-check
-// "Break it": a broken twin of the algorithm, and the search for a run that shows it.
+// "Break it": a broken variant of the algorithm, and the search for a run that shows it.
 
 /** So many seeds are tried. */
 const LAB_SEEDS = 2000;
@@ -21,7 +21,7 @@ class LabHunt {
             ...twins.map(({ name, bug }) => [name, bug]),
         ]);
         const own = state.run.subject;
-        const twin = twins.find(({ name }) => name === own);
+        const mutant = twins.find(({ name }) => name === own);
         const pick = choice("which bug", options, own, (name) => {
             this.end("");
             this.lab.do({ Scenario: name });
@@ -39,11 +39,11 @@ class LabHunt {
                     : button("Find a counterexample", () => this.find(own), { "data-key": "find" }),
                 this.told,
             ),
-            twin ? this.change(twin) : "",
+            mutant ? this.change(mutant) : "",
         ];
     }
 
-    /** What was changed. @param {About["twins"][number]} twin */
+    /** What was changed. @param {About["twins"][number]} mutant */
     change({ file, old, new: changed }) {
         const lines = (/** @type {string} */ text, /** @type {string} */ mark, /** @type {string} */ is) =>
             text.split("\n").map((line) => make("span", { class: `lab-line-${is}` }, `${mark} ${line}\n`));

@@ -198,7 +198,7 @@ class Lab {
     /** What an algorithm is called. @param {string} name */
     nameOf(name) {
         const { rivals, twins, subject, title } = this.about;
-        const bug = twins.find((twin) => twin.name === name)?.bug;
+        const bug = twins.find((mutant) => mutant.name === name)?.bug;
         return bug ? `Broken: ${bug}` : name === subject ? title : (rivals.find(([rival]) => rival === name)?.[1] ?? name);
     }
 
@@ -212,8 +212,8 @@ class Lab {
     showTitle() {
         const { title, subject, twins } = this.about;
         const own = this.view.state.run.subject;
-        const twin = twins.find(({ name }) => name === own);
-        refill(this.title, own, () => [this.question.textContent ? title : "", own !== subject && make("span", { class: "lab-broken" }, ` with a bug: ${twin?.bug ?? own}`)]);
+        const mutant = twins.find(({ name }) => name === own);
+        refill(this.title, own, () => [this.question.textContent ? title : "", own !== subject && make("span", { class: "lab-broken" }, ` with a bug: ${mutant?.bug ?? own}`)]);
     }
 
     showModes() {

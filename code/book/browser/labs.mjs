@@ -233,7 +233,7 @@ export async function testLabs({ open, test, each, barriers }) {
     );
 
     await each([LABS[0], LABS[1], { path: COMMIT, name: "two-phase-commit" }], ({ path, name }) =>
-        test(`${name}: break it: a counterexample for a twin is found and made small`, async () => {
+        test(`${name}: break it: a counterexample for a mutant is found and made small`, async () => {
             const { box } = await lab(path, name);
             await more(box);
             await click(box, "Break it");

@@ -213,12 +213,12 @@ await test("a line of code leads to a run that shows why it is there", async () 
     const { page, troubles } = await open(PAGE);
     await page.locator(".why summary").first().press("Enter");
     const link = page.locator(".why [open] a").first();
-    const twin = (await link.getAttribute("href"))?.split("#")[1];
+    const mutant = (await link.getAttribute("href"))?.split("#")[1];
     await link.click();
-    const picture = page.locator(`#${twin} ~ figure img`).first();
+    const picture = page.locator(`#${mutant} ~ figure img`).first();
     await picture.scrollIntoViewIfNeeded();
     await page.waitForFunction((one) => /** @type {HTMLImageElement} */ (one).naturalWidth > 0, await picture.elementHandle());
-    assert.match((await picture.getAttribute("src")) ?? "", new RegExp(`/${twin}\\.svg$`));
+    assert.match((await picture.getAttribute("src")) ?? "", new RegExp(`/${mutant}\\.svg$`));
     assert.deepEqual(troubles, []);
 });
 

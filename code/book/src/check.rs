@@ -21,7 +21,7 @@ use crate::project::Project;
 use crate::{include, recorded, snippets, tables};
 
 /// Result of one check.
-pub(crate) enum Verdict {
+pub(crate) enum CheckResult {
     /// Number of things that are right, and the problems.
     Checked(usize, Vec<Problem>),
     /// The check could not be made here.
@@ -37,14 +37,14 @@ struct Summary {
 
 impl Summary {
     /// Prints the line of one check, and before it everything that it found wrong.
-    fn add(&mut self, name: &str, check: impl FnOnce() -> Result<Verdict, String>) {
+    fn add(&mut self, name: &str, check: impl FnOnce() -> Result<CheckResult, String>) {
         let start = Instant::now();
         let verdict =
-            check().unwrap_or_else(|what| Verdict::Checked(0, vec![Problem::new(name, what)]));
+            check().unwrap_or_else(|what| CheckResult::Checked(0, vec![Problem::new(name, what)]));
         let seconds = start.elapsed().as_secs_f64();
         match verdict {
-            Verdict::Skipped(why) => println!("skipped {name}: {why}"),
-            Verdict::Checked(passed, problems) => {
+            CheckResult::Skipped(why) => println!("skipped {name}: {why}"),
+            CheckResult::Checked(passed, problems) => {
                 problems.iter().for_each(|problem| println!("{problem}"));
                 self.passed += passed;
                 self.failed += problems.len();
@@ -70,7 +70,7 @@ pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
     sum.add("registry", || registry::check(project, &pages));
     sum.add("coverage", || coverage::check(project, &pages));
     sum.add("tables and SUMMARY.md", || {
-        tables::check(project).map(|(fresh, stale)| Verdict::Checked(fresh, stale))
+        tables::check(project).map(|(fresh, stale)| CheckResult::Checked(fresh, stale))
     });
     sum.add("includes", || Ok(includes(project, &pages)));
     sum.add("links", || links::check(project, &pages));
@@ -81,18 +81,18 @@ pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
     let mut compiled = None;
     sum.add("compiling the tests", || {
         compiled = Some(crates::compile(project)?);
-        Ok(Verdict::Checked(1, Vec::new()))
+        Ok(CheckResult::Checked(1, Vec::new()))
     });
     if let Some(compiled) = compiled {
         sum.add("snippets", || {
             let old = Page::read(project, &project.code().join("tests/released.md"))?;
             let pages = pages.iter().chain([&old]);
             let outcome = snippets::test(project, pages, || compiled.externs())?;
-            Ok(Verdict::Checked(outcome.passed, outcome.problems))
+            Ok(CheckResult::Checked(outcome.passed, outcome.problems))
         });
         sum.add("recorded output", || {
             let (passed, problems) = recorded::fresh::check(project, &pages, &compiled.externs()?)?;
-            Ok(Verdict::Checked(passed, problems))
+            Ok(CheckResult::Checked(passed, problems))
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
         sum.add("tests", || compiled.run(thorough));
@@ -107,7 +107,7 @@ pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
 }
 
 /// Whether every include names a file and an anchor that are there.
-fn includes(project: &Project, pages: &[Page]) -> Verdict {
+fn includes(project: &Project, pages: &[Page]) -> CheckResult {
     let mut problems = Vec::new();
     let mut passed = 0;
     for page in pages {
@@ -117,7 +117,7 @@ fn includes(project: &Project, pages: &[Page]) -> Verdict {
         passed += files.len();
         problems.extend(broken);
     }
-    Verdict::Checked(passed, problems)
+    CheckResult::Checked(passed, problems)
 }
 
 #[cfg(test)]
@@ -135,7 +135,7 @@ mod tests {
             ),
             ("code/x.rs", "// ANCHOR: good\nfn x() {}\n// ANCHOR_END: good\n// ANCHOR: open\ny\n"),
         ]);
-        let Verdict::Checked(passed, problems) = includes(fixture.project(), &fixture.pages())
+        let CheckResult::Checked(passed, problems) = includes(fixture.project(), &fixture.pages())
         else {
             panic!("the check was skipped")
         };

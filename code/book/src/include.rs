@@ -22,14 +22,14 @@ struct Include<'a> {
     /// Whether the lines left out are kept, hidden.
     keeps_rest: bool,
     path: &'a str,
-    part: Part<'a>,
+    part: Selection<'a>,
     before: &'a str,
     after: &'a str,
 }
 
 /// Which lines of a file are wanted.
 #[derive(Debug, PartialEq, Eq)]
-enum Part<'a> {
+enum Selection<'a> {
     Anchor(&'a str),
     /// From the first to the last line, counted from 1.
     Lines(usize, Option<usize>),
@@ -68,12 +68,12 @@ fn parse(line: &str) -> Option<Include<'_>> {
     Some(Include { keeps_rest: kind != "include", path, part: parse_part(part), before, after })
 }
 
-fn parse_part(part: &str) -> Part<'_> {
+fn parse_part(part: &str) -> Selection<'_> {
     let (first, last) = part.split_once(':').map_or((part, None), |(a, b)| (a, Some(b)));
     match (first, first.parse::<usize>()) {
-        ("", _) => Part::Lines(1, last.and_then(|last| last.parse().ok())),
-        (_, Ok(from)) => Part::Lines(from, last.map_or(Some(from), |last| last.parse().ok())),
-        (anchor, Err(_)) => Part::Anchor(anchor),
+        ("", _) => Selection::Lines(1, last.and_then(|last| last.parse().ok())),
+        (_, Ok(from)) => Selection::Lines(from, last.map_or(Some(from), |last| last.parse().ok())),
+        (anchor, Err(_)) => Selection::Anchor(anchor),
     }
 }
 
@@ -110,10 +110,10 @@ enum Wanted {
     Never,
 }
 
-fn wanted(lines: &[&str], part: &Part<'_>) -> Result<Vec<Wanted>, String> {
+fn wanted(lines: &[&str], part: &Selection<'_>) -> Result<Vec<Wanted>, String> {
     match *part {
-        Part::Anchor(name) => wanted_by_anchor(lines, name),
-        Part::Lines(from, to) => wanted_by_number(lines.len(), from, to),
+        Selection::Anchor(name) => wanted_by_anchor(lines, name),
+        Selection::Lines(from, to) => wanted_by_number(lines.len(), from, to),
     }
 }
 
@@ -180,7 +180,7 @@ mod tests {
     const CODE: [&str; 6] =
         ["use a;", "// ANCHOR: one", "fn one() {}", "// ANCHOR_END: one", "// ANCHOR: two", "x"];
 
-    fn kept(part: &Part<'_>) -> Result<Vec<usize>, String> {
+    fn kept(part: &Selection<'_>) -> Result<Vec<usize>, String> {
         let wanted = wanted(&CODE, part)?;
         let kept = wanted.iter().enumerate().filter(|(_, wanted)| **wanted == Wanted::Yes);
         Ok(kept.map(|(i, _)| i + 1).collect())
@@ -188,18 +188,18 @@ mod tests {
 
     #[test]
     fn an_anchor_selects_the_lines_inside_it() {
-        assert_eq!(kept(&Part::Anchor("one")), Ok(vec![3]));
+        assert_eq!(kept(&Selection::Anchor("one")), Ok(vec![3]));
     }
 
     #[test]
     fn a_missing_anchor_is_named() {
-        assert_eq!(kept(&Part::Anchor("three")), Err("there is no anchor `three`".into()));
+        assert_eq!(kept(&Selection::Anchor("three")), Err("there is no anchor `three`".into()));
     }
 
     #[test]
     fn an_unclosed_anchor_is_named() {
         let what = "the anchor `two` is never closed (ANCHOR_END: two)";
-        assert_eq!(kept(&Part::Anchor("two")), Err(what.into()));
+        assert_eq!(kept(&Selection::Anchor("two")), Err(what.into()));
     }
 
     #[test]
@@ -211,10 +211,10 @@ mod tests {
 
     #[test]
     fn parts_are_read_as_mdbook_reads_them() {
-        assert_eq!(parse_part(""), Part::Lines(1, None));
-        assert_eq!(parse_part(":4"), Part::Lines(1, Some(4)));
-        assert_eq!(parse_part("4:"), Part::Lines(4, None));
-        assert_eq!(parse_part("name"), Part::Anchor("name"));
+        assert_eq!(parse_part(""), Selection::Lines(1, None));
+        assert_eq!(parse_part(":4"), Selection::Lines(1, Some(4)));
+        assert_eq!(parse_part("4:"), Selection::Lines(4, None));
+        assert_eq!(parse_part("name"), Selection::Anchor("name"));
     }
 
     #[test]

@@ -17,7 +17,7 @@ mod mutants;
 
 use std::path::Path;
 
-use change::Change;
+use change::Patch;
 use mutants::TOPICS;
 
 use crate::course::ZOO;
@@ -27,7 +27,7 @@ use lines::Lines;
 
 /// The parts of the zoo that pages use.
 pub(crate) struct Zoo {
-    changes: Vec<Change>,
+    changes: Vec<Patch>,
     /// Why some mutants do not fit their algorithms, which a reader may have changed.
     pub(crate) misfits: Vec<String>,
     lines: Lines,
@@ -43,7 +43,7 @@ impl Zoo {
                 .find(|(.., topics)| topics.contains(&topic.name))
                 .ok_or_else(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
             for mutant in topic.mutants {
-                match Change::read(project, mutant, page)? {
+                match Patch::read(project, mutant, page)? {
                     Some(change) => changes.push(change),
                     None => misfits.push(format!(
                         "the broken variant {} is left out: code/src/algorithms/{} was changed where it is",
@@ -75,7 +75,7 @@ impl Zoo {
     fn with_links(&self, text: &str, to_root: &str) -> String {
         let linked = |line: &str| {
             let (name, rest) = line.strip_prefix("| ")?.split_once(" |")?;
-            let Change { page, .. } = self.changes.iter().find(|it| it.mutant.name == name)?;
+            let Patch { page, .. } = self.changes.iter().find(|it| it.mutant.name == name)?;
             Some(format!("| [{name}]({to_root}{page}#{name}) |{rest}"))
         };
         text.split_inclusive('\n').map(|line| linked(line).unwrap_or_else(|| line.into())).collect()

@@ -9,7 +9,7 @@ use std::{env, fs};
 
 /// The stored failure.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Kept {
+pub(crate) struct StoredFailure {
     /// The index of the step, from 0.
     pub(crate) step: usize,
     /// The name of the broken guarantee; empty if the run could not be completed.
@@ -22,7 +22,7 @@ pub(crate) struct Kept {
     pub(crate) hints: usize,
 }
 
-impl Kept {
+impl StoredFailure {
     /// Describes a failure for which no hints have been given. `run` shows it, too, and may be
     /// smaller.
     pub(crate) fn of(failure: &Failure, run: Run) -> Self {
@@ -30,7 +30,7 @@ impl Kept {
             Why::Broken(guarantee) => guarantee.clone(),
             Why::Died(_) | Why::Unfit(_) => String::new(),
         };
-        Kept { step: failure.step, guarantee, run, hints: 0 }
+        StoredFailure { step: failure.step, guarantee, run, hints: 0 }
     }
 
     /// Writes the failure to `failure.json`, and its run to `run.json`.

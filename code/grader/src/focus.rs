@@ -32,7 +32,7 @@ pub(crate) fn focus(
     let mut decisive = decisive.to_vec();
     decisive.sort_unstable_by(|a, b| b.cmp(a));
     let last = decisive.first().copied().unwrap_or(trace.records.len());
-    let mut part = Part { told, ends: ends(trace), chosen: BTreeSet::new(), most };
+    let mut part = Excerpt { told, ends: ends(trace), chosen: BTreeSet::new(), most };
     for &index in &decisive {
         part.add(part.told.range(..=index).next_back().copied());
     }
@@ -61,7 +61,7 @@ pub(crate) fn focus(
 }
 
 /// A selection of events.
-struct Part {
+struct Excerpt {
     /// The events to choose from.
     told: BTreeSet<usize>,
     /// Maps the start of each packet to its end, and the end to the start.
@@ -70,7 +70,7 @@ struct Part {
     most: usize,
 }
 
-impl Part {
+impl Excerpt {
     fn is_full(&self) -> bool {
         self.chosen.len() >= self.most
     }
@@ -87,7 +87,7 @@ impl Part {
     }
 }
 
-impl Part {
+impl Excerpt {
     /// Returns the selection, and fills each gap of a single event, because a line that mentions
     /// the gap would take as much room.
     fn without_single_gaps(self) -> BTreeSet<usize> {

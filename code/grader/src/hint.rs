@@ -2,7 +2,7 @@
 //! the functions to look at, and the worked solution in the same run.
 
 use crate::explain::functions;
-use crate::failure::{self, FOLDER, Kept};
+use crate::failure::{self, FOLDER, StoredFailure};
 use crate::focus::{SCREEN, focus};
 use crate::limits;
 use crate::parting::Parting;
@@ -17,7 +17,7 @@ use templates::Template;
 /// Prints the next hint about the stored failure.
 pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
     limits::allow(limits::SECONDS_TO_SHRINK);
-    let mut kept = Kept::read()?;
+    let mut kept = StoredFailure::read()?;
     let template = Template::of_scenario(scenario.name)?;
     let step =
         template.steps.get(kept.step).ok_or("the step that failed is gone: run `cargo test`")?;
@@ -45,7 +45,7 @@ pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
     kept.write()
 }
 
-fn show(template: &Template, scenario: &Scenario, kept: &Kept) -> Result<Shown, String> {
+fn show(template: &Template, scenario: &Scenario, kept: &StoredFailure) -> Result<Shown, String> {
     let (run, guarantee, colour) = (kept.run.clone(), kept.guarantee.clone(), is_coloured());
     let template = template.name.to_string();
     let show = Task::Show { template, run, guarantee, events: None, colour };
@@ -85,7 +85,7 @@ fn wanted(template: &Template, functions: &[String]) {
     }
 }
 
-fn worked(template: &Template, shown: &Shown, kept: &Kept) -> Result<(), String> {
+fn worked(template: &Template, shown: &Shown, kept: &StoredFailure) -> Result<(), String> {
     let worked = crate::worked(template)?;
     let differs = |parting: &Parting| !(parting.mine.is_empty() && parting.worked.is_empty());
     if let Some((parting, event)) = shown.parting.as_ref().filter(|(it, _)| differs(it)) {

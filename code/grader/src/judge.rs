@@ -32,7 +32,7 @@ pub enum Why {
 
 /// Callback for each finished step, with its index, the number of its runs, and whether it has
 /// passed.
-pub type Told<'a> = dyn FnMut(usize, usize, bool) + 'a;
+pub type OnStep<'a> = dyn FnMut(usize, usize, bool) + 'a;
 
 /// Judges the nodes that `player` runs, step by step, and returns the first failure. `scenario`
 /// only determines the runs.
@@ -41,7 +41,7 @@ pub fn judge(
     scenario: &Scenario,
     effort: Effort,
     player: &mut dyn Player,
-    told: &mut Told,
+    told: &mut OnStep,
 ) -> Result<Option<Failure>, String> {
     judge_again(template, scenario, effort, None, player, told)
 }
@@ -54,7 +54,7 @@ pub fn judge_again(
     effort: Effort,
     last: Option<&(usize, Run)>,
     player: &mut dyn Player,
-    told: &mut Told,
+    told: &mut OnStep,
 ) -> Result<Option<Failure>, String> {
     let mut plan = Plan::of(template, scenario, effort)?;
     let last =

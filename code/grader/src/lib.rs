@@ -32,7 +32,7 @@ mod watch;
 
 pub use budget::Cost;
 pub use explain::{Explained, explain};
-pub use judge::{Failure, Told, Why, judge, judge_again, judged};
+pub use judge::{Failure, OnStep, Why, judge, judge_again, judged};
 pub use live::{last_failure, limit_this_process};
 pub use own_tests::{Named, OwnTests};
 pub use parting::Parting;
@@ -88,3 +88,7 @@ fn worked(template: &Template) -> Result<Scenario, String> {
     let worked = scenarios().into_iter().find(|it| it.name == template.scenario);
     worked.map(watched).ok_or_else(|| format!("there is no scenario {}", template.scenario))
 }
+
+/// The old name of [`OnStep`].
+#[deprecated(note = "renamed to `OnStep`")]
+pub type Told<'a> = OnStep<'a>;

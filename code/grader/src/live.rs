@@ -70,7 +70,7 @@ fn project_has_it() -> bool {
 /// Returns the index of the step that failed last, from 0, and the smallest run that shows the
 /// failure.
 pub fn last_failure() -> Option<(usize, Run)> {
-    let kept = failure::Kept::read().ok()?;
+    let kept = failure::StoredFailure::read().ok()?;
     Some((kept.step, kept.run))
 }
 

@@ -1,6 +1,6 @@
 //! Grades a builder's scenario, and prints the results.
 
-use crate::failure::{self, FOLDER, Kept};
+use crate::failure::{self, FOLDER, StoredFailure};
 use crate::judge::{Failure, Why, judge_again, order};
 use crate::pool::Pool;
 use crate::task::{Answer, Task};
@@ -58,7 +58,7 @@ fn steps(
     pool: &mut Pool,
 ) -> Result<(usize, Option<Failure>), String> {
     // A builder who works on a step that has failed needs its result first.
-    let last = Kept::read().ok().map(|kept| (kept.step, kept.run));
+    let last = StoredFailure::read().ok().map(|kept| (kept.step, kept.run));
     let order = order(template, last.as_ref().map(|(step, _)| *step));
     if let Some((step, _)) = last.as_ref().filter(|_| !order.is_sorted()) {
         println!("Step {} failed last time, so it does not wait for its turn.\n", step + 1);
@@ -156,7 +156,7 @@ fn explain(
     for line in shown.terminal.lines() {
         println!("  {line}");
     }
-    Kept::of(failure, run).write()?;
+    StoredFailure::of(failure, run).write()?;
     failure::write("run.svg", &shown.svg)?;
     let is_wavering = failure.why == Why::Broken(SAME_AGAIN.name.to_string());
     println!("\n{}", where_to_look(&shown, &functions, is_wavering));

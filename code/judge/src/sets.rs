@@ -47,7 +47,7 @@ pub(crate) fn judge(
 ) -> Result<Judgement, FormatError> {
     let mut names = Numbered::with_room_for(0);
     let sets = histories_of(&log.pairs_of(clients)?, &mut names, options.model)?;
-    let mut told = Told { names: &names, lines: Vec::new(), read: 0, stable: 0, added: 0 };
+    let mut told = Findings { names: &names, lines: Vec::new(), read: 0, stable: 0, added: 0 };
     for (key, set) in sets {
         let of = key.map(|key| format!(" (key {key})")).unwrap_or_default();
         told.added += set.elements.len();
@@ -172,7 +172,7 @@ impl History {
 }
 
 /// Mistakes in the history, and counts for the result.
-struct Told<'a> {
+struct Findings<'a> {
     names: &'a Numbered<&'a Datum>,
     lines: Vec<String>,
     /// Number of reads.
@@ -182,7 +182,7 @@ struct Told<'a> {
     added: usize,
 }
 
-impl Told<'_> {
+impl Findings<'_> {
     fn say(&mut self, what: &str, of: &str, elements: &[(u32, u64)]) {
         if !elements.is_empty() {
             let name = |(element, line): &(u32, u64)| {

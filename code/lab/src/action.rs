@@ -95,8 +95,8 @@ impl State {
             }
             Action::Type(node, edits) => next.typed.get_or_insert_default().edit(node, &edits),
             Action::Connect(node, up) => {
-                let subject = chapter.subject(&next.run.subject)?;
-                let nodes = subject.parameters(&next.run.parameters)?.nodes();
+                let scenario = chapter.scenario(&next.run.subject)?;
+                let nodes = scenario.parameters(&next.run.parameters)?.nodes();
                 next.connect(node, nodes, up);
             }
             Action::Arrive(record, at) => next.send_on(record, &[at], chapter)?,
@@ -122,8 +122,8 @@ impl State {
     }
 
     fn strike(&mut self, at: Time, faults: Vec<Fault>, chapter: &Chapter) -> Result<(), String> {
-        let subject = chapter.subject(&self.run.subject)?;
-        let mut plan = self.run.plan(subject.parameters(&self.run.parameters)?.nodes());
+        let scenario = chapter.scenario(&self.run.subject)?;
+        let mut plan = self.run.plan(scenario.parameters(&self.run.parameters)?.nodes());
         plan.extend(faults.into_iter().map(|fault| (at, fault)));
         self.run.script.faults = Some(plan);
         Ok(())
@@ -155,10 +155,10 @@ impl State {
 
     /// Returns the number of events until the next visible change. A timer that only restarts is not visible.
     fn steps(&self, chapter: &Chapter) -> Result<usize, String> {
-        let subject = self.subject(&self.run.subject, chapter)?;
-        let mut world = opened(&self.run_of(&subject), &subject)?;
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        let mut world = opened(&self.run_of(&scenario), &scenario)?;
         self.hand.as_ref().map_or(Ok(()), |hand| hand.play(&mut *world))?;
-        let sentences = |world: &dyn AnyWorld| transcript(&world.trace(), &subject.style).len();
+        let sentences = |world: &dyn AnyWorld| transcript(&world.trace(), &scenario.style).len();
         let before = sentences(&*world);
         for step in 1..MOST_STEPS {
             world.play(Move::Next)?;
@@ -201,7 +201,7 @@ impl State {
 
     /// How many events have to come so that the trace has this record.
     fn events_until(&self, record: u64, chapter: &Chapter) -> Result<u32, String> {
-        let mut world = opened(&self.run, &self.subject(&self.run.subject, chapter)?)?;
+        let mut world = opened(&self.run, &self.scenario(&self.run.subject, chapter)?)?;
         let mut events = 0;
         while world.records() as u64 <= record && world.play(Move::Next).is_ok() {
             events += 1;

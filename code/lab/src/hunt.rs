@@ -10,7 +10,8 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 pub(crate) struct Hunt {
     lab: String,
-    subject: String,
+    #[serde(rename = "subject")]
+    scenario: String,
     from: u64,
     seeds: u64,
 }
@@ -40,18 +41,18 @@ impl Chapter {
 
     /// The first run that breaks a guarantee.
     fn first_broken(&self, hunt: &Hunt) -> Result<Option<State>, String> {
-        let Hunt { lab, subject, from, seeds } = hunt;
+        let Hunt { lab, scenario, from, seeds } = hunt;
         let lab = self.lab(lab)?;
-        let subject = self.subject(subject)?;
+        let scenario = self.scenario(scenario)?;
         let hunts =
-            subject.hunts().into_iter().filter(|run| lab.state(run.clone()).check(self).is_ok());
+            scenario.hunts().into_iter().filter(|run| lab.state(run.clone()).check(self).is_ok());
         let hunts: Vec<_> = hunts.collect();
         let breaks = |report: &Report| {
             report.promised && report.error.is_none() && report.broken().is_some()
         };
         for seed in *from..from.saturating_add(*seeds) {
             for hunt in &hunts {
-                if let Some((run, _)) = search(&subject, hunt, [seed], breaks)? {
+                if let Some((run, _)) = search(&scenario, hunt, [seed], breaks)? {
                     return Ok(Some(lab.state(run)));
                 }
             }
@@ -62,10 +63,10 @@ impl Chapter {
     /// The smallest run found that breaks the guarantee that this one breaks.
     fn smallest(&self, state: &State) -> Result<State, String> {
         state.check(self)?;
-        let subject = self.subject(&state.run.subject)?;
-        let report = state.run.report(&subject)?;
-        let (promise, _) = report.broken().ok_or("this run breaks no guarantee")?;
-        let (run, _) = smallest(&subject, &state.run, promise.name)?;
+        let scenario = self.scenario(&state.run.subject)?;
+        let report = state.run.report(&scenario)?;
+        let (guarantee, _) = report.broken().ok_or("this run breaks no guarantee")?;
+        let (run, _) = smallest(&scenario, &state.run, guarantee.name)?;
         Ok(self.lab(&state.lab)?.state(run))
     }
 }

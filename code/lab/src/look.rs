@@ -49,7 +49,7 @@ pub struct Line {
 /// Where a record of the picture comes from.
 pub(crate) struct Place {
     /// The scenario.
-    pub(crate) subject: Scenario,
+    pub(crate) scenario: Scenario,
     /// How it went.
     pub(crate) played: Rc<Played>,
     /// The record of that run.
@@ -61,11 +61,11 @@ pub(crate) struct Place {
 impl State {
     /// Returns the details of a record in the picture.
     pub fn look(&self, record: usize, chapter: &Chapter) -> Result<Detail, String> {
-        let Place { subject, played, record, shown } = self.place(record, chapter)?;
-        let (subject, trace) = (&subject, &played.trace);
+        let Place { scenario, played, record, shown } = self.place(record, chapter)?;
+        let (scenario, trace) = (&scenario, &played.trace);
         let node = trace.records.get(record).ok_or("there is no such record")?.node;
-        let events = self.count_events(subject, |world| world.records() > record)?;
-        let mut world = opened(&self.run_of(subject), subject)?;
+        let events = self.count_events(scenario, |world| world.records() > record)?;
+        let mut world = opened(&self.run_of(scenario), scenario)?;
         let before = match events {
             0 => None,
             events => {
@@ -82,26 +82,26 @@ impl State {
         let lines = changes(&told(before), &told(world.state(node)));
         let past = trace.past(record).into_iter().filter_map(|record| shown.get(record).copied());
         let past = past.collect();
-        let logs = logs_after(trace, record, &subject.style);
+        let logs = logs_after(trace, record, &scenario.style);
         let packet = packet(&trace.records[record].what).map(|id| way(trace, id));
-        Ok(Detail { node: subject.style.name(node), lines, past, logs, packet })
+        Ok(Detail { node: scenario.style.name(node), lines, past, logs, packet })
     }
 
     /// Which run a record of the picture belongs to, and which record of that it is.
     pub(crate) fn place(&self, record: usize, chapter: &Chapter) -> Result<Place, String> {
-        let subject = self.subject(&self.run.subject, chapter)?;
-        let played = self.play_as(&subject, chapter)?;
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        let played = self.play_as(&scenario, chapter)?;
         let Some(other) = &self.beside else {
             let shown = (0..played.trace.records.len()).collect();
-            return Ok(Place { subject, played, record, shown });
+            return Ok(Place { scenario, played, record, shown });
         };
-        let other = self.subject(other, chapter)?;
+        let other = self.scenario(other, chapter)?;
         let beside = self.play_as(&other, chapter)?;
         let both = pair(&played.trace, &beside.trace);
-        let sides = [(subject, played, both.left), (other, beside, both.right)];
-        let found = sides.into_iter().find_map(|(subject, played, shown)| {
+        let sides = [(scenario, played, both.left), (other, beside, both.right)];
+        let found = sides.into_iter().find_map(|(scenario, played, shown)| {
             let record = shown.iter().position(|&place| place == record)?;
-            Some(Place { subject, played, record, shown })
+            Some(Place { scenario, played, record, shown })
         });
         found.ok_or_else(|| "there is no such record".to_string())
     }
@@ -109,10 +109,10 @@ impl State {
     /// After how many events this holds.
     fn count_events(
         &self,
-        subject: &Scenario,
+        scenario: &Scenario,
         holds: impl Fn(&dyn AnyWorld) -> bool,
     ) -> Result<usize, String> {
-        let mut world = opened(&self.run_of(subject), subject)?;
+        let mut world = opened(&self.run_of(scenario), scenario)?;
         let mut events = 0;
         while !holds(&*world) && self.step(&mut *world, events) {
             events += 1;

@@ -32,14 +32,14 @@ fn main() -> ExitCode {
 fn show(address: &str) -> Result<bool, String> {
     let chapter = chapter_of(address)?;
     let state = State::from_address(address, chapter)?;
-    let (subject, played) = (state.subject(&state.run.subject, chapter)?, state.play(chapter)?);
-    println!("{}\n", subject.title);
-    println!("{}", terminal(&played.trace, std::io::stdout().is_terminal(), &subject.style));
-    for (promise, violation) in &played.verdicts {
+    let (scenario, played) = (state.scenario(&state.run.subject, chapter)?, state.play(chapter)?);
+    println!("{}\n", scenario.title);
+    println!("{}", terminal(&played.trace, std::io::stdout().is_terminal(), &scenario.style));
+    for (guarantee, violation) in &played.verdicts {
         match violation {
-            None => println!("kept    {}", promise.says),
+            None => println!("kept    {}", guarantee.says),
             Some(violation) => {
-                println!("BROKEN  {}\n        {}", promise.says, violation.explanation)
+                println!("BROKEN  {}\n        {}", guarantee.says, violation.explanation)
             }
         }
     }

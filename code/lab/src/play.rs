@@ -62,38 +62,38 @@ pub struct Played {
 impl State {
     /// Plays the state, or says why it cannot be.
     pub fn play(&self, chapter: &Chapter) -> Result<Played, String> {
-        let played = self.play_as(&self.subject(&self.run.subject, chapter)?, chapter)?;
+        let played = self.play_as(&self.scenario(&self.run.subject, chapter)?, chapter)?;
         Ok(Rc::unwrap_or_clone(played))
     }
 
     /// Plays the run with this scenario in the place of its own, unless that was done just now.
     pub(crate) fn play_as(
         &self,
-        subject: &Scenario,
+        scenario: &Scenario,
         chapter: &Chapter,
     ) -> Result<Rc<Played>, String> {
-        let state = self.played_as(subject.name);
+        let state = self.played_as(scenario.name);
         let known = LAST.with_borrow(|last| {
             last.iter().find(|(known, _)| *known == state).map(|(_, played)| Rc::clone(played))
         });
         if let Some(played) = known {
             return Ok(played);
         }
-        let played = Rc::new(self.play_anew(subject, chapter)?);
+        let played = Rc::new(self.play_anew(scenario, chapter)?);
         remember(state, &played);
         Ok(played)
     }
 
     /// Returns the part of the state on which a run of this scenario depends.
-    fn played_as(&self, subject: &str) -> State {
+    fn played_as(&self, scenario: &str) -> State {
         let mut state = State { beside: None, everything: false, ..self.clone() };
-        state.run.subject = subject.to_string();
+        state.run.subject = scenario.to_string();
         state
     }
 
     /// Returns the state at the time at which all typed text has arrived. Text that is typed next comes later.
     pub(crate) fn settled(mut self, chapter: &Chapter) -> Result<State, String> {
-        let played = self.play_as(&self.subject(&self.run.subject, chapter)?, chapter)?;
+        let played = self.play_as(&self.scenario(&self.run.subject, chapter)?, chapter)?;
         if let Some(trouble) = &played.trouble {
             return Err(trouble.clone());
         }
@@ -104,10 +104,10 @@ impl State {
         Ok(self)
     }
 
-    fn play_anew(&self, subject: &Scenario, chapter: &Chapter) -> Result<Played, String> {
+    fn play_anew(&self, scenario: &Scenario, chapter: &Chapter) -> Result<Played, String> {
         let lab = chapter.lab(&self.lab)?;
-        let run = self.run_of(subject);
-        let mut world = opened(&run, subject)?;
+        let run = self.run_of(scenario);
+        let mut world = opened(&run, scenario)?;
         if self.typed.is_some() {
             world.limit(MOST_RECORDS_TYPED);
         }
@@ -140,7 +140,7 @@ impl State {
             verdicts,
             over,
             pending,
-            promised: self.healed(run).stays_within(subject)?,
+            promised: self.healed(run).stays_within(scenario)?,
             trouble,
             now,
         })
@@ -167,8 +167,8 @@ impl State {
     }
 
     /// The run, of this scenario. Where a reader is the network from the start, it loses and doubles nothing by itself.
-    pub(crate) fn run_of(&self, subject: &Scenario) -> Run {
-        let mut run = Run { subject: subject.name.to_string(), ..self.run.clone() };
+    pub(crate) fn run_of(&self, scenario: &Scenario) -> Run {
+        let mut run = Run { subject: scenario.name.to_string(), ..self.run.clone() };
         if self.hand.as_ref().is_some_and(|hand| hand.after == 0) {
             let network = &mut run.faults.network;
             (network.loss, network.duplication) = (Rate::NEVER, Rate::NEVER);
@@ -178,8 +178,8 @@ impl State {
 }
 
 /// The world of a run, before anything has happened.
-pub(crate) fn opened(run: &Run, subject: &Scenario) -> Result<Box<dyn AnyWorld>, String> {
-    let mut world = subject.open(run)?;
+pub(crate) fn opened(run: &Run, scenario: &Scenario) -> Result<Box<dyn AnyWorld>, String> {
+    let mut world = scenario.open(run)?;
     world.limit(MOST_RECORDS);
     Ok(world)
 }

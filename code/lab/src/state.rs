@@ -79,15 +79,15 @@ impl State {
     /// Whether it can be shown; says why not.
     pub fn check(&self, chapter: &Chapter) -> Result<(), String> {
         let lab = chapter.lab(&self.lab)?;
-        let subject = self.subject(&self.run.subject, chapter)?;
+        let scenario = self.scenario(&self.run.subject, chapter)?;
         for (name, value) in &self.run.parameters {
-            let most = lab.most(&subject, name)?;
+            let most = lab.most(&scenario, name)?;
             if *value > most {
                 return Err(format!("{name} is {value}, and this lab has room for {most}"));
             }
         }
         if let Some(other) = &self.beside {
-            self.subject(other, chapter)?;
+            self.scenario(other, chapter)?;
         }
         self.typed.as_ref().map_or(Ok(()), Typed::check)?;
         self.check_faults()?;
@@ -95,7 +95,7 @@ impl State {
         if moves > MOST_MOVES {
             return Err(format!("{moves} moves by hand are more than {MOST_MOVES}"));
         }
-        subject.open(&self.run).map(drop)
+        scenario.open(&self.run).map(drop)
     }
 
     /// Whether there are no more faults than a run of a lab can bear.

@@ -129,31 +129,31 @@ impl State {
     /// Returns the view of this state. Ids in the picture begin with `prefix`.
     pub fn view(&self, prefix: &str, chapter: &Chapter) -> Result<View, String> {
         let lab = chapter.lab(&self.lab)?;
-        let subject = self.subject(&self.run.subject, chapter)?;
-        let played = self.play_as(&subject, chapter)?;
-        let other = self.beside.as_deref().map(|name| self.subject(name, chapter)).transpose()?;
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        let played = self.play_as(&scenario, chapter)?;
+        let other = self.beside.as_deref().map(|name| self.scenario(name, chapter)).transpose()?;
         let beside = other
             .as_ref()
             .map(|it| Ok::<_, String>((it, self.play_as(it, chapter)?)))
             .transpose()?;
         let nodes = match &self.typed {
-            None => nodes(&played.whole, &subject.style),
-            Some(_) => nodes(&self.links(played.whole.nodes), &subject.style),
+            None => nodes(&played.whole, &scenario.style),
+            Some(_) => nodes(&self.links(played.whole.nodes), &scenario.style),
         };
-        let mut verdicts = judged(&subject, &played, 0, Some);
+        let mut verdicts = judged(&scenario, &played, 0, Some);
         let (trace, style) = match &beside {
-            None => (Cow::Borrowed(&played.trace), subject.style.clone()),
+            None => (Cow::Borrowed(&played.trace), scenario.style.clone()),
             Some((other, beside)) => {
                 let Pair { trace, left, right } = pair(&played.trace, &beside.trace);
                 let place = |places: &[usize], record: usize| places.get(record).copied();
-                verdicts = judged(&subject, &played, 0, |record| place(&left, record));
+                verdicts = judged(&scenario, &played, 0, |record| place(&left, record));
                 verdicts.extend(judged(other, beside, 1, |record| place(&right, record)));
                 let names = (0..2).flat_map(|_| nodes.iter().map(|node| node.name.clone()));
-                (Cow::Owned(trace), Style { names: names.collect(), ..subject.style.clone() })
+                (Cow::Owned(trace), Style { names: names.collect(), ..scenario.style.clone() })
             }
         };
         let style = Style { goes_on: !played.over, width: style.width.min(ROOM), ..style };
-        let both = [Some((&played, &subject)), beside.as_ref().map(|(it, played)| (played, *it))];
+        let both = [Some((&played, &scenario)), beside.as_ref().map(|(it, played)| (played, *it))];
         let stages = both.into_iter().flatten();
         Ok(View {
             state: self.clone(),
@@ -163,10 +163,10 @@ impl State {
             verdicts,
             pending: played.pending.iter().map(|event| pending(event, &trace, &style)).collect(),
             nodes,
-            controls: lab.controls(&subject, &self.run),
+            controls: lab.controls(&scenario, &self.run),
             reached: reached(lab, self, &played),
             texts: lab.typed.then_some(played.texts.clone()),
-            notes: notes(&played, &subject),
+            notes: notes(&played, &scenario),
         })
     }
 
@@ -177,15 +177,15 @@ impl State {
         chapter: &Chapter,
     ) -> Result<Option<Prediction>, String> {
         let Some(question) = chapter.lab(&self.lab)?.question else { return Ok(None) };
-        let subject = self.subject(&self.run.subject, chapter)?;
-        let played = self.play_as(&subject, chapter)?;
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        let played = self.play_as(&scenario, chapter)?;
         let answer = (question.answer)(&played);
         let mut choices = (question.choices)(&played);
         choices.sort();
         choices.dedup();
         let mut trace = played.trace.clone();
         (question.hide)(&mut trace);
-        let style = Style { goes_on: !played.over, ..subject.style.clone() };
+        let style = Style { goes_on: !played.over, ..scenario.style.clone() };
         let picture = Picture::of(prefix, &trace, &style);
         Ok((!answer.is_empty()).then_some(Prediction { choices, answer, picture }))
     }
@@ -197,18 +197,18 @@ fn reached(lab: &Lab, state: &State, played: &Played) -> Vec<&'static str> {
 }
 
 fn judged(
-    subject: &Scenario,
+    scenario: &Scenario,
     played: &Played,
     side: usize,
     place: impl Fn(usize) -> Option<usize>,
 ) -> Vec<Judged> {
-    let judged = played.verdicts.iter().map(|(promise, violation)| {
+    let judged = played.verdicts.iter().map(|(guarantee, violation)| {
         let records = violation.iter().flat_map(|violation| &violation.records);
         let why = violation.as_ref().map(|violation| violation.explanation.clone());
-        let empty = why.is_none().then(|| asks_nothing(promise, &played.whole, &subject.style));
+        let empty = why.is_none().then(|| asks_nothing(guarantee, &played.whole, &scenario.style));
         Judged {
-            name: promise.name,
-            says: promise.says,
+            name: guarantee.name,
+            says: guarantee.says,
             verdict: match (&why, &empty) {
                 (Some(_), _) => "broken",
                 (None, Some(Some(_))) => "open",
@@ -220,10 +220,10 @@ fn judged(
         }
     });
     let is_open =
-        |it: &&Guarantee| played.verdicts.iter().all(|(promise, _)| promise.name != it.name);
-    let open = subject.promises.iter().filter(is_open).map(|promise| Judged {
-        name: promise.name,
-        says: promise.says,
+        |it: &&Guarantee| played.verdicts.iter().all(|(guarantee, _)| guarantee.name != it.name);
+    let open = scenario.promises.iter().filter(is_open).map(|guarantee| Judged {
+        name: guarantee.name,
+        says: guarantee.says,
         verdict: "open",
         why: Some("to be judged at the end, when no node is cut off or paused".to_string()),
         records: Vec::new(),
@@ -233,8 +233,8 @@ fn judged(
 }
 
 /// Why a guarantee asks for nothing in this run, if so: some hold only if nodes are up, as the end of their names says.
-fn asks_nothing(promise: &Guarantee, trace: &Trace<Text>, style: &Style) -> Option<String> {
-    match promise.name.rsplit("::").next()?.rsplit('_').next()? {
+fn asks_nothing(guarantee: &Guarantee, trace: &Trace<Text>, style: &Style) -> Option<String> {
+    match guarantee.name.rsplit("::").next()?.rsplit('_').next()? {
         "recovery" => {
             let down = nodes(trace, style).into_iter().find(|node| node.is == "down")?;
             Some(format!("guaranteed only once {} is up again", down.name))
@@ -297,7 +297,7 @@ fn nodes(trace: &Trace<Text>, style: &Style) -> Vec<Node> {
     nodes
 }
 
-fn notes(played: &Played, subject: &Scenario) -> Vec<String> {
+fn notes(played: &Played, scenario: &Scenario) -> Vec<String> {
     let mut notes = Vec::new();
     let drawn = played.trace.records.len();
     if drawn < played.records {
@@ -306,7 +306,7 @@ fn notes(played: &Played, subject: &Scenario) -> Vec<String> {
     if !played.promised {
         notes.push(format!(
             "More goes wrong here than {} is made for: nothing was guaranteed.",
-            subject.title
+            scenario.title
         ));
     }
     notes.extend(played.trouble.clone());

@@ -24,12 +24,20 @@ pub(crate) fn chapter(own: fn() -> Scenario) -> Chapter {
         search.topics = &[];
         search
     });
-    Chapter { name: "own", labs, explorers: &[], subjects, opened: subjects, judge: None, zoo }
+    Chapter {
+        name: "own",
+        labs,
+        explorers: &[],
+        scenarios: offered,
+        opened: offered,
+        judge: None,
+        zoo,
+    }
 }
 
 /// Returns the project's scenario, the worked solution, and all other scenarios that can be shown
 /// beside it.
-fn subjects() -> Vec<Scenario> {
+fn offered() -> Vec<Scenario> {
     let Some(own) = OWN.get() else { return Vec::new() };
     let mut own = grader::watched(own());
     own.title = "your code";
@@ -46,7 +54,7 @@ fn subjects() -> Vec<Scenario> {
 /// Returns the notebook's lab with this scenario, or else a generic lab.
 pub fn lab_of(own: &Scenario) -> Lab {
     let known = CHAPTERS.iter().flat_map(|chapter| chapter.labs);
-    let lab = known.copied().find(|lab| lab.subject == own.name).unwrap_or_else(|| any(own));
+    let lab = known.copied().find(|lab| lab.scenario == own.name).unwrap_or_else(|| any(own));
     let rivals = [WORKED].into_iter().chain(lab.rivals.iter().copied()).collect();
     Lab {
         // The page has a title of its own.
@@ -99,7 +107,7 @@ fn any(own: &Scenario) -> Lab {
     Lab {
         name: own.name,
         caption: "",
-        subject: own.name,
+        scenario: own.name,
         rivals: &[],
         seed: 1,
         parameters: Vec::leak(parameters.collect()),

@@ -22,14 +22,14 @@ pub(crate) const POLICY: &str = "default-src 'none'; script-src 'self'; style-sr
 /// failed last in the tests.
 pub(crate) fn page(chapter: &Chapter, first: Option<&Run>, token: &str) -> Result<String, String> {
     let lab = chapter.labs.first().ok_or("there is no lab")?;
-    let title = Template::of_scenario(lab.subject).map_or(lab.subject, |template| template.title);
+    let title = Template::of_scenario(lab.scenario).map_or(lab.scenario, |template| template.title);
     let first = first.and_then(|run| own::address(chapter, run.clone()));
     Ok(include_str!("../page/page.html")
         .replace("{{token}}", token)
         .replace("{{first}}", &first.unwrap_or_default())
         .replace("{{title}}", title)
         .replace("{{lab}}", lab.name)
-        .replace("{{failure}}", &failure(chapter, lab.subject).unwrap_or_default()))
+        .replace("{{failure}}", &failure(chapter, lab.scenario).unwrap_or_default()))
 }
 
 /// Returns the message about the step that failed last, if one did.

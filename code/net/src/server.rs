@@ -77,7 +77,7 @@ pub fn run<N: Real>(
 ) -> Result<Never, String> {
     let nodes = options.addresses.len() as u32;
     let clock = Clock::new(options.began);
-    let kept = Kept::<N>::open(options)?;
+    let kept = Recovered::<N>::open(options)?;
     let incarnation = kept.starts;
     let cluster = format!("{name} of {nodes}");
     let me = options.me;
@@ -116,14 +116,14 @@ pub fn run<N: Real>(
 }
 
 /// Stable storage of a node when it starts.
-struct Kept<N: Real> {
+struct Recovered<N: Real> {
     disk: Disk,
     stable: N::Stable,
     /// Number of earlier starts.
     starts: u64,
 }
 
-impl<N: Real> Kept<N> {
+impl<N: Real> Recovered<N> {
     /// Reads the stable storage, and records the new start there.
     fn open(options: &Options) -> Result<Self, String> {
         let path = options.folder.join("stable");
@@ -147,7 +147,7 @@ impl<N: Real> Kept<N> {
                 .to_string());
         }
         disk.append(&[]).map_err(failed)?;
-        Ok(Kept { disk, stable, starts })
+        Ok(Recovered { disk, stable, starts })
     }
 }
 

@@ -1,7 +1,7 @@
 //! Draws a cycle of dependencies.
 
 use super::drawing::{COLOURS, CSS, escape, identifier, text_width};
-pub use histories::consistency::Step;
+pub use histories::consistency::CycleStep;
 
 const MARGIN: i32 = 10;
 const BOX: i32 = 32;
@@ -10,13 +10,13 @@ const ARROW: i32 = 54;
 const SHOWN: usize = 90;
 
 /// Returns the cycle as an SVG file.
-pub fn svg(title: &str, steps: &[Step]) -> String {
+pub fn svg(title: &str, steps: &[CycleStep]) -> String {
     picture("cycle", title, steps, true)
 }
 
 /// Returns the cycle as a figure for a page, with a caption and a picture that scrolls. `id` must
 /// be unique on the page. The HTML contains no blank lines, because Markdown would end it there.
-pub fn figure(id: &str, caption: &str, title: &str, steps: &[Step]) -> String {
+pub fn figure(id: &str, caption: &str, title: &str, steps: &[CycleStep]) -> String {
     let id = identifier(id);
     let (caption, label) = (escape(caption), escape(title));
     let picture = picture(&id, title, steps, false);
@@ -27,11 +27,12 @@ pub fn figure(id: &str, caption: &str, title: &str, steps: &[Step]) -> String {
     )
 }
 
-fn picture(id: &str, title: &str, steps: &[Step], alone: bool) -> String {
+fn picture(id: &str, title: &str, steps: &[CycleStep], alone: bool) -> String {
     // Repeat the first step at the end to close the cycle.
-    let again = steps.first().map(|first| Step { text: "again".to_string(), ..first.clone() });
-    let boxes: Vec<&Step> = steps.iter().chain(&again).collect();
-    let widest = |of: &dyn Fn(&Step) -> i32| boxes.iter().map(|step| of(step)).max().unwrap_or(0);
+    let again = steps.first().map(|first| CycleStep { text: "again".to_string(), ..first.clone() });
+    let boxes: Vec<&CycleStep> = steps.iter().chain(&again).collect();
+    let widest =
+        |of: &dyn Fn(&CycleStep) -> i32| boxes.iter().map(|step| of(step)).max().unwrap_or(0);
     let names = widest(&|step| text_width(&step.name) * 5 / 4);
     let texts = names + 12 + widest(&|step| text_width(&shown(&step.text)));
     let labels = widest(&|step| text_width(&shown(&step.why)));
@@ -70,7 +71,13 @@ fn arrow(y: i32, why: &str) -> String {
     )
 }
 
-fn open(id: &str, title: &str, steps: &[Step], (width, height): (i32, i32), alone: bool) -> String {
+fn open(
+    id: &str,
+    title: &str,
+    steps: &[CycleStep],
+    (width, height): (i32, i32),
+    alone: bool,
+) -> String {
     let sentences: Vec<&str> = steps.iter().map(|step| step.why.as_str()).collect();
     let (title, why) = (escape(title), escape(&sentences.join(" ")));
     let (start, looks) = match alone {
@@ -98,3 +105,7 @@ fn shown(text: &str) -> String {
     }
     start
 }
+
+/// The old name of [`CycleStep`].
+#[deprecated(note = "renamed to `CycleStep`")]
+pub type Step = CycleStep;

@@ -42,7 +42,7 @@ impl<N: Node> ByHand<N> {
     }
     /// Delivers the first packet on this link. Returns false if none is in flight.
     pub fn pass(&mut self, from: NodeId, to: NodeId) -> Result<bool, String> {
-        let Some(&id) = self.under_way(from, to).first() else { return Ok(false) };
+        let Some(&id) = self.in_flight(from, to).first() else { return Ok(false) };
         self.receive(id).map(|()| true)
     }
     /// Delivers a packet from `from` to `to`, and then the reply.
@@ -56,7 +56,7 @@ impl<N: Node> ByHand<N> {
     }
     /// Loses all packets on this link.
     pub fn lose(&mut self, from: NodeId, to: NodeId) -> Result<(), String> {
-        let lost = self.under_way(from, to);
+        let lost = self.in_flight(from, to);
         lost.into_iter().try_for_each(|id| self.drop(id))
     }
     /// Loses all packets in flight.
@@ -100,11 +100,11 @@ impl<N: Node> ByHand<N> {
     /// nodes and the packets in flight.
     pub fn situation(&self) -> String {
         let nodes: Vec<_> = self.world().nodes().map(|node| self.world().node(node)).collect();
-        let under_way = |event: PendingEvent| match event.id {
+        let in_flight = |event: PendingEvent| match event.id {
             EventId::Packet(id) => Some((id.from, id.to, event.what)),
             _ => None,
         };
-        let mut packets: Vec<_> = self.0.pending().into_iter().filter_map(under_way).collect();
+        let mut packets: Vec<_> = self.0.pending().into_iter().filter_map(in_flight).collect();
         packets.sort_by_key(|packet| (packet.0, packet.1));
         format!("{nodes:?} {packets:?}")
     }
@@ -118,10 +118,15 @@ impl<N: Node> ByHand<N> {
         self.apply_fault(fault)
     }
     /// Returns the packets in flight on this link, in the order in which they were sent.
-    pub fn under_way(&self, from: NodeId, to: NodeId) -> Vec<PacketId> {
+    pub fn in_flight(&self, from: NodeId, to: NodeId) -> Vec<PacketId> {
         let mut packets = self.packets();
         packets.retain(|id| (id.from, id.to) == (from, to));
         packets.sort_unstable();
         packets
+    }
+    /// The old name of [`in_flight`](Self::in_flight).
+    #[deprecated(note = "renamed to `in_flight`")]
+    pub fn under_way(&self, from: NodeId, to: NodeId) -> Vec<PacketId> {
+        self.in_flight(from, to)
     }
 }

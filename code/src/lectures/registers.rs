@@ -66,15 +66,15 @@ const NAMES: &[&str] = &["client 1", "A", "B", "C", "client 2", "client 3"];
 type Word = &'static str;
 type Op = RegisterOp<Word>;
 /// Trace of a run with registers that contain words.
-type Told = TraceOf<Registers<Word>>;
+type RegisterTrace = TraceOf<Registers<Word>>;
 
-fn played(trace: &Told, names: &[&str]) -> Played {
+fn played(trace: &RegisterTrace, names: &[&str]) -> Played {
     let names = names.iter().map(ToString::to_string).collect();
     Played::new(trace.text(), Style { names, ..style() })
 }
 
 /// Draws the operations of a run as bars, with the verdict of the checker.
-fn boxes(id: &str, trace: &Told) -> Played {
+fn boxes(id: &str, trace: &RegisterTrace) -> Played {
     let (object, operations, verdict) = judged(trace);
     let window = bars::window(&object, &operations, &verdict);
     let picture = Some(bars::inline(&format!("{id}-boxes"), &window));
@@ -83,7 +83,9 @@ fn boxes(id: &str, trace: &Told) -> Played {
 
 /// Returns an object that initially contains v0, the operations of a run on it, and whether they
 /// are linearizable.
-pub fn judged(trace: &Told) -> (KeyedRegisters<Op>, Operations, VerdictOf<KeyedRegisters<Op>>) {
+pub fn judged(
+    trace: &RegisterTrace,
+) -> (KeyedRegisters<Op>, Operations, VerdictOf<KeyedRegisters<Op>>) {
     let object = KeyedRegisters::holding("v0");
     // Cannot fail, because each client in these runs has only one pending operation.
     let operations = History::of(trace).map_or_else(|_| Vec::new(), |history| history.operations);
@@ -101,7 +103,7 @@ pub(super) fn asking<N>(
     script: Script,
     asked: &[(u64, NodeId, Op)],
     until: u64,
-) -> Told
+) -> RegisterTrace
 where
     N: Node + Layer<Implements = Registers<Word>>,
 {
@@ -135,7 +137,7 @@ fn abd(how_many: u32) -> Vec<Abd<Word>> {
 }
 
 /// Plays R7.2.
-pub fn operations() -> Told {
+pub fn operations() -> RegisterTrace {
     let script = arrivals(&[
         (A, D, 1, Some(9)),
         (A, C, 1, Some(10)),
@@ -152,7 +154,7 @@ pub fn operations() -> Told {
 }
 
 /// Plays R7.3: two clients get x after the set, without communicating with its client.
-pub fn real_time() -> Told {
+pub fn real_time() -> RegisterTrace {
     let script = arrivals(&[
         (A, B, 1, Some(8)),
         (A, C, 1, Some(9)),
@@ -171,7 +173,7 @@ pub fn real_time() -> Told {
 }
 
 /// Plays R7.4: a get overlaps with the set. `sees` says whether it returns the new value.
-pub fn overlap(sees: bool) -> Told {
+pub fn overlap(sees: bool) -> RegisterTrace {
     let asked = if sees { 22 } else { 9 };
     let script = arrivals(&[
         (A, B, 1, Some(12)),
@@ -216,12 +218,12 @@ fn slow_set() -> Vec<(NodeId, NodeId, u64, Option<u64>)> {
 const ASKED: &[(u64, NodeId, Op)] = &[(0, A, SET), (2, E, GET), (27, F, GET)];
 
 /// Plays R7.5, with plain quorums.
-pub fn plain_quorums() -> Told {
+pub fn plain_quorums() -> RegisterTrace {
     asking(plain(6), arrivals(&slow_set()), ASKED, 60)
 }
 
 /// Plays R7.7, in which the reader writes back the value.
-pub fn write_back() -> Told {
+pub fn write_back() -> RegisterTrace {
     let back = [(E, C, 2, Some(30)), (E, D, 2, Some(31)), (D, E, 1, Some(36)), (C, E, 2, Some(40))];
     asking(abd(6), arrivals(&[slow_set(), back.to_vec()].concat()), ASKED, 60)
 }
@@ -236,7 +238,7 @@ pub(super) const AVAILABILITY: &[CourseRun] = &[CourseRun {
 }];
 
 /// Plays the requests of R7.8, with C cut off during the first 100 ms.
-fn partitioned<N>(node: &N, packets: Script) -> Told
+fn partitioned<N>(node: &N, packets: Script) -> RegisterTrace
 where
     N: Node + Layer<Implements = Registers<Word>>,
 {
@@ -251,7 +253,7 @@ where
 }
 
 /// Plays R7.8 with a linearizable register.
-pub fn linearizable_store() -> Told {
+pub fn linearizable_store() -> RegisterTrace {
     let node = Abd::new([A, B, C], 60 * MILLIS).holding('x', "v0");
     let packets = arrivals(&[
         (A, A, 1, Some(5)),
@@ -272,7 +274,7 @@ pub fn linearizable_store() -> Told {
 }
 
 /// Plays R7.8 with a copy at every node.
-pub fn available_store() -> Told {
+pub fn available_store() -> RegisterTrace {
     let node = LocalCopy::new(3).holding('x', "v0").over(Retransmit::new(3));
     partitioned(&node, arrivals(&[(A, B, 1, Some(8)), (A, C, 1, None)]))
 }

@@ -89,7 +89,7 @@ fn label(text: &str) -> String {
 
 /// One of the four participants of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Part;
+struct Participant;
 
 /// Data passed between the participants. Only M1 and M2 are sent over a network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -116,7 +116,7 @@ impl Service for Inside {
     type Indication = Does;
 }
 
-impl Layer for Part {
+impl Layer for Participant {
     type Implements = Inside;
     type Uses = FairLossLink<Passed>;
     type Timer = Never;
@@ -185,7 +185,7 @@ fn read(text: &str) -> Option<PaymentRequest> {
 fn inside() -> Played {
     let way = [(A, B, 2), (B, C, 12), (C, D, 14), (D, C, 16), (C, B, 26), (B, A, 28)];
     let script = arrivals(&way.map(|(from, to, at)| (from, to, 1, Some(at))));
-    let trace = scripted(vec![Part; 4], script, [(0, A, PaymentRequest::example())], 60);
+    let trace = scripted(vec![Participant; 4], script, [(0, A, PaymentRequest::example())], 60);
     let names = ["shop", "RPC client", "RPC server", "payment service"];
     let names = names.map(String::from).to_vec();
     Played::new(trace.text(), Style { names, label: inside_label, ..style() })

@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// Operations of a system with nodes of any type.
 trait System: Send + Sync {
     fn starts(&self) -> Vec<Point>;
-    fn steps(&self, now: &Point) -> Vec<Step>;
+    fn steps(&self, now: &Point) -> Vec<Transition>;
     fn holds(&self, property: usize, now: &Point) -> bool;
     fn is_within(&self, now: &Point) -> bool;
 }
@@ -31,7 +31,7 @@ pub(super) struct Point {
 
 /// A step to another situation.
 #[derive(Clone, PartialEq)]
-pub(super) struct Step {
+pub(super) struct Transition {
     /// Its position among [`Explored::steps`].
     pub(super) position: usize,
     next: Point,
@@ -88,10 +88,10 @@ where
     fn starts(&self) -> Vec<Point> {
         self.init_states().into_iter().map(Point::new).collect()
     }
-    fn steps(&self, now: &Point) -> Vec<Step> {
+    fn steps(&self, now: &Point) -> Vec<Transition> {
         let next = Explored::steps(self, now.situation::<N>()).into_iter();
         let steps = next.enumerate();
-        steps.map(|(position, (_, next))| Step { position, next: Point::new(next) }).collect()
+        steps.map(|(position, (_, next))| Transition { position, next: Point::new(next) }).collect()
     }
     fn holds(&self, property: usize, now: &Point) -> bool {
         (self.properties[property].condition)(self, now.situation())
@@ -103,15 +103,15 @@ where
 
 impl Model for Erased {
     type State = Point;
-    type Action = Step;
+    type Action = Transition;
 
     fn init_states(&self) -> Vec<Point> {
         self.system.starts()
     }
-    fn actions(&self, now: &Point, steps: &mut Vec<Step>) {
+    fn actions(&self, now: &Point, steps: &mut Vec<Transition>) {
         steps.extend(self.system.steps(now));
     }
-    fn next_state(&self, _: &Point, step: Step) -> Option<Point> {
+    fn next_state(&self, _: &Point, step: Transition) -> Option<Point> {
         Some(step.next)
     }
     fn properties(&self) -> Vec<Property<Self>> {

@@ -170,12 +170,12 @@ impl<'a, N: Explorable> Replay<'a, N> {
     /// network makes one more.
     fn packet(&mut self, envelope: &Envelope<N::Packet>) -> Option<(Time, Pending<N>)> {
         let Envelope { from, to, packet } = envelope;
-        let under_way = self.world.agenda.take(|item| {
+        let in_flight = self.world.agenda.take(|item| {
             matches!(item, Pending::Packet { id, packet: other, .. }
                 if (id.from, id.to) == (*from, *to) && other == packet)
         });
-        if under_way.is_some() || self.explored.packets == Packets::Reliable {
-            return under_way;
+        if in_flight.is_some() || self.explored.packets == Packets::Reliable {
+            return in_flight;
         }
         let (sent, id) =
             (0..).zip(self.records()).find_map(|(sent, record)| match &record.what {

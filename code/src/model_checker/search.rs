@@ -1,6 +1,6 @@
 //! Searches with Stateright, and their reports.
 
-use crate::erased::{Erased, Point, Step};
+use crate::erased::{Erased, Point, Transition};
 use crate::stage::run_to;
 use crate::{Action, Bound, Explorable, Explored, Situation, Start};
 use stateright::{Checker, Expectation, HasDiscoveries, Model};
@@ -156,7 +156,7 @@ impl<N: Explorable> Explored<N> {
     }
 
     /// Returns the actions of a path that the search found, from the very beginning.
-    fn run(&self, starts: &[Start<N>], path: Vec<(Point, Option<Step>)>) -> Vec<Action<N>> {
+    fn run(&self, starts: &[Start<N>], path: Vec<(Point, Option<Transition>)>) -> Vec<Action<N>> {
         let mut run = run_to(starts, path[0].0.situation());
         for (point, step) in path {
             let steps = self.steps(point.situation());

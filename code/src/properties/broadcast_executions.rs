@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 /// One step of a node. Messages are numbered from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Step {
+pub enum NodeStep {
     /// The node broadcasts this message.
     Broadcast(usize),
     /// The node delivers this message.
@@ -37,7 +37,7 @@ pub struct Execution {
     /// Broadcaster of each message.
     pub senders: Vec<NodeId>,
     /// Steps of each node.
-    pub nodes: Vec<Vec<Step>>,
+    pub nodes: Vec<Vec<NodeStep>>,
     /// Node that crashes after its last step.
     pub crashed: Option<NodeId>,
 }
@@ -52,7 +52,7 @@ pub fn each(nodes: u32, messages: usize, which: Which, mut see: impl FnMut(&Exec
         let senders: Vec<NodeId> =
             NodeId::all(nodes).zip(&counts).flat_map(|(node, &n)| vec![node; n]).collect();
         for delivered in sets(&senders, crashed) {
-            let choices: Vec<Vec<Vec<Step>>> = NodeId::all(nodes)
+            let choices: Vec<Vec<Vec<NodeStep>>> = NodeId::all(nodes)
                 .map(|node| steps_of(node, &senders, &delivered, which, crashed))
                 .collect();
             each_product(&choices, |nodes| {
@@ -115,7 +115,7 @@ fn steps_of(
     delivered: &[usize],
     which: Which,
     crashed: Option<NodeId>,
-) -> Vec<Vec<Step>> {
+) -> Vec<Vec<NodeStep>> {
     let own: Vec<usize> = (0..senders.len()).filter(|&it| senders[it] == node).collect();
     let sets = match which {
         Which::Partial => subsets(delivered),
@@ -130,19 +130,24 @@ fn steps_of(
 }
 
 /// Adds all sequences of these broadcasts, in this order, and these deliveries, in any order.
-fn arrange(steps: &mut Vec<Step>, own: &[usize], deliver: &[usize], out: &mut Vec<Vec<Step>>) {
+fn arrange(
+    steps: &mut Vec<NodeStep>,
+    own: &[usize],
+    deliver: &[usize],
+    out: &mut Vec<Vec<NodeStep>>,
+) {
     if own.is_empty() && deliver.is_empty() {
         out.push(steps.clone());
     }
     if let [next, rest @ ..] = own {
-        steps.push(Step::Broadcast(*next));
+        steps.push(NodeStep::Broadcast(*next));
         arrange(steps, rest, deliver, out);
         steps.pop();
     }
     // A node cannot deliver its own message before it has broadcast it.
     for &message in deliver.iter().filter(|message| !own.contains(message)) {
         let rest: Vec<usize> = deliver.iter().copied().filter(|&it| it != message).collect();
-        steps.push(Step::Deliver(message));
+        steps.push(NodeStep::Deliver(message));
         arrange(steps, own, &rest, out);
         steps.pop();
     }
@@ -186,19 +191,19 @@ const NAMES: [&str; 6] = ["m1", "m2", "m3", "m4", "m5", "m6"];
 impl Execution {
     /// Returns all steps in an order in which every message is broadcast before it is delivered, or
     /// `None` if messages wait for each other in a cycle.
-    pub fn in_some_order(&self) -> Option<Vec<(NodeId, Step)>> {
+    pub fn in_some_order(&self) -> Option<Vec<(NodeId, NodeStep)>> {
         let mut next = vec![0; self.nodes.len()];
         let mut sent = vec![false; self.senders.len()];
         let mut order = Vec::new();
         loop {
-            let can = |(node, steps): &(usize, &Vec<Step>)| match steps.get(next[*node]) {
-                Some(Step::Broadcast(_)) => true,
-                Some(Step::Deliver(message)) => sent[*message],
+            let can = |(node, steps): &(usize, &Vec<NodeStep>)| match steps.get(next[*node]) {
+                Some(NodeStep::Broadcast(_)) => true,
+                Some(NodeStep::Deliver(message)) => sent[*message],
                 None => false,
             };
             let Some((node, steps)) = self.nodes.iter().enumerate().find(can) else { break };
             let step = steps[next[node]];
-            if let Step::Broadcast(message) = step {
+            if let NodeStep::Broadcast(message) = step {
                 sent[message] = true;
             }
             next[node] += 1;
@@ -228,7 +233,7 @@ impl Execution {
                 Some(trace.records.len() as u64 - 1)
             };
             match step {
-                Step::Broadcast(message) => {
+                NodeStep::Broadcast(message) => {
                     let request = Broadcast { msg: NAMES[message] };
                     let cause = record(None, What::Request { ordinal: message as u32, request });
                     for to in self.receivers(message).filter(|_| packets) {
@@ -237,7 +242,7 @@ impl Execution {
                         sends.insert((message, to), (id, send));
                     }
                 }
-                Step::Deliver(message) => {
+                NodeStep::Deliver(message) => {
                     let (from, msg) = (self.senders[message], NAMES[message]);
                     let came = sends
                         .get(&(message, node))
@@ -257,9 +262,13 @@ impl Execution {
 
     /// Returns the other nodes that deliver the message.
     fn receivers(&self, message: usize) -> impl Iterator<Item = NodeId> {
-        let has = move |steps: &[Step]| steps.contains(&Step::Deliver(message));
+        let has = move |steps: &[NodeStep]| steps.contains(&NodeStep::Deliver(message));
         let sender = self.senders[message];
         let nodes = (0..).map(NodeId).zip(&self.nodes);
         nodes.filter(move |(node, steps)| *node != sender && has(steps)).map(|(node, _)| node)
     }
 }
+
+/// The old name of [`NodeStep`].
+#[doc(hidden)]
+pub use self::NodeStep as Step;

@@ -13,7 +13,7 @@ pub(crate) struct Broadcasts<M> {
     /// All broadcasts, in order of time.
     pub(crate) sent: Vec<Sent<M>>,
     /// Steps of each node, in order.
-    pub(crate) nodes: BTreeMap<NodeId, Vec<Step<M>>>,
+    pub(crate) nodes: BTreeMap<NodeId, Vec<BroadcastEvent<M>>>,
     crashed: BTreeSet<NodeId>,
     paused: BTreeSet<NodeId>,
 }
@@ -29,7 +29,7 @@ pub(crate) struct Sent<M> {
 
 /// Request or indication at the application of a node.
 #[derive(Debug)]
-pub(crate) enum Step<M> {
+pub(crate) enum BroadcastEvent<M> {
     /// Broadcast of the message with this index in [`Broadcasts::sent`].
     Broadcast(usize),
     /// Delivery of a message.
@@ -63,14 +63,14 @@ impl<M: Value> Broadcasts<M> {
             let (by, at) = (record.node, record.at);
             match &record.what {
                 What::Request { request: Broadcast { msg }, .. } => {
-                    view.step(by, Step::Broadcast(view.sent.len()));
+                    view.step(by, BroadcastEvent::Broadcast(view.sent.len()));
                     view.sent.push(Sent { record: index, at, by, msg: msg.clone() });
                 }
                 What::Deliver { indication: Deliver { from, msg } } => {
                     let sent = view.which(by, *from, msg);
                     let (from, msg) = (*from, msg.clone());
                     let delivered = Delivered { record: index, at, from, msg, sent };
-                    view.step(by, Step::Deliver(delivered));
+                    view.step(by, BroadcastEvent::Deliver(delivered));
                 }
                 What::Crash { .. } => {
                     view.crashed.insert(by);
@@ -87,7 +87,7 @@ impl<M: Value> Broadcasts<M> {
         view
     }
 
-    fn step(&mut self, node: NodeId, step: Step<M>) {
+    fn step(&mut self, node: NodeId, step: BroadcastEvent<M>) {
         self.nodes.entry(node).or_default().push(step);
     }
 
@@ -101,8 +101,8 @@ impl<M: Value> Broadcasts<M> {
     /// Returns the deliveries of the node, in order.
     pub(crate) fn delivered(&self, node: NodeId) -> impl Iterator<Item = &Delivered<M>> {
         self.nodes.get(&node).into_iter().flatten().filter_map(|step| match step {
-            Step::Deliver(delivered) => Some(delivered),
-            Step::Broadcast(_) => None,
+            BroadcastEvent::Deliver(delivered) => Some(delivered),
+            BroadcastEvent::Broadcast(_) => None,
         })
     }
     /// Returns all deliveries at all nodes.

@@ -1,7 +1,7 @@
 //! Guarantee that causal broadcast adds to reliable broadcast (notes, section 4.2).
 
 use crate::Verdict;
-use crate::broadcasts::{Broadcasts, Step};
+use crate::broadcasts::{BroadcastEvent, Broadcasts};
 use contract::layer::Value;
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace};
@@ -42,11 +42,11 @@ fn deps<M: Value>(view: &Broadcasts<M>) -> Vec<Vec<usize>> {
         let mut known = Vec::new();
         for step in steps {
             match step {
-                Step::Broadcast(number) => {
+                BroadcastEvent::Broadcast(number) => {
                     deps[*number].clone_from(&known);
                     known.push(*number);
                 }
-                Step::Deliver(got) => known.extend(got.sent),
+                BroadcastEvent::Deliver(got) => known.extend(got.sent),
             }
         }
     }

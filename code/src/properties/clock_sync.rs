@@ -2,7 +2,7 @@
 //! with their physical clocks, which only the trace shows.
 
 use crate::{Verdict, Violation, ms};
-use algorithms::clock::{Correction, Estimate, Told, difference};
+use algorithms::clock::{ClockReport, Correction, Estimate, difference};
 use contract::node::{MILLIS, NodeId, SECONDS, Time};
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::event::PacketId;
@@ -20,12 +20,13 @@ const MOST_DRIFT: u32 = 50;
 /// Only for clocks that are not set during the run.
 pub fn half_the_delay<V>(trace: &Trace<V>) -> Verdict
 where
-    V: Terms<Indication = Told>,
+    V: Terms<Indication = ClockReport>,
 {
     let clocks = Clocks::of(trace);
     for (index, record) in numbered(trace) {
-        let What::Deliver { indication: Told::Estimate(Estimate { server, time, skew, .. }) } =
-            record.what
+        let What::Deliver {
+            indication: ClockReport::Estimate(Estimate { server, time, skew, .. }),
+        } = record.what
         else {
             continue;
         };
@@ -33,8 +34,8 @@ where
         let (Some(own), Some(served)) = (own, served) else { continue };
         let [own, served] = [own, served].map(|clock| clock.read(record.at).earliest);
         let off = served.abs_diff(time).max(difference(served, own).abs_diff(skew));
-        let (under_way, since) = exchange(trace, index);
-        let allowed = under_way / 2 + drift(2 * u64::from(MOST_DRIFT), record.at - since) + 2;
+        let (in_flight, since) = exchange(trace, index);
+        let allowed = in_flight / 2 + drift(2 * u64::from(MOST_DRIFT), record.at - since) + 2;
         if off > allowed {
             return Err(Violation {
                 explanation: format!(
@@ -43,7 +44,7 @@ where
                     ms(record.at),
                     record.node,
                     ms(off),
-                    ms(under_way)
+                    ms(in_flight)
                 ),
                 records: vec![index],
             });
@@ -58,12 +59,13 @@ where
 /// majority of the other nodes has right clocks.
 pub fn error_is_bounded<V>(trace: &Trace<V>) -> Verdict
 where
-    V: Terms<Indication = Told>,
+    V: Terms<Indication = ClockReport>,
 {
     let clocks = Clocks::of(trace);
     for (index, record) in numbered(trace) {
-        let What::Deliver { indication: Told::Clocks { time_of_day, error: Some(error), .. } } =
-            record.what
+        let What::Deliver {
+            indication: ClockReport::Clocks { time_of_day, error: Some(error), .. },
+        } = record.what
         else {
             continue;
         };
@@ -94,7 +96,7 @@ where
 /// skew.
 pub fn correction_by_the_rule<V>(trace: &Trace<V>) -> Verdict
 where
-    V: Terms<Indication = Told>,
+    V: Terms<Indication = ClockReport>,
 {
     // Difference between the time of day and the monotonic clock, as last reported, plus later
     // steps.
@@ -108,7 +110,7 @@ where
             What::Crash { .. } => {
                 ahead.remove(&record.node);
             }
-            What::Deliver { indication: Told::Corrected { skew, correction } } => {
+            What::Deliver { indication: ClockReport::Corrected { skew, correction } } => {
                 if correction != by_the_rule(skew) {
                     return wrong(format!("found itself {} off: {correction:?}", signed(skew)));
                 }
@@ -118,7 +120,7 @@ where
                     *ahead += skew;
                 }
             }
-            What::Deliver { indication: Told::Clocks { time_of_day, monotonic, .. } } => {
+            What::Deliver { indication: ClockReport::Clocks { time_of_day, monotonic, .. } } => {
                 let now = difference(time_of_day, monotonic);
                 let before = *ahead.entry(record.node).or_insert(now);
                 if before != now {
@@ -145,7 +147,7 @@ fn by_the_rule(skew: i64) -> Correction {
 /// advances by the elapsed time, up to drift and slewing.
 pub fn monotonic_keeps_its_rate<V>(trace: &Trace<V>) -> Verdict
 where
-    V: Terms<Indication = Told>,
+    V: Terms<Indication = ClockReport>,
 {
     let clocks = Clocks::of(trace);
     let mut last: BTreeMap<NodeId, (Time, Time, u64)> = BTreeMap::new();
@@ -154,7 +156,7 @@ where
             What::Crash { .. } => {
                 last.remove(&record.node);
             }
-            What::Deliver { indication: Told::Clocks { monotonic, .. } } => {
+            What::Deliver { indication: ClockReport::Clocks { monotonic, .. } } => {
                 let new = (record.at, monotonic, index);
                 let Some((at, before, earlier)) = last.insert(record.node, new) else { continue };
                 let (passed, ran) = (record.at - at, difference(monotonic, before));
@@ -189,7 +191,7 @@ where
 /// A liveness property: check it only when faults have stopped and the run has ended.
 pub fn corrected_in_the_end<V>(trace: &Trace<V>) -> Verdict
 where
-    V: Terms<Indication = Told>,
+    V: Terms<Indication = ClockReport>,
 {
     let (clocks, last) = (Clocks::of(trace), trace.records.len() as u64);
     // Nodes that reported their clocks, and nodes that corrected them, since their last start.
@@ -209,10 +211,10 @@ where
             What::Resume => {
                 down.remove(&node);
             }
-            What::Deliver { indication: Told::Corrected { .. } } => {
+            What::Deliver { indication: ClockReport::Corrected { .. } } => {
                 corrected.insert(node);
             }
-            What::Deliver { indication: Told::Clocks { .. } } => {
+            What::Deliver { indication: ClockReport::Clocks { .. } } => {
                 waiting.insert(node, index);
             }
             _ => {}
@@ -241,18 +243,18 @@ fn numbered<V: Terms>(trace: &Trace<V>) -> impl Iterator<Item = (u64, &Record<V>
 fn exchange<V: Terms>(trace: &Trace<V>, index: u64) -> (Time, Time) {
     let record = |index: u64| trace.records.get(index as usize);
     let Some(told) = record(index) else { return (0, 0) };
-    let (mut under_way, mut at) = (0, told.cause);
+    let (mut in_flight, mut at) = (0, told.cause);
     while let Some(record) = at.and_then(record) {
         if let What::Receive { id, .. } = &record.what {
             let sent = sending(trace, *id).unwrap_or(record.at);
-            under_way += record.at - sent;
+            in_flight += record.at - sent;
             if record.node != told.node {
-                return (under_way, sent);
+                return (in_flight, sent);
             }
         }
         at = record.cause;
     }
-    (under_way, told.at)
+    (in_flight, told.at)
 }
 
 /// Returns when a packet was sent.

@@ -147,15 +147,15 @@ impl<'a> Commits<'a> {
 
 /// Returns whether a run had no faults.
 fn is_calm<V: Terms>(trace: &Trace<V>) -> bool {
-    let mut under_way: BTreeMap<PacketId, Time> = BTreeMap::new();
+    let mut in_flight: BTreeMap<PacketId, Time> = BTreeMap::new();
     let end = trace.records.last().map_or(0, |record| record.at);
     for record in &trace.records {
         match &record.what {
             // A copy is no fault, because correct nodes ignore it.
             What::Send { id, .. } | What::Duplicate { id } => {
-                under_way.insert(*id, record.at);
+                in_flight.insert(*id, record.at);
             }
-            What::Receive { id, .. } => match under_way.remove(id) {
+            What::Receive { id, .. } => match in_flight.remove(id) {
                 Some(sent) if record.at - sent <= PROMPT => {}
                 _ => return false,
             },
@@ -166,5 +166,5 @@ fn is_calm<V: Terms>(trace: &Trace<V>) -> bool {
             _ => {}
         }
     }
-    under_way.values().all(|sent| end - sent <= PROMPT)
+    in_flight.values().all(|sent| end - sent <= PROMPT)
 }

@@ -16,7 +16,7 @@ where
 {
     let view = Decisions::of(trace);
     for one in &view.decided {
-        let differs = |it: &&Told<T>| it.instance == one.instance && it.value != one.value;
+        let differs = |it: &&NodeValue<T>| it.instance == one.instance && it.value != one.value;
         if let Some(other) = view.decided.iter().find(differs) {
             let what = format!("node {} decided {:?}", other.node, other.value);
             return Err(one.violates("decided", &format!("and {what}"), &[other.record]));
@@ -34,7 +34,7 @@ where
 {
     let view = Decisions::of(trace);
     for one in &view.decided {
-        let names = |it: &Told<T>| {
+        let names = |it: &NodeValue<T>| {
             (it.instance, &it.value) == (one.instance, &one.value) && it.record < one.record
         };
         if !view.proposed.iter().any(names) {
@@ -98,15 +98,15 @@ where
 
 /// Proposals and decisions in a trace.
 struct Decisions<T> {
-    proposed: Vec<Told<T>>,
-    decided: Vec<Told<T>>,
+    proposed: Vec<NodeValue<T>>,
+    decided: Vec<NodeValue<T>>,
     /// Nodes that never crash and are not paused at the end.
     correct: BTreeSet<NodeId>,
     has_crash: bool,
 }
 
 /// Value that a node proposed or decided.
-struct Told<T> {
+struct NodeValue<T> {
     record: u64,
     node: NodeId,
     instance: Instance,
@@ -127,11 +127,11 @@ impl<T: Value> Decisions<T> {
             match &it.what {
                 What::Request { request: Propose { instance, value }, .. } => {
                     let (instance, value) = (*instance, value.clone());
-                    view.proposed.push(Told { record, node, instance, value });
+                    view.proposed.push(NodeValue { record, node, instance, value });
                 }
                 What::Deliver { indication: Decide { instance, value } } => {
                     let (instance, value) = (*instance, value.clone());
-                    view.decided.push(Told { record, node, instance, value });
+                    view.decided.push(NodeValue { record, node, instance, value });
                 }
                 What::Crash { .. } => {
                     crashed.insert(node);
@@ -151,7 +151,7 @@ impl<T: Value> Decisions<T> {
     }
 }
 
-impl<T: Value> Told<T> {
+impl<T: Value> NodeValue<T> {
     fn violates(&self, did: &str, but: &str, others: &[u64]) -> Violation {
         Violation {
             explanation: format!(

@@ -11,5 +11,5 @@ mod tally;
 pub use par::search_in_parallel;
 pub use smallest::{Smallest, shrink, shrink_beside, smallest};
 pub use sweep::Sweep;
-pub use systematic::{Change, Systematic, Variation, Variations, crash_points};
+pub use systematic::{Change, RunChange, Systematic, Variation, Variations, crash_points};
 pub use tally::Tally;

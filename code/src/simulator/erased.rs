@@ -176,7 +176,7 @@ fn hand_on<N: Node>(effects: &mut Queue<N>, ctx: &mut Context<Erased>) {
                 ctx.request(SendTo { to, msg: AnyValue::new(msg) });
             }
             Effect::Indicate(indication) => ctx.indicate(AnyValue::new(indication)),
-            Effect::Store(change) => ctx.store(AnyChange(Rc::new(Step::<N::Stable>(change)))),
+            Effect::Store(change) => ctx.store(AnyChange(Rc::new(ChangeOf::<N::Stable>(change)))),
             Effect::SetTimer(timer, after) => ctx.set_timer(AnyValue::new(timer), after),
             Effect::CancelTimer(timer) => ctx.cancel_timer(AnyValue::new(timer)),
         }
@@ -256,19 +256,19 @@ impl Stable for AnyStable {
 
 /// A type-erased change of stable storage, which knows the type of the storage.
 #[derive(Clone)]
-pub struct AnyChange(Rc<dyn AnyStep>);
+pub struct AnyChange(Rc<dyn EraseChange>);
 
 /// A change of the stable storage `S`.
-struct Step<S: Stable>(S::Change);
+struct ChangeOf<S: Stable>(S::Change);
 
 /// Operations on changes of any stable storage.
-trait AnyStep {
+trait EraseChange {
     fn change(&self) -> &dyn Erase;
     fn apply_to(&self, stable: &mut AnyStable);
     fn tears(&self, all: &[&AnyChange]) -> Vec<u32>;
 }
 
-impl<S: Stable> AnyStep for Step<S> {
+impl<S: Stable> EraseChange for ChangeOf<S> {
     fn change(&self) -> &dyn Erase {
         &self.0
     }

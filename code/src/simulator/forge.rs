@@ -14,9 +14,9 @@ use std::sync::Arc;
 /// A function that changes a packet. The result should be a packet that a node could have sent,
 /// because nodes ignore most others. It must depend only on the packet and the draws.
 #[derive(Clone)]
-pub struct Mutator<P>(Arc<Change<P>>);
+pub struct Mutator<P>(Arc<Tamper<P>>);
 
-type Change<P> = dyn Fn(&P, &mut Draws) -> P + Send + Sync;
+type Tamper<P> = dyn Fn(&P, &mut Draws) -> P + Send + Sync;
 
 impl<P, F: Fn(&P, &mut Draws) -> P + Send + Sync + 'static> From<F> for Mutator<P> {
     fn from(change: F) -> Self {

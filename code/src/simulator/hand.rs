@@ -141,16 +141,16 @@ const FIRST_BY_HAND: u32 = 100;
 
 /// A packet in flight that was removed from the agenda.
 #[derive(Clone)]
-struct UnderWay<P> {
+struct InFlight<P> {
     id: PacketId,
     from: NodeId,
     packet: P,
     cause: Option<u64>,
 }
 
-impl<P> UnderWay<P> {
+impl<P> InFlight<P> {
     fn pending<N: Node<Packet = P>>(self) -> Pending<N> {
-        let UnderWay { id, from, packet, cause } = self;
+        let InFlight { id, from, packet, cause } = self;
         Pending::Packet { id, from, packet, cause }
     }
 }
@@ -189,7 +189,7 @@ impl<N: Node> World<N> {
                 self.happen(due, pending).map_err(told)
             }
             Move::Drop(id) => {
-                let (_, UnderWay { id, cause, .. }) = self.pick_packet(id)?;
+                let (_, InFlight { id, cause, .. }) = self.pick_packet(id)?;
                 self.add_record(id.from, cause, What::Lose { id, why: Loss::Dropped });
                 Ok(())
             }
@@ -209,14 +209,14 @@ impl<N: Node> World<N> {
 
     fn duplicate(&mut self, id: &EventId) -> Result<(), String> {
         let (due, original) = self.pick_packet(id)?;
-        let UnderWay { id, cause, .. } = original;
+        let InFlight { id, cause, .. } = original;
         // Manual copies get higher numbers than the copies that the network made.
         let copies = self.copies.entry(PacketId { copy: 0, ..id }).or_insert(FIRST_BY_HAND);
         let copy = PacketId { copy: *copies, ..id };
         *copies += 1;
         self.agenda.enter(due, original.clone().pending());
         let cause = self.add_record(id.from, cause, What::Duplicate { id: copy }).or(cause);
-        self.agenda.enter(due, UnderWay { id: copy, cause, ..original }.pending());
+        self.agenda.enter(due, InFlight { id: copy, cause, ..original }.pending());
         Ok(())
     }
 
@@ -227,7 +227,7 @@ impl<N: Node> World<N> {
         found.ok_or_else(|| format!("{id} is not pending: it has happened already, or never will"))
     }
 
-    fn pick_packet(&mut self, id: &EventId) -> Result<(Time, UnderWay<N::Packet>), String> {
+    fn pick_packet(&mut self, id: &EventId) -> Result<(Time, InFlight<N::Packet>), String> {
         if !matches!(id, EventId::Packet(_)) {
             return Err(format!(
                 "{id} is not a packet: only packets can be lost, doubled or delayed"
@@ -235,7 +235,7 @@ impl<N: Node> World<N> {
         }
         match self.pick(id)? {
             (due, Pending::Packet { id, from, packet, cause }) => {
-                Ok((due, UnderWay { id, from, packet, cause }))
+                Ok((due, InFlight { id, from, packet, cause }))
             }
             _ => Err(format!("{id} is not a packet")),
         }

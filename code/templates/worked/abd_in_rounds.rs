@@ -41,15 +41,15 @@ pub struct AbdInRounds {
     replicas: Vec<NodeId>,
     patience: Time,
     rounds: BTreeMap<OpId, Round>,
-    kept: Kept,
+    kept: RegisterState,
 }
 
 impl AbdInRounds {
     pub fn new(replicas: Vec<NodeId>, patience: Time) -> Self {
-        AbdInRounds { replicas, patience, rounds: BTreeMap::new(), kept: Kept::default() }
+        AbdInRounds { replicas, patience, rounds: BTreeMap::new(), kept: RegisterState::default() }
     }
 
-    fn store(&mut self, step: Step, ctx: &mut Context<Self>) {
+    fn store(&mut self, step: RegisterWrite, ctx: &mut Context<Self>) {
         self.kept.apply(step.clone());
         ctx.store(step);
     }
@@ -65,7 +65,7 @@ impl AbdInRounds {
         let own = self.kept.registers.get(&key).copied().unwrap_or_default();
         match *question {
             Question::Write(_, pair) if pair > own => {
-                self.store(Step::Holds(key, pair), ctx);
+                self.store(RegisterWrite::Holds(key, pair), ctx);
                 pair
             }
             _ => own,
@@ -96,7 +96,7 @@ impl Layer for AbdInRounds {
     type Implements = Registers<u64>;
     type Uses = FairLossLink<Packet>;
     type Timer = OpId;
-    type Stable = Kept;
+    type Stable = RegisterState;
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
@@ -109,7 +109,7 @@ impl Layer for AbdInRounds {
             RegisterOp::Get(key) => self.begin(op, true, Question::Look(key), ctx),
             RegisterOp::Set(key, value) => {
                 let number = self.kept.sets + 1;
-                self.store(Step::Sets(number), ctx);
+                self.store(RegisterWrite::Sets(number), ctx);
                 self.begin(op, false, Question::Write(key, (number, Some(value))), ctx);
             }
         }
@@ -140,14 +140,14 @@ impl Layer for AbdInRounds {
         ctx.set_timer(op, self.patience..self.patience + 1);
     }
 
-    fn on_recovery(fresh: Self, kept: Kept, _: &mut Context<Self>) -> Self {
+    fn on_recovery(fresh: Self, kept: RegisterState, _: &mut Context<Self>) -> Self {
         AbdInRounds { kept, ..fresh }
     }
 }
 
 /// The state on stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Kept {
+pub struct RegisterState {
     /// As the writer: the number of its sets.
     sets: u64,
     /// As a replica: the value of each register.
@@ -155,17 +155,17 @@ pub struct Kept {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Step {
+pub enum RegisterWrite {
     Sets(u64),
     Holds(Key, Pair),
 }
 
-impl Stable for Kept {
-    type Change = Step;
-    fn apply(&mut self, step: Step) {
+impl Stable for RegisterState {
+    type Change = RegisterWrite;
+    fn apply(&mut self, step: RegisterWrite) {
         match step {
-            Step::Sets(sets) => self.sets = sets,
-            Step::Holds(key, pair) => _ = self.registers.insert(key, pair),
+            RegisterWrite::Sets(sets) => self.sets = sets,
+            RegisterWrite::Holds(key, pair) => _ = self.registers.insert(key, pair),
         }
     }
 }

@@ -39,7 +39,7 @@ pub struct CommitByAsking {
     open: BTreeMap<Transaction, (BTreeSet<NodeId>, BTreeSet<NodeId>)>,
     /// As a participant: the writes and locks of transactions that have not ended.
     workspace: Workspace,
-    kept: Kept,
+    kept: CommitState,
 }
 
 /// The packets that a node waits for.
@@ -54,11 +54,11 @@ pub enum Timer {
 impl CommitByAsking {
     pub fn new(coordinator: NodeId, patience: Time) -> Self {
         let (begun, open) = (BTreeMap::new(), BTreeMap::new());
-        let (workspace, kept) = (Workspace::default(), Kept::default());
+        let (workspace, kept) = (Workspace::default(), CommitState::default());
         CommitByAsking { coordinator, patience, begun, open, workspace, kept }
     }
 
-    fn store(&mut self, step: Step, ctx: &mut Context<Self>) {
+    fn store(&mut self, step: CommitWrite, ctx: &mut Context<Self>) {
         self.kept.apply(step.clone());
         ctx.store(step);
     }
@@ -100,7 +100,7 @@ impl CommitByAsking {
     }
 
     fn decide(&mut self, tx: Transaction, outcome: Outcome, ctx: &mut Context<Self>) {
-        self.store(Step::Decided(tx, outcome), ctx);
+        self.store(CommitWrite::Decided(tx, outcome), ctx);
         ctx.indicate(CommitEvent::Decided(tx, outcome));
         ctx.cancel_timer(Timer::Votes(tx));
         let (participants, _) = self.open.remove(&tx).unwrap_or_default();
@@ -115,7 +115,7 @@ impl CommitByAsking {
             return;
         }
         if !self.kept.ready.contains_key(&tx) && self.workspace.can_commit(tx) {
-            self.store(Step::Ready(tx, self.workspace.writes(tx)), ctx);
+            self.store(CommitWrite::Ready(tx, self.workspace.writes(tx)), ctx);
             ctx.indicate(CommitEvent::Ready(tx));
         }
         self.vote(tx, ctx);
@@ -136,7 +136,7 @@ impl CommitByAsking {
         if !self.kept.ended.contains_key(&tx) {
             self.workspace.release(tx);
             ctx.cancel_timer(Timer::Word(tx));
-            self.store(Step::Ended(tx, outcome), ctx);
+            self.store(CommitWrite::Ended(tx, outcome), ctx);
             ctx.indicate(CommitEvent::Ended(tx, outcome));
         }
     }
@@ -146,7 +146,7 @@ impl Layer for CommitByAsking {
     type Implements = AtomicCommit;
     type Uses = FairLossLink<Packet>;
     type Timer = Timer;
-    type Stable = Kept;
+    type Stable = CommitState;
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
@@ -190,7 +190,7 @@ impl Layer for CommitByAsking {
 
     /// A participant asks for the outcome of each transaction that it is in doubt about. A
     /// coordinator waits until it is asked.
-    fn on_recovery(fresh: Self, kept: Kept, ctx: &mut Context<Self>) -> Self {
+    fn on_recovery(fresh: Self, kept: CommitState, ctx: &mut Context<Self>) -> Self {
         for (&tx, &outcome) in &kept.ended {
             ctx.indicate(CommitEvent::WasOver(tx, outcome));
         }
@@ -208,7 +208,7 @@ impl Layer for CommitByAsking {
 
 /// The state on stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Kept {
+pub struct CommitState {
     /// As the coordinator: its decisions.
     decided: BTreeMap<Transaction, Outcome>,
     /// As a participant: the writes of each transaction that it has voted yes on.
@@ -218,19 +218,19 @@ pub struct Kept {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Step {
+pub enum CommitWrite {
     Decided(Transaction, Outcome),
     Ready(Transaction, Vec<Write>),
     Ended(Transaction, Outcome),
 }
 
-impl Stable for Kept {
-    type Change = Step;
-    fn apply(&mut self, step: Step) {
+impl Stable for CommitState {
+    type Change = CommitWrite;
+    fn apply(&mut self, step: CommitWrite) {
         match step {
-            Step::Decided(tx, outcome) => _ = self.decided.insert(tx, outcome),
-            Step::Ready(tx, writes) => _ = self.ready.insert(tx, writes),
-            Step::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
+            CommitWrite::Decided(tx, outcome) => _ = self.decided.insert(tx, outcome),
+            CommitWrite::Ready(tx, writes) => _ = self.ready.insert(tx, writes),
+            CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
         }
     }
 }

@@ -31,18 +31,18 @@ pub struct CommitWithoutCoordinator {
     workspace: Workspace,
     /// The votes that this node knows.
     votes: BTreeMap<Transaction, BTreeMap<NodeId, bool>>,
-    kept: Kept,
+    kept: CommitState,
 }
 
 impl CommitWithoutCoordinator {
     /// Makes a node. The first argument is the coordinator, which this solution does not need.
     pub fn new(_: NodeId, patience: Time) -> Self {
         let (begun, votes) = (BTreeMap::new(), BTreeMap::new());
-        let (workspace, kept) = (Workspace::default(), Kept::default());
+        let (workspace, kept) = (Workspace::default(), CommitState::default());
         CommitWithoutCoordinator { patience, begun, workspace, votes, kept }
     }
 
-    fn store(&mut self, step: Step, ctx: &mut Context<Self>) {
+    fn store(&mut self, step: CommitWrite, ctx: &mut Context<Self>) {
         self.kept.apply(step.clone());
         ctx.store(step);
     }
@@ -59,7 +59,7 @@ impl CommitWithoutCoordinator {
         }
         let yes = self.workspace.can_commit(tx);
         let work = yes.then(|| self.workspace.writes(tx));
-        self.store(Step::Voted(tx, participants, work), ctx);
+        self.store(CommitWrite::Voted(tx, participants, work), ctx);
         if yes {
             ctx.indicate(CommitEvent::Ready(tx));
         }
@@ -96,7 +96,7 @@ impl CommitWithoutCoordinator {
     fn end(&mut self, tx: Transaction, outcome: Outcome, ctx: &mut Context<Self>) {
         if !self.kept.ended.contains_key(&tx) {
             self.workspace.release(tx);
-            self.store(Step::Ended(tx, outcome), ctx);
+            self.store(CommitWrite::Ended(tx, outcome), ctx);
             ctx.indicate(CommitEvent::Ended(tx, outcome));
         }
     }
@@ -107,7 +107,7 @@ impl Layer for CommitWithoutCoordinator {
     type Uses = FairLossLink<Packet>;
     /// Time to ask again for the votes on this transaction.
     type Timer = Transaction;
-    type Stable = Kept;
+    type Stable = CommitState;
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
@@ -150,7 +150,7 @@ impl Layer for CommitWithoutCoordinator {
     }
 
     /// Only the node's own votes are on stable storage, so it asks for the others again.
-    fn on_recovery(fresh: Self, kept: Kept, ctx: &mut Context<Self>) -> Self {
+    fn on_recovery(fresh: Self, kept: CommitState, ctx: &mut Context<Self>) -> Self {
         let mut node = CommitWithoutCoordinator { kept, ..fresh };
         let mut in_doubt = BTreeMap::new();
         for (tx, (_, work)) in node.kept.voted.clone() {
@@ -172,7 +172,7 @@ impl Layer for CommitWithoutCoordinator {
 
 /// The state on stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Kept {
+pub struct CommitState {
     /// The node's own votes: the participants, and the writes if it has voted yes.
     voted: BTreeMap<Transaction, (BTreeSet<NodeId>, Option<Vec<Write>>)>,
     /// The outcome of each transaction that has ended.
@@ -180,17 +180,19 @@ pub struct Kept {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Step {
+pub enum CommitWrite {
     Voted(Transaction, BTreeSet<NodeId>, Option<Vec<Write>>),
     Ended(Transaction, Outcome),
 }
 
-impl Stable for Kept {
-    type Change = Step;
-    fn apply(&mut self, step: Step) {
+impl Stable for CommitState {
+    type Change = CommitWrite;
+    fn apply(&mut self, step: CommitWrite) {
         match step {
-            Step::Voted(tx, participants, work) => _ = self.voted.insert(tx, (participants, work)),
-            Step::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
+            CommitWrite::Voted(tx, participants, work) => {
+                _ = self.voted.insert(tx, (participants, work))
+            }
+            CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
         }
     }
 }

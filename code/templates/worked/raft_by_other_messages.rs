@@ -79,7 +79,7 @@ pub enum Packet<M> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft<M> {
     /// The state that is also on stable storage. Only [`Raft::keep`] changes it.
-    kept: Kept<M>,
+    kept: RaftState<M>,
     role: Role,
     /// The leader of the current term, if known.
     leader: Option<NodeId>,
@@ -96,14 +96,14 @@ impl<M: Value> Raft<M> {
     /// Makes a node for a system of `n` nodes.
     pub fn new(n: u32) -> Self {
         let (sent, acked) = (PerNode::new(n, 0), PerNode::new(n, 0));
-        let (kept, votes) = (Kept::default(), BTreeSet::new());
+        let (kept, votes) = (RaftState::default(), BTreeSet::new());
         Raft { kept, role: Role::Follower, leader: None, votes, sent, acked }
     }
 
     /// Starts an election, because the leader has been silent or the last election has taken too
     /// long.
     fn start_election(&mut self, ctx: &mut Context<Self>) {
-        self.keep(Step::Vote(self.kept.term + 1, Some(ctx.me)), ctx);
+        self.keep(RaftWrite::Vote(self.kept.term + 1, Some(ctx.me)), ctx);
         (self.role, self.leader) = (Role::Candidate, None);
         self.votes = [ctx.me].into();
         let (term, length) = (self.kept.term, self.length());
@@ -126,7 +126,7 @@ impl<M: Value> Raft<M> {
         let free = self.kept.voted_for.is_none_or(|node| node == candidate);
         let granted = term == self.kept.term && free && (last_term, length) >= own;
         if granted && self.role != Role::Leader {
-            self.keep(Step::Vote(term, Some(candidate)), ctx);
+            self.keep(RaftWrite::Vote(term, Some(candidate)), ctx);
             ctx.set_timer(Timer::Election, ELECTION);
         }
         ctx.send(candidate, Packet::VoteResponse { term: self.kept.term, granted });
@@ -157,7 +157,7 @@ impl<M: Value> Raft<M> {
     /// Adopts the term of a packet if it is higher than the node's own.
     fn look_at_term(&mut self, term: Term, ctx: &mut Context<Self>) {
         if term > self.kept.term {
-            self.keep(Step::Vote(term, None), ctx);
+            self.keep(RaftWrite::Vote(term, None), ctx);
             if self.role == Role::Leader {
                 ctx.set_timer(Timer::Election, ELECTION);
             }
@@ -188,7 +188,7 @@ impl<M: Value> Raft<M> {
     /// At the leader: the node `from` forwards a message, perhaps not for the first time.
     fn on_forward(&mut self, from: NodeId, number: u64, msg: M, ctx: &mut Context<Self>) {
         if self.role == Role::Leader && number == self.next_number(from) {
-            self.keep(Step::Append(Entry { term: self.kept.term, from, number, msg }), ctx);
+            self.keep(RaftWrite::Append(Entry { term: self.kept.term, from, number, msg }), ctx);
             self.acked[ctx.me] = self.length();
             for follower in self.others(ctx.me) {
                 self.replicate(follower, ctx);
@@ -241,10 +241,10 @@ impl<M: Value> Raft<M> {
     fn append_entries(&mut self, prefix: u64, suffix: Vec<Entry<M>>, ctx: &mut Context<Self>) {
         for (at, entry) in (prefix..).zip(suffix) {
             if self.length() > at && self.kept.log[at as usize].term != entry.term {
-                self.keep(Step::Truncate(at), ctx);
+                self.keep(RaftWrite::Truncate(at), ctx);
             }
             if self.length() == at {
-                self.keep(Step::Append(entry), ctx);
+                self.keep(RaftWrite::Append(entry), ctx);
             }
         }
     }
@@ -288,7 +288,7 @@ impl<M: Value> Raft<M> {
     fn commit(&mut self, length: u64, ctx: &mut Context<Self>) {
         let before = self.kept.committed;
         if length > before {
-            self.keep(Step::Commit(length, ctx.me), ctx);
+            self.keep(RaftWrite::Commit(length, ctx.me), ctx);
             for entry in &self.kept.log[before as usize..length as usize] {
                 ctx.deliver(entry.from, entry.msg.clone());
             }
@@ -298,7 +298,7 @@ impl<M: Value> Raft<M> {
     // The template gives the functions that follow.
 
     /// Changes the state in memory and on stable storage alike.
-    fn keep(&mut self, step: Step<M>, ctx: &mut Context<Self>) {
+    fn keep(&mut self, step: RaftWrite<M>, ctx: &mut Context<Self>) {
         self.kept.apply(step.clone());
         ctx.store(step);
     }
@@ -338,7 +338,7 @@ impl<M: Value> Layer for Raft<M> {
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = FairLossLink<Packet<M>>;
     type Timer = Timer;
-    type Stable = Kept<M>;
+    type Stable = RaftState<M>;
     const MODEL: Model = Model {
         links: Links::FairLoss,
         nodes: Nodes::CrashRecovery,
@@ -354,7 +354,7 @@ impl<M: Value> Layer for Raft<M> {
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let last = self.kept.waiting.back().map(|(number, _)| number + 1);
         let number = last.unwrap_or_else(|| self.next_number(ctx.me));
-        self.keep(Step::Wait(number, msg), ctx);
+        self.keep(RaftWrite::Wait(number, msg), ctx);
         self.forward_waiting(ctx);
     }
 
@@ -382,7 +382,7 @@ impl<M: Value> Layer for Raft<M> {
     }
 
     /// The node recovers with its state on stable storage.
-    fn on_recovery(fresh: Self, kept: Kept<M>, ctx: &mut Context<Self>) -> Self {
+    fn on_recovery(fresh: Self, kept: RaftState<M>, ctx: &mut Context<Self>) -> Self {
         let mut node = Raft { kept, ..fresh };
         node.on_start(ctx);
         node
@@ -407,7 +407,7 @@ impl<M: Value> Layer for Raft<M> {
 
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Kept<M> {
+pub struct RaftState<M> {
     /// The highest term that this node has seen.
     term: Term,
     /// The node that it voted for in this term.
@@ -422,7 +422,7 @@ pub struct Kept<M> {
 
 /// A change of the state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Step<M> {
+pub enum RaftWrite<M> {
     /// The term, and the vote in it.
     Vote(Term, Option<NodeId>),
     /// The log gets one more entry.
@@ -435,31 +435,31 @@ pub enum Step<M> {
     Wait(u64, M),
 }
 
-impl<M> Default for Kept<M> {
+impl<M> Default for RaftState<M> {
     fn default() -> Self {
         let (log, waiting) = (Vec::new(), VecDeque::new());
-        Kept { term: 0, voted_for: None, log, committed: 0, waiting }
+        RaftState { term: 0, voted_for: None, log, committed: 0, waiting }
     }
 }
 
-impl<M: Value> Stable for Kept<M> {
-    type Change = Step<M>;
-    fn apply(&mut self, step: Step<M>) {
+impl<M: Value> Stable for RaftState<M> {
+    type Change = RaftWrite<M>;
+    fn apply(&mut self, step: RaftWrite<M>) {
         match step {
-            Step::Vote(term, candidate) => (self.term, self.voted_for) = (term, candidate),
-            Step::Append(entry) => self.log.push(entry),
-            Step::Truncate(length) => self.log.truncate(length as usize),
-            Step::Commit(length, me) => {
+            RaftWrite::Vote(term, candidate) => (self.term, self.voted_for) = (term, candidate),
+            RaftWrite::Append(entry) => self.log.push(entry),
+            RaftWrite::Truncate(length) => self.log.truncate(length as usize),
+            RaftWrite::Commit(length, me) => {
                 let own = self.log[..length as usize].iter().rev().find(|entry| entry.from == me);
                 let next = own.map_or(0, |entry| entry.number + 1);
                 self.waiting.retain(|(number, _)| *number >= next);
                 self.committed = length;
             }
-            Step::Wait(number, msg) => self.waiting.push_back((number, msg)),
+            RaftWrite::Wait(number, msg) => self.waiting.push_back((number, msg)),
         }
     }
     /// Its writes reach the disk one after the other.
-    fn tears(steps: &[&Step<M>]) -> Vec<u32> {
+    fn tears(steps: &[&RaftWrite<M>]) -> Vec<u32> {
         log_tears(steps)
     }
 }

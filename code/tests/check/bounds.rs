@@ -6,7 +6,7 @@ use distsys::layer::*;
 use distsys::node::names::{A, B};
 use distsys::sim::What;
 use distsys::sim::clock::LocalClock;
-use tests::toys::puppet::{Do, Puppet, Told};
+use tests::toys::puppet::{Do, Puppet, PuppetEvent};
 use tests::toys::vote::{Bug, Vote};
 
 /// Returns the number of situations within these bounds, and the bounds that cut the search off.
@@ -78,7 +78,7 @@ const CLOCK: LocalClock = LocalClock { offset: 7, drift_ppm: 0, uncertainty: 3 }
 
 /// Returns whether the application was told at this time what the clock reads then.
 fn is_told(now: &Situation<Puppet>, at: Time) -> bool {
-    let told = Told::Clock(CLOCK.read(at));
+    let told = PuppetEvent::Clock(CLOCK.read(at));
     let is_it =
         |what: &What<_>| matches!(what, What::Deliver { indication } if *indication == told);
     now.seen.records.iter().any(|record| record.at == at && is_it(&record.what))

@@ -21,7 +21,7 @@ use stateright::Model as _;
 use std::fmt::Debug;
 use tests::mutants::thorough;
 use tests::toys::endless::{Echo, Insistent};
-use toys::{Broken, Bug, Gossip, Once};
+use toys::{Broken, Bug, Gossip, SendOnce};
 
 pub(crate) type FifoStack = Stack<Fifo<char>, Retransmit<(char, SeqNo)>>;
 pub(crate) type DurableStack = Stack<DurableFifo<char>, Retransmit<durable::Packet<char>>>;
@@ -243,7 +243,7 @@ fn mutants_of_the_fifo_link_die_in_the_exhaustive_search() {
 #[test]
 fn sending_just_once_is_enough_on_reliable_links_only() {
     let once = |packets| {
-        let mut system = Explored::new(vec![Fifo::new(2).over(Once); 2]);
+        let mut system = Explored::new(vec![Fifo::new(2).over(SendOnce); 2]);
         system.packets = packets;
         with_fifo_guarantees(sending(sending(system, A, B, "xy"), B, A, "u"))
     };
@@ -312,7 +312,7 @@ fn checker_and_simulator_agree_step_by_step() {
     conform(&both(Boundary::AtMostOnce), 3_000);
     conform(&both(Boundary::AtLeastOnce), 3_000);
     let mut once =
-        sending(Explored::new(vec![Fifo::new(2).over(Once); 2]), A, B, "xyz").crashing(B, 2);
+        sending(Explored::new(vec![Fifo::new(2).over(SendOnce); 2]), A, B, "xyz").crashing(B, 2);
     once.packets = Packets::Reliable;
     conform(&once, 1_000);
     let gossip = Explored::new(vec![Gossip::new(3, 4); 3]);

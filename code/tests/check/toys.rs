@@ -88,7 +88,7 @@ pub(crate) enum Remember {
     /// A rumour was heard.
     Heard(u32),
     /// A rumour was told.
-    Told,
+    PuppetEvent,
 }
 
 impl Stable for Memory {
@@ -98,7 +98,7 @@ impl Stable for Memory {
             Remember::Heard(rumour) => {
                 self.rumours.insert(rumour);
             }
-            Remember::Told => self.told += 1,
+            Remember::PuppetEvent => self.told += 1,
         }
     }
 }
@@ -137,7 +137,7 @@ impl Gossip {
             let other = NodeId((ctx.me.0 + 1 + ctx.choose(self.nodes - 1)) % self.nodes);
             let rumour = rumours[ctx.choose(rumours.len() as u32) as usize];
             ctx.send(other, rumour);
-            self.remember(Remember::Told, ctx);
+            self.remember(Remember::PuppetEvent, ctx);
             ctx.set_timer(Tell, MILLIS..20 * MILLIS);
         }
     }
@@ -182,9 +182,9 @@ impl Rename for Tell {}
 
 /// Link that sends every message just once, so that lost messages stay lost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Once;
+pub(crate) struct SendOnce;
 
-impl Layer for Once {
+impl Layer for SendOnce {
     type Implements = ReliableLink<(char, SeqNo)>;
     type Uses = FairLossLink<(char, SeqNo)>;
     type Timer = NoTimer;

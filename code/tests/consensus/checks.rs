@@ -12,10 +12,10 @@ use distsys::spec::{consensus, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
 use tests::golden;
 
-type Told<M> =
+type FifoStack<M> =
     Stack<Fifo<M>, Stack<NobodyCrashes<(M, u64)>, Stack<Direct<(M, u64)>, link::Direct<(M, u64)>>>>;
 
-fn told<M: Value>(n: u32) -> Told<M> {
+fn told<M: Value>(n: u32) -> FifoStack<M> {
     Fifo::new(n).over(NobodyCrashes::new().over(Direct::new(n).over(link::Direct::new())))
 }
 

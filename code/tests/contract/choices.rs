@@ -5,7 +5,7 @@ use distsys::node::names::A;
 use distsys::sim::step::{Event, step};
 use distsys::sim::{EventId, Script, What, World};
 use std::collections::{BTreeSet, VecDeque};
-use tests::toys::puppet::{Do, Puppet, Told, told};
+use tests::toys::puppet::{Do, Puppet, PuppetEvent, told};
 
 /// Lets a puppet throw coins with these choices. Returns the answers that it indicated and the choices afterwards.
 fn throw_coins(choices: Choices) -> (Vec<u32>, Choices) {
@@ -13,7 +13,7 @@ fn throw_coins(choices: Choices) -> (Vec<u32>, Choices) {
     let mut env = Env::new(A, Reading::default(), choices);
     step(&mut puppet, Event::Request(vec![Do::ThrowCoins]), &mut env, &mut effects);
     let told = effects.into_iter().map(|effect| match effect {
-        Effect::Indicate(Told::Chose(answer)) => answer,
+        Effect::Indicate(PuppetEvent::Chose(answer)) => answer,
         other => panic!("a puppet that throws coins only says what came: {other:?}"),
     });
     (told.collect(), env.choices)
@@ -77,7 +77,7 @@ fn the_trace_tells_what_was_chosen() {
         _ => None,
     });
     let made = told(&world, A).into_iter().map(|(_, told)| match told {
-        Told::Chose(answer) => answer,
+        PuppetEvent::Chose(answer) => answer,
         other => panic!("{other:?}"),
     });
     assert_eq!(recorded.collect::<Vec<_>>(), made.collect::<Vec<_>>());

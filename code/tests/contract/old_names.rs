@@ -31,6 +31,7 @@ fn old_names_go_on_working() {
     assert_ne!(Step::Send { to: B, msg: "m" }, Step::Local);
     let _ = (Part::default(), None::<Stored>, None::<spec::Violation>);
     let _ = runs::by_hand::ByHand::<link::Direct<u64>>::strike;
+    let _ = runs::by_hand::ByHand::<link::Direct<u64>>::under_way;
     // Used by the tests in projects created by `cargo book new`.
     assert_eq!(zoo::twins_of("fifo-link").len(), zoo::mutants_of("fifo-link").len());
 }

@@ -1,6 +1,6 @@
 //! Texts: every order of small histories, fractions, and positions.
 
-use distsys::crdt::fugue::Change;
+use distsys::crdt::fugue::TreeChange;
 use distsys::crdt::{Fraction, Fugue, Indexed, text};
 use distsys::node::NodeId;
 use distsys::node::names::{A, B};
@@ -116,7 +116,7 @@ struct Typing {
     /// For each node, the number of changes from every node that it has applied.
     known: Vec<Vec<usize>>,
     /// For each node, its changes, each with the `known` counts that it depends on.
-    made: Vec<Vec<(Vec<usize>, Change)>>,
+    made: Vec<Vec<(Vec<usize>, TreeChange)>>,
 }
 
 impl Typing {

@@ -9,7 +9,7 @@ use distsys::node::names::{A, B, C};
 use distsys::sim::trace::{Text, Trace, What};
 
 #[test]
-fn the_transcript_tells_what_was_held_back_and_for_what() {
+fn the_transcript_tells_what_was_buffered_and_for_what() {
     let told = transcript(&fifo(), &whole());
     let told: Vec<&str> = told.iter().map(|sentence| sentence.text.as_str()).collect();
     assert_eq!(
@@ -28,13 +28,13 @@ fn the_transcript_tells_what_was_held_back_and_for_what() {
 }
 
 #[test]
-fn what_a_recovery_delivers_was_not_held_back() {
+fn what_a_recovery_delivers_was_not_buffered() {
     let told = transcript(&crash(), &whole());
     assert!(told.iter().any(|sentence| sentence.text == "18 ms: B delivers m1"), "{told:#?}");
 }
 
 #[test]
-fn what_a_crash_wiped_out_was_not_held_back() {
+fn what_a_crash_wiped_out_was_not_buffered() {
     let mut pen = Pen::new(2);
     let m2 = pen.send(0, A, B, "(\"m2\", 1)");
     pen.receive(1, m2);

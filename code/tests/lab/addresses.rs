@@ -93,7 +93,7 @@ fn whatever_an_address_holds_the_page_is_answered() {
         let states = [
             first.clone(),
             after(chapter, first.clone(), &[Action::TakeOver(Some(6)), Action::Rest]),
-            after(chapter, first, &[Action::Beside(Some(lab.subject.to_string()))]),
+            after(chapter, first, &[Action::Beside(Some(lab.scenario.to_string()))]),
         ];
         let texts = states.map(|state| serde_json::to_string(&state).expect("plain data"));
         for number in 0..tries {

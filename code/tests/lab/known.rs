@@ -18,7 +18,7 @@ fn a_counterexample_is_stored_for_every_bug() {
     for (chapter, lab) in labs() {
         for (topic, _) in chapter.zoo.map_or(&[][..], |zoo| zoo.topics) {
             for (mutant, run) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
-                if mutant.scenario != lab.subject {
+                if mutant.scenario != lab.scenario {
                     continue;
                 }
                 let run_in_words = serde_json::to_string(&run).expect("a run is plain data");

@@ -229,14 +229,14 @@ fn a_small_module_has_the_scenario_of_every_lab() {
         let [small, whole] = [chapter.without_zoo(), *chapter].map(|chapter| {
             let shown = move || {
                 let view = State::of(lab).view("x", &chapter).expect("it can be shown");
-                let subject = chapter.subject(lab.subject).expect("it has the scenario");
-                (subject.title, serde_json::to_string(&view).expect("JSON"))
+                let scenario = chapter.scenario(lab.scenario).expect("it has the scenario");
+                (scenario.title, serde_json::to_string(&view).expect("JSON"))
             };
             // Each thread remembers its own runs, so both chapters play.
             std::thread::scope(|scope| scope.spawn(shown).join().expect("no panic"))
         });
         assert_eq!(small, whole, "{}", lab.name);
-        let rivals = lab.rivals.iter().filter(|name| chapter.subject(name).is_err());
+        let rivals = lab.rivals.iter().filter(|name| chapter.scenario(name).is_err());
         assert_eq!(rivals.count(), 0, "{} has unknown rivals", lab.name);
     }
 }

@@ -1,6 +1,6 @@
 //! The whole stack, in scripts, random runs and mutants.
 
-use distsys::clock::{Correction, Told};
+use distsys::clock::{ClockReport, Correction};
 use distsys::clock::{Discipline, Ntp, ReadClock};
 use distsys::layer::Layer;
 use distsys::node::names::{A, B, C, D};
@@ -19,7 +19,7 @@ const S: i64 = SECONDS as i64;
 
 /// A asks three servers on a calm network and reads its clock at these times. `wrong` has the nodes
 /// whose clocks are wrong, with offset and drift. Returns A's indications and the trace.
-fn told(wrong: &[(NodeId, i64, i32)], reads: &[Time]) -> (Vec<Told>, Trace<Node>) {
+fn told(wrong: &[(NodeId, i64, i32)], reads: &[Time]) -> (Vec<ClockReport>, Trace<Node>) {
     let client = Discipline::new().over(Ntp::new(vec![B, C, D], 2));
     let server = Discipline::new().over(Ntp::new(vec![], 1));
     let nodes = vec![client, server.clone(), server.clone(), server];
@@ -37,13 +37,13 @@ fn told(wrong: &[(NodeId, i64, i32)], reads: &[Time]) -> (Vec<Told>, Trace<Node>
         What::Deliver { indication } => Some(*indication),
         _ => None,
     });
-    (told.filter(|told| !matches!(told, Told::Estimate(_))).collect(), trace)
+    (told.filter(|told| !matches!(told, ClockReport::Estimate(_))).collect(), trace)
 }
 
 /// Returns the error of a time of day that was read at `at`, and the bound that the node gave for
 /// it.
-fn error(told: Told, at: Time) -> (i64, Option<Time>) {
-    let Told::Clocks { time_of_day, error, .. } = told else { panic!("{told:?}") };
+fn error(told: ClockReport, at: Time) -> (i64, Option<Time>) {
+    let ClockReport::Clocks { time_of_day, error, .. } = told else { panic!("{told:?}") };
     (time_of_day as i64 - (EPOCH + at) as i64, error)
 }
 
@@ -51,7 +51,7 @@ fn error(told: Told, at: Time) -> (i64, Option<Time>) {
 fn a_clock_that_is_3_s_behind_is_stepped_at_once() {
     let (told, _) = told(&[(A, -3 * S, 0)], &[MILLIS, SECONDS]);
     assert_eq!(error(told[0], MILLIS), (-3 * S, None));
-    assert_eq!(told[1], Told::Corrected { skew: 3 * S, correction: Correction::Step });
+    assert_eq!(told[1], ClockReport::Corrected { skew: 3 * S, correction: Correction::Step });
     let (off, known) = error(told[2], SECONDS);
     assert_eq!(off, 0);
     assert!(known.unwrap() < 11 * MILLIS, "half of 20 ms, and a little drift");
@@ -61,8 +61,8 @@ fn a_clock_that_is_3_s_behind_is_stepped_at_once() {
 fn a_clock_that_is_100_ms_ahead_is_slewed_within_200_s() {
     let reads = [SECONDS, 100 * SECONDS, 300 * SECONDS];
     let (told, _) = told(&[(A, 100 * MS, 0)], &reads);
-    assert_eq!(told[0], Told::Corrected { skew: -100 * MS, correction: Correction::Slew });
-    let clocks = told.iter().filter(|it| matches!(it, Told::Clocks { .. }));
+    assert_eq!(told[0], ClockReport::Corrected { skew: -100 * MS, correction: Correction::Slew });
+    let clocks = told.iter().filter(|it| matches!(it, ClockReport::Clocks { .. }));
     let off: Vec<i64> = clocks.zip(reads).map(|(&told, at)| error(told, at).0 / MS).collect();
     assert_eq!(off, [99, 50, 0]);
 }
@@ -71,7 +71,10 @@ fn a_clock_that_is_100_ms_ahead_is_slewed_within_200_s() {
 fn a_clock_that_is_1000_s_off_is_left_to_a_human() {
     for offset in [1_000 * S, -1_000 * S] {
         let (told, _) = told(&[(A, offset, 0)], &[10 * SECONDS]);
-        assert_eq!(told[0], Told::Corrected { skew: -offset, correction: Correction::Panic });
+        assert_eq!(
+            told[0],
+            ClockReport::Corrected { skew: -offset, correction: Correction::Panic }
+        );
         assert_eq!(error(told[1], 10 * SECONDS), (offset, None));
     }
 }
@@ -79,18 +82,21 @@ fn a_clock_that_is_1000_s_off_is_left_to_a_human() {
 #[test]
 fn one_wrong_server_of_three_is_outvoted_and_two_are_not() {
     let (one, _) = told(&[(C, 7 * S, 0)], &[SECONDS]);
-    assert_eq!(one[0], Told::Corrected { skew: 0, correction: Correction::Slew });
+    assert_eq!(one[0], ClockReport::Corrected { skew: 0, correction: Correction::Slew });
     let (two, _) = told(&[(C, 7 * S, 0), (D, 7 * S, 0)], &[SECONDS]);
-    assert_eq!(two[0], Told::Corrected { skew: 7 * S, correction: Correction::Step });
+    assert_eq!(two[0], ClockReport::Corrected { skew: 7 * S, correction: Correction::Step });
     let (apart, _) = told(&[(B, 7 * S, 0), (D, -7 * S, 0)], &[3 * SECONDS]);
-    assert!(matches!(apart[0], Told::Clocks { error: None, .. }), "nobody agrees: {apart:?}");
+    assert!(
+        matches!(apart[0], ClockReport::Clocks { error: None, .. }),
+        "nobody agrees: {apart:?}"
+    );
 }
 
 #[test]
 fn two_days_with_a_time_server_leave_a_few_milliseconds() {
     let reads: Vec<Time> = (1..200).map(|read| read * 900 * SECONDS).collect();
     let (told, _) = told(&[(A, 300 * MS, 50)], &reads);
-    let clocks = told.iter().filter(|it| matches!(it, Told::Clocks { .. }));
+    let clocks = told.iter().filter(|it| matches!(it, ClockReport::Clocks { .. }));
     for (&told, at) in clocks.zip(reads) {
         let (off, known) = error(told, at);
         assert!(off.unsigned_abs() <= known.unwrap() && off.unsigned_abs() < 5 * MILLIS, "{off}");
@@ -130,7 +136,7 @@ fn the_clock_keeps_its_guarantees_in_every_small_change_of_a_calm_run() {
 }
 
 /// Returns the trace with changed indications.
-fn changed(trace: &Trace<Node>, change: impl Fn(&mut Told)) -> Trace<Node> {
+fn changed(trace: &Trace<Node>, change: impl Fn(&mut ClockReport)) -> Trace<Node> {
     let mut trace = trace.clone();
     for record in &mut trace.records {
         if let What::Deliver { indication } = &mut record.what {
@@ -145,7 +151,7 @@ fn the_bounds_of_the_properties_are_tight() {
     let (_, trace) = told(&[(A, -80 * MS, 0)], &[SECONDS, 2 * SECONDS]);
     let at_most = |late: Time| {
         changed(&trace, |told| {
-            if let Told::Estimate(estimate) = told {
+            if let ClockReport::Estimate(estimate) = told {
                 estimate.time += late;
             }
         })
@@ -155,7 +161,7 @@ fn the_bounds_of_the_properties_are_tight() {
     assert!(clock_sync::half_the_delay(&at_most(10 * MILLIS + 5_000)).is_err());
     let jump = |by: Time| {
         changed(&trace, |told| {
-            if let Told::Clocks { monotonic, .. } = told
+            if let ClockReport::Clocks { monotonic, .. } = told
                 && *monotonic > 3 * SECONDS / 2
             {
                 *monotonic += by;

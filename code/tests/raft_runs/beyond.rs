@@ -107,10 +107,10 @@ fn elect_if_asked(run: &mut Run) {
     let leads = |run: &Run| logs(run)[0].role.as_deref() == Some("leader");
     while !leads(run) && (run.pass(A, B).unwrap() | run.pass(B, A).unwrap()) {}
     assert!(leads(run));
-    while run.under_way(A, B).len() > 1 {
+    while run.in_flight(A, B).len() > 1 {
         run.pass(A, B).unwrap();
     }
-    while run.under_way(A, C).len() > 1 {
+    while run.in_flight(A, C).len() > 1 {
         run.pass(A, C).unwrap();
     }
     run.lose(B, A).unwrap();

@@ -5,7 +5,7 @@ use distsys::draw::logs::{Log, figure};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::node::names::{A, B, C, D};
 use distsys::raft::{Extended, Options};
-use distsys::service::{Change, LogCall, LogEvent, OpId};
+use distsys::service::{LogCall, LogEvent, MemberChange, OpId};
 use distsys::sim::{EventId, Fault, Script, What, World};
 use distsys::spec::replicated_log;
 use tests::golden;
@@ -126,8 +126,8 @@ fn with_snapshots_the_log_does_not_grow() {
 fn members_come_and_go_one_at_a_time() {
     let mut world = world(vec![Node::new(4).with_members([A, B, C]); 4]);
     // Both changes are requested at once, and the second waits for the first.
-    world.request_at(SECONDS, B, LogCall::Change(Change::Add(D)));
-    world.request_at(SECONDS, B, LogCall::Change(Change::Remove(A)));
+    world.request_at(SECONDS, B, LogCall::Change(MemberChange::Add(D)));
+    world.request_at(SECONDS, B, LogCall::Change(MemberChange::Remove(A)));
     world.request_at(4 * SECONDS, D, LogCall::Append("m"));
     world.run_until(6 * SECONDS).unwrap();
     let members = |nodes: &[NodeId]| LogEvent::Members(nodes.iter().copied().collect());

@@ -15,9 +15,9 @@ use distsys::spec::{replicated_database, replicated_state};
 use distsys::stack::Stack;
 
 type Reliable<M> = Stack<NobodyCrashes<M>, Stack<Direct<M>, link::Direct<M>>>;
-type Told<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
+type FifoStack<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
 
-fn told<M: Value>(n: u32) -> Told<M> {
+fn told<M: Value>(n: u32) -> FifoStack<M> {
     Fifo::new(n).over(NobodyCrashes::new().over(Direct::new(n).over(link::Direct::new())))
 }
 

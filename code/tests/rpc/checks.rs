@@ -12,7 +12,7 @@ use distsys::stack::Stack;
 
 type Calls = RemoteCall<String, u64>;
 type Plain = Stack<Stub<Till, Typed>, Rpc<String, u64>>;
-type Once<D> = Stack<Stub<Till, Typed>, Stack<D, Rpc<String, u64>>>;
+type Deduplicated<D> = Stack<Stub<Till, Typed>, Stack<D, Rpc<String, u64>>>;
 
 /// Returns a system in which A calls B once with each of these words.
 fn calling<N: Explorable<Implements = Calls>>(node: N, words: &[&str]) -> Explored<N> {
@@ -31,7 +31,7 @@ fn with_guarantees<N: Explorable<Implements = Calls>>(system: Explored<N>) -> Ex
         .sometimes("all answered", |all, now| results(now) == all.requests.len())
 }
 
-fn once<D>(dedup: D, words: &[&str]) -> Explored<Once<D>>
+fn once<D>(dedup: D, words: &[&str]) -> Explored<Deduplicated<D>>
 where
     D: Layer<Implements = AtMostOnce<String, u64>, Uses = RequestResponse<String, u64>, Timer: Ord>,
 {
@@ -106,9 +106,9 @@ fn a_call_is_executed_at_most_once_whoever_crashes() {
 fn steps_to_break<D>(dedup: &D, words: &[&str], crashing: NodeId, guarantee: &'static str) -> usize
 where
     D: Layer<Implements = AtMostOnce<String, u64>, Uses = RequestResponse<String, u64>, Timer: Ord>,
-    Explored<Once<D>>: Send + Sync,
-    Situation<Once<D>>: Send + Sync,
-    Once<D>: Explorable<Implements = Calls>,
+    Explored<Deduplicated<D>>: Send + Sync,
+    Situation<Deduplicated<D>>: Send + Sync,
+    Deduplicated<D>: Explorable<Implements = Calls>,
 {
     let system = || once(dedup.clone(), words).crashing(crashing, 1);
     let run = system().shortest(guarantee).expect("the checker finds a run that breaks it");

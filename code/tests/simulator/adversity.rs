@@ -10,7 +10,7 @@ use distsys::sim::trace::{Loss, Undone};
 use distsys::sim::{
     EventId, Fate, Fault, Forgery, Forging, Network, Rate, Script, Synchrony, What, World,
 };
-use tests::toys::puppet::{Do, Log, Puppet, Told, said, told};
+use tests::toys::puppet::{Do, Log, Puppet, PuppetEvent, said, told};
 
 /// Tampers with a packet: adds a multiple of 1,000 to its numbers, which are below 1,000.
 #[expect(clippy::ptr_arg, reason = "a packet of puppets is a `Vec`")]
@@ -243,7 +243,7 @@ fn a_slow_node_is_slow_in_all_it_does_and_then_is_not() {
     world.run().expect("ends");
     let delays: Vec<Time> = delays(&world).into_values().map(|delay| delay / MILLIS).collect();
     assert_eq!(delays, [10, 60, 10, 10, 60], "A>B three times, A>C, B>C");
-    let rang = told(&world, B).into_iter().find(|(_, it)| matches!(it, Told::Rang(..)));
+    let rang = told(&world, B).into_iter().find(|(_, it)| matches!(it, PuppetEvent::Rang(..)));
     assert_eq!(rang.map(|(at, _)| at), Some(72 * MILLIS));
 }
 
@@ -260,7 +260,7 @@ fn a_clock_is_wrong_from_the_start_and_steps() {
     let readings: Vec<_> = told(&world, A)
         .into_iter()
         .map(|(_, told)| match told {
-            Told::Clock(reading) => {
+            PuppetEvent::Clock(reading) => {
                 (reading.monotonic / MILLIS, (reading.earliest - EPOCH) / MILLIS)
             }
             other => panic!("{other:?}"),
@@ -319,7 +319,7 @@ fn a_clock_that_is_behind_runs_all_the_same() {
     let behind: Vec<_> = told(&world, A)
         .into_iter()
         .map(|(at, told)| match told {
-            Told::Clock(reading) => (EPOCH + at - reading.latest) / MILLIS,
+            PuppetEvent::Clock(reading) => (EPOCH + at - reading.latest) / MILLIS,
             other => panic!("{other:?}"),
         })
         .collect();

@@ -48,7 +48,7 @@ fn a_partition_is_a_cut_in_both_directions() {
 }
 
 #[test]
-fn what_was_under_way_when_a_cut_begins_still_arrives() {
+fn what_was_in_flight_when_a_cut_begins_still_arrives() {
     assert_eq!(heard(vec![(1, cut(A, B))]).1, [0]);
 }
 

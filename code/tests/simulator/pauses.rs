@@ -6,7 +6,7 @@ use distsys::node::names::{A, B};
 use distsys::sim::clock::EPOCH;
 use distsys::sim::trace::Loss;
 use distsys::sim::{Fault, What, World};
-use tests::toys::puppet::{Do, Puppet, Told, said, told};
+use tests::toys::puppet::{Do, Puppet, PuppetEvent, said, told};
 
 /// B sets a timer for 30 ms, receives a request at 20 ms, and packets at 15 and 25 ms. It is paused from 10 ms on.
 fn paused() -> World<Puppet> {
@@ -30,7 +30,12 @@ fn nothing_is_noticed_until_the_node_goes_on_and_then_all_in_order() {
     world.run().expect("ends");
     let time_of_day = EPOCH + ms(50);
     let reading = Reading { monotonic: ms(50), earliest: time_of_day, latest: time_of_day };
-    let expected = [Told::Said(1), Told::Said(2), Told::Said(3), Told::Rang("bell", reading)];
+    let expected = [
+        PuppetEvent::Said(1),
+        PuppetEvent::Said(2),
+        PuppetEvent::Said(3),
+        PuppetEvent::Rang("bell", reading),
+    ];
     assert_eq!(told(&world, B), expected.map(|told| (ms(50), told)));
 }
 
@@ -82,7 +87,7 @@ fn a_crash_during_a_pause_loses_what_came_during_it_and_ends_it() {
     world.fault_at(ms(70), Fault::Resume(B));
     world.request_at(ms(80), B, vec![Do::Say(4)]);
     world.run().expect("ends");
-    assert_eq!(told(&world, B), [(ms(80), Told::Said(4))]);
+    assert_eq!(told(&world, B), [(ms(80), PuppetEvent::Said(4))]);
     assert_eq!(losses(&world), [1, 2].map(|ordinal| (packet(A, B, ordinal), Loss::Down)));
     let resumed = world.trace().records.into_iter().any(|record| record.what == What::Resume);
     assert!(!resumed, "there was no pause left to end");

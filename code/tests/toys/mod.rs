@@ -13,5 +13,5 @@ pub mod vote;
 
 pub use chatter::Chatter;
 pub use pass::Pass;
-pub use puppet::{Do, Puppet, Told};
+pub use puppet::{Do, Puppet, PuppetEvent};
 pub use reactor::Reactor;

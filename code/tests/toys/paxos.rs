@@ -70,12 +70,12 @@ pub enum Message {
 pub struct Operations;
 impl Service for Operations {
     type Request = Never;
-    type Indication = Told;
+    type Indication = OperationEvent;
 }
 
 /// Beginning or end of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Told {
+pub enum OperationEvent {
     /// The client begins to write this value.
     Writes(char),
     /// The write has returned.
@@ -207,19 +207,19 @@ impl Client {
     fn on_start(&mut self, ctx: &mut Context<Paxos>) {
         let value = char::from(b'A' + (ctx.me.0 - self.servers) as u8);
         self.ask(|request| Message::Put(request, value), ctx);
-        self.tell(Told::Writes(value), ctx);
+        self.tell(OperationEvent::Writes(value), ctx);
     }
     fn on_receive(&mut self, msg: Message, ctx: &mut Context<Paxos>) {
         match msg {
             Message::PutOk(request) if self.awaiting == Some(request) => {
-                self.tell(Told::Written, ctx);
+                self.tell(OperationEvent::Written, ctx);
                 self.ask(Message::Get, ctx);
-                self.tell(Told::Reads, ctx);
+                self.tell(OperationEvent::Reads, ctx);
             }
             Message::GetOk(request, value) if self.awaiting == Some(request) => {
                 self.awaiting = None;
                 self.operations += 1;
-                self.tell(Told::Read(value), ctx);
+                self.tell(OperationEvent::Read(value), ctx);
             }
             _ => {}
         }
@@ -232,7 +232,7 @@ impl Client {
         self.awaiting = Some(request);
         ctx.send(server, message(request));
     }
-    fn tell(&self, told: Told, ctx: &mut Context<Paxos>) {
+    fn tell(&self, told: OperationEvent, ctx: &mut Context<Paxos>) {
         if self.is_recorded {
             ctx.indicate(told);
         }
@@ -256,16 +256,16 @@ pub fn is_linearizable(trace: &Trace<Paxos>) -> bool {
         let What::Deliver { indication } = record.what else { continue };
         let new = |written| Operation { written, read: None, began: place, ended: None };
         match indication {
-            Told::Writes(value) => {
+            OperationEvent::Writes(value) => {
                 operations.insert((record.node, true), new(Some(value)));
             }
-            Told::Reads => {
+            OperationEvent::Reads => {
                 operations.insert((record.node, false), new(None));
             }
-            Told::Written => {
+            OperationEvent::Written => {
                 operations.entry((record.node, true)).and_modify(|op| op.ended = Some(place));
             }
-            Told::Read(value) => {
+            OperationEvent::Read(value) => {
                 operations.entry((record.node, false)).and_modify(|op| {
                     (op.ended, op.read) = (Some(place), Some(value));
                 });

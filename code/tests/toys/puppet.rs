@@ -33,7 +33,7 @@ pub enum Do {
 
 /// Message of a puppet to the application.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Told {
+pub enum PuppetEvent {
     /// A number from [`Do::Say`].
     Said(u32),
     /// The timer with this name expired at this reading of the clock.
@@ -49,7 +49,7 @@ pub enum Told {
 pub struct Strings;
 impl Service for Strings {
     type Request = Vec<Do>;
-    type Indication = Told;
+    type Indication = PuppetEvent;
 }
 
 /// Node that follows the instructions of the application and of packets.
@@ -87,7 +87,7 @@ impl Puppet {
         for act in acts {
             match act {
                 Do::Send(to, acts) => ctx.send(to, acts),
-                Do::Say(number) => ctx.indicate(Told::Said(number)),
+                Do::Say(number) => ctx.indicate(PuppetEvent::Said(number)),
                 Do::Store(number) => {
                     self.memory.push(number);
                     ctx.store(number);
@@ -95,12 +95,12 @@ impl Puppet {
                 Do::Note(number) => self.memory.push(number),
                 Do::Set(timer, from, to) => ctx.set_timer(timer, from..to),
                 Do::Cancel(timer) => ctx.cancel_timer(timer),
-                Do::ReadClock => ctx.indicate(Told::Clock(ctx.clock())),
+                Do::ReadClock => ctx.indicate(PuppetEvent::Clock(ctx.clock())),
                 Do::Lead(term) => self.leads = term,
                 Do::Choose(bound) => choose(bound, ctx),
                 Do::ThrowCoins => {
                     let coins = ctx.choose(3);
-                    ctx.indicate(Told::Chose(coins));
+                    ctx.indicate(PuppetEvent::Chose(coins));
                     (0..coins).for_each(|_| choose(2, ctx));
                 }
             }
@@ -110,7 +110,7 @@ impl Puppet {
 
 fn choose(bound: u32, ctx: &mut Context<Puppet>) {
     let answer = ctx.choose(bound);
-    ctx.indicate(Told::Chose(answer));
+    ctx.indicate(PuppetEvent::Chose(answer));
 }
 
 impl Layer for Puppet {
@@ -128,7 +128,7 @@ impl Layer for Puppet {
         self.perform(packet.msg, ctx);
     }
     fn on_timeout(&mut self, timer: &'static str, ctx: &mut Context<Self>) {
-        ctx.indicate(Told::Rang(timer, ctx.clock()));
+        ctx.indicate(PuppetEvent::Rang(timer, ctx.clock()));
     }
     fn on_recovery(fresh: Self, stable: Log, _: &mut Context<Self>) -> Self {
         Puppet { memory: stable.0, ..fresh }
@@ -143,7 +143,7 @@ impl Layer for Puppet {
 }
 
 /// Returns all messages of the puppet at `node` to the application, with their true times.
-pub fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, Told)> {
+pub fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, PuppetEvent)> {
     let records = world.trace().records.into_iter().filter(|record| record.node == node);
     records
         .filter_map(|record| match record.what {
@@ -156,6 +156,8 @@ pub fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, Told)> {
 /// Returns the numbers from [`Do::Say`] that the puppet at `node` told the application.
 pub fn said(world: &World<Puppet>, node: NodeId) -> Vec<u32> {
     let told = told(world, node).into_iter();
-    told.filter_map(|(_, told)| if let Told::Said(number) = told { Some(number) } else { None })
-        .collect()
+    told.filter_map(
+        |(_, told)| if let PuppetEvent::Said(number) = told { Some(number) } else { None },
+    )
+    .collect()
 }

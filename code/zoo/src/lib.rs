@@ -2,7 +2,7 @@
 //!
 //! A mutant is a patch ([`Mutant`]): a text that stands once in an algorithm, and what stands there
 //! instead. The build script makes the patched modules; a patch that fits nowhere or twice is left out, and
-//! [says so](Twin::misfit). The mutants of a module share one copy of it, whose functions ask which of them is
+//! [says so](Mutant::misfit). The mutants of a module share one copy of it, whose functions ask which of them is
 //! [`acting`].
 
 extern crate self as zoo;
@@ -121,7 +121,7 @@ impl Mutant {
         self.hunt_from(0, seeds)
     }
 
-    /// As [`hunt`](Twin::hunt), with so many seeds from this one on.
+    /// As [`hunt`](Mutant::hunt), with so many seeds from this one on.
     pub fn hunt_from(&self, first: u64, seeds: u64) -> Result<Option<(Run, Report)>, String> {
         let scenario = self.scenario()?;
         for seed in first..first + seeds {

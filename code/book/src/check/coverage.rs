@@ -1,6 +1,6 @@
 //! Checks that each algorithm and run of the registry is on its page and has its tests.
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::course::{ALGORITHMS, CHAPTERS, EXERCISES, RUNS, Section};
 use crate::glossary;
 use crate::page::Page;
@@ -9,7 +9,7 @@ use crate::project::Project;
 
 /// Looks for each section's questions, each algorithm's code and tests, each run's picture, and each
 /// exercise's question and solution.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let (mut passed, mut problems) = (0, glossary::problems(pages));
     let mut look = |missing: Vec<Problem>| {
         passed += usize::from(missing.is_empty());
@@ -41,7 +41,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String
     for exercise in EXERCISES {
         look(solution(exercise.number, exercise.page().unwrap_or_default(), pages));
     }
-    Ok(Verdict::Checked(passed, problems))
+    Ok(CheckResult::Checked(passed, problems))
 }
 
 /// The page at that path below `src/`.

@@ -8,7 +8,7 @@ use std::{io, iter, thread};
 
 use serde_json::Value;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::externs::{Externs, artifacts};
 use crate::problem::Problem;
 use crate::project::Project;
@@ -75,7 +75,7 @@ impl Compiled {
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
-    pub(crate) fn run(&self, thorough: bool) -> Result<Verdict, String> {
+    pub(crate) fn run(&self, thorough: bool) -> Result<CheckResult, String> {
         let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
         let crates = self.externs()?.arguments().join("\n");
         let programs = programs(&self.artifacts);
@@ -87,17 +87,17 @@ impl Compiled {
             passed += right;
             problems.extend(wrong);
         }
-        Ok(Verdict::Checked(passed, problems))
+        Ok(CheckResult::Checked(passed, problems))
     }
 }
 
 /// Runs the examples in the documentation of the algorithms, compiled as for their tests.
-pub(crate) fn check_documentation(project: &Project) -> Result<Verdict, String> {
+pub(crate) fn check_documentation(project: &Project) -> Result<CheckResult, String> {
     let mut cargo = project.cargo("test");
     cargo.args(PACKAGES.iter().flat_map(|package| ["-p", package]));
     cargo.arg("--doc");
     let (passed, problems) = judged(&cargo.stdin(Stdio::null()).output().map_err(not_started)?);
-    Ok(Verdict::Checked(passed, problems))
+    Ok(CheckResult::Checked(passed, problems))
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err`")]

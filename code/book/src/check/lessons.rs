@@ -1,6 +1,6 @@
 //! Whether the pages of the lectures are short enough for one sitting.
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::include::expand;
 use crate::page::Page;
 use crate::problem::Problem;
@@ -16,7 +16,7 @@ const PICTURES: usize = 8;
 const REASON: &str = "<!-- longer than a lesson should be: ";
 
 /// Counts the code and the pictures that each page of a lecture shows before anything is unfolded.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Verdict {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> CheckResult {
     let lessons = pages.iter().filter(|page| page.name.starts_with("src/ch"));
     let (mut passed, mut problems) = (0, Vec::new());
     for lesson in lessons {
@@ -32,7 +32,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Verdict {
             problems.push(Problem::new(&lesson.name, what));
         }
     }
-    Verdict::Checked(passed, problems)
+    CheckResult::Checked(passed, problems)
 }
 
 /// The part of a page that a reader sees without unfolding anything.
@@ -79,7 +79,9 @@ mod tests {
         let pages = [("src/ch01.md", page), ("src/other.md", LONG), ("code/long.rs", &*code)];
         let fixture = Fixture::new(&pages);
         match check(fixture.project(), &fixture.pages()) {
-            Verdict::Checked(passed, problems) if passed + problems.len() == 1 => problems.len(),
+            CheckResult::Checked(passed, problems) if passed + problems.len() == 1 => {
+                problems.len()
+            }
             _ => panic!("only the lecture's page is a lesson"),
         }
     }

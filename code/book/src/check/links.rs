@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::include::expand;
 use crate::page::{Page, files_below};
 use crate::problem::Problem;
 use crate::project::{Project, clean};
 
 /// Follows the links of all `pages`, and looks for examples that no page mentions.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let ids: BTreeMap<&Path, Vec<String>> =
         pages.iter().map(|page| (page.path.as_path(), ids(project, page))).collect();
     let mut passed = 0;
@@ -24,7 +24,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String
         }
     }
     problems.extend(unmentioned(project, pages)?);
-    Ok(Verdict::Checked(passed, problems))
+    Ok(CheckResult::Checked(passed, problems))
 }
 
 /// Returns the ids that a link into the page can name, with those of included files.
@@ -84,8 +84,8 @@ mod tests {
     fn problems(files: &[(&str, &str)]) -> Vec<String> {
         let fixture = Fixture::new(&[files, &[("code/examples/ex.rs", "")]].concat());
         match check(fixture.project(), &fixture.pages()).unwrap() {
-            Verdict::Checked(_, problems) => problems.iter().map(ToString::to_string).collect(),
-            Verdict::Skipped(why) => panic!("skipped: {why}"),
+            CheckResult::Checked(_, problems) => problems.iter().map(ToString::to_string).collect(),
+            CheckResult::Skipped(why) => panic!("skipped: {why}"),
         }
     }
 

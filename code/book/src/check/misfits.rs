@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::externs::Externs;
 use crate::page::files_below;
 use crate::problem::Problem;
@@ -15,7 +15,7 @@ use crate::project::Project;
 const FOLDER: &str = "tests/misfits";
 
 /// Compiles each of the programs, which must fail as its page says.
-pub(crate) fn check(project: &Project, externs: &Externs) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, externs: &Externs) -> Result<CheckResult, String> {
     let (mut passed, mut problems) = (0, Vec::new());
     let out = project.target().join("misfits");
     for program in files_below(&project.code().join(FOLDER), "rs")? {
@@ -24,7 +24,7 @@ pub(crate) fn check(project: &Project, externs: &Externs) -> Result<Verdict, Str
             Err(what) => problems.push(Problem::new(&project.name_of(&program), what)),
         }
     }
-    Ok(Verdict::Checked(passed, problems))
+    Ok(CheckResult::Checked(passed, problems))
 }
 
 fn compare(program: &Path, externs: &Externs, out: &Path) -> Result<(), String> {

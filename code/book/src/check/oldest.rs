@@ -10,7 +10,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::page::files_below;
 use crate::problem::Problem;
 use crate::project::Project;
@@ -29,7 +29,7 @@ const GUARDS_WITH_LET: Version = (1, 95);
 type Version = (u32, u32);
 
 /// Looks for a version that is named otherwise, and for dependencies and syntax that need a newer one.
-pub(crate) fn check(project: &Project) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
     let mut versions = BTreeSet::new();
     let mut problems = Vec::new();
     for (file, before) in NAMED {
@@ -63,7 +63,7 @@ pub(crate) fn check(project: &Project) -> Result<Verdict, String> {
         let lines = lines.filter(|_| oldest < GUARDS_WITH_LET);
         problems.extend(lines.map(|(number, _)| Problem::at(&name, number, what)));
     }
-    Ok(Verdict::Checked(checked.saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
 }
 
 /// A dependency that needs a newer compiler.

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::course::{ALGORITHMS, CHAPTERS, EXERCISES, Section};
 use crate::page::{Page, files_below};
 use crate::problem::Problem;
@@ -10,7 +10,7 @@ use crate::project::Project;
 use crate::zoo::Zoo;
 
 /// Looks for every page, algorithm and program that the registry names, and the other way round.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let named = named();
     let mut problems = missing(project, &named);
     problems.extend(unnamed_programs(project, &named)?);
@@ -18,7 +18,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String
     problems.extend(linked.filter_map(|section| without_video(section, pages)));
     let misfits = Zoo::read(project, pages)?.misfits.into_iter();
     problems.extend(misfits.map(|misfit| Problem::new("code/zoo", misfit)));
-    Ok(Verdict::Checked(named.len().saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(named.len().saturating_sub(problems.len()), problems))
 }
 
 /// Every file that the registry names.

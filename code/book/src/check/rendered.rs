@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
@@ -12,7 +12,7 @@ use crate::serve::Build;
 use crate::{html, mdbook};
 
 /// Builds the notebook with mdBook, beside the one that readers look at.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let program = mdbook::find(project)?;
     let destination = project.target().join("checked-book");
     let output = mdbook::command(project, &program, &destination)?
@@ -23,14 +23,14 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String
     let mut problems = complaints(&said);
     if !output.status.success() {
         problems.push(Problem::new("book.toml", "mdbook could not build the notebook"));
-        return Ok(Verdict::Checked(0, problems));
+        return Ok(CheckResult::Checked(0, problems));
     }
     for page in pages {
         let path = destination.join(page.path.strip_prefix(project.src()).unwrap_or(&page.path));
         problems.extend(missing_ids(page, &path.with_extension("html")));
     }
     problems.extend(different_alone(project, &program, pages, &destination)?);
-    Ok(Verdict::Checked(pages.len().saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(pages.len().saturating_sub(problems.len()), problems))
 }
 
 /// The pages that are not the same when they are built without the others, as `cargo book serve` does after an edit.

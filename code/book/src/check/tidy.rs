@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::check::Verdict;
+use crate::check::CheckResult;
 use crate::course::ALGORITHMS;
 use crate::include::is_include;
 use crate::page::{Page, files_below};
@@ -28,7 +28,7 @@ const HEADINGS: [&str; 7] = [
 ];
 
 /// Checks the documentation of the algorithms, and looks for Rust on the pages that is never compiled.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let source = project.code().join("src");
     let files = files_below(&source, "rs")?;
     let mut problems = Vec::new();
@@ -43,7 +43,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<Verdict, String
     }
     problems.extend(pages.iter().flat_map(untested_rust));
     let checked = files.len() + pages.len();
-    Ok(Verdict::Checked(checked.saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
 }
 
 /// Whether the file, named from `code/src/algorithms`, is an algorithm: it is named in the registry, or has a

@@ -9,7 +9,7 @@ use crate::project::Project;
 const AROUND: usize = 2;
 
 /// The change that makes an algorithm into a mutant.
-pub(crate) struct Change {
+pub(crate) struct Patch {
     pub(crate) mutant: &'static Mutant,
     /// The page of the zoo with the mutant.
     pub(crate) page: &'static str,
@@ -19,7 +19,7 @@ pub(crate) struct Change {
     pub(crate) diff: String,
 }
 
-impl Change {
+impl Patch {
     /// Reads the algorithm; nothing if the mutant does not fit it.
     pub(crate) fn read(
         project: &Project,

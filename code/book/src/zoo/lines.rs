@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use super::change::Change;
+use super::change::Patch;
 use super::mutants::Mutant;
 use super::riddles::capitalised;
 use crate::include::{self, Line};
@@ -25,7 +25,7 @@ pub(crate) struct Lines {
 }
 
 impl Lines {
-    pub(crate) fn of(project: &Project, pages: &[Page], changes: &[Change]) -> Self {
+    pub(crate) fn of(project: &Project, pages: &[Page], changes: &[Patch]) -> Self {
         let changed = by_line(changes);
         let mut lines = Self::default();
         for page in pages {
@@ -65,7 +65,7 @@ impl Lines {
         &self,
         page: &str,
         text: &str,
-        changes: &[Change],
+        changes: &[Patch],
         to_root: &str,
     ) -> String {
         let Some(blocks) = self.blocks.get(page) else { return text.to_owned() };
@@ -96,12 +96,12 @@ fn after_comment(code: &[Line], number: usize) -> usize {
 }
 
 /// The numbers of the changes that concern each line of each file, those first that change the fewest other lines.
-fn by_line(changes: &[Change]) -> BTreeMap<(String, usize), Vec<usize>> {
+fn by_line(changes: &[Patch]) -> BTreeMap<(String, usize), Vec<usize>> {
     let mut numbers: Vec<_> = (0..changes.len()).collect();
     numbers.sort_by_key(|&number| changes[number].lines.len());
     let mut changed: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for number in numbers {
-        let Change { mutant, lines, .. } = &changes[number];
+        let Patch { mutant, lines, .. } = &changes[number];
         for &line in lines {
             changed
                 .entry((format!("code/src/algorithms/{}", mutant.module), line))
@@ -116,7 +116,7 @@ fn by_line(changes: &[Change]) -> BTreeMap<(String, usize), Vec<usize>> {
 /// explained only beside the first of them.
 fn list(
     marks: &Marks,
-    changes: &[Change],
+    changes: &[Patch],
     to_root: &str,
     is_first: &mut impl FnMut(&'static str) -> bool,
 ) -> String {
@@ -135,7 +135,7 @@ fn list(
             line + 1
         );
         for &mutant in mutants {
-            let Change { mutant, page, .. } = &changes[mutant];
+            let Patch { mutant, page, .. } = &changes[mutant];
             let (name, bug) = (mutant.name, capitalised(mutant.bug));
             let id = if is_first(name) { format!(" id=\"why-{name}\"") } else { String::new() };
             let _ = write!(html, "<p{id}><a href=\"{to_root}{page}#{name}\">{bug}</a></p>");
@@ -162,7 +162,7 @@ mod tests {
         let file = format!("code/src/algorithms/{}", mutant.module);
         let source = format!("# P\n\n```rust,ignore\n{{{{#include ../{file}}}}}\n```\n\nText.\n");
         let fixture = Fixture::new(&[("src/p.md", &source), (&file, "one();\ntwo();\n}\n")]);
-        let changes = [Change { mutant, page: "zoo/z.md", lines: vec![2, 3], diff: String::new() }];
+        let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![2, 3], diff: String::new() }];
         let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
         assert_eq!(lines.place_of(mutant), Some(format!("p.md#why-{}", mutant.name)));
 
@@ -175,7 +175,7 @@ mod tests {
         assert!(explained.ends_with("</ul>\n</div>\n\nText.\n"), "{explained}");
         assert_eq!(lines.explained("other.md", built, &changes, ""), built);
 
-        let changes = [Change { mutant, page: "zoo/z.md", lines: vec![1, 2], diff: String::new() }];
+        let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![1, 2], diff: String::new() }];
         let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
         let explained = lines.explained("p.md", built, &changes, "../");
         assert_eq!(explained.matches("--line").count(), 1, "both lines have one mark: {explained}");

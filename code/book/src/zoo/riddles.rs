@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use super::Zoo;
-use super::change::Change;
+use super::change::Patch;
 use crate::html;
 use crate::project::Project;
 
@@ -87,7 +87,7 @@ impl Zoo {
 
     fn riddle(
         &self,
-        Change { mutant, diff, .. }: &Change,
+        Patch { mutant, diff, .. }: &Patch,
         picture: &Picture,
         number: usize,
     ) -> String {

@@ -7,14 +7,14 @@ use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use crate::explore::GOSSIP;
 use distsys::broadcast::{Causal, Eager, LamportOrder};
 use distsys::node::{NodeId, SECONDS};
-use distsys::subject::{self, broadcasts};
+use distsys::scenarios::broadcasts;
 
 /// The labs of chapter 4.
 pub const BROADCASTS: Chapter = Chapter {
     name: "broadcasts",
     labs: &[CAUSAL, TOTAL, RELIABLE],
     explorers: &[GOSSIP],
-    subjects: || all([subject::broadcasts::subjects]),
+    scenarios: || all([broadcasts::scenarios]),
     opened: || {
         vec![
             broadcasts::reliable("eager-reliable-broadcast", Eager::new),
@@ -29,7 +29,7 @@ pub const BROADCASTS: Chapter = Chapter {
 const CAUSAL: Lab = Lab {
     name: "causal-broadcast",
     caption: "A causal broadcast: a node delivers a message only after all messages that may have led to it.",
-    subject: "causal-broadcast",
+    scenario: "causal-broadcast",
     rivals: &["fifo-broadcast", "eager-reliable-broadcast"],
     seed: 2,
     parameters: &[
@@ -63,7 +63,7 @@ const ORDER: Question = Question {
 const TOTAL: Lab = Lab {
     name: "lamport-total-order",
     caption: "A total order broadcast by Lamport timestamps: all nodes deliver in one order.",
-    subject: "lamport-total-order",
+    scenario: "lamport-total-order",
     rivals: &["leader-total-order", "causal-broadcast"],
     parameters: &[
         ("nodes", &[2, 3], 2),
@@ -91,7 +91,7 @@ const TOTAL: Lab = Lab {
 const RELIABLE: Lab = Lab {
     name: "reliable-broadcast",
     caption: "Eager reliable broadcast: a node that receives a message for the first time sends it to all others.",
-    subject: "eager-reliable-broadcast",
+    scenario: "eager-reliable-broadcast",
     rivals: &["direct-broadcast", "causal-broadcast"],
     seed: 1,
     parameters: &[("nodes", &[3, 4], 3), ("messages", &[1, 2], 1), ("senders", &[1, 2], 1)],

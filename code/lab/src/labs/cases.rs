@@ -4,9 +4,9 @@ use super::spanner::COMMIT_WAIT;
 use super::told::happened;
 use super::{Chapter, Goal, Lab, Zoo, all};
 use distsys::crdt::{OperationMap, Text};
+use distsys::scenarios::shared_data;
 use distsys::sim::What;
 use distsys::sim::trace::Loss;
-use distsys::subject::{self, shared_data};
 use distsys::transform::ServerOrder;
 
 /// The labs of section 8.1.
@@ -14,7 +14,7 @@ pub const CASES: Chapter = Chapter {
     name: "cases",
     labs: &[MAP, TEXT, TRANSFORMATION],
     explorers: &[],
-    subjects: || all([subject::shared_data::subjects]),
+    scenarios: || all([shared_data::scenarios]),
     opened: || {
         use shared_data::{convergent, identified, map, ordered, text};
         vec![
@@ -30,7 +30,7 @@ pub const CASES: Chapter = Chapter {
 const TEXT: Lab = Lab {
     name: "text",
     caption: "A shared text as a CRDT: all users type at once, and see the same text in the end.",
-    subject: "text",
+    scenario: "text",
     rivals: &["sequence"],
     parameters: &[("nodes", &[2, 3], 2)],
     faults: &[("delay", &["1ms..20ms", "10ms"])],
@@ -54,7 +54,7 @@ const TEXT: Lab = Lab {
 const TRANSFORMATION: Lab = Lab {
     name: "transformation",
     caption: "A shared text by operational transformation: all edits are put in one order, and each is adjusted to the edits before it.",
-    subject: "transformation",
+    scenario: "transformation",
     rivals: &[],
     goals: &[],
     ..TEXT
@@ -63,7 +63,7 @@ const TRANSFORMATION: Lab = Lab {
 const MAP: Lab = Lab {
     name: "map-crdt",
     caption: "A replicated map that converges: of two values that are set at the same time, the one with the later timestamp stays.",
-    subject: "operation-map",
+    scenario: "operation-map",
     rivals: &["state-map", "multi-value-map"],
     parameters: &[("nodes", &[2, 3], 2), ("changes", &[1, 2, 4], 2), ("plan", &[0, 1, 2, 3], 0)],
     faults: &[

@@ -4,14 +4,14 @@ use super::told::{everybody, last_term, two_leaders, until_a_vote, winner};
 use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use distsys::node::SECONDS;
 use distsys::raft::course::Raft;
-use distsys::subject::{self, raft};
+use distsys::scenarios::raft;
 
 /// The labs of chapter 6.
 pub const CONSENSUS: Chapter = Chapter {
     name: "consensus",
     labs: &[RAFT],
     explorers: &[],
-    subjects: || all([subject::raft::subjects]),
+    scenarios: || all([raft::scenarios]),
     opened: || vec![raft::replicated("raft", Raft::new)],
     judge: None,
     zoo: Some(Zoo::of(&[
@@ -23,7 +23,7 @@ pub const CONSENSUS: Chapter = Chapter {
 const RAFT: Lab = Lab {
     name: "raft",
     caption: "Raft: a leader is elected, and replicates its log.",
-    subject: "raft",
+    scenario: "raft",
     rivals: &[],
     seed: 1,
     parameters: &[

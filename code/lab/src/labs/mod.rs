@@ -50,7 +50,7 @@ pub struct Chapter {
     /// Its explorers.
     pub explorers: &'static [Explorer],
     /// The scenarios that they are about.
-    pub subjects: fn() -> Vec<Scenario>,
+    pub scenarios: fn() -> Vec<Scenario>,
     /// The scenarios with which its labs open. Until a reader compares or breaks them, a page needs no others.
     pub opened: fn() -> Vec<Scenario>,
     /// Judges the operations of the puzzle, if there is one.
@@ -67,7 +67,7 @@ pub struct Lab {
     /// Text below the picture, until there is another message.
     pub caption: &'static str,
     /// The algorithm.
-    pub subject: &'static str,
+    pub scenario: &'static str,
     /// Others that can stand beside it.
     pub rivals: &'static [&'static str],
     /// The seed of the run that is shown first.
@@ -139,17 +139,19 @@ pub struct Control {
 pub(crate) struct About {
     name: &'static str,
     title: &'static str,
-    subject: &'static str,
+    #[serde(rename = "subject")]
+    scenario: &'static str,
     caption: &'static str,
     goals: &'static [Goal],
     rivals: Vec<(&'static str, &'static str)>,
     asks: Option<&'static str>,
-    twins: Vec<Change>,
+    #[serde(rename = "twins")]
+    mutants: Vec<Patch>,
 }
 
 /// A mutant as a reader sees it: the line that is changed, and into what.
 #[derive(Clone, Copy, Serialize)]
-struct Change {
+struct Patch {
     name: &'static str,
     bug: &'static str,
     file: &'static str,
@@ -157,9 +159,9 @@ struct Change {
     new: &'static str,
 }
 
-impl Change {
+impl Patch {
     fn of(&zoo::Mutant { name, bug, module: file, old, new, .. }: &zoo::Mutant) -> Self {
-        Change { name, bug, file, old, new }
+        Patch { name, bug, file, old, new }
     }
 }
 
@@ -171,7 +173,7 @@ fn all<const N: usize>(topics: [fn() -> Vec<Scenario>; N]) -> Vec<Scenario> {
 impl Chapter {
     /// Returns the chapter with the scenarios of its labs only: without their rivals and the broken variants.
     pub const fn without_zoo(self) -> Self {
-        Chapter { zoo: None, subjects: self.opened, ..self }
+        Chapter { zoo: None, scenarios: self.opened, ..self }
     }
 
     /// The lab of that name.
@@ -182,9 +184,9 @@ impl Chapter {
     }
 
     /// Returns the broken variants of its algorithms, each with the function that makes it.
-    fn twins(&self) -> impl Iterator<Item = (&'static zoo::Mutant, zoo::Maker)> {
+    fn mutants(&self) -> impl Iterator<Item = (&'static zoo::Mutant, zoo::Maker)> {
         let topics = self.zoo.map_or(&[][..], |zoo| zoo.topics).iter();
-        topics.flat_map(|(topic, maker)| topic.mutants.iter().map(|twin| (twin, *maker)))
+        topics.flat_map(|(topic, maker)| topic.mutants.iter().map(|mutant| (mutant, *maker)))
     }
 
     /// The explorer of that name.
@@ -194,11 +196,11 @@ impl Chapter {
     }
 
     /// The scenario of that name, which may be a mutant.
-    pub fn subject(&self, name: &str) -> Result<Scenario, String> {
-        let found = (self.subjects)().into_iter().find(|subject| subject.name == name);
+    pub fn scenario(&self, name: &str) -> Result<Scenario, String> {
+        let found = (self.scenarios)().into_iter().find(|scenario| scenario.name == name);
         let found = found.or_else(|| {
-            let (twin, maker) = self.twins().find(|(twin, _)| twin.name == name)?;
-            maker(twin.name)
+            let (mutant, maker) = self.mutants().find(|(mutant, _)| mutant.name == name)?;
+            maker(mutant.name)
         });
         found.ok_or_else(|| format!("there is no algorithm {name:?} here"))
     }
@@ -214,7 +216,7 @@ impl Lab {
     pub fn run(&self) -> Run {
         Run {
             version: distsys::sim::trace::VERSION,
-            subject: self.subject.to_string(),
+            subject: self.scenario.to_string(),
             parameters: self.parameters.iter().map(|it| (it.0.to_string(), it.2)).collect(),
             // A test reads all menus.
             faults: self.menu.parse().unwrap_or_default(),
@@ -225,10 +227,10 @@ impl Lab {
     }
 
     /// The most that a parameter can be in this lab, of this scenario.
-    pub(crate) fn most(&self, subject: &Scenario, name: &str) -> Result<u64, String> {
+    pub(crate) fn most(&self, scenario: &Scenario, name: &str) -> Result<u64, String> {
         let own = self.parameters.iter().find(|parameter| parameter.0 == name);
-        let usual = subject.parameters.iter().find(|parameter| parameter.name == name);
-        let usual = usual.ok_or_else(|| format!("{} has no parameter {name:?}", subject.name))?;
+        let usual = scenario.parameters.iter().find(|parameter| parameter.name == name);
+        let usual = usual.ok_or_else(|| format!("{} has no parameter {name:?}", scenario.name))?;
         // Waiting costs nothing.
         if usual.about.contains("milliseconds") {
             return Ok(usual.most);
@@ -239,8 +241,8 @@ impl Lab {
     }
 
     /// Returns the controls with their values in this run.
-    pub(crate) fn controls(&self, subject: &Scenario, run: &Run) -> Vec<Control> {
-        let about = |name: &str| subject.parameters.iter().find(|it| it.name == name);
+    pub(crate) fn controls(&self, scenario: &Scenario, run: &Run) -> Vec<Control> {
+        let about = |name: &str| scenario.parameters.iter().find(|it| it.name == name);
         let parameters = self.parameters.iter().filter_map(|&(name, values, _)| {
             let parameter = about(name)?;
             let value = run.parameters.get(name).copied().unwrap_or(parameter.default);
@@ -270,25 +272,25 @@ impl Lab {
     pub(crate) fn about(&self, chapter: &Chapter) -> Result<About, String> {
         // A small module has no rivals. The page asks again when it has loaded the whole one.
         let rivals =
-            self.rivals.iter().filter_map(|&name| Some((name, chapter.subject(name).ok()?.title)));
-        let twins = chapter.twins().filter(|(twin, _)| twin.scenario == self.subject);
+            self.rivals.iter().filter_map(|&name| Some((name, chapter.scenario(name).ok()?.title)));
+        let mutants = chapter.mutants().filter(|(mutant, _)| mutant.scenario == self.scenario);
         Ok(About {
             name: self.name,
-            title: chapter.subject(self.subject)?.title,
-            subject: self.subject,
+            title: chapter.scenario(self.scenario)?.title,
+            scenario: self.scenario,
             caption: self.caption,
             goals: self.goals,
             rivals: rivals.collect(),
             asks: self.question.map(|question| question.asks),
-            twins: twins.map(|(twin, _)| Change::of(twin)).collect(),
+            mutants: mutants.map(|(mutant, _)| Patch::of(mutant)).collect(),
         })
     }
 
     /// Returns the text that a page includes: the picture of the first run, which the live lab replaces.
     pub fn page(&self, chapter: &Chapter) -> Result<String, String> {
-        let (subject, played) = (chapter.subject(self.subject)?, State::of(self).play(chapter)?);
+        let (scenario, played) = (chapter.scenario(self.scenario)?, State::of(self).play(chapter)?);
         let id = format!("lab-{}", self.name);
-        let picture = figure(&format!("{id}-static"), self.caption, &played.trace, &subject.style);
+        let picture = figure(&format!("{id}-static"), self.caption, &played.trace, &scenario.style);
         Ok(format!(
             "<div class=\"lab run\" id=\"{id}\" data-lab=\"{}\" data-chapter=\"{}\">\n{picture}</div>\n{LOADER}",
             self.name, chapter.name

@@ -4,8 +4,8 @@ use super::told::{delivered, tells, times, without_deliveries};
 use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use crate::play::Played;
 use distsys::node::{MILLIS, SECONDS};
+use distsys::scenarios;
 use distsys::sim::{PacketId, What, marks};
-use distsys::subject;
 use std::collections::BTreeSet;
 
 /// The labs of chapter 2.
@@ -13,8 +13,8 @@ pub const MODELS: Chapter = Chapter {
     name: "models",
     labs: &[FIFO_LINK, RELIABLE_LINK, DETECTOR],
     explorers: &[],
-    subjects: || all([subject::links::subjects, subject::detectors::subjects]),
-    opened: || all([subject::links::subjects, subject::detectors::subjects]),
+    scenarios: || all([scenarios::links::scenarios, scenarios::detectors::scenarios]),
+    opened: || all([scenarios::links::scenarios, scenarios::detectors::scenarios]),
     judge: None,
     zoo: Some(Zoo::of(&[
         (zoo::topic("links"), zoo::broken::links),
@@ -25,7 +25,7 @@ pub const MODELS: Chapter = Chapter {
 const FIFO_LINK: Lab = Lab {
     name: "fifo-link",
     caption: "A FIFO link over a reliable link, on a network that loses packets.",
-    subject: "fifo-link",
+    scenario: "fifo-link",
     rivals: &["reliable-link"],
     seed: 4,
     parameters: &[("nodes", &[2, 3], 2), ("messages", &[1, 2, 3, 5, 8], 3)],
@@ -70,7 +70,7 @@ const ORDER: Question = Question {
 const RELIABLE_LINK: Lab = Lab {
     name: "reliable-link",
     caption: "A reliable link on a network that loses packets: a message is sent again until it is acknowledged.",
-    subject: "reliable-link",
+    scenario: "reliable-link",
     rivals: &["fifo-link"],
     seed: 10,
     first: ["loss", "duplicate"],
@@ -95,7 +95,7 @@ const RELIABLE_LINK: Lab = Lab {
 const DETECTOR: Lab = Lab {
     name: "failure-detector",
     caption: "A failure detector: a node that is silent for too long is suspected.",
-    subject: "failure-detector",
+    scenario: "failure-detector",
     rivals: &[],
     seed: 1,
     parameters: &[("nodes", &[2, 3], 2), ("timeout", &[900, 1500, 2500], 1500)],

@@ -5,15 +5,15 @@ use super::{Chapter, Goal, Lab, Zoo, all};
 use crate::puzzle::judge;
 use distsys::commit::TwoPhaseCommit;
 use distsys::node::SECONDS;
+use distsys::scenarios::commit;
 use distsys::sim::What;
-use distsys::subject::{self, commit};
 
 /// The labs of chapter 7.
 pub const REPLICAS: Chapter = Chapter {
     name: "replicas",
     labs: &[TWO_PHASE],
     explorers: &[],
-    subjects: || all([subject::commit::subjects]),
+    scenarios: || all([commit::scenarios]),
     opened: || vec![commit::two_phase("two-phase-commit", TwoPhaseCommit::new)],
     judge: None,
     zoo: Some(Zoo::of(&[(zoo::topic("commit"), zoo::broken::commit)])),
@@ -24,7 +24,7 @@ pub const REGISTER: Chapter = Chapter {
     name: "register",
     labs: &[],
     explorers: &[],
-    subjects: Vec::new,
+    scenarios: Vec::new,
     opened: Vec::new,
     judge: Some(judge),
     zoo: None,
@@ -33,7 +33,7 @@ pub const REGISTER: Chapter = Chapter {
 const TWO_PHASE: Lab = Lab {
     name: "two-phase-commit",
     caption: "Two-phase commit: first all participants vote, then the coordinator decides.",
-    subject: "two-phase-commit",
+    scenario: "two-phase-commit",
     rivals: &["fault-tolerant-commit"],
     seed: 1,
     parameters: &[

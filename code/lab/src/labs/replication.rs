@@ -5,14 +5,14 @@ use super::{Chapter, Goal, Lab, Zoo, all};
 use crate::explore::QUORUMS;
 use distsys::node::SECONDS;
 use distsys::quorum::Quorum;
-use distsys::subject::{self, quorums};
+use distsys::scenarios::{quorums, registers};
 
 /// The labs of chapter 5.
 pub const REPLICATION: Chapter = Chapter {
     name: "replication",
     labs: &[QUORUM],
     explorers: &[QUORUMS],
-    subjects: || all([subject::quorums::subjects, subject::registers::subjects]),
+    scenarios: || all([quorums::scenarios, registers::scenarios]),
     opened: || vec![quorums::plain("quorum", Quorum::new)],
     judge: None,
     zoo: Some(Zoo::of(&[
@@ -24,7 +24,7 @@ pub const REPLICATION: Chapter = Chapter {
 const QUORUM: Lab = Lab {
     name: "quorum",
     caption: "Quorum reads and writes: two of three replicas have to answer.",
-    subject: "quorum",
+    scenario: "quorum",
     rivals: &["read-repair", "abd"],
     seed: 1,
     parameters: &[("nodes", &[3, 5], 3), ("operations", &[1, 2, 3], 2), ("writers", &[0, 1, 2], 1)],

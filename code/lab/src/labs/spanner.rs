@@ -3,15 +3,15 @@
 use super::told::breaks;
 use super::{Chapter, Goal, Lab, Zoo, all};
 use distsys::node::SECONDS;
-use distsys::subject;
+use distsys::scenarios;
 
 /// The lab of section 8.2. By itself, since the texts and maps of section 8.1 need none of its code.
 pub const SPANNER: Chapter = Chapter {
     name: "spanner",
     labs: &[COMMIT_WAIT],
     explorers: &[],
-    subjects: || all([subject::transactions::subjects]),
-    opened: || all([subject::transactions::subjects]),
+    scenarios: || all([scenarios::transactions::scenarios]),
+    opened: || all([scenarios::transactions::scenarios]),
     judge: None,
     zoo: Some(Zoo::of(&[(zoo::topic("transactions"), zoo::broken::transactions)])),
 };
@@ -19,7 +19,7 @@ pub const SPANNER: Chapter = Chapter {
 pub(super) const COMMIT_WAIT: Lab = Lab {
     name: "commit-wait",
     caption: "Spanner's commit wait: a transaction ends only when its timestamp is past at every node.",
-    subject: "commit-wait",
+    scenario: "commit-wait",
     rivals: &[],
     seed: 1,
     parameters: &[("operations", &[1, 2, 3], 2)],

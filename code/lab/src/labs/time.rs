@@ -8,7 +8,7 @@ pub const TIME: Chapter = Chapter {
     name: "time",
     labs: &[],
     explorers: &[SYNCHRONISED, LEAP_SECOND],
-    subjects: Vec::new,
+    scenarios: Vec::new,
     opened: Vec::new,
     judge: None,
     zoo: None,

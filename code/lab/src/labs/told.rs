@@ -90,8 +90,8 @@ pub(super) fn outlived(played: &Played) -> Option<NodeId> {
 }
 
 /// Whether the guarantee of that name is broken.
-pub(super) fn breaks(played: &Played, promise: &str) -> bool {
-    played.verdicts.iter().any(|(known, broken)| known.name == promise && broken.is_some())
+pub(super) fn breaks(played: &Played, guarantee: &str) -> bool {
+    played.verdicts.iter().any(|(known, broken)| known.name == guarantee && broken.is_some())
 }
 
 /// Returns the first record in which a node leads, and this node.

@@ -80,14 +80,14 @@ impl Typed {
 
 impl State {
     /// Returns the scenario with this name in this state, with the typed edits as requests if there are any.
-    pub fn subject(&self, name: &str, chapter: &Chapter) -> Result<Scenario, String> {
-        let mut subject = chapter.subject(name)?;
+    pub fn scenario(&self, name: &str, chapter: &Chapter) -> Result<Scenario, String> {
+        let mut scenario = chapter.scenario(name)?;
         if self.everything {
-            subject.style.layers = Layers::All;
+            scenario.style.layers = Layers::All;
         }
         match &self.typed {
-            None => Ok(subject),
-            Some(typed) => subject
+            None => Ok(scenario),
+            Some(typed) => scenario
                 .asked_for(typed.requests())
                 .ok_or_else(|| "nobody types anything in this lab".to_string()),
         }
@@ -140,9 +140,9 @@ impl State {
 
     /// Returns the final text at each node.
     pub(crate) fn texts(&self, world: &dyn AnyWorld, nodes: u32) -> Vec<String> {
-        let promise = Guarantee { name: "shown", says: "", kind: Kind::Safety };
+        let guarantee = Guarantee { name: "shown", says: "", kind: Kind::Safety };
         // Only a property can see the texts.
-        let judge = Judge::of::<SharedText>(vec![Property { promise, check: shown }]);
+        let judge = Judge::of::<SharedText>(vec![Property { promise: guarantee, check: shown }]);
         let told = world.judged_by(&judge, false).into_iter().find_map(|(_, told)| told);
         let told = told.and_then(|told| serde_json::from_str(&told.explanation).ok());
         let texts: BTreeMap<u32, String> = told.unwrap_or_default();

@@ -10,12 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// One step of a transaction: the key in Maelstrom's form, the key in ours, and the value to write,
 /// if the step is a write.
-type Step = (Value, Key, Option<u64>);
+type Access = (Value, Key, Option<u64>);
 
 /// Protocol between the transactions and their clients.
 #[derive(Debug, Default)]
 pub(super) struct TransactionProtocol {
-    asked: BTreeMap<u64, Vec<Step>>,
+    asked: BTreeMap<u64, Vec<Access>>,
 }
 
 impl<N: Real<Implements = Transactions>> ClientProtocol<N> for TransactionProtocol {
@@ -57,7 +57,7 @@ impl<N: Real<Implements = Transactions>> ClientProtocol<N> for TransactionProtoc
 }
 
 /// Parses a step of a transaction.
-fn step(step: &Value) -> Result<Step, String> {
+fn step(step: &Value) -> Result<Access, String> {
     let wrong = || {
         format!(
             "a step is [\"r\", key, null] or [\"w\", key, value], with whole numbers, not {step}"

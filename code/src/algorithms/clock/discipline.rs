@@ -24,7 +24,7 @@
 use crate::clock::difference;
 use crate::clock::filter::Combined;
 use crate::clock::ntp::drift;
-use crate::clock::sync::{ClockSync, Correction, Estimated, ReadClock, TimeEstimates, Told};
+use crate::clock::sync::{ClockReport, ClockSync, Correction, Estimated, ReadClock, TimeEstimates};
 use crate::layer::*;
 
 // ANCHOR: rule
@@ -176,21 +176,21 @@ impl Layer for Discipline {
         let counter = ctx.clock().monotonic;
         let (time_of_day, monotonic) =
             (self.clock.time_of_day(counter), self.clock.monotonic(counter));
-        ctx.indicate(Told::Clocks { time_of_day, monotonic, error: self.error(counter) });
+        ctx.indicate(ClockReport::Clocks { time_of_day, monotonic, error: self.error(counter) });
     }
 
     // ANCHOR: round
     /// A new estimate arrives, or a round of them ends.
     fn on_receive(&mut self, estimated: Estimated, ctx: &mut Context<Self>) {
         match estimated {
-            Estimated::Answer(estimate) => ctx.indicate(Told::Estimate(estimate)),
+            Estimated::Answer(estimate) => ctx.indicate(ClockReport::Estimate(estimate)),
             Estimated::Round(known) => {
                 let counter = ctx.clock().monotonic;
                 let right = counter.saturating_add_signed(known.offset);
                 let skew = difference(right, self.clock.time_of_day(counter));
                 let correction = self.clock.correct(counter, skew);
                 self.known = (correction != Correction::Panic).then_some(known);
-                ctx.indicate(Told::Corrected { skew, correction });
+                ctx.indicate(ClockReport::Corrected { skew, correction });
             }
         }
     }

@@ -52,7 +52,7 @@ pub struct ClockSync;
 
 impl Service for ClockSync {
     type Request = ReadClock;
-    type Indication = Told;
+    type Indication = ClockReport;
 }
 
 /// The correction of a skew.
@@ -72,7 +72,7 @@ pub struct ReadClock;
 
 /// The messages of a corrected clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Told {
+pub enum ClockReport {
     /// An answer has come from a server.
     Estimate(Estimate),
     /// Enough answers have come, and the clock was corrected.
@@ -92,3 +92,7 @@ pub enum Told {
         error: Option<Time>,
     },
 }
+
+/// The old name of [`ClockReport`].
+#[doc(hidden)]
+pub use self::ClockReport as Told;

@@ -41,7 +41,7 @@ pub enum Side {
 
 /// A change of the text, as it is broadcast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Change {
+pub enum TreeChange {
     /// A character is inserted. It hangs on its parent, or on the beginning of the text.
     Insert {
         /// The name of the new character.
@@ -94,7 +94,7 @@ impl Fugue {
 impl Layer for Fugue {
     // ANCHOR: layer
     type Implements = SharedText;
-    type Uses = CausalBroadcast<Change>;
+    type Uses = CausalBroadcast<TreeChange>;
     // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
@@ -109,7 +109,7 @@ impl Layer for Fugue {
     }
 
     /// The broadcast delivers a change of any node, including this one.
-    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Change>, ctx: &mut Context<Self>) {
+    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<TreeChange>, ctx: &mut Context<Self>) {
         self.apply(msg);
         ctx.indicate(Shows { text: self.text() });
     }
@@ -124,7 +124,7 @@ impl Layer for Fugue {
 impl Fugue {
     // ANCHOR: change
     /// Translates an edit at an index into a change that uses names, if the index exists.
-    pub fn change(&mut self, edit: Edit, me: NodeId) -> Option<Change> {
+    pub fn change(&mut self, edit: Edit, me: NodeId) -> Option<TreeChange> {
         let order = self.order();
         // The places of the characters that are not deleted.
         let shown = |place: &usize| self.elements[&order[*place]].value.is_some();
@@ -132,7 +132,7 @@ impl Fugue {
         match edit {
             Edit::Delete { index } => {
                 let id = order[shown.nth(index as usize)?]?;
-                Some(Change::Delete { id })
+                Some(TreeChange::Delete { id })
             }
             Edit::Insert { index: 0, value } => Some(self.hang(&order, 0, value, me)),
             Edit::Insert { index, value } => {
@@ -143,21 +143,21 @@ impl Fugue {
     }
 
     /// Inserts a character after the one at the place `before`.
-    fn hang(&mut self, order: &[Option<Id>], before: usize, value: char, me: NodeId) -> Change {
+    fn hang(&mut self, order: &[Option<Id>], before: usize, value: char, me: NodeId) -> TreeChange {
         let id = (me, self.inserted);
         self.inserted += 1;
         if self.elements[&order[before]].right.is_empty() {
-            return Change::Insert { id, parent: order[before], side: Side::Right, value };
+            return TreeChange::Insert { id, parent: order[before], side: Side::Right, value };
         }
-        Change::Insert { id, parent: order[before + 1], side: Side::Left, value }
+        TreeChange::Insert { id, parent: order[before + 1], side: Side::Left, value }
     }
     // ANCHOR_END: change
 
     // ANCHOR: apply
     /// Applies a change that this node or another one has made.
-    pub fn apply(&mut self, change: Change) {
+    pub fn apply(&mut self, change: TreeChange) {
         match change {
-            Change::Insert { id, parent, side, value } => {
+            TreeChange::Insert { id, parent, side, value } => {
                 let parent = self.elements.entry(parent).or_default();
                 match side {
                     Side::Left => parent.left.insert(id),
@@ -166,7 +166,7 @@ impl Fugue {
                 let inserted = Element { value: Some(value), ..Element::default() };
                 self.elements.insert(Some(id), inserted);
             }
-            Change::Delete { id } => {
+            TreeChange::Delete { id } => {
                 self.elements.entry(Some(id)).and_modify(|element| element.value = None);
             }
         }
@@ -193,3 +193,7 @@ impl Fugue {
     }
     // ANCHOR_END: order
 }
+
+/// The old name of [`TreeChange`].
+#[doc(hidden)]
+pub use self::TreeChange as Change;

@@ -7,7 +7,7 @@
 //! character that hangs to the right of the one that its author inserted just before needs no
 //! entry.
 
-use crate::crdt::fugue::{Change, Id, Side};
+use crate::crdt::fugue::{Id, Side, TreeChange};
 use crate::node::NodeId;
 use crate::service::Edit;
 use std::collections::{BTreeMap, BTreeSet};
@@ -93,14 +93,14 @@ impl Indexed {
     }
 
     /// Makes a local edit. Returns the change to broadcast, if the position exists.
-    pub fn edit(&mut self, edit: Edit, me: NodeId) -> Option<Change> {
+    pub fn edit(&mut self, edit: Edit, me: NodeId) -> Option<TreeChange> {
         match edit {
             Edit::Insert { index, value } => self.insert(index, value, me),
             Edit::Delete { index } => self.delete(index),
         }
     }
 
-    fn insert(&mut self, index: u64, value: char, me: NodeId) -> Option<Change> {
+    fn insert(&mut self, index: u64, value: char, me: NodeId) -> Option<TreeChange> {
         let (place, before) = match index {
             0 => (Place { chunk: 0, span: 0, behind: 0 }, None),
             _ => {
@@ -119,25 +119,25 @@ impl Indexed {
         };
         self.add(id, parent, side, value);
         self.put(place, id);
-        Some(Change::Insert { id, parent, side, value })
+        Some(TreeChange::Insert { id, parent, side, value })
     }
 
-    fn delete(&mut self, index: u64) -> Option<Change> {
+    fn delete(&mut self, index: u64) -> Option<TreeChange> {
         let (place, id) = self.find(index)?;
         self.hide(place);
-        Some(Change::Delete { id })
+        Some(TreeChange::Delete { id })
     }
 
     /// Makes a change of another node.
-    pub fn apply(&mut self, change: Change) {
+    pub fn apply(&mut self, change: TreeChange) {
         match change {
-            Change::Insert { id, parent, side, value } => {
+            TreeChange::Insert { id, parent, side, value } => {
                 let place = self.place_for(id, parent, side);
                 self.add(id, parent, side, value);
                 self.last = (0, 0);
                 self.put(place, id);
             }
-            Change::Delete { id } => {
+            TreeChange::Delete { id } => {
                 let place = self.place_of(id);
                 self.last = (0, 0);
                 if self.chunks[place.chunk].spans[place.span].shown {

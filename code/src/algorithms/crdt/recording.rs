@@ -6,7 +6,7 @@
 //! text to insert. Positions count Unicode code points. Other keys, such as times, are skipped.
 
 use super::Indexed;
-use super::fugue::Change;
+use super::fugue::TreeChange;
 use crate::node::NodeId;
 use crate::service::Edit;
 use serde::Deserialize;
@@ -100,7 +100,7 @@ impl Recording {
         &self,
         text: &mut Indexed,
         me: NodeId,
-        mut tell: impl FnMut(Change),
+        mut tell: impl FnMut(TreeChange),
     ) -> Result<Replayed, Misfit> {
         let mut replayed = Replayed::default();
         let start = Patch(0, 0, self.start_content.clone());

@@ -36,7 +36,7 @@ pub type Position = Vec<(Fraction, Inserted)>;
 
 /// A change of the text, as it is broadcast.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Change {
+pub enum TextChange {
     /// Insert a character at this position.
     Insert(Position, char),
     /// Delete the character at this position.
@@ -91,7 +91,7 @@ impl Text {
 impl Layer for Text {
     // ANCHOR: layer
     type Implements = SharedText;
-    type Uses = CausalBroadcast<Change>;
+    type Uses = CausalBroadcast<TextChange>;
     // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
@@ -106,13 +106,13 @@ impl Layer for Text {
                 let new = Some((ctx.me, self.inserted));
                 let position = between(before, after, new);
                 self.inserted += 1;
-                ctx.broadcast(Change::Insert(position, value));
+                ctx.broadcast(TextChange::Insert(position, value));
             }
             // A deletion names the position of the character.
             Edit::Delete { index } => {
                 let Some([_, position]) = self.neighbours(index) else { return };
                 if *position != [(Fraction::one(), None)] {
-                    ctx.broadcast(Change::Delete(position.clone()));
+                    ctx.broadcast(TextChange::Delete(position.clone()));
                 }
             }
         }
@@ -121,12 +121,12 @@ impl Layer for Text {
 
     // ANCHOR: receive
     /// The broadcast delivers a change of any node, including this one.
-    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Change>, ctx: &mut Context<Self>) {
+    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<TextChange>, ctx: &mut Context<Self>) {
         match msg {
-            Change::Insert(position, value) => {
+            TextChange::Insert(position, value) => {
                 self.chars.insert((position, value));
             }
-            Change::Delete(position) => self.chars.retain(|(of, _)| *of != position),
+            TextChange::Delete(position) => self.chars.retain(|(of, _)| *of != position),
         }
         ctx.indicate(Shows { text: self.text() });
     }
@@ -166,3 +166,7 @@ pub fn between(before: &Position, after: &Position, new: Inserted) -> Position {
     position
 }
 // ANCHOR_END: between
+
+/// The old name of [`TextChange`].
+#[doc(hidden)]
+pub use self::TextChange as Change;

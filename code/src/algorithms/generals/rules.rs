@@ -9,7 +9,7 @@ use crate::generals::Plan;
 use crate::generals::Plan::{Attack, Retreat};
 
 /// The orders that a lieutenant hears: from the commander, and from each other lieutenant in order.
-pub type Told = Vec<Plan>;
+pub type Orders = Vec<Plan>;
 
 /// A decision for each case: the bit with the number of [`case`] is set for Attack.
 pub type Rule = u32;
@@ -62,17 +62,17 @@ fn is_safe(rules: &[Rule]) -> bool {
 }
 
 /// Returns the orders that lieutenant `me` hears, if each lieutenant reports the order in `said`.
-fn told(said: &[Plan], me: usize) -> Told {
+fn told(said: &[Plan], me: usize) -> Orders {
     let others = said.iter().enumerate().filter(|(other, _)| *other != me);
     std::iter::once(said[me]).chain(others.map(|(_, &plan)| plan)).collect()
 }
 
-fn decide(rule: Rule, told: &Told) -> Plan {
+fn decide(rule: Rule, told: &Orders) -> Plan {
     if rule >> case(told) & 1 == 1 { Attack } else { Retreat }
 }
 
 /// The number of a case: one bit for each plan, the commander's word the lowest, set for Attack.
-pub fn case(told: &Told) -> u32 {
+pub fn case(told: &Orders) -> u32 {
     (0..).zip(told).map(|(bit, &plan)| u32::from(plan == Attack) << bit).sum()
 }
 
@@ -81,3 +81,7 @@ fn plans(n: usize) -> impl Iterator<Item = Vec<Plan>> {
     let plan = |attack: bool| if attack { Attack } else { Retreat };
     (0..1_u32 << n).map(move |bits| (0..n).map(|bit| plan(bits >> bit & 1 == 1)).collect())
 }
+
+/// The old name of [`Orders`].
+#[deprecated(note = "renamed to `Orders`")]
+pub type Told = Orders;

@@ -25,7 +25,7 @@ pub enum LogCall<M, S> {
         state: S,
     },
     /// Add or remove a member.
-    Change(Change),
+    Change(MemberChange),
 }
 
 /// Indications of a replicated log.
@@ -55,7 +55,7 @@ pub enum LogEvent<M, S> {
 
 /// Addition or removal of one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Change {
+pub enum MemberChange {
     /// Add the node to the members.
     Add(NodeId),
     /// Remove the node from the members.
@@ -79,3 +79,7 @@ impl<M: Value, S: Value> AtLeast<ReplicatedLog<M, S>> for ReplicatedLog<M, S> {
         indication
     }
 }
+
+/// The old name of [`MemberChange`].
+#[doc(hidden)]
+pub use self::MemberChange as Change;

@@ -102,7 +102,7 @@ pub fn window_of<S: Sequential>(
     if let Some(misfit) = misfit {
         shown.insert(misfit, Place::Nowhere);
     }
-    for index in under_way(object, operations, misfit) {
+    for index in still_open(object, operations, misfit) {
         let is_earlier = order.iter().any(|point| point.operation == index);
         let place = if is_earlier { Place::Earlier } else { Place::Open };
         shown.entry(index).or_insert(place);
@@ -134,7 +134,7 @@ fn last_placed(order: &[Point]) -> BTreeMap<usize, Place> {
 
 /// Returns the first operations on the same part of the object that overlap with the operation that
 /// cannot be placed. If there is no such operation, returns the first operations of the history.
-fn under_way<S: Sequential>(
+fn still_open<S: Sequential>(
     object: &S,
     operations: &[OperationOf<S>],
     misfit: Option<usize>,

@@ -37,7 +37,7 @@ use crate::history::linearizability::Lack;
 
 /// Step of a cycle.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct CycleStep {
     /// Name of the item at this step, such as a transaction.
     pub name: String,
     /// Description of the item.

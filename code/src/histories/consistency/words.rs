@@ -23,7 +23,7 @@ pub fn explain_of<K: Value, V: Value>(
     place: &dyn Fn(usize) -> String,
     client: &dyn Fn(u32) -> String,
 ) -> String {
-    let told = Told { accesses, place, client };
+    let told = Wording { accesses, place, client };
     match verdict {
         Verdict::Kept => {
             format!("{guarantee}: of {} operations none says otherwise\n", accesses.len())
@@ -39,13 +39,13 @@ pub fn explain_of<K: Value, V: Value>(
     }
 }
 
-struct Told<'a, K, V> {
+struct Wording<'a, K, V> {
     accesses: &'a [Access<K, V>],
     place: &'a dyn Fn(usize) -> String,
     client: &'a dyn Fn(u32) -> String,
 }
 
-impl<K: Value, V: Value> Told<'_, K, V> {
+impl<K: Value, V: Value> Wording<'_, K, V> {
     fn sentence(&self, Because { accesses, why }: &Because) -> String {
         let called = |index: usize| (self.client)(self.accesses[index].client);
         let client = accesses.first().map(|&index| called(index)).unwrap_or_default();

@@ -30,7 +30,7 @@ impl<'a> Lines<'a> {
     /// Returns the content of the next line; `None` at the end.
     pub(super) fn next(&mut self, clients: &mut Clients) -> Result<Option<Found>, FormatError> {
         for (line, number) in self.lines.by_ref() {
-            let is_repeated = |told: &Told| {
+            let is_repeated = |told: &EventText| {
                 let logged = self.logged.as_ref().filter(|_| !told.is_logged);
                 logged.is_some_and(|logged| logged.contains(told.event.trim_end()))
             };
@@ -82,21 +82,21 @@ fn read(told: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatE
 }
 
 /// Text of an event in a line.
-struct Told<'a> {
+struct EventText<'a> {
     event: &'a str,
     /// Whether the name of a logger comes before it.
     is_logged: bool,
 }
 
 /// Returns the event in this line, at its beginning or after the name of the logger.
-fn told(line: &str) -> Option<Told<'_>> {
+fn told(line: &str) -> Option<EventText<'_>> {
     if is_event(line) {
-        return Some(Told { event: line.trim_start(), is_logged: false });
+        return Some(EventText { event: line.trim_start(), is_logged: false });
     }
     let (_, rest) = line.split_once(LOGGER)?;
     let rest = rest.trim_start_matches(|c: char| c.is_alphanumeric() || c == '.' || c == '_');
     let event = rest.strip_prefix(':').unwrap_or(rest).trim_start_matches([' ', '\t', '-']);
-    is_event(event).then_some(Told { event, is_logged: true })
+    is_event(event).then_some(EventText { event, is_logged: true })
 }
 
 /// Returns whether an event begins here: a process and a keyword. A type without its colon counts, too, because

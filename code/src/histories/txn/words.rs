@@ -3,7 +3,7 @@
 use super::edge::{Edge, Kind};
 use super::{Anomaly, Clash, Seen, Store, Verdict};
 use crate::basics::Value;
-use crate::consistency::Step;
+use crate::consistency::CycleStep;
 
 /// Returns the name of an anomaly in the literature, with Adya's short name if there is one.
 pub fn name<K: Value, V: Value>(anomaly: &Anomaly<K, V>) -> &'static str {
@@ -90,7 +90,7 @@ pub fn explain<K: Value, V: Value>(
             text
         }
         Verdict::NotSerializable(anomaly) => {
-            let told = Told { store, call: &call };
+            let told = Wording { store, call: &call };
             let sentences = told.sentences(anomaly);
             let lines: String = sentences.iter().map(|line| format!("  {line}\n")).collect();
             format!("not {guarantee}: {}\n{lines}", name(anomaly))
@@ -106,9 +106,9 @@ pub fn steps<K: Value, V: Value>(
     edges: &[Edge<K, V>],
     call: impl Fn(usize) -> String,
     text: impl Fn(usize) -> String,
-) -> Vec<Step> {
-    let told = Told { store, call: &call };
-    let step = |edge: &Edge<K, V>| Step {
+) -> Vec<CycleStep> {
+    let told = Wording { store, call: &call };
+    let step = |edge: &Edge<K, V>| CycleStep {
         name: call(edge.from),
         text: text(edge.from),
         why: told.edge(edge),
@@ -116,12 +116,12 @@ pub fn steps<K: Value, V: Value>(
     edges.iter().map(step).collect()
 }
 
-struct Told<'a> {
+struct Wording<'a> {
     store: Store,
     call: &'a dyn Fn(usize) -> String,
 }
 
-impl Told<'_> {
+impl Wording<'_> {
     fn sentences<K: Value, V: Value>(&self, anomaly: &Anomaly<K, V>) -> Vec<String> {
         match anomaly {
             Anomaly::Cycle(edges) => edges.iter().map(|edge| self.edge(edge)).collect(),

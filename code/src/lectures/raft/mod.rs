@@ -41,7 +41,7 @@ where
 pub fn elect<N: Node>(run: &mut Run<N>, node: NodeId, voters: &[NodeId]) -> Result<(), String> {
     run.time_out(node, "Election")?;
     // A candidate also asks itself for a vote.
-    if !run.under_way(node, node).is_empty() {
+    if !run.in_flight(node, node).is_empty() {
         run.exchange(node, node)?;
     }
     for &voter in voters {

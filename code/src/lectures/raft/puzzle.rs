@@ -210,13 +210,13 @@ pub fn is_elected(candidate: NodeId) -> Result<bool, String> {
 pub fn repair() -> Result<Run, String> {
     let mut run = past()?;
     elect(&mut run, B, &[A])?;
-    while run.under_way(B, C).len() > 1 {
+    while run.in_flight(B, C).len() > 1 {
         run.pass(B, C)?;
     }
     run.lose(C, B)?;
     loop {
         let held = run.find(C, B, "Forward");
-        let next = [(B, C), (C, B)].map(|(from, to)| run.under_way(from, to));
+        let next = [(B, C), (C, B)].map(|(from, to)| run.in_flight(from, to));
         let Some(&packet) = next.iter().flatten().find(|&&id| Some(id) != held) else { break };
         run.receive(packet)?;
     }

@@ -32,19 +32,19 @@ pub fn scenarios() -> Vec<Scenario> {
             |n| DurableFifo::new(n, Boundary::AtMostOnce),
             retransmit,
         )
-        .with_mutator::<Packet<Step>>(|packet, draws| tamper(packet, draws, other_step)),
+        .with_mutator::<Packet<DurablePacket>>(|packet, draws| tamper(packet, draws, other_step)),
         durable(
             "fifo-link-at-least-once",
             Boundary::AtLeastOnce,
             |n| DurableFifo::new(n, Boundary::AtLeastOnce),
             retransmit,
         )
-        .with_mutator::<Packet<Step>>(|packet, draws| tamper(packet, draws, other_step)),
+        .with_mutator::<Packet<DurablePacket>>(|packet, draws| tamper(packet, draws, other_step)),
     ]
 }
 
 /// Message of a durable link to the reliable link below it.
-type Step = durable::Packet<Word>;
+type DurablePacket = durable::Packet<Word>;
 
 /// Returns another packet that a node could have sent, with a different number, incarnation or
 /// message.
@@ -85,7 +85,7 @@ fn other_data(data: &(Word, SeqNo), draws: &mut Draws) -> (Word, SeqNo) {
     }
 }
 
-fn other_step(step: &Step, draws: &mut Draws) -> Step {
+fn other_step(step: &DurablePacket, draws: &mut Draws) -> DurablePacket {
     match step {
         durable::Packet::Data(number, msg) if below(draws, 2) == 0 => {
             durable::Packet::Data(*number, other_word(msg, draws))

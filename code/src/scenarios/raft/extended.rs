@@ -159,12 +159,12 @@ where
     let (n, gap) = (p.nodes(), p.get("gap"));
     let last = NodeId(n - 1);
     let changes = [
-        (1, A, Change::Add(last)),
-        (2, B, Change::Remove(A)),
-        (2, C, Change::Remove(last)),
-        (3, C, Change::Add(A)),
-        (4, B, Change::Add(last)),
-        (5, C, Change::Remove(B)),
+        (1, A, MemberChange::Add(last)),
+        (2, B, MemberChange::Remove(A)),
+        (2, C, MemberChange::Remove(last)),
+        (3, C, MemberChange::Add(A)),
+        (4, B, MemberChange::Add(last)),
+        (5, C, MemberChange::Remove(B)),
     ];
     let mut asked: Vec<_> = changes
         .into_iter()

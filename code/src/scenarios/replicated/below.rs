@@ -10,19 +10,19 @@ use std::marker::PhantomData;
 /// Best-effort broadcast without any effort: sends each message once to every node, over links that
 /// lose and duplicate packets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Once<M> {
+pub(super) struct SendOnce<M> {
     nodes: u32,
     messages: PhantomData<M>,
 }
 
-impl<M> Once<M> {
+impl<M> SendOnce<M> {
     /// Creates the layer for a system of this size.
     pub(super) const fn new(nodes: u32) -> Self {
-        Once { nodes, messages: PhantomData }
+        SendOnce { nodes, messages: PhantomData }
     }
 }
 
-impl<M: Value> Layer for Once<M> {
+impl<M: Value> Layer for SendOnce<M> {
     type Implements = BestEffortBroadcast<M>;
     type Uses = FairLossLink<M>;
     type Timer = NoTimer;

@@ -12,7 +12,7 @@ use algorithms::link::{self, Retransmit};
 use algorithms::replication::machines::{Account, Board, Highest, Sum};
 use algorithms::replication::updates::{Banking, Pinning};
 use algorithms::replication::{PrimaryBackup, StateMachine};
-use below::{Once, SeenFirst};
+use below::{SeenFirst, SendOnce};
 use contract::beside::Beside;
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
 use contract::node::names::A;
@@ -129,7 +129,8 @@ where
     S: Machine<Update = u64> + Send + Sync,
     BestEffortBroadcast<u64>: AtLeast<S::Needs>,
 {
-    let build = move |p: &Parameters| StateMachine::new(start.clone()).over(Once::new(p.nodes()));
+    let build =
+        move |p: &Parameters| StateMachine::new(start.clone()).over(SendOnce::new(p.nodes()));
     let title = "State machine replication over best-effort broadcast";
     scenario(name, title, weakest_guarantees, build, |p| Ok(workload(p, number)))
         .with_hunts(scenes, hunts)

@@ -36,7 +36,7 @@ pub struct Systematic {
 
 /// Change of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Change {
+pub enum RunChange {
     /// Gives this fate to a packet.
     Packet(PacketId, Fate),
     /// Crashes the node within an event, after this number of effects, with a recovery after this
@@ -44,17 +44,17 @@ pub enum Change {
     Crash(NodeId, EventId, u32, Option<Time>),
 }
 
-impl fmt::Display for Change {
+impl fmt::Display for RunChange {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         let ms = properties::ms;
         match self {
-            Change::Packet(packet, Fate::Lost) => write!(f, "{packet} is lost"),
-            Change::Packet(packet, Fate::After(times) | Fate::At(times)) => {
+            RunChange::Packet(packet, Fate::Lost) => write!(f, "{packet} is lost"),
+            RunChange::Packet(packet, Fate::After(times) | Fate::At(times)) => {
                 let times: Vec<_> = times.iter().map(|&time| ms(time)).collect();
                 let comes = if times.len() == 1 { "is late and comes" } else { "comes" };
                 write!(f, "{packet} {comes} at {}", times.join(" and at "))
             }
-            Change::Crash(node, event, done, back) => {
+            RunChange::Crash(node, event, done, back) => {
                 write!(f, "{node} crashes after {done} effects of {event}")?;
                 back.map_or(Ok(()), |back| write!(f, ", back {} later", ms(back)))
             }
@@ -68,7 +68,7 @@ pub struct Variation {
     /// The run.
     pub run: Run,
     /// The changes, in the order in which they happen.
-    pub changes: Vec<Change>,
+    pub changes: Vec<RunChange>,
     /// Index of the record from which the last change matters.
     onset: Option<usize>,
 }
@@ -147,7 +147,7 @@ impl Systematic {
         }
         let is_new = |onset: usize| parent.onset.is_none_or(|last| onset > last);
         let decided = &parent.run.script;
-        let mut changes: Vec<(usize, Change)> = Vec::new();
+        let mut changes: Vec<(usize, RunChange)> = Vec::new();
         let sent = sent(&report.trace, |id| !decided.fates.contains_key(&id));
         let sent = sent.filter(|(index, _)| is_new(*index) && (self.delays || self.losses));
         for (i, (index, id)) in sent.enumerate() {
@@ -157,11 +157,11 @@ impl Systematic {
             }
             let (of_packet, cut_off) = self.of_packet(scenario, &parent.run, &report.trace, id)?;
             expanded.cut_off |= cut_off;
-            changes.extend(of_packet.into_iter().map(|fate| (index, Change::Packet(id, fate))));
+            changes.extend(of_packet.into_iter().map(|fate| (index, RunChange::Packet(id, fate))));
         }
         for (index, event, node, done) in crash_points(&report.trace, &parent.run.plan(nodes)) {
             if is_new(index) && !decided.crashes.contains_key(&event) {
-                let crash = |&back| (index, Change::Crash(node, event.clone(), done, back));
+                let crash = |&back| (index, RunChange::Crash(node, event.clone(), done, back));
                 changes.extend(self.crashes.iter().map(crash));
             }
         }
@@ -228,13 +228,13 @@ struct Expanded {
 
 impl Variation {
     /// Returns the run with one more change, which matters from the record `onset` at time `at`.
-    fn with(&self, change: Change, onset: usize, at: Time, nodes: u32) -> Variation {
+    fn with(&self, change: RunChange, onset: usize, at: Time, nodes: u32) -> Variation {
         let mut run = self.run.clone();
         match &change {
-            Change::Packet(packet, fate) => {
+            RunChange::Packet(packet, fate) => {
                 run.script.fates.insert(*packet, fate.clone());
             }
-            Change::Crash(node, event, done, back) => {
+            RunChange::Crash(node, event, done, back) => {
                 let mut faults = run.plan(nodes);
                 faults.extend(back.map(|back| (at.saturating_add(back), Fault::Recover(*node))));
                 run.script.faults = Some(faults);
@@ -290,3 +290,7 @@ impl Iterator for Variations<'_> {
         Some(Ok(next))
     }
 }
+
+/// The old name of [`RunChange`].
+#[doc(hidden)]
+pub use self::RunChange as Change;

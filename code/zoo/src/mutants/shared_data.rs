@@ -115,8 +115,8 @@ const MUTANTS: &[Mutant] = mutants! {
             + "                self.chars.retain(|(other, _)| other[0].0 != position[0].0);
                 self.chars.insert((position, value));";
         "text-not-causal" breaks "shared_text::convergence": "the broadcast is not causal, so a deletion can arrive before the insertion, and finds nothing to delete",
-            - "type Uses = CausalBroadcast<Change>;"
-            + "type Uses = crate::service::ReliableBroadcast<Change>;";
+            - "type Uses = CausalBroadcast<TextChange>;"
+            + "type Uses = crate::service::ReliableBroadcast<TextChange>;";
     }
     in "transform/server_order.rs" of "transformation" {
         "transformation-mine-first" breaks "shared_text::convergence_without_crash": "the rule for two insertions at the same place ignores names, so each node puts a different one first",
@@ -147,16 +147,16 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "crdt/fugue.rs" of "sequence" {
         "sequence-in-order-of-arrival" breaks "shared_text::one_order": "characters that were typed after the same character stand in the order in which they arrive",
-            - "    pub fn apply(&mut self, change: Change) {"
-            + "    pub fn apply(&mut self, change: Change) {
+            - "    pub fn apply(&mut self, change: TreeChange) {"
+            + "    pub fn apply(&mut self, change: TreeChange) {
         // Names that grow with each arrival put a later one behind.
         let change = match change {
-            Change::Insert { id, parent, side: Side::Right, value }
+            TreeChange::Insert { id, parent, side: Side::Right, value }
                 if self.elements.get(&parent).is_some_and(|it| !it.right.is_empty()) =>
             {
                 let side = Side::Right;
                 let parent = self.elements[&parent].right.last().copied();
-                Change::Insert { id, parent, side, value }
+                TreeChange::Insert { id, parent, side, value }
             }
             other => other,
         };";
@@ -164,8 +164,8 @@ const MUTANTS: &[Mutant] = mutants! {
             - "self.elements.entry(Some(id)).and_modify(|element| element.value = None);"
             + "self.elements.insert(Some(id), Element::default());";
         "sequence-deleted-comes-back" breaks "shared_text::convergence": "the broadcast is not causal, so a character comes back if its insertion arrives after its deletion",
-            - "type Uses = CausalBroadcast<Change>;"
-            + "type Uses = crate::service::ReliableBroadcast<Change>;";
+            - "type Uses = CausalBroadcast<TreeChange>;"
+            + "type Uses = crate::service::ReliableBroadcast<TreeChange>;";
         "sequence-always-to-the-right" breaks "shared_text::own_edits": "a new character always hangs to the right of the one before it, even if other characters hang there",
             - "        if self.elements[&order[before]].right.is_empty() {"
             + "        if true {";

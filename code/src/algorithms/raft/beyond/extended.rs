@@ -25,7 +25,7 @@ use super::snapshots::{Snapshot, Stored, Write};
 use super::{Entry, Options, Packet, Raft, RaftWrite, Standing, Term, Timer};
 use crate::layer::*;
 use crate::service::{
-    Change, Deliver, FairLossLink, LogCall, LogEvent, OpId, ReplicatedLog, SendTo,
+    Deliver, FairLossLink, LogCall, LogEvent, MemberChange, OpId, ReplicatedLog, SendTo,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -53,7 +53,7 @@ pub enum Wire<M, S> {
     /// The answer.
     Standing(OpId, Standing),
     /// A node asks the leader to change the members.
-    Change(Change),
+    Change(MemberChange),
 }
 
 // ANCHOR: state
@@ -66,7 +66,7 @@ pub struct Extended<M, S> {
     /// The open reads of this node, with the answers to each.
     pub(super) reads: BTreeMap<OpId, Read>,
     /// The changes that the application has requested and that are not made yet, in order.
-    pub(super) changes: VecDeque<Change>,
+    pub(super) changes: VecDeque<MemberChange>,
 }
 // ANCHOR_END: state
 

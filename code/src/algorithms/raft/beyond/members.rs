@@ -8,7 +8,7 @@ use super::extended::{Command, Extended, Wire};
 use super::options::OptionState;
 use super::{ELECTION, Forward, Role, Timer};
 use crate::layer::*;
-use crate::service::{Change, LogEvent};
+use crate::service::{LogEvent, MemberChange};
 use std::collections::BTreeSet;
 
 /// The sender of the entries that name the members.
@@ -23,10 +23,10 @@ impl OptionState {
 }
 
 /// Whether these members already reflect the change.
-fn is_made(change: Change, members: &BTreeSet<NodeId>) -> bool {
+fn is_made(change: MemberChange, members: &BTreeSet<NodeId>) -> bool {
     match change {
-        Change::Add(node) => members.contains(&node),
-        Change::Remove(node) => !members.contains(&node),
+        MemberChange::Add(node) => members.contains(&node),
+        MemberChange::Remove(node) => !members.contains(&node),
     }
 }
 
@@ -65,7 +65,7 @@ impl<M: Value, S: Value> Extended<M, S> {
     }
 
     /// The application requests a change. The node asks the leader for it until it is made.
-    pub(super) fn request_member_change(&mut self, change: Change, ctx: &mut Context<Self>) {
+    pub(super) fn request_member_change(&mut self, change: MemberChange, ctx: &mut Context<Self>) {
         self.changes.push_back(change);
         self.ask_for_change(ctx);
     }
@@ -85,20 +85,20 @@ impl<M: Value, S: Value> Extended<M, S> {
     // ANCHOR: on_change
     /// As the leader: a node asks for a change. The leader makes one change at a time, and none
     /// before it has committed an entry of its own term.
-    pub(super) fn on_change(&mut self, change: Change, ctx: &mut Context<Self>) {
+    pub(super) fn on_change(&mut self, change: MemberChange, ctx: &mut Context<Self>) {
         let raft = &self.raft;
         let mut members = self.members();
         if !self.leads_for_sure() || !self.is_settled() || is_made(change, &members) {
             return;
         }
         match change {
-            Change::Add(node) if raft.sent_length.nodes().any(|it| it == node) => {
+            MemberChange::Add(node) if raft.sent_length.nodes().any(|it| it == node) => {
                 members.insert(node);
                 // It may be a former member that has lost entries since it acknowledged them.
                 self.raft.sent_length[node] = self.raft.length();
                 self.raft.acked_length[node] = 0;
             }
-            Change::Remove(node) if members.len() > 1 => {
+            MemberChange::Remove(node) if members.len() > 1 => {
                 members.remove(&node);
             }
             _ => return,

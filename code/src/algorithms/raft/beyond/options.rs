@@ -57,7 +57,7 @@ impl<M> Options<M> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct OptionState {
     /// As the leader: the number of requests in flight to each follower.
-    under_way: BTreeMap<NodeId, u32>,
+    in_flight: BTreeMap<NodeId, u32>,
     /// As the leader: the commit length that each follower was told last.
     told: BTreeMap<NodeId, u64>,
     /// As the leader: the followers that accepted the last request they answered.
@@ -93,11 +93,11 @@ impl<M: Value> Raft<M> {
     // ANCHOR: pipeline
     /// Sends the follower the new entries, unless too many requests are in flight to it.
     pub(super) fn offer(&mut self, follower: NodeId, ctx: &mut Context<Self>) {
-        let under_way = self.beyond.under_way.get(&follower).copied().unwrap_or(0);
+        let in_flight = self.beyond.in_flight.get(&follower).copied().unwrap_or(0);
         let told = self.beyond.told.get(&follower).copied().unwrap_or(0);
         let is_new = self.sent_length[follower] < self.length()
             || self.options.announce && told < self.commit_length;
-        if self.options.window == 0 || is_new && under_way < self.options.window {
+        if self.options.window == 0 || is_new && in_flight < self.options.window {
             self.replicate_log(follower, ctx);
         }
     }
@@ -112,7 +112,7 @@ impl<M: Value> Raft<M> {
     /// agree.
     pub(super) fn note_sent(&mut self, follower: NodeId, end: u64) {
         if self.options.window > 0 {
-            *self.beyond.under_way.entry(follower).or_default() += 1;
+            *self.beyond.in_flight.entry(follower).or_default() += 1;
             self.beyond.told.insert(follower, self.commit_length.min(end));
             if self.beyond.accepts.contains(&follower) {
                 self.sent_length[follower] = end;
@@ -122,8 +122,8 @@ impl<M: Value> Raft<M> {
 
     /// Notes that the follower has answered a request.
     pub(super) fn note_answered(&mut self, follower: NodeId, success: bool) {
-        if let Some(under_way) = self.beyond.under_way.get_mut(&follower) {
-            *under_way = under_way.saturating_sub(1);
+        if let Some(in_flight) = self.beyond.in_flight.get_mut(&follower) {
+            *in_flight = in_flight.saturating_sub(1);
             match success {
                 true => self.beyond.accepts.insert(follower),
                 false => self.beyond.accepts.remove(&follower),
@@ -146,7 +146,7 @@ impl<M: Value> Raft<M> {
 
     /// At a heartbeat, counts all entries as lost that are not acknowledged.
     pub(super) fn count_as_lost(&mut self) {
-        for follower in std::mem::take(&mut self.beyond.under_way).into_keys() {
+        for follower in std::mem::take(&mut self.beyond.in_flight).into_keys() {
             if self.acked_length[follower] > 0 {
                 self.sent_length[follower] = self.acked_length[follower];
             }
