@@ -12,6 +12,7 @@ pub fn blank(source: &str, bodies: &[(&str, &str)], first: &[&str]) -> Result<St
         let line = line.trim_start();
         !["//!", "// ANCHOR", "#[expect("].iter().any(|start| line.starts_with(start))
     };
+    let source = without_old_names(source);
     let lines: Vec<_> = source.lines().filter(is_shown).collect();
     let mut left_out = Vec::new();
     for (name, wanted) in bodies {
@@ -36,6 +37,12 @@ pub fn blank(source: &str, bodies: &[(&str, &str)], first: &[&str]) -> Result<St
     }
     add(&mut text, &lines[next..]);
     Ok(text.trim_start().replace("pub(super) ", "").replace("crate::", "distsys::"))
+}
+
+/// Removes the aliases of renamed types, which a new project does not need.
+fn without_old_names(source: &str) -> String {
+    let items = source.split("\n\n").filter(|item| !item.starts_with("/// The old name of"));
+    items.collect::<Vec<_>>().join("\n\n")
 }
 
 fn add(text: &mut String, lines: &[&str]) {
@@ -127,6 +134,10 @@ impl Thing {
         self.sum
     }
 }
+
+/// The old name of [`Thing`].
+#[deprecated]
+pub type Item = Thing;
 ";
 
     #[test]
