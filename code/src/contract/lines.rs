@@ -45,12 +45,17 @@ pub fn noted<T>(act: impl FnOnce() -> T) -> (T, Vec<Noted>) {
 /// Records an effect, if the caller runs inside [`noted`].
 #[track_caller]
 pub(crate) fn note<L: Layer>(effect: &Effect<L>) {
-    if LISTENS.get() {
+    if listens() {
         add(type_name::<L>(), effect, Location::caller());
     }
 }
 
-// Not in `note`, because the compiler would generate this code again for each layer.
+// These two are not in `note`, because the compiler would generate their code again for each layer.
+#[inline(never)]
+fn listens() -> bool {
+    LISTENS.get()
+}
+
 fn add(layer: &'static str, effect: &dyn Debug, place: &Location<'static>) {
     let line = Line { file: place.file(), number: place.line() };
     let mut notes = NOTES.take().unwrap_or_default();

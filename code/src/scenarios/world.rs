@@ -156,10 +156,10 @@ impl AnyWorld for Opened {
         self.hand.world().now()
     }
     fn trace(&self) -> Trace<Text> {
-        self.hand.world().trace().text()
+        self.beginning(usize::MAX)
     }
     fn beginning(&self, records: usize) -> Trace<Text> {
-        self.hand.world().trace().beginning(records)
+        self.hand.world().trace.as_ref().expect("an opened world is traced").beginning(records)
     }
     fn facts(&self, node: NodeId) -> Vec<Fact> {
         self.part.play();

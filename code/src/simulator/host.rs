@@ -7,7 +7,6 @@ use crate::pending::{CrashPoint, Pending};
 use crate::random::number_of;
 use contract::facts::Fact;
 use contract::node::Time;
-use std::hash::{DefaultHasher, Hasher};
 
 /// One node of a world.
 #[derive(Clone, Debug)]
@@ -30,8 +29,8 @@ pub(crate) struct Host<N: Node> {
     /// Whether the node is Byzantine.
     pub(crate) traitor: bool,
     facts: Vec<Fact>,
-    /// Hash of the state that has these facts.
-    state_of_facts: Option<u64>,
+    /// The state that has these facts, if there are any.
+    state_of_facts: Option<N>,
     timers: Vec<Timer<N>>,
 }
 
@@ -87,26 +86,21 @@ impl<N: Node> Host<N> {
     /// Returns whether the timer is running and has not been set again since.
     pub(crate) fn is_running(&self, name: &N::Timer, ordinal: u64) -> bool {
         let is_it =
-            |timer: &Timer<N>| timer.name == *name && timer.ordinal == ordinal && timer.running;
+            |timer: &Timer<N>| timer.running && timer.ordinal == ordinal && timer.name == *name;
         self.timers.iter().any(is_it)
     }
 
     /// Returns the facts about the node if they have changed since the last call.
     ///
-    /// Facts are texts, which take long to make. Most events leave the state as it was, and its hash says so.
+    /// Facts are texts, which take long to make. So they are made only if the state has changed.
     pub(crate) fn new_facts(&mut self) -> Option<Vec<Fact>> {
         let state = self.state.as_ref()?;
-        // Most nodes report nothing, which takes no time.
-        let hash = (!self.facts.is_empty()).then(|| {
-            let mut hasher = DefaultHasher::new();
-            state.hash(&mut hasher);
-            hasher.finish()
-        });
-        if hash.is_some() && hash == self.state_of_facts {
+        if self.state_of_facts.as_ref() == Some(state) {
             return None;
         }
-        self.state_of_facts = hash;
         let facts = state.facts();
+        // Most nodes report nothing, which takes less time than a copy of their state.
+        self.state_of_facts = if facts.is_empty() { None } else { Some(state.clone()) };
         if facts == self.facts {
             return None;
         }
@@ -120,6 +114,7 @@ impl<N: Node> Host<N> {
         self.state = None;
         self.crash_within = None;
         self.facts.clear();
+        self.state_of_facts = None;
         for timer in &mut self.timers {
             timer.running = false;
         }
