@@ -150,7 +150,7 @@ impl Mutant {
     }
 
     /// The first run that breaks the property among the systematic changes of the
-    /// [scenes](Subject::scenes) of the scenario, fewest changes first, at most `most` of each scene.
+    /// [scenes](Scenario::scenes) of the scenario, fewest changes first, at most `most` of each scene.
     pub fn hunt_by_changes(&self, changes: u32, most: usize) -> Result<Hunt, String> {
         let scenario = self.scenario()?;
         let scenes = scenario.scenes();

@@ -136,8 +136,14 @@ impl Systematic {
         }
     }
 
-    /// Returns all runs with one more change than this one, and whether some were left out.
-    fn expand(&self, scenario: &Scenario, parent: &Variation) -> Result<Expanded, String> {
+    /// Returns the runs with one more change than this one, and whether some were left out. After the first `needed`
+    /// runs, some may be missing.
+    fn expand(
+        &self,
+        scenario: &Scenario,
+        parent: &Variation,
+        needed: usize,
+    ) -> Result<Expanded, String> {
         let nodes = scenario.parameters(&parent.run.parameters)?.nodes();
         let (run, report) = settled(scenario, &parent.run, nodes)?;
         let parent = &Variation { run, ..parent.clone() };
@@ -151,7 +157,7 @@ impl Systematic {
         let sent = sent(&report.trace, |id| !decided.fates.contains_key(&id));
         let sent = sent.filter(|(index, _)| is_new(*index) && (self.delays || self.losses));
         for (i, (index, id)) in sent.enumerate() {
-            if i == MOST_PACKETS {
+            if i == MOST_PACKETS || changes.len() > needed {
                 expanded.cut_off = true;
                 break;
             }
@@ -190,8 +196,10 @@ impl Systematic {
             // Until it arrives, a late packet has the same effect as a lost one.
             let mut lost = run.clone();
             lost.script.fates.insert(id, Fate::Lost);
-            let lost = lost.report(scenario)?.trace;
-            let gaps = gaps_after(&lost, id.to, arrival.at);
+            let mut world = scenario.open(&lost)?;
+            // A run without end has gaps, too.
+            let _ = lost.finish(&mut *world);
+            let gaps = gaps_after(&world.trace(), id.to, arrival.at);
             // Arriving in the first gap makes no difference, unless another event comes in between.
             let other = gaps.iter().skip(usize::from(!arrival.is_followed_at_once));
             fates.extend(other.take(MOST_EVENTS).flatten().map(|&at| Fate::At(vec![at])));
@@ -260,7 +268,7 @@ impl Variations<'_> {
         let Some(first) = first.filter(|_| self.plan.changes > 0) else {
             return Ok(self.ready.len());
         };
-        Ok(1 + self.plan.expand(self.scenario, first)?.runs.len())
+        Ok(1 + self.plan.expand(self.scenario, first, usize::MAX)?.runs.len())
     }
 }
 
@@ -270,7 +278,7 @@ impl Iterator for Variations<'_> {
     fn next(&mut self) -> Option<Self::Item> {
         while self.ready.is_empty() {
             let parent = self.parents.pop_front()?;
-            match self.plan.expand(self.scenario, &parent) {
+            match self.plan.expand(self.scenario, &parent, self.plan.most - self.given) {
                 Ok(Expanded { runs, cut_off }) => {
                     self.ready = runs;
                     self.cut_off |= cut_off;
