@@ -1,9 +1,11 @@
 //! End of a run that has no more faults.
 
+use crate::shared::hash;
 use crate::{Explorable, Explored, Packets, Situation};
 use contract::layer::*;
+use simulator::trace::Trace;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 /// Number of rounds after which [`Explored::finish`] gives up. In a round, everything that can
 /// happen does.
@@ -30,6 +32,12 @@ impl fmt::Display for Unsettled {
 }
 impl std::error::Error for Unsettled {}
 
+/// Number of ends that a search remembers.
+pub(super) const REMEMBERED: usize = 1 << 12;
+
+/// Room for a situation and the end to which it leads.
+pub(super) type KnownEnd<N> = Mutex<Option<(Situation<N>, Situation<N>)>>;
+
 impl<N: Explorable> Explored<N> {
     /// Returns the end of a run that continues from here without faults: nodes that are down
     /// recover, all requests are made, timers expire and packets are received, again and again,
@@ -41,10 +49,39 @@ impl<N: Explorable> Explored<N> {
     ///
     /// Fails if the run does not come to rest. A guarantee about the end does not hold there.
     pub fn finish(&self, now: &Situation<N>) -> Result<Situation<N>, Unsettled> {
-        let mut end = Situation { timeouts: None, sent: None, ..now.clone() };
+        let mut start = Situation { timeouts: None, sent: None, class: None, ..now.clone() };
         if self.packets == Packets::FairLoss {
-            end.packets = Arc::default();
+            start.packets = Arc::default();
         }
+        Ok(Situation { steps: now.steps, class: now.class, ..self.end_of(start)? })
+    }
+
+    /// Returns whether the run comes to an [end](Explored::finish) from here, and the property holds there.
+    pub fn ends_with<E>(
+        &self,
+        now: &Situation<N>,
+        property: impl Fn(&Trace<N>) -> Result<(), E>,
+    ) -> bool {
+        self.finish(now).is_ok_and(|end| property(&end.seen).is_ok())
+    }
+
+    /// Looks up the end, or computes it. Several properties ask for the same end, and so do all situations that differ
+    /// only in packets that are lost.
+    fn end_of(&self, start: Situation<N>) -> Result<Situation<N>, Unsettled> {
+        let known = self.ends.get(hash(&start) as usize % REMEMBERED);
+        let Some(Ok(mut known)) = known.map(Mutex::lock) else { return self.come_to_rest(start) };
+        if let Some((earlier, end)) = &*known
+            && *earlier == start
+        {
+            return Ok(end.clone());
+        }
+        let end = self.come_to_rest(start.clone())?;
+        *known = Some((start, end.clone()));
+        Ok(end)
+    }
+
+    /// Plays rounds until nothing changes any more.
+    fn come_to_rest(&self, mut end: Situation<N>) -> Result<Situation<N>, Unsettled> {
         for round in 0..MOST_ROUNDS {
             end.at = end.all_due();
             let before = end.clone();

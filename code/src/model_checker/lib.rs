@@ -112,6 +112,8 @@ pub struct Explored<N: Explorable> {
     reached: Vec<Start<N>>,
     symmetry: Option<Symmetry<N>>,
     cut: Cut,
+    /// Results of `finish`. Empty outside a search, because the system can still change then.
+    ends: Vec<finish::KnownEnd<N>>,
 }
 
 /// A point that a run can reach, with everything that matters for its future and for the properties.
@@ -258,6 +260,7 @@ impl<N: Explorable> Explored<N> {
             reached: Vec::new(),
             symmetry: None,
             cut: Cut::default(),
+            ends: Vec::new(),
         }
     }
     /// Adds a request of the application at `node`, after all its previous requests.

@@ -1,6 +1,7 @@
 //! Searches with Stateright, and their reports.
 
 use crate::erased::{Erased, Point, Transition};
+use crate::finish::REMEMBERED;
 use crate::stage::run_to;
 use crate::{Action, Bound, Explorable, Explored, Situation, Start};
 use stateright::{Checker, Expectation, HasDiscoveries, Model};
@@ -92,7 +93,8 @@ where
     ///
     /// If steps are bounded, the search is always breadth-first and on one thread. A situation must
     /// be met by its shortest run first, or the bound would leave out more than longer runs.
-    pub fn search_by(self, order: Order, threads: usize) -> Report<N> {
+    pub fn search_by(mut self, order: Order, threads: usize) -> Report<N> {
+        self.ends.resize_with(REMEMBERED, Default::default);
         self.cut.clear();
         let by_steps = self.bounds.steps.is_some();
         let work = self.bounds.work;

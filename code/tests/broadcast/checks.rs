@@ -7,8 +7,7 @@ use distsys::layer::{Layer, NodeId, Service, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Deliver};
-use distsys::sim::Trace;
-use distsys::spec::{Verdict, causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
+use distsys::spec::{causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
 
 /// A broadcast of letters that can be explored.
@@ -37,20 +36,10 @@ fn saying<N: Explorable + Layer<Implements: Letters>>(
         })
 }
 
-/// Returns whether the guarantee holds at the end, if the run goes on from this situation without
-/// further faults.
-fn ends_with<N: Explorable>(
-    all: &Explored<N>,
-    now: &Situation<N>,
-    guarantee: impl Fn(&Trace<N>) -> Verdict,
-) -> bool {
-    all.finish(now).is_ok_and(|end| guarantee(&end.seen).is_ok())
-}
-
 fn reliable<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Explored<N> {
     system
-        .always("validity", |all, now| ends_with(all, now, reliable_broadcast::validity))
-        .always("agreement", |all, now| ends_with(all, now, reliable_broadcast::agreement))
+        .always("validity", |all, now| all.ends_with(now, reliable_broadcast::validity))
+        .always("agreement", |all, now| all.ends_with(now, reliable_broadcast::agreement))
 }
 
 fn fifo<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Explored<N> {
@@ -65,7 +54,7 @@ fn total<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Exp
     causal(system)
         .always("same order", |_, now| total_order::same_order(&now.seen).is_ok())
         .always("prefix", |_, now| total_order::prefix(&now.seen).is_ok())
-        .always("uniform agreement", |all, now| ends_with(all, now, total_order::agreement))
+        .always("uniform agreement", |all, now| all.ends_with(now, total_order::agreement))
 }
 
 /// Explores all situations, asserts that every claim holds, and returns the number of situations.
@@ -97,7 +86,7 @@ fn unfailing<M: Value>(n: u32) -> Unfailing<M> {
 fn direct_broadcast_keeps_delivery_and_breaks_agreement_when_its_sender_crashes() {
     let system = || saying(vec![direct(3); 3], &["x"]).crashing(A, 1);
     let delivers =
-        system().always("delivery", |all, now| ends_with(all, now, reliable_broadcast::delivery));
+        system().always("delivery", |all, now| all.ends_with(now, reliable_broadcast::delivery));
     let run = reliable(system()).shortest("agreement").expect("the crash is found");
     assert_eq!((explore(delivers), run.len()), (26, 1), "{run:?}");
 }

@@ -14,8 +14,7 @@ use distsys::layer::*;
 use distsys::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
 use distsys::node::names::{A, B};
 use distsys::service::{Broadcast, FifoLink, SendTo};
-use distsys::sim::Trace;
-use distsys::spec::{Verdict, fifo_link, reliable_link};
+use distsys::spec::{fifo_link, reliable_link};
 use distsys::stack::Stack;
 use stateright::Model as _;
 use std::fmt::Debug;
@@ -55,7 +54,7 @@ where
         .always("no creation", |_, now| reliable_link::no_creation(&now.seen).is_ok())
         .always("no duplication", |_, now| reliable_link::no_duplication(&now.seen).is_ok())
         .always("order", |_, now| fifo_link::order(&now.seen).is_ok())
-        .always("delivery", |all, now| ends_with(all, now, reliable_link::delivery))
+        .always("delivery", |all, now| all.ends_with(now, reliable_link::delivery))
         .sometimes("all delivered", all_delivered)
 }
 
@@ -68,24 +67,15 @@ where
         Boundary::AtMostOnce => system
             .always("at most once", |_, now| fifo_link::at_most_once(&now.seen).is_ok())
             .always("delivery", |all, now| {
-                ends_with(all, now, fifo_link::delivery_despite_sender_crash)
+                all.ends_with(now, fifo_link::delivery_despite_sender_crash)
             }),
         Boundary::AtLeastOnce => system
             .always("at least once", |_, now| fifo_link::at_least_once(&now.seen).is_ok())
-            .always("delivery", |all, now| ends_with(all, now, fifo_link::delivery_after_recovery)),
+            .always("delivery", |all, now| all.ends_with(now, fifo_link::delivery_after_recovery)),
     };
     system
         .always("no creation", |_, now| reliable_link::no_creation(&now.seen).is_ok())
         .sometimes("all delivered", all_delivered)
-}
-
-/// Returns whether the guarantee holds at the end of the run.
-fn ends_with<N: Explorable>(
-    all: &Explored<N>,
-    now: &Situation<N>,
-    guarantee: impl Fn(&Trace<N>) -> Verdict,
-) -> bool {
-    all.finish(now).is_ok_and(|end| guarantee(&end.seen).is_ok())
 }
 
 fn all_delivered<N>(all: &Explored<N>, now: &Situation<N>) -> bool

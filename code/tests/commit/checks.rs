@@ -12,8 +12,8 @@ use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::commit;
 use distsys::service::*;
-use distsys::sim::{Trace, What};
-use distsys::spec::{Verdict, atomic_commit};
+use distsys::sim::What;
+use distsys::spec::atomic_commit;
 use distsys::stack::Stack;
 use std::collections::BTreeMap;
 use tests::golden;
@@ -53,16 +53,6 @@ fn ends<N: Explorable + Layer<Implements = AtomicCommit>>(
     })
 }
 
-/// Returns whether the guarantee holds at the end, if the run goes on from this situation without
-/// further faults.
-fn ends_with<N: Explorable>(
-    all: &Explored<N>,
-    now: &Situation<N>,
-    guarantee: impl Fn(&Trace<N>) -> Verdict,
-) -> bool {
-    all.finish(now).is_ok_and(|end| guarantee(&end.seen).is_ok())
-}
-
 /// Explores all situations, asserts that every claim holds, and returns the number of situations.
 fn explore<N: Explorable>(system: Explored<N>) -> u64
 where
@@ -87,7 +77,7 @@ fn two_phase_commit_agrees_wherever_its_nodes_crash() {
             system = system.crashing(node, times);
         }
         system.always("termination", |all, now| {
-            ends_with(all, now, atomic_commit::termination_after_recovery)
+            all.ends_with(now, atomic_commit::termination_after_recovery)
         })
     };
     let sizes = [explore(system(&[])), explore(system(&[(B, 1)]))];
@@ -158,7 +148,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
-        system.always("termination", |all, now| ends_with(all, now, atomic_commit::termination))
+        system.always("termination", |all, now| all.ends_with(now, atomic_commit::termination))
     };
     let nobody = Doubts { by: A, whom: None, after: 1 };
     let doubts = Doubts { by: A, whom: Some(B), after: 1 };
@@ -185,7 +175,7 @@ fn votes_that_are_dropped_before_the_prepare_are_found_missing() {
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
-        system.always("termination", |all, now| ends_with(all, now, atomic_commit::termination))
+        system.always("termination", |all, now| all.ends_with(now, atomic_commit::termination))
     };
     let nobody = Doubts { by: A, whom: None, after: 1 };
     let undecided = system(2, &nobody).shortest("termination").expect("one node is left undecided");

@@ -47,9 +47,7 @@ where
         .always("agreement", |_, now| consensus::uniform_agreement(&now.seen).is_ok())
         .always("validity", |_, now| consensus::validity(&now.seen).is_ok())
         .always("integrity", |_, now| consensus::integrity(&now.seen).is_ok())
-        .always("termination", |all, now| {
-            all.finish(now).is_ok_and(|end| consensus::termination_without_crash(&end.seen).is_ok())
-        })
+        .always("termination", |all, now| all.ends_with(now, consensus::termination_without_crash))
 }
 
 /// Explores all situations, asserts that every claim holds, and returns the number of situations.
@@ -101,13 +99,9 @@ fn a_message_that_loses_its_position_gets_a_later_one() {
             .always("once", |_, now| reliable_broadcast::no_duplication(&now.seen).is_ok())
             .always("FIFO", |_, now| fifo_broadcast::order(&now.seen).is_ok())
             .always("prefix", |_, now| total_order::prefix(&now.seen).is_ok())
-            .always("validity", |all, now| {
-                all.finish(now)
-                    .is_ok_and(|end| total_order::validity_without_crash(&end.seen).is_ok())
-            })
+            .always("validity", |all, now| all.ends_with(now, total_order::validity_without_crash))
             .always("agreement", |all, now| {
-                all.finish(now)
-                    .is_ok_and(|end| total_order::agreement_without_crash(&end.seen).is_ok())
+                all.ends_with(now, total_order::agreement_without_crash)
             })
     }
     let node = |n| ToTotalOrder::new().over(led!(n));

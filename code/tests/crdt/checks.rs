@@ -7,8 +7,7 @@ use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
 use distsys::node::names::{A, B};
 use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
-use distsys::sim::Trace;
-use distsys::spec::{Verdict, shared_map, shared_text};
+use distsys::spec::{shared_map, shared_text};
 use distsys::stack::Stack;
 use distsys::transform::ServerOrder;
 
@@ -28,20 +27,10 @@ fn setting<N: Explorable + Layer<Implements = Map>>(node: N, words: &[&str]) -> 
     system.always("no creation", |_, now| shared_map::no_creation(&now.seen).is_ok())
 }
 
-/// Returns whether the guarantee holds at the end, if the run goes on from this situation without
-/// further faults.
-pub(crate) fn ends_with<N: Explorable>(
-    all: &Explored<N>,
-    now: &Situation<N>,
-    guarantee: impl Fn(&Trace<N>) -> Verdict,
-) -> bool {
-    all.finish(now).is_ok_and(|end| guarantee(&end.seen).is_ok())
-}
-
 fn converging<N: Explorable + Layer<Implements = Map>>(system: Explored<N>) -> Explored<N> {
     system
-        .always("convergence", |all, now| ends_with(all, now, shared_map::convergence))
-        .always("overwritten", |all, now| ends_with(all, now, shared_map::overwritten))
+        .always("convergence", |all, now| all.ends_with(now, shared_map::convergence))
+        .always("overwritten", |all, now| all.ends_with(now, shared_map::overwritten))
 }
 
 /// Explores all situations, asserts that every claim holds, and returns the number of situations.
@@ -90,7 +79,7 @@ fn the_map_by_states_converges_in_every_order() {
 fn the_multi_value_map_keeps_all_concurrent_values_in_every_order() {
     let node = |n| MultiValueMap::new().over(Causal::new(n).over(unfailing(n)));
     let kept = |system: Explored<_>| {
-        converging(system).always("kept", |all, now| ends_with(all, now, shared_map::all_kept))
+        converging(system).always("kept", |all, now| all.ends_with(now, shared_map::all_kept))
     };
     let sizes = [
         explore(kept(setting(node(2), &["xx", "x"]))),
@@ -112,7 +101,7 @@ fn editing<N: Explorable + Layer<Implements = SharedText>>(
         system = system.asking(node, edit);
     }
     system
-        .always("convergence", |all, now| ends_with(all, now, shared_text::convergence))
+        .always("convergence", |all, now| all.ends_with(now, shared_text::convergence))
         .always("own edits", |_, now| shared_text::own_edits(&now.seen).is_ok())
 }
 

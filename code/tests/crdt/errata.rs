@@ -1,7 +1,7 @@
 //! The lecture's text CRDT taken literally: two runs in which it fails, and the corrected CRDT in
 //! the same runs.
 
-use crate::crdt::checks::{ends_with, explore};
+use crate::crdt::checks::explore;
 use distsys::broadcast::{Causal, Direct, NobodyCrashes};
 use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::Text;
@@ -120,7 +120,7 @@ fn explored<N: Explorable + Layer<Implements = SharedText>>(node: N) -> Explored
         system = system.asking(node, edit);
     }
     system
-        .always("convergence", |all, now| ends_with(all, now, shared_text::convergence))
+        .always("convergence", |all, now| all.ends_with(now, shared_text::convergence))
         .always("own edits", |_, now| shared_text::own_edits(&now.seen).is_ok())
 }
 

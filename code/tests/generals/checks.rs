@@ -16,9 +16,7 @@ fn order<N: Explorable + Layer<Implements = Sale>>(nodes: Vec<N>, sold_out: bool
     system
         .always("goods are paid", |_, now| sale::goods_are_paid(&now.seen).is_ok())
         .always("nobody pays twice", |_, now| sale::nobody_pays_twice(&now.seen).is_ok())
-        .always("settlement", |all, now| {
-            all.finish(now).is_ok_and(|end| sale::settlement(&end.seen).is_ok())
-        })
+        .always("settlement", |all, now| all.ends_with(now, sale::settlement))
         .sometimes("called off before it was paid", |_, now| {
             told(now, Done::CalledOff(1)) && !told(now, Done::Charged(1))
         })

@@ -42,9 +42,7 @@ where
             replicated_state::same_updates_same_state(&now.seen).is_ok()
         })
         .always("as asked", |_, now| replicated_state::applied_as_asked(&now.seen).is_ok())
-        .always("all", |all, now| {
-            all.finish(now).is_ok_and(|end| replicated_state::all_without_crash(&end.seen).is_ok())
-        })
+        .always("all", |all, now| all.ends_with(now, replicated_state::all_without_crash))
 }
 
 /// Adds the claim that all nodes go through the same states.

@@ -51,11 +51,9 @@ fn store<R: Register<Written = u64> + Send + Sync>() -> Report<AntiEntropy<char,
         .asking(A, set(Some(1)))
         .asking(A, set(None))
         .always("no creation", |_, now| shared_map::no_creation(&now.seen).is_ok())
-        .always("convergence", |all, now| {
-            all.finish(now).is_ok_and(|end| shared_map::convergence(&end.seen).is_ok())
-        })
+        .always("convergence", |all, now| all.ends_with(now, shared_map::convergence))
         .always("what is overwritten stays away", |all, now| {
-            all.finish(now).is_ok_and(|end| shared_map::overwritten(&end.seen).is_ok())
+            all.ends_with(now, shared_map::overwritten)
         });
     system.ignoring = false;
     system.search_by(Order::BreadthFirst, 2)

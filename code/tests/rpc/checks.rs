@@ -38,9 +38,7 @@ where
     with_guarantees(calling(Stub::new(Till::new(1)).over(dedup.over(Rpc::new())), words))
         .always("at most once", |_, now| rpc::at_most_once(&now.seen).is_ok())
         .always("result", |_, now| rpc::result(&now.seen).is_ok())
-        .always("an end", |all, now| {
-            all.finish(now).is_ok_and(|end| rpc::termination_if_server_up(&end.seen).is_ok())
-        })
+        .always("an end", |all, now| all.ends_with(now, rpc::termination_if_server_up))
 }
 
 fn results<N: Explorable<Implements = Calls>>(now: &Situation<N>) -> usize {
@@ -68,9 +66,7 @@ where
 fn a_call_that_is_tried_twice_ends_once_and_may_be_executed_twice() {
     let node: Plain = Stub::new(Till::new(1)).over(Rpc::new().with_tries(2));
     let mut system = with_guarantees(calling(node, &["x", "y"]))
-        .always("an end", |all, now| {
-            all.finish(now).is_ok_and(|end| rpc::termination(&end.seen).is_ok())
-        })
+        .always("an end", |all, now| all.ends_with(now, rpc::termination))
         .sometimes("executed twice", |_, now| rpc::at_most_once(&now.seen).is_err());
     system.packets = Packets::Reliable;
     assert_eq!(explore(system), (15_565, vec!["all answered", "executed twice"]));
