@@ -244,9 +244,9 @@ fn exchange<V: Terms>(trace: &Trace<V>, index: u64) -> (Time, Time) {
     let record = |index: u64| trace.records.get(index as usize);
     let Some(told) = record(index) else { return (0, 0) };
     let (mut in_flight, mut at) = (0, told.cause);
-    while let Some(record) = at.and_then(record) {
+    while let Some((index, record)) = at.zip(at.and_then(record)) {
         if let What::Receive { id, .. } = &record.what {
-            let sent = sending(trace, *id).unwrap_or(record.at);
+            let sent = sending(&trace.records[..index as usize], *id).unwrap_or(record.at);
             in_flight += record.at - sent;
             if record.node != told.node {
                 return (in_flight, sent);
@@ -257,11 +257,11 @@ fn exchange<V: Terms>(trace: &Trace<V>, index: u64) -> (Time, Time) {
     (in_flight, told.at)
 }
 
-/// Returns when a packet was sent.
-fn sending<V: Terms>(trace: &Trace<V>, packet: PacketId) -> Option<Time> {
+/// Returns when a packet was sent. `earlier` are the records before its arrival.
+fn sending<V: Terms>(earlier: &[Record<V>], packet: PacketId) -> Option<Time> {
     let original = PacketId { copy: 0, ..packet };
     let is_it = |it: &&Record<V>| matches!(&it.what, What::Send { id, .. } if *id == original);
-    trace.records.iter().find(is_it).map(|record| record.at)
+    earlier.iter().rfind(is_it).map(|record| record.at)
 }
 
 /// Physical clocks of the nodes. For each node: the records that set its clock.

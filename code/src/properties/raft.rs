@@ -4,10 +4,10 @@
 use crate::logs::{Moment, State, at_every_change, listed, message_of, spelled, term_of};
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
-use contract::node::NodeId;
+use contract::node::{NodeId, PerNode};
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace, What};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 pub use crate::raft_progress::{no_needless_election, progress};
 
@@ -176,10 +176,10 @@ where
 {
     let committed = committed(trace);
     // Number of entries that each node has delivered or skipped.
-    let mut done: BTreeMap<NodeId, usize> = BTreeMap::new();
-    let mut returned = BTreeSet::new();
+    let mut done = PerNode::new(trace.nodes, 0);
+    let mut returned = PerNode::new(trace.nodes, false);
     for (index, record) in (0..).zip(&trace.records) {
-        let (node, done) = (record.node, done.entry(record.node).or_default());
+        let (node, done) = (record.node, &mut done[record.node]);
         let explanation = match &record.what {
             What::Deliver { indication } => {
                 let (place, msg) = (*done, format!("{:?}", indication.msg));
@@ -189,16 +189,16 @@ where
                 format!("node {node} delivered {msg} where the log has {entry}")
             }
             What::Recover => {
-                returned.insert(node);
+                returned[node] = true;
                 continue;
             }
             What::Request { .. } | What::Receive { .. } | What::Timeout { .. } => {
-                returned.remove(&node);
+                returned[node] = false;
                 continue;
             }
             What::Facts { facts } => {
                 let length = State::of(index, record.at, facts).commit_length;
-                if returned.remove(&node) {
+                if std::mem::take(&mut returned[node]) {
                     *done = length.max(*done);
                 }
                 if *done == length {
