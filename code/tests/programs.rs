@@ -14,12 +14,11 @@ static FOLDER: LazyLock<PathBuf> = LazyLock::new(|| {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["build", "--quiet", "--package", "exercises", "--bins", "--manifest-path"]);
     cargo.arg(manifest);
-    if !cfg!(debug_assertions) {
-        cargo.arg("--release");
-    }
-    assert!(cargo.status().expect("cargo starts").success(), "the exercises do not compile");
     let test = std::env::current_exe().expect("a test is a program");
-    test.parent().and_then(Path::parent).expect("it is in a target folder").to_path_buf()
+    let folder = test.parent().and_then(Path::parent).expect("it is in a target folder");
+    cargo.args(["--profile", if folder.ends_with("release") { "release" } else { "test" }]);
+    assert!(cargo.status().expect("cargo starts").success(), "the exercises do not compile");
+    folder.to_path_buf()
 });
 
 /// Runs a program with these options. The name of an exercise's program is that of its file.

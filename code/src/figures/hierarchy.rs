@@ -46,7 +46,7 @@ fn picture(id: &str, title: &str, services: &Services, word: &str) -> String {
     }
     for (name, _) in services {
         let ((x, y), label) = (at(name), short(name, word));
-        debug_assert!(text_width(&label) < BOX.0, "{label} is too wide");
+        assert!(text_width(&label) < BOX.0, "{label} is too wide");
         svg += &format!(
             "<rect class=\"run-note\" x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{}\" rx=\"5\"/>\n\
              <text x=\"{}\" y=\"{}\">{}</text>\n",

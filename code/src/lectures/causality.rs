@@ -135,7 +135,7 @@ pub fn names<T: Value>(stamps: &Stamps<T>, names: &[&[&'static str]]) -> Vec<&'s
 /// Plays the run to the end.
 pub(super) fn played<S: Service>(mut world: WorldOf<S>) -> TraceOf<S> {
     let ended = world.run();
-    debug_assert!(ended.is_ok(), "a run of a few messages ends");
+    assert!(ended.is_ok(), "a run of a few messages ends");
     world.trace()
 }
 

@@ -19,7 +19,7 @@ pub(super) fn scenes(scenario: &Scenario) -> Vec<Run> {
 /// Returns runs that reveal bugs, all of them within the model of the scenario. Broadcasts that
 /// need reliable links have retransmission below them.
 pub(super) fn hunts(scenario: &Scenario) -> Vec<Run> {
-    debug_assert_eq!(scenario.model.links, Links::FairLoss, "{}", scenario.name);
+    assert_eq!(scenario.model.links, Links::FairLoss, "{}", scenario.name);
     let menu = FaultMenu::of_network(Network::fair_loss());
     let late = FaultMenu::of_network(Network {
         late_duplication: Network::fair_loss().duplication,

@@ -54,7 +54,7 @@ fn scenes(scenario: &Scenario) -> Vec<Run> {
 
 /// Returns runs that reveal bugs, all of them within the model of the scenario.
 fn hunts(scenario: &Scenario) -> Vec<Run> {
-    debug_assert_eq!(scenario.model.links, Links::FairLoss, "{}", scenario.name);
+    assert_eq!(scenario.model.links, Links::FairLoss, "{}", scenario.name);
     let menu = FaultMenu::of_network(Network::fair_loss());
     let partition = FaultMenu {
         partitions: Partitions::symmetric(2),
