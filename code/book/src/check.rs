@@ -10,10 +10,12 @@ mod oldest;
 mod registry;
 mod rendered;
 mod tidy;
+mod topics;
 
-pub(crate) use crates::side_by_side;
+pub(crate) use crates::{Mode, compile, side_by_side};
 use std::fmt::Display;
 use std::time::Instant;
+pub(crate) use topics::{SURVIVAL, Topic};
 
 use crate::page::Page;
 use crate::problem::Problem;
@@ -54,6 +56,12 @@ impl Summary {
             }
         }
     }
+
+    /// Prints the sum, and fails if a check did.
+    fn end(self) -> Result<(), String> {
+        println!("{} passed, {} failed", self.passed, self.failed);
+        if self.failed == 0 { Ok(()) } else { Err(String::new()) }
+    }
 }
 
 /// `before`, `n` and `after`; nothing if there are none.
@@ -61,8 +69,8 @@ fn count(n: usize, before: impl Display, after: impl Display) -> String {
     if n == 0 { String::new() } else { format!("{before}{n}{after}") }
 }
 
-/// Runs every check. The searches that take long, and the browser, are only for `thorough`.
-pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
+/// Runs every check. The searches that take long, and the browser, are only for [`Mode::Thorough`].
+pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     let start = Instant::now();
     let pages = Page::all(project)?;
     let mut summary = Summary::default();
@@ -80,7 +88,7 @@ pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
     sum.add("mdbook build", || rendered::check(project, &pages));
     let mut compiled = None;
     sum.add("compiling the tests", || {
-        compiled = Some(crates::compile(project)?);
+        compiled = Some(compile(project, None)?);
         Ok(CheckResult::Checked(1, Vec::new()))
     });
     if let Some(compiled) = compiled {
@@ -95,15 +103,21 @@ pub(crate) fn run(project: &Project, thorough: bool) -> Result<(), String> {
             Ok(CheckResult::Checked(passed, problems))
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
-        sum.add("tests", || compiled.run(thorough));
+        sum.add("tests", || compiled.run(mode));
     }
     sum.add("examples in the documentation", || crates::check_documentation(project));
-    if thorough {
+    if mode == Mode::Thorough {
         sum.add("browser", || browser::check(project));
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
-    println!("{} passed, {} failed", summary.passed, summary.failed);
-    if summary.failed == 0 { Ok(()) } else { Err(String::new()) }
+    summary.end()
+}
+
+/// Runs the compiled tests, and no other check.
+pub(crate) fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<(), String> {
+    let mut summary = Summary::default();
+    summary.add("tests", || compiled.run(mode));
+    summary.end()
 }
 
 /// Whether every include names a file and an anchor that are there.

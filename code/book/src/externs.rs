@@ -3,7 +3,7 @@
 
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use serde_json::Value;
 
@@ -22,12 +22,6 @@ impl Externs {
     /// Builds the crates, showing cargo's progress, and asks cargo where they are.
     pub(crate) fn build(project: &Project) -> Result<Self, String> {
         Self::among(&compile(project, &["--lib", "-p", "distsys"])?)
-    }
-
-    /// The crates as `cargo book bless` has compiled them for its tests.
-    pub(crate) fn of_tests(project: &Project) -> Result<Self, String> {
-        let arguments = ["-p", "tests", "-p", "net", "--no-run"];
-        Self::among(&built(project.cargo("test"), &arguments)?)
     }
 
     /// Picks the crates out of cargo's artifacts.
@@ -60,11 +54,8 @@ fn dependencies_of(path: &Path) -> Option<PathBuf> {
 
 /// Compiles what `arguments` select, showing cargo's progress; gives cargo's report of each artifact.
 pub(crate) fn compile(project: &Project, arguments: &[&str]) -> Result<Vec<Value>, String> {
-    built(project.cargo("build"), arguments)
-}
-
-fn built(mut cargo: Command, arguments: &[&str]) -> Result<Vec<Value>, String> {
-    let output = cargo
+    let output = project
+        .cargo("build")
         .args(arguments)
         .arg("--message-format=json-render-diagnostics")
         .stderr(Stdio::inherit())

@@ -35,6 +35,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use check::{Mode, Topic};
 use front::project::Project;
 use front::{course, project};
 use lexopt::{Arg, Parser, ValueExt as _};
@@ -203,14 +204,21 @@ fn chapter(number: &str) -> Result<&'static course::Chapter, String> {
 }
 
 fn test(mut arguments: Parser) -> Result<(), String> {
-    let mut thorough = false;
+    let (mut mode, mut topic) = (Mode::Usual, None);
     while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
         match argument {
-            Arg::Long("thorough") => thorough = true,
+            Arg::Long("thorough") => mode = Mode::Thorough,
+            Arg::Value(name) if topic.is_none() => {
+                topic = Some(Topic::named(&name.to_string_lossy())?)
+            }
             other => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
         }
     }
-    check::run(&Project::find()?, thorough)
+    let project = Project::find()?;
+    match topic {
+        None => check::run(&project, mode),
+        Some(_) => check::run_only(&check::compile(&project, topic)?, mode),
+    }
 }
 
 /// Prints a setting, for `cargo book` itself, which cannot read all of TOML.
@@ -280,19 +288,10 @@ fn bless(mut arguments: Parser) -> Result<(), String> {
         Some(Arg::Long("tables")) => return rewrite_tables(),
         Some(other) => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
     }
-    let mut tests = project.cargo("test");
-    // Ours, and that of the tests of compiler messages.
-    tests
-        .args(["-p", "tests", "-p", "judge", "-p", "live", "-p", "net"])
-        .env("BLESS", "1")
-        .env("TRYBUILD", "overwrite");
-    let tests = tests.status();
-    let tests = tests.map_err(|error| format!("cannot start cargo: {error}"))?;
-    if !tests.success() {
-        return Err("not every golden file could be rewritten".into());
-    }
-    // After the tests, which have compiled the crate already.
-    record(&project, &externs::Externs::of_tests(&project)?)
+    let compiled = check::compile(&project, None)?;
+    record(&project, &compiled.externs()?)?;
+    let blessed = check::run_only(&compiled, Mode::Bless);
+    blessed.map_err(|_| "a test fails, so some golden files may not be rewritten".into())
 }
 
 /// Records the outputs of the snippets.

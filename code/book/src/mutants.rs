@@ -13,65 +13,29 @@ use std::process::{Command, Stdio};
 
 use serde::Deserialize;
 
-use crate::check::side_by_side;
+use crate::check::{SURVIVAL, Topic, side_by_side};
 use crate::project::Project;
 use copied::Copied;
 use templates::{TEMPLATES, Template};
 
-/// Worked solutions: their files, below `code`, and the tests that should notice changes to them.
-struct Topic {
-    name: &'static str,
-    files: &'static [&'static str],
-    /// The test program, and the modules of these tests.
-    tests: (&'static str, &'static [&'static str]),
-    /// Their module in the test program [`SURVIVAL`].
-    survival: &'static str,
-}
+/// A group of worked solutions: its name, the [`Topic`] whose tests should notice changes, and its files below `code`.
+type Tested = (&'static str, &'static str, &'static [&'static str]);
 
-const TOPICS: [Topic; 6] = [
-    Topic {
-        name: "links",
-        files: &["src/algorithms/link/{direct,durable,fifo,retransmit}.rs"],
-        tests: ("links_and_clocks", &["links::"]),
-        survival: "links::",
-    },
-    Topic {
-        name: "broadcasts",
-        files: &["src/algorithms/broadcast/*.rs"],
-        tests: ("broadcasts_and_quorums", &["broadcast::"]),
-        survival: "broadcasts::",
-    },
-    Topic {
-        name: "abd",
-        files: &["src/algorithms/quorum/abd*.rs"],
-        tests: ("broadcasts_and_quorums", &["registers::"]),
-        survival: "registers::",
-    },
-    Topic {
-        name: "two-phase-commit",
-        files: &["src/algorithms/commit/two_phase.rs"],
-        tests: ("broadcasts_and_quorums", &["commit::"]),
-        survival: "commit::",
-    },
-    Topic {
-        name: "crdts",
-        files: &["src/algorithms/crdt/{fraction,fugue,text}.rs", "src/algorithms/crdt/*_map.rs"],
-        tests: ("replicated_data", &["crdt::"]),
-        survival: "shared_data::",
-    },
-    Topic {
-        name: "raft",
-        files: &["src/algorithms/raft/course/{election,log,mod}.rs"],
-        tests: ("consensus_by_raft", &["raft::", "raft_runs::"]),
-        survival: "raft::",
-    },
+const TESTED: [Tested; 6] = [
+    ("links", "link", &["src/algorithms/link/{direct,durable,fifo,retransmit}.rs"]),
+    ("broadcasts", "broadcast", &["src/algorithms/broadcast/*.rs"]),
+    ("abd", "quorum", &["src/algorithms/quorum/abd*.rs"]),
+    ("two-phase-commit", "commit", &["src/algorithms/commit/two_phase.rs"]),
+    (
+        "crdts",
+        "crdt",
+        &["src/algorithms/crdt/{fraction,fugue,text}.rs", "src/algorithms/crdt/*_map.rs"],
+    ),
+    ("raft", "raft", &["src/algorithms/raft/course/{election,log,mod}.rs"]),
 ];
 
 /// Part of the names of the tests that run first, because they are quick and notice most mutants.
 const FIRST: &str = "scripts::";
-
-/// The test program with random runs of all algorithms.
-const SURVIVAL: &str = "survival";
 
 /// File with the mutants that behave like the original, and the reasons.
 const ALIKE: &str = "tests/survivors.toml";
@@ -97,15 +61,12 @@ impl NoticedBy {
         }
     }
 
-    /// Environment variables for the compiler. The graders are compiled without the assertions of the worked solutions,
-    /// because builders' solutions have none. Overflows are still checked.
-    fn profile(self) -> &'static [(&'static str, &'static str)] {
+    /// Arguments for cargo. The graders are optimised, because they run hundreds of times. They are compiled without the
+    /// assertions of the worked solutions, because builders' solutions have none.
+    fn profile(self) -> &'static [&'static str] {
         match self {
             Self::Tests => &[],
-            Self::Graders => &[
-                ("CARGO_PROFILE_TEST_DEBUG_ASSERTIONS", "false"),
-                ("CARGO_PROFILE_TEST_OVERFLOW_CHECKS", "true"),
-            ],
+            Self::Graders => &["--profile", "mutants"],
         }
     }
 
@@ -128,7 +89,7 @@ impl NoticedBy {
     /// All groups of mutants.
     fn groups(self) -> Vec<Group> {
         match self {
-            Self::Tests => TOPICS.iter().map(Group::tested).collect(),
+            Self::Tests => TESTED.iter().map(Group::tested).collect(),
             // The large ones come last.
             Self::Graders => TEMPLATES.iter().rev().map(Group::graded).collect(),
         }
@@ -154,15 +115,15 @@ struct Tests {
 }
 
 impl Group {
-    fn tested(Topic { name, files, tests: (program, modules), survival }: &Topic) -> Self {
-        let tests = |within: &str| Tests {
+    fn tested((name, topic, files): &Tested) -> Self {
+        let Topic { program, tests: modules } = Topic::named(topic).expect("it is a folder");
+        let tests = |(program, within)| Tests {
             program,
             names: modules.iter().map(|module| format!("{module}{within}")).collect(),
             told: Vec::new(),
         };
-        let survival =
-            Tests { program: SURVIVAL, names: vec![(*survival).to_owned()], told: Vec::new() };
-        Group { name, files, tests: vec![tests(FIRST), survival, tests("")], feature: None }
+        let tests = [(program, FIRST), (SURVIVAL, ""), (program, "")].map(tests).into();
+        Group { name, files, tests, feature: None }
     }
 
     fn graded(template: &Template) -> Self {

@@ -8,7 +8,7 @@ use std::{io, iter, thread};
 
 use serde_json::Value;
 
-use crate::check::CheckResult;
+use crate::check::{CheckResult, SURVIVAL, Topic};
 use crate::externs::{Externs, artifacts};
 use crate::problem::Problem;
 use crate::project::Project;
@@ -39,21 +39,39 @@ const PACKAGES: [&str; 13] = [
     "tests",
 ];
 
+/// How the tests are run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Usual,
+    /// With the searches that take long.
+    Thorough,
+    /// They write the golden files instead of comparing them.
+    Bless,
+}
+
 /// The compiled tests and the programs that they start.
 pub(crate) struct Compiled {
     artifacts: Vec<Value>,
+    topic: Option<Topic>,
 }
 
-/// Compiles the tests and the programs that they start, and shows cargo's progress.
-pub(crate) fn compile(project: &Project) -> Result<Compiled, String> {
+/// Compiles the tests of a topic, or all, and the programs that they start. Shows cargo's progress.
+pub(crate) fn compile(project: &Project, topic: Option<Topic>) -> Result<Compiled, String> {
     let mut cargo = project.cargo("test");
     cargo.args(PACKAGES.iter().flat_map(|package| ["-p", package]));
-    cargo.args(["--tests", "--no-run", "--message-format=json-render-diagnostics"]);
+    match topic {
+        None => cargo.arg("--tests"),
+        // For the last one, cargo compiles the exercises.
+        Some(topic) => {
+            cargo.args(["--test", topic.program, "--test", SURVIVAL, "--test", "programs"])
+        }
+    };
+    cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let compiled = cargo.stderr(Stdio::inherit()).output().map_err(not_started)?;
     if !compiled.status.success() {
         return Err("the tests do not compile: see above".into());
     }
-    Ok(Compiled { artifacts: artifacts(&String::from_utf8_lossy(&compiled.stdout)) })
+    Ok(Compiled { artifacts: artifacts(&String::from_utf8_lossy(&compiled.stdout)), topic })
 }
 
 impl Compiled {
@@ -75,14 +93,15 @@ impl Compiled {
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
-    pub(crate) fn run(&self, thorough: bool) -> Result<CheckResult, String> {
+    pub(crate) fn run(&self, mode: Mode) -> Result<CheckResult, String> {
         let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
         let crates = self.externs()?.arguments().join("\n");
         let programs = programs(&self.artifacts);
         eprintln!("     Testing {} programs", programs.len());
         let mut passed = 0;
         let mut problems = Vec::new();
-        for output in side_by_side(programs, |program| program.run(thorough, &folder, &crates)) {
+        let names = self.topic.map(|topic| topic.tests).unwrap_or_default();
+        for output in side_by_side(programs, |program| program.run(mode, names, &folder, &crates)) {
             let (right, wrong) = judged(&output.map_err(not_started)?);
             passed += right;
             problems.extend(wrong);
@@ -108,14 +127,22 @@ fn not_started(error: io::Error) -> String {
 impl Program {
     /// Runs it as `cargo test` does. Tells it in which folder the programs of the exercises are, and the compiler's
     /// arguments for `distsys`, so that no test compiles them once more.
-    fn run(&self, thorough: bool, exercises: &Path, crates: &str) -> io::Result<Output> {
+    fn run(
+        &self,
+        mode: Mode,
+        names: &[&str],
+        exercises: &Path,
+        crates: &str,
+    ) -> io::Result<Output> {
         let mut command = Command::new(&self.file);
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
         command.env("DISTSYS_EXERCISES", exercises).env("DISTSYS_CRATES", crates);
-        if thorough {
-            command.env("DISTSYS_THOROUGH", "1");
-        }
-        command.stdin(Stdio::null()).output()
+        command.envs(match mode {
+            Mode::Usual => None,
+            Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
+            Mode::Bless => Some(("BLESS", "1")),
+        });
+        command.args(names).stdin(Stdio::null()).output()
     }
 }
 
