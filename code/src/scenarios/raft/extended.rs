@@ -1,8 +1,8 @@
 //! Raft beyond the course as scenarios: with options, below a key-value store, and with members that
 //! change.
 
+use super::extended_scripts as scripts;
 use super::hunts::{a_leads, in_turn, menus};
-use super::scripts;
 use crate::broadcasts::Word;
 use crate::registers as workloads;
 use crate::{Parameter, Parameters, Property, Run, Scenario, Workload};

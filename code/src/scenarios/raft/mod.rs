@@ -2,8 +2,11 @@
 
 #[cfg(feature = "raft")]
 mod extended;
+#[cfg(feature = "raft")]
+mod extended_scripts;
 mod hubs;
 mod hunts;
+mod plan;
 mod scripts;
 mod words;
 
