@@ -36,6 +36,8 @@ jobs:
       - run: rustup default stable
       - run: cargo book test --thorough
       - run: .ci/run release
+      - run: cargo install cargo-mutants --locked
+      - run: cargo book mutants --graders
       - run: rustup component add rust-src
       - run: cargo book labs --compare
 

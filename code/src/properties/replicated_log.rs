@@ -4,7 +4,7 @@ use crate::logs::{State, at_every_change};
 use crate::{Verdict, Violation};
 use contract::layer::Value;
 use contract::node::{NodeId, PerNode};
-use contract::service::{LogCall, LogEvent, OpId};
+use contract::service::{LogCall, LogEvent, MemberChange, OpId};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -108,27 +108,34 @@ where
 // ANCHOR_END: fresh_reads
 
 // ANCHOR: termination
-/// Termination: if all nodes are up at the end, every request of a node that was never down or
-/// paused, and that was in every announced set of members, is carried out: its messages are
-/// delivered, and its reads become ready. If no set is announced, the members are the nodes that
-/// deliver an entry or have a read ready.
+/// Termination: if all nodes are up at the end, every request of a permanent member is carried out,
+/// unless the node has crashed since. Its messages are delivered, and its reads become ready. A
+/// node that it wants removed leaves, unless it is the last one, or some node wants it added.
+///
+/// A permanent member is in every announced set of members. If no set is announced, the members are
+/// the nodes that deliver an entry or have a read ready.
 ///
 /// A liveness property: check it only when faults have stopped and the run has ended.
 pub fn termination<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = LogCall<M, S>, Indication = LogEvent<M, S>>,
 {
-    let (mut down, mut crashed) = (BTreeSet::new(), BTreeSet::new());
+    let (mut down, mut added) = (BTreeSet::new(), BTreeSet::new());
     let (mut always, mut served) = (None::<BTreeSet<NodeId>>, BTreeSet::new());
     let mut open: Vec<(u64, NodeId, &LogCall<M, S>)> = Vec::new();
     for (index, record) in (0..).zip(&trace.records) {
         match &record.what {
             What::Crash { .. } | What::Pause => {
                 down.insert(record.node);
-                crashed.insert(record.node);
+                open.retain(|(_, node, _)| {
+                    *node != record.node || matches!(record.what, What::Pause)
+                });
             }
             What::Recover | What::Resume => {
                 down.remove(&record.node);
+            }
+            What::Request { request: LogCall::Change(MemberChange::Add(node)), .. } => {
+                added.insert(*node);
             }
             What::Request { request, .. } => open.push((index, record.node, request)),
             What::Deliver { indication: LogEvent::Members(members) } => {
@@ -141,19 +148,28 @@ where
             _ => {}
         }
     }
-    let ends = |call: &LogCall<M, S>| matches!(call, LogCall::Append(_) | LogCall::Read(_));
     let members = always.unwrap_or(served);
-    let counts = |node| !crashed.contains(node) && members.contains(node);
-    match open.iter().find(|(_, node, call)| ends(call) && counts(node)) {
-        Some((index, node, call)) if down.is_empty() => {
-            let asked = match call {
-                LogCall::Append(msg) => format!("to append {msg:?}"),
-                _ => "for its newest state".to_string(),
-            };
+    let removable = if members.len() > 1 { &members - &added } else { BTreeSet::new() };
+    for (index, node, call) in open {
+        if let Some(asked) =
+            missing(call, &removable).filter(|_| down.is_empty() && members.contains(&node))
+        {
             let explanation = format!("node {node} was asked {asked}, and that never ends");
-            Err(Violation { explanation, records: vec![*index] })
+            return Err(Violation { explanation, records: vec![index] });
         }
-        _ => Ok(()),
+    }
+    Ok(())
+}
+
+/// Describes a request that is still open, if it had to end.
+fn missing<M: Value, S>(call: &LogCall<M, S>, removable: &BTreeSet<NodeId>) -> Option<String> {
+    match call {
+        LogCall::Append(msg) => Some(format!("to append {msg:?}")),
+        LogCall::Read(_) => Some("for its newest state".to_string()),
+        LogCall::Change(MemberChange::Remove(node)) if removable.contains(node) => {
+            Some(format!("to remove {node}"))
+        }
+        _ => None,
     }
 }
 

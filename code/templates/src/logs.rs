@@ -107,6 +107,13 @@ pub(crate) const LOG: Template = Template {
             &["on_snapshot"],
             "A crash can come between any two stores. Is what is on disk right after each of them?",
         ),
+        step(
+            "survives a bad network",
+            "All of this holds when packets are lost, late or duplicated.",
+            (Runs::Lossy, Judged::All),
+            &["read", "on_standing", "on_snapshot"],
+            "What does a node do with an answer or a snapshot that arrives late, or for the second time?",
+        ),
     ],
     seeds: 2,
 };

@@ -3,7 +3,7 @@
 use distsys::scenarios::{Scenario, scenarios};
 use grader::{Effort, Failure, Here, judge, watched};
 use std::fmt::Write;
-use templates::{TEMPLATES, Template};
+use templates::{Runs, TEMPLATES, Template};
 use tests::golden;
 use zoo::Mutant;
 
@@ -70,6 +70,17 @@ fn the_verdict_does_not_depend_on_the_number_of_threads() {
         let alone = verdict(1);
         for threads in [2, 5] {
             assert_eq!(verdict(threads), alone, "{name}, {threads} threads");
+        }
+    }
+}
+
+/// Runs of a class without a step are never played.
+#[test]
+fn every_class_of_faults_has_a_step() {
+    for template in TEMPLATES {
+        for class in [Runs::Calm, Runs::Lossy, Runs::Cut, Runs::Crashes] {
+            let is_judged = template.steps.iter().any(|step| step.runs == class);
+            assert!(is_judged, "{} has no step for {class:?}", template.name);
         }
     }
 }

@@ -116,7 +116,10 @@ where
                 scripts::vote_after_a_snapshot(scenario),
                 scripts::snapshot_of_an_old_term(scenario),
             ];
-            [scripts, hunts(&run), hunts(&four), stranger, old_terms].concat()
+            let (late, behind) =
+                (scripts::late_candidates(scenario), scripts::followers_behind(scenario));
+            let alone = vec![scripts::last_member(scenario)];
+            [scripts, hunts(&run), hunts(&four), stranger, old_terms, late, behind, alone].concat()
         },
     )
     .with_style(super::style())

@@ -4,13 +4,18 @@ use super::plan::Plan;
 use crate::{Run, Scenario};
 use contract::layer::{MILLIS, NodeId, Time};
 use contract::node::names::{A, B, C, D, E};
-use simulator::{Fault, Synchrony};
+use simulator::{Fate, Fault, Synchrony};
 
 impl Plan {
     /// Sets the duration of these nodes' election timers, however often they are set.
     fn always_waits(self, nodes: &[(NodeId, Time)]) -> Self {
         let times = (1..=100).flat_map(|ordinal| nodes.iter().map(move |it| (ordinal, it)));
         times.fold(self, |plan, (ordinal, &(node, millis))| plan.waits(node, ordinal, millis))
+    }
+    /// Pauses the node between these two times.
+    fn paused(mut self, node: NodeId, from: Time, until: Time) -> Self {
+        self.faults.extend([(from, Fault::Pause(node)), (until, Fault::Resume(node))]);
+        self
     }
     /// Lets the node send, receive and wait this much longer.
     fn slow(mut self, node: NodeId, lag: Time, (start, end): (Time, Time)) -> Self {
@@ -83,7 +88,78 @@ pub(super) fn snapshot_of_an_old_term(scenario: &Scenario) -> Run {
     run
 }
 
-/// A run in which nobody asks for a change of the members A, B and C.
+/// Runs in which C pauses between its pre-vote and its election. Without the pause, the pre-vote hides mistakes in the vote.
+pub(super) fn late_candidates(scenario: &Scenario) -> Vec<Run> {
+    let plans = [
+        overtaken_candidate(700, 1_255),
+        // The log of C is still empty.
+        overtaken_candidate(535, 1_175).waits(B, 3, 999),
+        // C's request is lost, so A learns of its term only when C refuses entries.
+        overtaken_candidate(700, 1_255).cut(&[C], &[B], (1_700, 4_000)),
+        // B restarts between the two requests for its vote.
+        second_candidate(560).down(B, 535, 545).cut(&[A], &[B], (535, 1_000)),
+        // A refuses B a pre-vote in between.
+        second_candidate(1_160).cut(&[A], &[B], (535, 1_145)).cut(&[B], &[C], (1_135, 1_145)),
+        // C's vote of term 1 reaches A in between.
+        former_leader_votes().packet(C, A, 2, Fate::At(vec![1_270 * MILLIS])),
+        // B refuses a copy of A's first request in between.
+        former_leader_votes().packet(A, B, 3, Fate::At(vec![550 * MILLIS, 1_235 * MILLIS])),
+    ];
+    plans.into_iter().map(|plan| members_stay(plan, scenario)).collect()
+}
+
+/// A is cut off, and B gives C its pre-vote. While C pauses, A and B commit further entries, so B must refuse its vote.
+fn overtaken_candidate(cut: Time, pause: Time) -> Plan {
+    let plan = Plan::default().always_waits(&[(A, 500), (B, 520), (C, 640)]);
+    plan.apart(&[A], &[C], (cut, 4_000)).cut(&[A], &[B], (cut, 1_290)).paused(C, pause, pause + 545)
+}
+
+/// B gives its pre-vote to A and C, and its vote to A. At this time, C stands in the same term.
+fn second_candidate(at: Time) -> Plan {
+    let plan = Plan::default().always_waits(&[(A, 500), (B, 610), (C, 730)]).waits(C, 1, 500);
+    plan.apart(&[A], &[C], (0, at - 5)).paused(C, 505, at)
+}
+
+/// A leads in term 1, and restarts. It votes for B in term 2, and then C stands in the same term.
+fn former_leader_votes() -> Plan {
+    let plan = Plan::default().always_waits(&[(A, 500), (B, 600), (C, 604)]).down(A, 690, 900);
+    let plan = plan.apart(&[B], &[C], (700, 2_000)).cut(&[B], &[A], (1_245, 2_000));
+    plan.paused(C, 1_218, 1_300)
+}
+
+/// Runs in which a follower has to catch up.
+pub(super) fn followers_behind(scenario: &Scenario) -> Vec<Run> {
+    let plan = || Plan::default().always_waits(&[(A, 500), (B, 600), (C, 540)]);
+    // A shares its first entry with the third leader, and must replace only the second one.
+    let differs = plan().cut(&[B, C], &[A], (545, 2_300)).cut(&[A], &[B, C], (620, 2_300));
+    let differs = differs.down(B, 1_350, 1_360);
+    // C compacts its log and restarts while one of its messages waits. Its next message needs a new number.
+    let waits = plan().cut(&[A], &[C], (1_450, 3_000)).down(C, 2_000, 2_050);
+    // A never compacts its log, and misses B's answers. So it sends many entries, some of which B's snapshot covers.
+    let repeats = plan().cut(&[B], &[A], (555, 4_500)).cut(&[A], &[B], (1_900, 4_150));
+    vec![
+        never_compacting(&[A, B, C], members_stay(differs, scenario)),
+        members_stay(waits, scenario).with("messages", 3),
+        never_compacting(&[A], members_stay(repeats, scenario).with("messages", 4)),
+    ]
+}
+
+/// A and B leave, and C goes on alone.
+pub(super) fn last_member(scenario: &Scenario) -> Run {
+    let plan = Plan::default().always_waits(&[(A, 999), (B, 999)]);
+    plan.without(&[0, 2, 3, 4]).run(scenario, 4).with("messages", 6)
+}
+
+/// Leaves out the requests to compact the logs of these nodes. After six changes of the members, the workload has three
+/// requests for each message of each of four nodes, and the second one compacts.
+fn never_compacting(nodes: &[NodeId], mut run: Run) -> Run {
+    for message in 0..run.parameters["messages"] as u32 {
+        run.script.without.extend(nodes.iter().map(|node| 6 + 3 * (4 * message + node.0) + 1));
+    }
+    run
+}
+
+/// A run in which no node asks for a change of the members A, B and C.
 fn members_stay(plan: Plan, scenario: &Scenario) -> Run {
     plan.without(&[0, 1, 2, 3, 4, 5]).run(scenario, 4).with("messages", 2)
 }

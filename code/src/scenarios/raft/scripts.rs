@@ -5,7 +5,7 @@ use super::plan::Plan;
 use crate::{Run, Scenario};
 use contract::layer::{MILLIS, Time};
 use contract::node::names::{A, B, C, D, E};
-use simulator::{EventId, Fate, Fault, PacketId};
+use simulator::{Fate, Fault};
 
 /// Returns all of these runs.
 pub(super) fn scripts(scenario: &Scenario) -> Vec<Run> {
@@ -163,5 +163,6 @@ pub(super) fn late_own_request(scenario: &Scenario) -> Run {
     let plan = (1..=20).fold(Plan::default().patient(&[B, C]), |plan, ordinal| {
         plan.packet(A, A, ordinal, Fate::After(vec![40 * MILLIS]))
     });
-    plan.run(scenario, 3).with("late", 7_000)
+    // With an early message in its log, A would refuse its own request.
+    plan.without(&[0, 1, 2]).run(scenario, 3).with("late", 7_000)
 }
