@@ -2,13 +2,13 @@
 //! get a message.
 
 use crate::broadcasts::Broadcasts;
-use crate::words::message;
 use crate::{Verdict, Violation};
 use contract::layer::Value;
 use contract::node::NodeId;
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeSet;
+use std::fmt::Debug;
 
 // ANCHOR: relay
 /// Relay: a node that delivers a message and does not crash has sent it to as many other nodes as
@@ -71,4 +71,11 @@ fn copies_of<V: Terms>(trace: &Trace<V>, node: NodeId, packet: &V::Packet) -> Ve
         _ => None,
     });
     sends.collect()
+}
+
+/// Returns the message in a packet of a broadcast, or the whole packet if it contains more.
+fn message(packet: &impl Debug) -> String {
+    let text = format!("{packet:?}");
+    let named = text.strip_prefix("Named { msg: ").and_then(|rest| rest.split_once(", sender: "));
+    named.map_or_else(|| text.clone(), |(message, _)| message.to_string())
 }

@@ -47,7 +47,8 @@ pub mod total_order;
 #[cfg(feature = "histories")]
 pub mod transactions;
 pub mod view;
-pub(crate) mod words;
+#[cfg(feature = "histories")]
+mod words;
 
 pub use contract::node::ms;
 use serde::{Deserialize, Serialize};

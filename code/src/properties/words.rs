@@ -1,4 +1,4 @@
-//! Requests and packets in words, for the explanations of violations.
+//! Requests in words, for the explanations of violations.
 
 use std::fmt::Debug;
 
@@ -40,11 +40,4 @@ fn value(text: &str) -> Option<String> {
 fn optional(value: &str) -> String {
     let inside = value.strip_prefix("Some(").and_then(|rest| rest.strip_suffix(')'));
     if value == "None" { "nothing".to_string() } else { inside.unwrap_or(value).to_string() }
-}
-
-/// Returns the message in a packet of a broadcast, or the whole packet if it contains more.
-pub(crate) fn message(packet: &impl Debug) -> String {
-    let text = format!("{packet:?}");
-    let named = text.strip_prefix("Named { msg: ").and_then(|rest| rest.split_once(", sender: "));
-    named.map_or_else(|| text.clone(), |(message, _)| message.to_string())
 }
