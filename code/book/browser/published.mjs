@@ -11,7 +11,7 @@ import { testReviewFromDisk } from "./review.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
 /** The longest program that a page sends, in bytes. */
-const LONGEST = 100 * 1024;
+const LONGEST = 100_000;
 /**
  * The most processor time of a snippet, in that of the stand-in's reference program. That takes 2.6 s where a snippet may
  * take 3 s, and the same program varies by a tenth from run to run.

@@ -22,8 +22,8 @@ pub(crate) const FOLDER: &str = "bundles";
 const SCRIPT: &str = include_str!("run.js");
 
 /// The most that a snippet may have with its part of the crate, in bytes, to be sent to the Rust Playground: that has 10 s to
-/// compile and run it. 100 KiB.
-pub(crate) const MOST: usize = 100 << 10;
+/// compile and run it.
+pub(crate) const MOST: usize = 100_000;
 
 /// Makes the Run buttons of pages work.
 pub(crate) struct RunButtons<'t, 'a> {

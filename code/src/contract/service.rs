@@ -128,7 +128,7 @@ pub trait AtLeast<S: Service>: Service {
 }
 
 macro_rules! services {
-    ($($(#[$doc:meta])* $name:ident($request:ident -> $indication:ident) at least $($weaker:ident),*;)*) => {
+    ($list:ident: $($(#[$doc:meta])* $name:ident($request:ident -> $indication:ident) at least $($weaker:ident),*;)*) => {
         $(
             $(#[$doc])*
             #[derive(Clone, Debug)]
@@ -146,23 +146,22 @@ macro_rules! services {
                 }
             })*
         )*
-        /// Returns each service of the course with the services that it can replace, including
-        /// itself.
-        pub fn hierarchy() -> Vec<(&'static str, Vec<&'static str>)> {
-            vec![$((stringify!($name), vec![$(stringify!($weaker)),*]),)*]
-        }
+        const $list: &[(&str, &[&str])] = &[$((stringify!($name), &[$(stringify!($weaker)),*])),*];
     };
 }
 
 // ANCHOR: hierarchy
 services! {
+    LINKS:
     /// Messages may be lost, duplicated and reordered, but one that is sent for ever is received.
     FairLossLink(SendTo -> Deliver) at least FairLossLink;
     /// Each message is received exactly once if neither node crashes. Messages may be reordered.
     ReliableLink(SendTo -> Deliver) at least ReliableLink, FairLossLink;
     /// Reliable, and messages are received in the order in which they were sent.
     FifoLink(SendTo -> Deliver) at least FifoLink, ReliableLink, FairLossLink;
-
+}
+services! {
+    BROADCASTS:
     /// Messages may be lost, so some nodes may deliver a message that others do not.
     BestEffortBroadcast(Broadcast -> Deliver) at least BestEffortBroadcast;
     /// If one correct node delivers a message, every correct node delivers it, exactly once.
@@ -181,6 +180,11 @@ services! {
         ReliableBroadcast, BestEffortBroadcast;
 }
 // ANCHOR_END: hierarchy
+
+/// Returns each service of the course with the services that it can replace, including itself.
+pub fn hierarchy() -> Vec<(&'static str, Vec<&'static str>)> {
+    LINKS.iter().chain(BROADCASTS).map(|(name, weaker)| (*name, weaker.to_vec())).collect()
+}
 
 /// Identifies a call by its client and number. Of two calls of a client, the later one is greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -230,7 +230,10 @@ impl<'a> Tree<'a> {
             let given = self.tokens_of(id).iter().filter(|token| token.kind == Sort::Word);
             let names = declared.map(|pair| pair[1].text).chain(given.map(|token| token.text));
             let names: Vec<&str> = names.collect();
-            self.made.extend(names.into_iter().map(|name| ((home, name), id)));
+            // Two uses of a macro share some words. These must not lead from the first use to the second.
+            for name in names {
+                self.made.entry((home, name)).or_insert(id);
+            }
         }
     }
 }

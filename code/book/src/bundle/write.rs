@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::fmt::{self, Write as _};
 use std::ops::Range;
 
+use super::COLLECTIONS;
 use super::arms::Arm;
 use super::items::{Id, Item, Kind, ROOT, TRAITS, Tree, attribute, end_of_part, is_gate};
 use super::tokens::{Kind as Sort, Token};
@@ -68,7 +69,7 @@ impl<'t, 'a> Texts<'t, 'a> {
         let mut writer = Writer { texts: self, kept, arms, text: String::new() };
         writer.write_parts(ROOT);
         let text = std::mem::take(&mut writer.text);
-        let is_used = |name: &str| text.contains(&format!("\n{name}!"));
+        let is_used = |name: &str| text.contains(&format!("{name}!{{"));
         let rules = DERIVED.iter().filter(|(name, _)| is_used(name)).map(|(name, list)| {
             format!("\nmacro_rules! {name}{{($($t:tt)*)=>{{#[derive({list})]$($t)*}}}}")
         });
@@ -110,7 +111,7 @@ impl Writer<'_, '_> {
                 Kind::Use(_) => {}
                 Kind::Module => {
                     let visibility = if item.is_public { "pub " } else { "" };
-                    let _ = write!(self.text, "\n{visibility}mod {} {{", item.name);
+                    let _ = write!(self.text, "\n{visibility}mod {}{{", item.name);
                     self.write_parts(id);
                     self.text.push('}');
                 }
@@ -169,10 +170,10 @@ impl Writer<'_, '_> {
 
 /// Replaces the `derive` of a type by its short macro.
 fn with_short_derive(text: String) -> String {
-    let derived = text.strip_prefix("\n#[derive(").and_then(|rest| rest.split_once(")]"));
+    let derived = text.strip_prefix("#[derive(").and_then(|rest| rest.split_once(")]"));
     let Some((list, rest)) = derived else { return text };
     match DERIVED.iter().find(|(_, other)| *other == list) {
-        Some((name, _)) => format!("\n{name}!{{{rest}}}"),
+        Some((name, _)) => format!("{name}!{{{rest}}}"),
         None => text,
     }
 }
@@ -188,6 +189,10 @@ fn uses_of(tree: &Tree<'_>, module: Id, used: &[Id]) -> String {
             start.chain(path[1..].iter().copied()).map(str::to_owned).collect();
         match item.name {
             "*" => names.push("*".into()),
+            _ if path[0] == COLLECTIONS.0 && !item.is_public => {
+                names.pop();
+                names.push("*".into());
+            }
             name if path.last() != Some(&name) => {
                 let last = names.pop().unwrap_or_default();
                 names.push(format!("{last} as {name}"));
@@ -199,7 +204,7 @@ fn uses_of(tree: &Tree<'_>, module: Id, used: &[Id]) -> String {
     let mut text = String::new();
     for (visibility, branch) in ["", "pub "].into_iter().zip(uses) {
         if !branch.0.is_empty() {
-            let _ = write!(text, "\n{visibility}use {branch};");
+            let _ = write!(text, "{visibility}use {branch};");
         }
     }
     text
@@ -217,7 +222,7 @@ fn absolute(tree: &Tree<'_>, module: Id, word: &str) -> Option<String> {
     })
 }
 
-/// Writes tokens, with line breaks where the source has them after statements.
+/// Writes tokens, with as little white space as possible.
 fn write(
     tree: &Tree<'_>,
     item: &Item<'_>,
@@ -230,7 +235,6 @@ fn write(
     let is_path = |index| is(index, ":") && is(index + 1, ":");
     let module = tree.module_of(item.home);
     let mut at = range.start;
-    text.push('\n');
     while at < range.end {
         let token = &tokens[at];
         if let Some(end) = skipped(at) {
@@ -285,14 +289,11 @@ fn write_attribute(tokens: &[Token<'_>], text: &mut String) {
     let _ = write!(text, "#[derive({})]", names.join(","));
 }
 
-/// White space to write between two tokens: line breaks before items, and blanks where two tokens would merge.
+/// White space to write between two tokens: a blank where they would merge.
 fn gap(left: &Token<'_>, right: &Token<'_>) -> &'static str {
-    let ends = |token: &Token<'_>| [";", "}"].iter().any(|end| token.is(end));
-    let begins = |token: &Token<'_>| ["fn", "pub", "#", "impl"].iter().any(|it| token.is(it));
     let is_word = |token: &Token<'_>| matches!(token.kind, Sort::Word | Sort::Literal);
     let is_operator = || right.is("=") || right.is(">") || right.is("-") || left.text == right.text;
     match right.gap {
-        "\n" if ends(left) && begins(right) => "\n",
         "" => "",
         _ if is_word(left) && is_word(right) => " ",
         _ if left.kind == Sort::Mark && right.kind == Sort::Mark && is_operator() => " ",
