@@ -9,7 +9,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { chromium } from "playwright-core";
+import { launch } from "./chromium.mjs";
 
 const LABS = [
     ["ch02-models/2.3-nodes-and-networks", "reliable-link"],
@@ -25,10 +25,7 @@ const LABS = [
     ["ch08-case-studies/8.2-spanner", "commit-wait"],
 ];
 
-const browser = await chromium.launch({
-    executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
-    args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launch("the benchmark of the labs");
 for (const [path, name] of LABS) {
     const page = await browser.newPage();
     /** @type {Map<string, number>} */

@@ -435,12 +435,23 @@ export async function testLabs({ open, test, each, barriers }) {
         const { box, page } = await lab(RAFT, "raft");
         const picture = box.locator("figure .run-box");
         const tops = () => picture.evaluate((it) => [it.getBoundingClientRect().top, it.scrollTop]);
+        /** Does something, and waits until the scrolling that it starts is over. @param {() => Promise<void>} act */
+        const scrolled = async (act) => {
+            const scrolling = await page.evaluateHandle(async () => {
+                // The wheel goes by the last frame that was drawn.
+                for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+                const scrolling = { over: false };
+                addEventListener("scrollend", () => (scrolling.over = true), { capture: true, once: true });
+                return scrolling;
+            });
+            await act();
+            await page.waitForFunction(({ over }) => over, scrolling);
+        };
         /** How far the page and the picture scroll. */
         const wheel = async () => {
-            const before = await tops();
             await picture.hover({ position: { x: 5, y: 60 } });
-            await page.mouse.wheel(0, 60);
-            await page.waitForTimeout(500);
+            const before = await tops();
+            await scrolled(() => page.mouse.wheel(0, 60));
             const after = await tops();
             return [before[0] - after[0], after[1] - before[1]].map(Math.round);
         };
@@ -451,8 +462,7 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.deepEqual(await wheel(), [60, 0]);
         const top = (await tops())[1];
         await box.getByRole("button", { name: "Later" }).click();
-        await page.waitForTimeout(500);
-        assert.ok((await tops())[1] > top + 100);
+        await page.waitForFunction(({ it, top }) => (it?.scrollTop ?? 0) > top + 100, { it: await picture.elementHandle(), top });
     };
     special["be the network: what is new and the names of the nodes stay in sight"] = async () => {
         const { box } = await lab(RAFT, "raft");

@@ -7,12 +7,12 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { launch } from "./chromium.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -21,16 +21,8 @@ const CODE = fileURLToPath(new URL("../..", import.meta.url));
 /** The run that failed in the last `cargo test`, as the grader keeps it. */
 const FAILURE = { step: 1, promise: "fifo_link::order", run: { version: 2, subject: "fifo-link", seed: 7 } };
 
-const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
-if (!existsSync(executablePath)) skip(`no Chromium at ${executablePath} (CHROMIUM names another)`);
-const { chromium } = await import("playwright-core").catch(() => skip("run `npm ci` first"));
+const browser = await launch("a builder's own nodes in the browser");
 const { default: axe } = await import("axe-core");
-
-/** @param {string} why @returns {never} */
-function skip(why) {
-    console.log(`skipped: a builder's own nodes in the browser: ${why}`);
-    process.exit(0);
-}
 
 /** Starts the program in an empty project with a failure, and waits for the address that it prints. @param {string} project */
 async function serve(project) {
@@ -57,7 +49,6 @@ async function serve(project) {
 
 const project = await mkdtemp(join(tmpdir(), "own-nodes-"));
 const server = await serve(project);
-const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking"] });
 let [passed, failed] = [0, 0];
 
 /**

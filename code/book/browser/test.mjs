@@ -9,9 +9,9 @@
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { launch } from "./chromium.mjs";
 import { testLabs } from "./labs.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
@@ -21,16 +21,8 @@ const ALL = process.argv.includes("--all");
 const THEMES = ["light", "rust", "coal", "navy", "ayu"];
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
-const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
-if (!existsSync(executablePath)) skip(`no Chromium at ${executablePath} (CHROMIUM names another)`);
-const { chromium } = await import("playwright-core").catch(() => skip("run `npm ci` first"));
+const browser = await launch("browser tests");
 const { default: axe } = await import("axe-core");
-
-/** @param {string} why @returns {never} */
-function skip(why) {
-    console.log(`skipped: browser tests: ${why}`);
-    process.exit(0);
-}
 
 // ---- the server and the browser ----
 
@@ -50,18 +42,6 @@ async function serve() {
 }
 
 const server = await serve();
-const browser = await chromium.launch({
-    executablePath,
-    args: [
-        "--no-sandbox",
-        "--disable-gpu",
-        "--disable-quic",
-        "--no-first-run",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-    ],
-});
 
 /** What the test that runs has opened: several run at once. @type {AsyncLocalStorage<import("playwright-core").BrowserContext[]>} */
 const opened = new AsyncLocalStorage();
