@@ -164,6 +164,10 @@ fn words(text: &str) -> String {
         ("Ready(", "ready for", ""),
         ("Commit(", "please commit", ""),
     ];
+    // The links below fault-tolerant commit have acknowledgements, too, but these name no transaction.
+    if let Some(tx) = text.strip_prefix("Ack(T") {
+        return format!("done with T{}", name(tx));
+    }
     let event = events.iter().find_map(|(start, verb, more)| {
         let tx = name(after(start)?);
         Some(format!("{verb}{more} {tx}"))

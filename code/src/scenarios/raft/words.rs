@@ -50,10 +50,10 @@ fn in_short(text: &str) -> Option<String> {
         let leads =
             number(text, "leads: Some((").map(|length| format!("leads, {length} committed"));
         let leads = leads.unwrap_or("does not lead".to_string());
-        return Some(format!("Standing {}: {leads}", number(text, "term: ")?));
+        return Some(format!("term {}, {leads}", number(text, "term: ")?));
     }
     if text.starts_with("Read(OpId") {
-        return Some("Read".to_string());
+        return Some("read".to_string());
     }
     let (_, forwarded) = text.split_once("Forward {")?.1.split_once("msg: ")?;
     Some(format!("forward {}", message(forwarded.rsplit_once(" }")?.0)))

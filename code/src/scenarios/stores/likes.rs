@@ -51,10 +51,14 @@ fn words(text: &str) -> String {
             (count, _) => count.to_string(),
         })
     };
-    match post(text) {
-        Some(post) => post,
-        None => label(&text.replace("Request(", "(").replace("Asked(", "request(")),
-    }
+    post(text).unwrap_or_else(|| {
+        let label = label(&text.replace("Request(", "(").replace("Asked(", "request("));
+        let said = |(act, verb)| {
+            let (before, who) = label.split_once(act)?;
+            Some(format!("{before}{verb} {}", who.replacen(')', "", 1)))
+        };
+        [("Like(", "add"), ("Unlike(", "remove")].into_iter().find_map(said).unwrap_or(label)
+    })
 }
 
 /// Parameters of a run.
