@@ -1,4 +1,7 @@
 //! Quorums: operations that wait for enough replicas, not for all.
+//!
+//! The replicas of all three registers follow one rule, in `on_set`, and each file has its own copy of it. Builders write
+//! this function in their projects, and stored runs spell the state of each register differently.
 
 pub mod abd;
 pub mod abd_multi_writer;

@@ -7,7 +7,8 @@
 //!
 //! **Guarantees**: read-after-write (`quorums::read_after_write`), if `r + w > n`; termination
 //! (`registers::termination`), here for quorums that are majorities; and, with read repair, that
-//! it repairs (`quorums::repaired`). It is *not* linearizable: see section 7.2.
+//! it repairs (`quorums::repaired`). It is *not* linearizable: see section 7.2. A get returns
+//! the value with the greatest timestamp, so a client that sets without reading may never see its set.
 //!
 //! **How it works**: a set gets a timestamp and goes to all replicas; it is over when `w`
 //! of them have acknowledged it. A get asks all replicas; it is over when `r` have
