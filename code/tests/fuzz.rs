@@ -114,12 +114,13 @@ fn traces_are_drawn_or_refused() {
     check("trace", inputs::trace, 100);
 }
 
-/// The fuzzer starts from runs and traces in today's format, which `cargo book bless` writes.
+/// The fuzzer starts from these runs and traces. They also stand for files that users have stored, so `cargo book
+/// bless` writes only those of new scenarios.
 #[test]
 fn the_corpus_has_runs_and_traces_of_every_scenario() {
     for scenario in scenarios() {
         let run = scenario.hunts().swap_remove(0).with_seed(1);
-        if std::env::var_os("BLESS").is_some() {
+        if std::env::var_os("BLESS").is_some() && !corpus("run").join(scenario.name).exists() {
             let mut trace = run.report(&scenario).unwrap().trace;
             trace.records.truncate(30);
             fs::write(corpus("run").join(scenario.name), serde_json::to_string(&run).unwrap())

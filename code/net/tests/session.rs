@@ -2,6 +2,7 @@
 //! each.
 
 use super::{Folder, judged};
+use net::cluster::algorithms::algorithms;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -108,5 +109,39 @@ fn transactions_and_copies_are_asked_in_the_same_way() {
         session.line();
         super::golden::check(&format!("session-{name}.txt"), &session.say(commands));
         session.end();
+    }
+}
+
+/// The first release wrote the folders in `format-1`, with `--record`, while a client set x to 1. Never write them anew.
+#[test]
+fn folders_and_recordings_of_the_first_release_open() {
+    for name in ["raft", "two-phase-commit", "store"] {
+        let folder = Folder::new(name);
+        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1").join(name), &folder);
+        let algorithm = algorithms().into_iter().find(|it| it.name == name).unwrap();
+        let replay = (algorithm.replay)(&folder).unwrap();
+        assert!(
+            replay.events > 5 && replay.difference.is_none(),
+            "{name}: {:?}",
+            replay.difference
+        );
+        // Another test may use the old ports now, and would be taken for this cluster.
+        std::fs::remove_file(folder.join("addresses")).unwrap();
+        let mut session = Session::start(&[name], &folder);
+        session.line();
+        session.line();
+        assert_eq!(session.say(&["get x"]), "> get x\n1\n", "{name}");
+        session.end();
+    }
+}
+
+fn copy(from: &Path, to: &Path) {
+    if from.is_file() {
+        std::fs::copy(from, to).unwrap();
+        return;
+    }
+    std::fs::create_dir_all(to).unwrap();
+    for entry in from.read_dir().unwrap().map(Result::unwrap) {
+        copy(&entry.path(), &to.join(entry.file_name()));
     }
 }
