@@ -16,13 +16,16 @@ pub fn path(name: &str) -> PathBuf {
 /// Compares `actual` with the golden file, or writes the file if `BLESS` is set.
 pub fn check(name: &str, actual: &str) {
     let path = path(name);
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(&path, actual).expect("golden files can be written");
-        return;
-    }
     let expected = std::fs::read_to_string(&path).unwrap_or_default().replace("\r\n", "\n");
     if expected == actual {
         return;
+    }
+    if std::env::var_os("BLESS").is_some() {
+        // Other tests read golden files meanwhile, and must not see half of one.
+        let new =
+            path.with_file_name(format!("{}.new", path.file_name().unwrap_or_default().display()));
+        let written = std::fs::write(&new, actual).and_then(|()| std::fs::rename(&new, &path));
+        return written.expect("golden files can be written");
     }
     let lines = expected.lines().zip(actual.lines());
     let same = lines.take_while(|(expected, actual)| expected == actual).count();

@@ -34,10 +34,14 @@ pub fn each_breaks_its_property(topic: &Topic) -> Vec<Report> {
     let seeds = LONG.iter().find(|(name, _)| *name == topic.name).map(|(_, seeds)| *seeds);
     if is_written || (thorough() && seeds.is_none()) {
         let known = if thorough() { BTreeMap::new() } else { known_rows(topic) };
-        let row = |mutant: &Mutant| match (known.get(mutant.name), seeds) {
-            (Some(row), _) if is_up_to_date(row, mutant) => row.clone(),
-            (_, Some(seeds)) => row_of_hunts(mutant, seeds),
-            (_, None) => row_of_smallest(mutant),
+        let row = |mutant: &Mutant| {
+            let old = known.get(mutant.name);
+            match (old.and_then(|row| replayed(row, mutant)), seeds) {
+                // A run that took long to find stays as long as it breaks the property.
+                (Some(row), _) if seeds.is_some() || old == Some(&row) => row,
+                (_, Some(seeds)) => row_of_hunts(mutant, seeds),
+                (_, None) => row_of_smallest(mutant),
+            }
         };
         let table: String = topic.mutants.iter().map(row).collect();
         golden::check(&format!("zoo-{}.txt", topic.name), &table);
@@ -70,17 +74,16 @@ fn known_rows(topic: &Topic) -> BTreeMap<String, String> {
     lines.chunks(4).map(|row| (row[0].to_string(), row.join("\n") + "\n")).collect()
 }
 
-/// Returns whether the run in this row still breaks the mutant's property in the same way.
-fn is_up_to_date(row: &str, mutant: &Mutant) -> bool {
+/// Returns the row with today's length and explanation of its run, if this run still breaks the mutant's property.
+fn replayed(row: &str, mutant: &Mutant) -> Option<String> {
     let lines: Vec<_> = row.lines().map(str::trim).collect();
-    let [_, found, why, run] = lines[..] else { return false };
-    let Ok(run) = serde_json::from_str::<Run>(run) else { return false };
-    let report = run.report(&mutant.scenario().expect("it is built"));
-    report.is_ok_and(|report| {
-        report.breaks(mutant.breaks).is_some_and(|violation| violation.explanation == why)
-            && found.starts_with(&format!("breaks {},", mutant.breaks))
-            && found.ends_with(&format!(" {} records", report.trace.records.len()))
-    })
+    let [name, found, _, run] = lines[..] else { return None };
+    let scenario = mutant.scenario().expect("it is built");
+    let report = serde_json::from_str::<Run>(run).ok()?.report(&scenario).ok()?;
+    let why = &report.breaks(mutant.breaks)?.explanation;
+    let (found, records) = (found.rsplit_once(", ")?.0, report.trace.records.len());
+    let is_same = found.starts_with(&format!("breaks {},", mutant.breaks));
+    is_same.then(|| format!("{name}\n  {found}, {records} records\n  {why}\n  {run}\n"))
 }
 
 fn row_of_smallest(mutant: &Mutant) -> String {
