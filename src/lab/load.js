@@ -72,10 +72,10 @@
             // Visible text below the lab stays where it is.
             const { top, bottom } = box.getBoundingClientRect();
             // Whoever sees only the middle of the picture sees only the lab then, however much smaller it is.
-            const within = top < 0 && bottom > innerHeight;
+            const within = top <= -1 && bottom > innerHeight;
             const height = within ? 0 : Math.min(box.offsetHeight, Math.max(0, innerHeight - top));
             if (box.dataset.lab) box.style.minHeight = `${height}px`;
-            const before = end();
+            const [before, scrolled] = [end(), scrollY];
             if (box.dataset.explorer) new LabExplorer(box, engine);
             else if (box.dataset.puzzle) new LabPuzzle(box, engine);
             else new Lab(box, engine, own);
@@ -83,6 +83,8 @@
             // Leaves room for the bar at the top of the page, and does not move the text that is being read below the lab.
             box.style.scrollMarginTop = "6.5rem";
             if (own) box.scrollIntoView();
+            // The browser would hold the text below in place, and push the question out of sight.
+            else if (top > -1 && scrollY !== scrolled) scrollTo({ top: scrolled, behavior: "instant" });
             else if (within) go(Math.min(0, end() - innerHeight));
             else if (before < 100) go(end() - before);
         } catch (error) {

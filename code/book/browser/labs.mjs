@@ -547,6 +547,21 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.ok(bottom > 700 && bottom < 2000, `the lab ends at ${bottom}`);
         assert.ok(empty < 40, `${empty} pixels are empty`);
     };
+    special["a lab that opens at the top of a phone does not scroll the page"] = async () => {
+        for (const path of [BROADCASTS, "ch03-time/3.2-clock-synchronisation"]) {
+            const { page } = await open(path, { width: 390 });
+            const moved = await page.locator(".lab[data-chapter]").first().evaluate(async (root) => {
+                for (let fold = root.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+                await document.fonts.ready;
+                root.scrollIntoView({ behavior: "instant" });
+                const before = scrollY;
+                while (!root.matches(".lab-live")) await new Promise(requestAnimationFrame);
+                for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
+                return scrollY - before;
+            });
+            assert.equal(moved, 0, path);
+        }
+    };
     special["a cut link is dashed on the stage, and in the diagram no line cuts off those between"] = async () => {
         const { box } = await lab(BROADCASTS, "causal-broadcast");
         await box.getByRole("button", { name: "Link A–C" }).press("Enter");
