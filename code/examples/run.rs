@@ -14,7 +14,7 @@ Options:
   --svg FILE      draw the run into FILE
   --transcript    print the run in words
   --json          print the trace as JSON
-  --shiviz        print a log for ShiViz
+  --shiviz        print a log for ShiViz: save it, and choose the file there
   --help          this text";
 
 /// How a run is shown.

@@ -7,7 +7,8 @@ use super::transcript::Teller;
 use simulator::trace::{Text, Trace, What};
 use std::collections::BTreeMap;
 
-/// The "log parsing regular expression" for the lines of [`shiviz()`]. It is ShiViz's default, so it need not be typed.
+/// The "log parsing regular expression" for the lines of [`shiviz()`]. It is ShiViz's default for files. For pasted text,
+/// it must be typed.
 pub const PATTERN: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Returns the run as a ShiViz log: two empty lines, then two lines for each event, one with the event and one with its
