@@ -348,6 +348,19 @@ impl Mistake for NeverSure {
             other => other,
         }
     }
+    fn does(&mut self, itself: bool, effects: Effects<Self>) -> Effects<Self> {
+        AsksForNoChange.does(itself, effects)
+    }
+}
+
+/// A node never asks the leader to change the members.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct AsksForNoChange;
+
+impl Mistake for AsksForNoChange {
+    type Of = Extended<String, ()>;
+    type Packet = Wire<String, ()>;
+
     fn does(&mut self, _: bool, mut effects: Effects<Self>) -> Effects<Self> {
         let asks = |effect: &Effect<Self::Of>| {
             matches!(effect, Effect::Request(SendTo { msg: Wire::Change(_), .. }))
@@ -378,6 +391,14 @@ impl Mistake for DeliversNothing {
 fn a_log_delivers_its_entries() {
     let log = members("raft-members", |n, members| {
         Mistaken::<DeliversNothing>::new(Extended::new(n).with_members(members))
+    });
+    assert_eq!(rejected_for(log), "replicated_log::termination");
+}
+
+#[test]
+fn a_member_leaves_on_request() {
+    let log = members("raft-members", |n, members| {
+        Mistaken::<AsksForNoChange>::new(Extended::new(n).with_members(members))
     });
     assert_eq!(rejected_for(log), "replicated_log::termination");
 }

@@ -109,7 +109,7 @@ fn arms_for_variants_that_nothing_makes_are_left_out() {
         ),
     ] {
         let bundle = library.bundle(snippet).unwrap();
-        let has = |name: &&&str| bundle.contains(&format!("\nfn {name}("));
+        let has = |name: &&&str| bundle.replace("pub fn", "").contains(&format!("fn {name}("));
         let kept: Vec<&str> = all.iter().filter(has).copied().collect();
         assert_eq!(kept, functions, "{bundle}");
         let program = format!("#![allow(unused)]\nfn main() {{ {snippet} }}\n{bundle}");
