@@ -44,13 +44,15 @@ fn main() -> Result<(), String> {
     if std::env::args().any(|argument| argument == "--tests") {
         row("then `cargo book test`", clone.book(&["test"]))?;
         clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
+        row("one line changed → `cargo book test link`", clone.book(&["test", "link"]))?;
+        clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
         row("one line changed → `cargo book test` again", clone.book(&["test"]))?;
     }
     Section::new(
         "A reader types these commands one after the other, in a fresh clone without any compiled crates. The \
          crates were downloaded before. If other programs run on the machine, the processor time says more than the \
          time on the clock.",
-        "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --record",
+        "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --tests --record",
         rows,
     )
     .finish("waiting")
