@@ -56,7 +56,7 @@ fn listens() -> bool {
     LISTENS.get()
 }
 
-fn add(layer: &'static str, effect: &dyn Debug, place: &Location<'static>) {
+fn add(layer: &'static str, effect: &dyn Debug, place: &'static Location<'static>) {
     let line = Line { file: place.file(), number: place.line() };
     let mut notes = NOTES.take().unwrap_or_default();
     notes.push(Noted { layer, effect: format!("{effect:?}"), line });

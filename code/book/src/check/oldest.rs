@@ -1,9 +1,8 @@
 //! Checks the sources for features that the oldest supported Rust lacks, as far as this is possible without that
 //! compiler.
 //!
-//! Clippy knows the functions of the standard library that are too new (`incompatible_msrv`), and the workflow runs all
-//! tests with the old compiler. This check runs on every machine, and finds mistakes that the other two would miss or
-//! find late.
+//! `.ci/run` compiles the libraries and programs with that compiler, and the workflow runs all tests with it. This check
+//! needs no download, and so runs on every machine.
 
 use std::collections::BTreeSet;
 use std::fs;

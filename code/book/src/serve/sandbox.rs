@@ -249,9 +249,9 @@ struct Folder(PathBuf);
 impl Folder {
     fn new(scratch: &Path) -> Result<Self, String> {
         let path = scratch.join(random_hex()?);
-        let mut builder = fs::DirBuilder::new();
+        let builder = &mut fs::DirBuilder::new();
         #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+        std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
         builder.create(&path).map_err(|error| format!("{}: {error}", path.display()))?;
         Ok(Folder(path))
     }
