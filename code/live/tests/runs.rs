@@ -18,7 +18,7 @@ fn every_run_of_the_grader_can_be_shown() {
             name: "own",
             labs,
             explorers: &[],
-            scenarios: scenarios,
+            scenarios,
             opened: scenarios,
             judge: None,
             zoo: None,
