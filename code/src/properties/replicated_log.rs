@@ -127,9 +127,8 @@ where
         match &record.what {
             What::Crash { .. } | What::Pause => {
                 down.insert(record.node);
-                open.retain(|(_, node, _)| {
-                    *node != record.node || matches!(record.what, What::Pause)
-                });
+                let remembers = matches!(record.what, What::Pause);
+                open.retain(|(_, node, _)| remembers || *node != record.node);
             }
             What::Recover | What::Resume => {
                 down.remove(&record.node);
@@ -150,10 +149,9 @@ where
     }
     let members = always.unwrap_or(served);
     let removable = if members.len() > 1 { &members - &added } else { BTreeSet::new() };
+    open.retain(|(_, node, _)| down.is_empty() && members.contains(node));
     for (index, node, call) in open {
-        if let Some(asked) =
-            missing(call, &removable).filter(|_| down.is_empty() && members.contains(&node))
-        {
+        if let Some(asked) = missing(call, &removable) {
             let explanation = format!("node {node} was asked {asked}, and that never ends");
             return Err(Violation { explanation, records: vec![index] });
         }
