@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** The shell comes first: it builds no window around a page, and so opens one several times as fast. */
+/** The shell comes first, because it builds no window around each page. */
 const NAMES = ["chromium-headless-shell", "chromium", "google-chrome"];
 
 /** Returns the browser, or ends the program with a line that says what is missing. @param {string} purpose */
