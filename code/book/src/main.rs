@@ -209,7 +209,7 @@ fn test(mut arguments: Parser) -> Result<(), String> {
         match argument {
             Arg::Long("thorough") => mode = Mode::Thorough,
             Arg::Value(name) if topic.is_none() => {
-                topic = Some(Topic::named(&name.to_string_lossy())?)
+                topic = Some(Topic::named(&name.to_string_lossy())?);
             }
             other => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
         }

@@ -190,7 +190,7 @@ impl Stable for CommitState {
     fn apply(&mut self, step: CommitWrite) {
         match step {
             CommitWrite::Voted(tx, participants, work) => {
-                _ = self.voted.insert(tx, (participants, work))
+                _ = self.voted.insert(tx, (participants, work));
             }
             CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
         }
