@@ -651,6 +651,8 @@ export async function testLabs({ open, test, each, barriers }) {
         await end();
         assert.match(await told.innerText(), /paid three times/);
         await page.getByLabel("The service remembers requests").check();
+        // The result of the last run stays until the next frame.
+        await told.filter({ hasNotText: /paid three times/ }).waitFor();
         await end();
         assert.match(await told.innerText(), /paid once, although/);
         assert.deepEqual(troubles, []);
