@@ -18,212 +18,106 @@ const PLACES: &[Place] = &[
     },
 ];
 
-/// A mutant without read repair.
-const fn plain(
-    name: &'static str,
-    bug: &'static str,
-    old: &'static str,
-    new: &'static str,
-    breaks: &'static str,
-) -> Mutant {
-    Mutant { name, bug, module: "quorum/read_write.rs", old, new, scenario: "quorum", breaks }
-}
-
-/// A mutant with read repair.
-const fn repairing(
-    name: &'static str,
-    bug: &'static str,
-    old: &'static str,
-    new: &'static str,
-    breaks: &'static str,
-) -> Mutant {
-    Mutant { name, bug, module: "quorum/read_write.rs", old, new, scenario: "read-repair", breaks }
-}
-
-const SEES: &str = "quorums::read_after_write";
-const ENDS: &str = "registers::termination";
-const EQUAL: &str = "quorums::repaired";
-
-const MUTANTS: &[Mutant] = &[
-    plain(
-        "quorum-write-done-at-once",
-        "a set ends as soon as the client has asked the replicas, before any of them has the value",
-        "        self.phases.insert(op, phase);
-        self.ask(op, ctx);",
-        "        let sets = matches!(phase, Phase::Writing(..));
+const MUTANTS: &[Mutant] = mutants! {
+    in "quorum/read_write.rs" of "quorum" {
+        "quorum-write-done-at-once" breaks "quorums::read_after_write": "a set ends as soon as the client has asked the replicas, before any of them has the value",
+            - "        self.phases.insert(op, phase);
+        self.ask(op, ctx);"
+            + "        let sets = matches!(phase, Phase::Writing(..));
         self.phases.insert(op, phase);
         self.ask(op, ctx);
         if sets {
             self.end(op, RegisterResult::Done, ctx);
-        }",
-        SEES,
-    ),
-    plain(
-        "quorum-half-is-enough",
-        "an operation waits for n/2 replicas, rounded down, and one of three is less than half",
-        "let enough = majority(replicas.len());",
-        "let enough = (replicas.len() / 2).max(1);",
-        SEES,
-    ),
-    plain(
-        "quorum-two-of-four",
-        "an operation waits for n/2 replicas, rounded up, but two of four are no majority",
-        "let enough = majority(replicas.len());",
-        "let enough = replicas.len().div_ceil(2);",
-        SEES,
-    ),
-    plain(
-        "quorum-write-one",
-        "one acknowledgement is enough for a set, so r + w = n, and a later get can miss the value",
-        "        if have_it.len() >= self.write {",
-        "        if !have_it.is_empty() {",
-        SEES,
-    ),
-    plain(
-        "quorum-read-one",
-        "a get returns the first answer, so r + w = n, and this answer can be older than the last set",
-        "        if answers.len() < self.read {
+        }";
+        "quorum-half-is-enough" breaks "quorums::read_after_write": "an operation waits for n/2 replicas, rounded down, and one of three is less than half",
+            - "let enough = majority(replicas.len());"
+            + "let enough = (replicas.len() / 2).max(1);";
+        "quorum-two-of-four" breaks "quorums::read_after_write": "an operation waits for n/2 replicas, rounded up, but two of four are no majority",
+            - "let enough = majority(replicas.len());"
+            + "let enough = replicas.len().div_ceil(2);";
+        "quorum-write-one" breaks "quorums::read_after_write": "one acknowledgement is enough for a set, so r + w = n, and a later get can miss the value",
+            - "        if have_it.len() >= self.write {"
+            + "        if !have_it.is_empty() {";
+        "quorum-read-one" breaks "quorums::read_after_write": "a get returns the first answer, so r + w = n, and this answer can be older than the last set",
+            - "        if answers.len() < self.read {
             return;
         }
-",
-        "",
-        SEES,
-    ),
-    plain(
-        "quorum-last-answer-wins",
-        "a get returns any one of the answers, not the newest",
-        "let newest = answers.values().max_by_key(|answer| answer.stamp);",
-        "let newest = answers.values().last();",
-        SEES,
-    ),
-    plain(
-        "quorum-newest-not-kept",
-        "a replica stores the value that arrives last, even if its timestamp is smaller",
-        "        if pair.stamp > self.stored(key).stamp {
+"
+            + "";
+        "quorum-last-answer-wins" breaks "quorums::read_after_write": "a get returns any one of the answers, not the newest",
+            - "let newest = answers.values().max_by_key(|answer| answer.stamp);"
+            + "let newest = answers.values().last();";
+        "quorum-newest-not-kept" breaks "quorums::read_after_write": "a replica stores the value that arrives last, even if its timestamp is smaller",
+            - "        if pair.stamp > self.stored(key).stamp {
             self.store(RegisterWrite::Has(key, pair), ctx);
-        }",
-        "        self.store(RegisterWrite::Has(key, pair), ctx);",
-        SEES,
-    ),
-    plain(
-        "quorum-counts-answers",
-        "the client counts acknowledgements instead of replicas, so a duplicate counts as a second replica",
-        "        have_it.insert(from);",
-        "        have_it.insert(NodeId(have_it.len() as u32));",
-        SEES,
-    ),
-    plain(
-        "quorum-memory-only",
-        "a replica acknowledges a value that it has in memory only, and loses it in a crash",
-        "            self.store(RegisterWrite::Has(key, pair), ctx);",
-        "            self.kept.apply(RegisterWrite::Has(key, pair));",
-        SEES,
-    ),
-    plain(
-        "quorum-acknowledges-before-it-writes",
-        "a replica acknowledges a value before it stores it, so a crash in between loses the value",
-        "        if pair.stamp > self.stored(key).stamp {
+        }"
+            + "        self.store(RegisterWrite::Has(key, pair), ctx);";
+        "quorum-counts-answers" breaks "quorums::read_after_write": "the client counts acknowledgements instead of replicas, so a duplicate counts as a second replica",
+            - "        have_it.insert(from);"
+            + "        have_it.insert(NodeId(have_it.len() as u32));";
+        "quorum-memory-only" breaks "quorums::read_after_write": "a replica acknowledges a value that it has in memory only, and loses it in a crash",
+            - "            self.store(RegisterWrite::Has(key, pair), ctx);"
+            + "            self.kept.apply(RegisterWrite::Has(key, pair));";
+        "quorum-acknowledges-before-it-writes" breaks "quorums::read_after_write": "a replica acknowledges a value before it stores it, so a crash in between loses the value",
+            - "        if pair.stamp > self.stored(key).stamp {
             self.store(RegisterWrite::Has(key, pair), ctx);
         }
-        ctx.send(from, Packet::Ok(op));",
-        "        ctx.send(from, Packet::Ok(op));
+        ctx.send(from, Packet::Ok(op));"
+            + "        ctx.send(from, Packet::Ok(op));
         if pair.stamp > self.stored(key).stamp {
             self.store(RegisterWrite::Has(key, pair), ctx);
-        }",
-        SEES,
-    ),
-    plain(
-        "quorum-clock-in-memory",
-        "the clock of the client never advances, so all its sets have the same timestamp, and only the first one counts",
-        "            RegisterWrite::Clock(number) => self.clock = number,",
-        "            RegisterWrite::Clock(_) => {}",
-        SEES,
-    ),
-    plain(
-        "quorum-clock-not-read",
-        "a get does not advance the clock of the client, so its next set can get a smaller timestamp than the value that it has read",
-        "            self.store(RegisterWrite::Clock(newest.stamp.0), ctx);",
-        "",
-        SEES,
-    ),
-    plain(
-        "quorum-retries-as-new",
-        "a retry gets a new timestamp, so a late retry of an old set replaces newer values",
-        "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
-",
-        "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
+        }";
+        "quorum-clock-in-memory" breaks "quorums::read_after_write": "the clock of the client never advances, so all its sets have the same timestamp, and only the first one counts",
+            - "            RegisterWrite::Clock(number) => self.clock = number,"
+            + "            RegisterWrite::Clock(_) => {}";
+        "quorum-clock-not-read" breaks "quorums::read_after_write": "a get does not advance the clock of the client, so its next set can get a smaller timestamp than the value that it has read",
+            - "            self.store(RegisterWrite::Clock(newest.stamp.0), ctx);"
+            + "";
+        "quorum-retries-as-new" breaks "quorums::read_after_write": "a retry gets a new timestamp, so a late retry of an old set replaces newer values",
+            - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
+"
+            + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         let number = self.kept.clock + 1;
         if let Some(Phase::Writing(_, pair, _)) = self.phases.get_mut(&op) {
             pair.stamp.0 = number;
             self.store(RegisterWrite::Clock(number), ctx);
         }
-",
-        SEES,
-    ),
-    plain(
-        "quorum-acknowledges-only-news",
-        "a replica does not answer if its own value is newer, so the client can wait for ever",
-        "            self.store(RegisterWrite::Has(key, pair), ctx);
+";
+        "quorum-acknowledges-only-news" breaks "registers::termination": "a replica does not answer if its own value is newer, so the client can wait for ever",
+            - "            self.store(RegisterWrite::Has(key, pair), ctx);
         }
-        ctx.send(from, Packet::Ok(op));",
-        "            self.store(RegisterWrite::Has(key, pair), ctx);
+        ctx.send(from, Packet::Ok(op));"
+            + "            self.store(RegisterWrite::Has(key, pair), ctx);
             ctx.send(from, Packet::Ok(op));
-        }",
-        ENDS,
-    ),
-    plain(
-        "quorum-asks-once",
-        "a client does not repeat its requests, so it waits for ever if packets are lost",
-        "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
-        self.ask(op, ctx);",
-        "    fn on_timeout(&mut self, _: OpId, _: &mut Context<Self>) {",
-        ENDS,
-    ),
-    plain(
-        "quorum-waits-for-all",
-        "an operation waits for all replicas, so a single crash blocks it",
-        "let enough = majority(replicas.len());",
-        "let enough = replicas.len();",
-        ENDS,
-    ),
-    repairing(
-        "repair-new-timestamp",
-        "a repair gets a new timestamp, so an old value replaces a newer one",
-        "        for &node in &self.replicas {
-            if answers",
-        "        let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);
+        }";
+        "quorum-asks-once" breaks "registers::termination": "a client does not repeat its requests, so it waits for ever if packets are lost",
+            - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
+        self.ask(op, ctx);"
+            + "    fn on_timeout(&mut self, _: OpId, _: &mut Context<Self>) {";
+        "quorum-waits-for-all" breaks "registers::termination": "an operation waits for all replicas, so a single crash blocks it",
+            - "let enough = majority(replicas.len());"
+            + "let enough = replicas.len();";
+    }
+    in "quorum/read_write.rs" of "read-repair" {
+        "repair-new-timestamp" breaks "quorums::read_after_write": "a repair gets a new timestamp, so an old value replaces a newer one",
+            - "        for &node in &self.replicas {
+            if answers"
+            + "        let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);
         let newest = &Stamped { stamp, ..newest.clone() };
         for &node in &self.replicas {
-            if answers",
-        SEES,
-    ),
-    repairing(
-        "repair-first-answer",
-        "the client repairs with any one of the answers, not with the newest",
-        "            self.repair(op, key, &newest, &answers, ctx);",
-        "            let newest = answers.values().next().cloned().unwrap_or_default();
-            self.repair(op, key, &newest, &answers, ctx);",
-        EQUAL,
-    ),
-    repairing(
-        "repair-none",
-        "the client does not repair anything, so an outdated replica stays outdated",
-        "        if self.repairs {",
-        "        if false && self.repairs {",
-        EQUAL,
-    ),
-    repairing(
-        "repair-only-who-answered",
-        "the client repairs replicas that answered with an old value, but not those that did not answer",
-        "answers.get(&node).is_none_or(|answer|",
-        "answers.get(&node).is_some_and(|answer|",
-        EQUAL,
-    ),
-    repairing(
-        "quorum-no-node-in-timestamp",
-        "the timestamp does not contain the name of the client, so two sets can have the same one, and replicas keep different values",
-        "let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);",
-        "let stamp = Timestamp(self.kept.clock + 1, 0);",
-        EQUAL,
-    ),
-];
+            if answers";
+        "repair-first-answer" breaks "quorums::repaired": "the client repairs with any one of the answers, not with the newest",
+            - "            self.repair(op, key, &newest, &answers, ctx);"
+            + "            let newest = answers.values().next().cloned().unwrap_or_default();
+            self.repair(op, key, &newest, &answers, ctx);";
+        "repair-none" breaks "quorums::repaired": "the client does not repair anything, so an outdated replica stays outdated",
+            - "        if self.repairs {"
+            + "        if false && self.repairs {";
+        "repair-only-who-answered" breaks "quorums::repaired": "the client repairs replicas that answered with an old value, but not those that did not answer",
+            - "answers.get(&node).is_none_or(|answer|"
+            + "answers.get(&node).is_some_and(|answer|";
+        "quorum-no-node-in-timestamp" breaks "quorums::repaired": "the timestamp does not contain the name of the client, so two sets can have the same one, and replicas keep different values",
+            - "let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);"
+            + "let stamp = Timestamp(self.kept.clock + 1, 0);";
+    }
+};
