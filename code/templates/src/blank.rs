@@ -40,7 +40,7 @@ pub fn blank(source: &str, bodies: &[(&str, &str)], first: &[&str]) -> Result<St
 }
 
 /// Removes the aliases of renamed types, which a new project does not need.
-fn without_old_names(source: &str) -> String {
+pub(crate) fn without_old_names(source: &str) -> String {
     let items = source.split("\n\n").filter(|item| !item.starts_with("/// The old name of"));
     items.collect::<Vec<_>>().join("\n\n")
 }

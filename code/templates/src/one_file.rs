@@ -1,5 +1,6 @@
 //! Joins the files of an algorithm, because a builder begins with one file.
 
+use crate::blank::without_old_names;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the files as one. Imports come first. Modules and imports between the files are left
@@ -12,6 +13,7 @@ pub(crate) fn in_one_file(files: &[String]) -> String {
     }
     let (mut imports, mut text) = (Imports::default(), String::new());
     for file in files {
+        let file = without_old_names(file);
         let mut lines = file.lines().filter(|line| !line.starts_with("//!"));
         let mut is_old = false;
         while let Some(line) = lines.next() {

@@ -35,3 +35,17 @@ fn old_names_go_on_working() {
     // Used by the tests in projects created by `cargo book new`.
     assert_eq!(zoo::twins_of("fifo-link").len(), zoo::mutants_of("fifo-link").len());
 }
+
+/// Variants cannot be imported through a type alias, so the old name of an enum must be a re-export.
+#[allow(unused_imports, reason = "the test is that they compile")]
+mod variants {
+    use distsys::clock::logical::Step::*;
+    use distsys::commit::two_phase::Step::*;
+    use distsys::link::durable::Step::*;
+    use distsys::quorum::abd::{Packet::*, Step::*};
+    use distsys::quorum::abd_multi_writer::Step::*;
+    use distsys::quorum::read_write::{Packet::*, Step::*};
+    use distsys::raft::Step::*;
+    use distsys::replication::retry::Step::*;
+    use distsys::rpc::dedup::Step::*;
+}

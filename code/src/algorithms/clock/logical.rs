@@ -193,5 +193,5 @@ impl<T: Value, M: Value> Layer for Unaware<T, M> {
 // ANCHOR_END: unaware
 
 /// The old name of [`ClockRequest`].
-#[deprecated(note = "renamed to `ClockRequest`")]
-pub type Step<M> = ClockRequest<M>;
+#[doc(hidden)]
+pub use self::ClockRequest as Step;

@@ -340,5 +340,5 @@ impl Stable for CommitState {
 pub type Kept = CommitState;
 
 /// The old name of [`CommitWrite`].
-#[deprecated(note = "renamed to `CommitWrite`")]
-pub type Step = CommitWrite;
+#[doc(hidden)]
+pub use self::CommitWrite as Step;

@@ -252,5 +252,5 @@ impl<M: Value> Stable for DurableFifoState<M> {
 pub type Kept<M> = DurableFifoState<M>;
 
 /// The old name of [`DurableFifoWrite`].
-#[deprecated(note = "renamed to `DurableFifoWrite`")]
-pub type Step<M> = DurableFifoWrite<M>;
+#[doc(hidden)]
+pub use self::DurableFifoWrite as Step;

@@ -333,5 +333,5 @@ impl<V: Value> Stable for RegisterState<V> {
 pub type Kept<V> = RegisterState<V>;
 
 /// The old name of [`RegisterWrite`].
-#[deprecated(note = "renamed to `RegisterWrite`")]
-pub type Step<V> = RegisterWrite<V>;
+#[doc(hidden)]
+pub use self::RegisterWrite as Step;

@@ -215,5 +215,5 @@ impl Stable for RetryState {
 pub type Kept = RetryState;
 
 /// The old name of [`RetryWrite`].
-#[deprecated(note = "renamed to `RetryWrite`")]
-pub type Step = RetryWrite;
+#[doc(hidden)]
+pub use self::RetryWrite as Step;

@@ -178,5 +178,5 @@ impl<T: Value> Stable for Table<T> {
 // ANCHOR_END: apply
 
 /// The old name of [`DedupWrite`].
-#[deprecated(note = "renamed to `DedupWrite`")]
-pub type Step<T> = DedupWrite<T>;
+#[doc(hidden)]
+pub use self::DedupWrite as Step;

@@ -81,5 +81,5 @@ impl<M: Value> Stable for RaftState<M> {
 pub type Kept<M> = RaftState<M>;
 
 /// The old name of [`RaftWrite`].
-#[deprecated(note = "renamed to `RaftWrite`")]
-pub type Step<M> = RaftWrite<M>;
+#[doc(hidden)]
+pub use self::RaftWrite as Step;
