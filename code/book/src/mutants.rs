@@ -24,7 +24,7 @@ type Tested = (&'static str, &'static str, &'static [&'static str]);
 const TESTED: [Tested; 6] = [
     ("links", "link", &["src/algorithms/link/{direct,durable,fifo,retransmit}.rs"]),
     ("broadcasts", "broadcast", &["src/algorithms/broadcast/*.rs"]),
-    ("abd", "quorum", &["src/algorithms/quorum/abd*.rs"]),
+    ("abd", "quorum", &["src/algorithms/quorum/{abd*,replica}.rs"]),
     ("two-phase-commit", "commit", &["src/algorithms/commit/two_phase.rs"]),
     (
         "crdts",

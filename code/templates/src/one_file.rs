@@ -13,7 +13,7 @@ pub(crate) fn in_one_file(files: &[String]) -> String {
     }
     let (mut imports, mut text) = (Imports::default(), String::new());
     for file in files {
-        let file = without_old_names(file);
+        let file = without_aliases(&without_old_names(file));
         let mut lines = file.lines().filter(|line| !line.starts_with("//!"));
         let mut is_old = false;
         while let Some(line) = lines.next() {
@@ -37,6 +37,12 @@ pub(crate) fn in_one_file(files: &[String]) -> String {
         text += "\n";
     }
     imports.text() + "\n" + text.trim() + "\n"
+}
+
+/// Removes aliases of types from the other files, which have the same name as these types.
+fn without_aliases(file: &str) -> String {
+    let is_alias = |item: &&str| item.contains("pub type ") && item.contains(" = super::");
+    file.split("\n\n").filter(|item| !is_alias(item)).collect::<Vec<_>>().join("\n\n")
 }
 
 /// The imported names of each module.

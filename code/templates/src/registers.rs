@@ -22,7 +22,7 @@ pub(crate) const QUORUM: Template = Template {
     scenario: "quorum",
     title: "Quorum reads and writes",
     page: "ch05-replication/5.2-quorums",
-    sources: &["src/algorithms/quorum/read_write.rs"],
+    sources: &["src/algorithms/quorum/read_write.rs", "src/algorithms/quorum/replica.rs"],
     made_by: "quorums::plain({name}, {mutant}::Quorum::new)",
     service: None,
     bodies: &[
@@ -34,7 +34,10 @@ pub(crate) const QUORUM: Template = Template {
             "ask",
             "Ask all replicas from which this operation has not heard, and set a timer to ask again.",
         ),
-        ("on_set", "If the value is newer than yours, store it. Acknowledge it in any case."),
+        (
+            "on_set",
+            "Offer the value to `self.replica`. If the replica takes it, put it on stable storage. Acknowledge it in any case.",
+        ),
         (
             "on_ok",
             "Count the replicas that have the new value. When they are enough, the operation ends.",
@@ -83,7 +86,7 @@ pub(crate) const ABD: Template = Template {
     scenario: "abd",
     title: "ABD: linearizable gets and sets",
     page: "ch07-replica-consistency/7.2-linearizability",
-    sources: &["src/algorithms/quorum/abd.rs"],
+    sources: &["src/algorithms/quorum/abd.rs", "src/algorithms/quorum/replica.rs"],
     made_by: "registers::abd({name}, |replicas, patience| {mutant}::Abd::new(replicas, patience))",
     service: None,
     bodies: &[
@@ -95,7 +98,10 @@ pub(crate) const ABD: Template = Template {
             "ask",
             "Ask all replicas that have not yet given this operation the answer that it needs, and set a timer to ask again.",
         ),
-        ("on_set", "If the value is newer than yours, store it. Acknowledge it in any case."),
+        (
+            "on_set",
+            "Offer the value to `self.replica`. If the replica takes it, put it on stable storage. Acknowledge it in any case.",
+        ),
         (
             "on_ok",
             "Count the replicas that have the value. When they are a majority, the operation ends.",

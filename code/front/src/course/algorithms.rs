@@ -82,7 +82,13 @@ pub const ALGORITHMS: &[Algorithm] = &[
         &["replication/timestamped.rs"],
         "replication/main.rs",
     ),
-    algorithm("A19", "Quorum reads and writes", "5.2", &["quorum/read_write.rs"], "quorum/main.rs"),
+    algorithm(
+        "A19",
+        "Quorum reads and writes",
+        "5.2",
+        &["quorum/read_write.rs", "quorum/replica.rs"],
+        "quorum/main.rs",
+    ),
     algorithm("A20", "Read repair", "5.2", &["quorum/read_write.rs"], "quorum/main.rs"),
     algorithm(
         "A21",

@@ -24,6 +24,7 @@
 //! requests, because links lose packets. Without the write-back, this would be [quorum
 //! reading](crate::quorum::Quorum) as in section 5.2.
 
+use super::replica::Replica;
 use crate::layer::*;
 use crate::quorum::majority;
 use crate::service::*;
@@ -35,13 +36,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub type Timestamp = u64;
 
 /// The value of a register, with the number of the set that wrote it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Stamped<V> {
-    /// The number of the set.
-    pub stamp: Timestamp,
-    /// The value that it wrote.
-    pub value: Option<V>,
-}
+pub type Stamped<V> = super::replica::Stamped<V, Timestamp>;
 
 /// The messages between clients and replicas. Each names the operation that it belongs to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -64,11 +59,11 @@ pub struct Abd<V> {
     replicas: BTreeSet<NodeId>,
     /// How long a client waits before it asks again.
     patience: Time,
-    /// The values of registers before the first set.
-    at_first: BTreeMap<Key, V>,
     /// As a client: the operations that have not ended.
     phases: BTreeMap<OpId, Phase<V>>,
-    kept: RegisterState<V>,
+    /// As the writer: the number of the last set.
+    last_set: Timestamp,
+    replica: Replica<V, Timestamp>,
 }
 
 /// The state of an operation.
@@ -83,9 +78,7 @@ enum Phase<V> {
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RegisterState<V> {
-    /// As the writer: the number of the last set.
     last_set: Timestamp,
-    /// As a replica: the value of each register.
     registers: BTreeMap<Key, Stamped<V>>,
 }
 
@@ -103,20 +96,13 @@ impl<V: Value> Abd<V> {
     /// Makes a node for these replicas. A client asks again after `patience`.
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let (replicas, phases) = (replicas.into_iter().collect(), BTreeMap::new());
-        let (at_first, kept) = (BTreeMap::new(), RegisterState::default());
-        Abd { replicas, patience, at_first, phases, kept }
+        Abd { replicas, patience, phases, last_set: 0, replica: Replica::empty() }
     }
 
     /// Gives a register a first value, with timestamp 0.
     pub fn holding(mut self, key: Key, value: V) -> Self {
-        self.at_first.insert(key, value);
+        self.replica.at_first.insert(key, Stamped { stamp: 0, value: Some(value) });
         self
-    }
-
-    /// Changes the state in memory and on stable storage alike.
-    fn store(&mut self, step: RegisterWrite<V>, ctx: &mut Context<Self>) {
-        self.kept.apply(step.clone());
-        ctx.store(step);
     }
 
     // ANCHOR: answer
@@ -198,18 +184,12 @@ impl<V: Value> Abd<V> {
         (key, pair): (Key, Stamped<V>),
         ctx: &mut Context<Self>,
     ) {
-        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
+        if self.replica.take_if_newer(key, &pair) {
+            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));
     }
     // ANCHOR_END: on_set
-
-    /// The value of the register at this replica.
-    fn stored(&self, key: Key) -> Stamped<V> {
-        let at_first = || Stamped { stamp: 0, value: self.at_first.get(&key).cloned() };
-        self.kept.registers.get(&key).cloned().unwrap_or_else(at_first)
-    }
     // ANCHOR_END: replica
 }
 
@@ -227,9 +207,9 @@ impl<V: Value> Layer for Abd<V> {
         let phase = match call {
             RegisterOp::Get(key) => Phase::Reading(key, BTreeMap::new()),
             RegisterOp::Set(key, value) => {
-                let stamp = self.kept.last_set + 1;
-                self.store(RegisterWrite::Numbered(stamp), ctx);
-                let pair = Stamped { stamp, value: Some(value) };
+                self.last_set += 1;
+                ctx.store(RegisterWrite::Numbered(self.last_set));
+                let pair = Stamped { stamp: self.last_set, value: Some(value) };
                 Phase::Writing(key, pair, BTreeSet::new(), RegisterResult::Done)
             }
         };
@@ -246,7 +226,7 @@ impl<V: Value> Layer for Abd<V> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
-            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.stored(key))),
+            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.replica.read(key))),
             Packet::Set(op, key, pair) => self.on_set(from, op, (key, pair), ctx),
             Packet::Answer(op, pair) => self.on_answer(from, op, pair, ctx),
             Packet::Ok(op) => self.on_ok(from, op, ctx),
@@ -260,14 +240,9 @@ impl<V: Value> Layer for Abd<V> {
     // ANCHOR_END: receive
 
     /// A node recovers with its registers and its counter. It forgets its open operations.
-    fn on_recovery(fresh: Self, kept: RegisterState<V>, _: &mut Context<Self>) -> Self {
-        Abd { kept, ..fresh }
-    }
-}
-
-impl<V> Default for Stamped<V> {
-    fn default() -> Self {
-        Stamped { stamp: 0, value: None }
+    fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {
+        let replica = Replica { registers: stored.registers, ..fresh.replica };
+        Abd { last_set: stored.last_set, replica, ..fresh }
     }
 }
 

@@ -20,9 +20,10 @@
 //! flight, or may recover from a crash, and must not use a number twice, so it stores the
 //! greatest one.
 
+use super::read_write::{Packet, Stamped, Timestamp};
+use super::replica::Replica;
 use crate::layer::*;
 use crate::quorum::majority;
-use crate::quorum::read_write::{Packet, Stamped, Timestamp};
 use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,7 +37,9 @@ pub struct AbdMultiWriter<V> {
     patience: Time,
     /// As a client: the operations that have not ended.
     phases: BTreeMap<OpId, Phase<V>>,
-    kept: RegisterState<V>,
+    /// The greatest number that this node has given to a set.
+    last_set: u64,
+    replica: Replica<V, Timestamp>,
 }
 
 /// The state of an operation.
@@ -51,9 +54,7 @@ enum Phase<V> {
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RegisterState<V> {
-    /// The greatest number that this node has given to a set.
     last_set: u64,
-    /// As a replica: the value of each register.
     registers: BTreeMap<Key, Stamped<V>>,
 }
 
@@ -71,13 +72,7 @@ impl<V: Value> AbdMultiWriter<V> {
     /// Makes a node for these replicas. A client asks again after `patience`.
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let (replicas, phases) = (replicas.into_iter().collect(), BTreeMap::new());
-        AbdMultiWriter { replicas, patience, phases, kept: RegisterState::default() }
-    }
-
-    /// Changes the state in memory and on stable storage alike.
-    fn store(&mut self, step: RegisterWrite<V>, ctx: &mut Context<Self>) {
-        self.kept.apply(step.clone());
-        ctx.store(step);
+        AbdMultiWriter { replicas, patience, phases, last_set: 0, replica: Replica::empty() }
     }
 
     // ANCHOR: answer
@@ -95,8 +90,9 @@ impl<V: Value> AbdMultiWriter<V> {
         let have_it: BTreeSet<_> = answers.iter().filter(has_it).map(|(node, _)| *node).collect();
         let (key, value) = (*key, value.clone());
         if value.is_some() {
-            let number = newest.stamp.0.max(self.kept.last_set) + 1;
-            self.store(RegisterWrite::Numbered(number), ctx);
+            let number = newest.stamp.0.max(self.last_set) + 1;
+            self.last_set = number;
+            ctx.store(RegisterWrite::Numbered(number));
             let pair = Stamped { stamp: Timestamp(number, ctx.me.0), value };
             let phase = Phase::Writing(key, pair, BTreeSet::new(), RegisterResult::Done);
             self.phases.insert(op, phase);
@@ -153,27 +149,6 @@ impl<V: Value> AbdMultiWriter<V> {
     fn majority(&self) -> usize {
         majority(self.replicas.len())
     }
-
-    // ANCHOR: replica
-    /// At a replica: a client sets a register, or writes back the value that it has read.
-    fn on_set(
-        &mut self,
-        from: NodeId,
-        op: OpId,
-        (key, pair): (Key, Stamped<V>),
-        ctx: &mut Context<Self>,
-    ) {
-        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
-        }
-        ctx.send(from, Packet::Ok(op));
-    }
-
-    /// The value of the register at this replica.
-    fn stored(&self, key: Key) -> Stamped<V> {
-        self.kept.registers.get(&key).cloned().unwrap_or_default()
-    }
-    // ANCHOR_END: replica
 }
 
 impl<V: Value> Layer for AbdMultiWriter<V> {
@@ -204,8 +179,13 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
-            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.stored(key))),
-            Packet::Set(op, key, pair) => self.on_set(from, op, (key, pair), ctx),
+            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.replica.read(key))),
+            Packet::Set(op, key, pair) => {
+                if self.replica.take_if_newer(key, &pair) {
+                    ctx.store(RegisterWrite::Has(key, pair));
+                }
+                ctx.send(from, Packet::Ok(op));
+            }
             Packet::Answer(op, pair) => self.on_answer(from, op, pair, ctx),
             Packet::Ok(op) => self.on_ok(from, op, ctx),
         }
@@ -218,8 +198,9 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
     // ANCHOR_END: receive
 
     /// A node recovers with its registers and its counter. It forgets its open operations.
-    fn on_recovery(fresh: Self, kept: RegisterState<V>, _: &mut Context<Self>) -> Self {
-        AbdMultiWriter { kept, ..fresh }
+    fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {
+        let replica = Replica { registers: stored.registers, ..fresh.replica };
+        AbdMultiWriter { last_set: stored.last_set, replica, ..fresh }
     }
 }
 

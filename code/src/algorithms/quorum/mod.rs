@@ -1,12 +1,13 @@
 //! Quorums: operations that wait for enough replicas, not for all.
 //!
-//! The replicas of all three registers follow one rule, in `on_set`, and each file has its own copy of it. Builders write
-//! this function in their projects, and stored runs spell the state of each register differently.
+//! The three registers share one replica. Each has its own types of packets and of stable storage, because stored runs
+//! and programs depend on their spelling.
 
 pub mod abd;
 pub mod abd_multi_writer;
 pub mod availability;
 pub mod read_write;
+pub mod replica;
 
 pub use abd::Abd;
 pub use abd_multi_writer::AbdMultiWriter;

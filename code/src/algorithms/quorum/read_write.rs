@@ -23,6 +23,8 @@
 //! number of a set is greater than all that the client has used or read. Requests are
 //! repeated, since links lose packets; repairs are not.
 
+use super::replica::Replica;
+pub use super::replica::Stamped;
 use crate::facts::FactValue;
 use crate::layer::*;
 use crate::quorum::majority;
@@ -37,15 +39,6 @@ use std::collections::{BTreeMap, BTreeSet};
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
 pub struct Timestamp(pub u64, pub u32);
-
-/// The value of a register, with the timestamp of its set.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Stamped<V> {
-    /// The timestamp of the set.
-    pub stamp: Timestamp,
-    /// The value; none if the register was never set.
-    pub value: Option<V>,
-}
 
 /// A packet between a client and a replica. An answer names the operation that it answers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -75,11 +68,11 @@ pub struct Quorum<V> {
     patience: Time,
     /// Whether clients do read repair.
     repairs: bool,
-    /// As a replica: the first values of registers.
-    at_first: BTreeMap<Key, Stamped<V>>,
     /// As a client: the operations that have not ended.
     phases: BTreeMap<OpId, Phase<V>>,
-    kept: RegisterState<V>,
+    /// As a client: the greatest number that it has used or read.
+    clock: u64,
+    replica: Replica<V, Timestamp>,
 }
 
 /// The state of an operation.
@@ -94,9 +87,7 @@ enum Phase<V> {
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RegisterState<V> {
-    /// As a client: the greatest number that it has used or read.
     clock: u64,
-    /// As a replica: the value of each register.
     registers: BTreeMap<Key, Stamped<V>>,
 }
 
@@ -116,9 +107,9 @@ impl<V: Value> Quorum<V> {
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let replicas: BTreeSet<_> = replicas.into_iter().collect();
         let enough = majority(replicas.len());
-        let (phases, at_first) = (BTreeMap::new(), BTreeMap::new());
-        let (kept, repairs) = (RegisterState::default(), false);
-        Quorum { replicas, write: enough, read: enough, patience, repairs, at_first, phases, kept }
+        let phases = BTreeMap::new();
+        let (write, read, replica) = (enough, enough, Replica::empty());
+        Quorum { replicas, write, read, patience, repairs: false, phases, clock: 0, replica }
     }
 
     /// A set waits for `w` replicas, and a get for `r`.
@@ -126,21 +117,15 @@ impl<V: Value> Quorum<V> {
         Quorum { write: w, read: r, ..self }
     }
 
-    /// With read repair.
+    /// Turns on read repair.
     pub fn with_read_repair(self) -> Self {
         Quorum { repairs: true, ..self }
     }
 
-    /// With this in a register at first.
+    /// Gives a register a first value.
     pub fn holding(mut self, key: Key, value: V, stamp: Timestamp) -> Self {
-        self.at_first.insert(key, Stamped { stamp, value: Some(value) });
+        self.replica.at_first.insert(key, Stamped { stamp, value: Some(value) });
         self
-    }
-
-    /// Makes the same step in memory and on stable storage.
-    fn store(&mut self, step: RegisterWrite<V>, ctx: &mut Context<Self>) {
-        self.kept.apply(step.clone());
-        ctx.store(step);
     }
 
     // ANCHOR: ok
@@ -165,8 +150,9 @@ impl<V: Value> Quorum<V> {
         let (key, answers) = (*key, answers.clone());
         let newest = answers.values().max_by_key(|answer| answer.stamp);
         let newest = newest.cloned().unwrap_or_default();
-        if newest.stamp.0 > self.kept.clock {
-            self.store(RegisterWrite::Clock(newest.stamp.0), ctx);
+        if newest.stamp.0 > self.clock {
+            self.clock = newest.stamp.0;
+            ctx.store(RegisterWrite::Clock(self.clock));
         }
         self.end(op, RegisterResult::Got(newest.value.clone()), ctx);
         if self.repairs {
@@ -228,16 +214,10 @@ impl<V: Value> Quorum<V> {
         (key, pair): (Key, Stamped<V>),
         ctx: &mut Context<Self>,
     ) {
-        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
+        if self.replica.take_if_newer(key, &pair) {
+            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));
-    }
-
-    /// Returns the replica's value of that register.
-    fn stored(&self, key: Key) -> Stamped<V> {
-        let stored = self.kept.registers.get(&key).or_else(|| self.at_first.get(&key));
-        stored.cloned().unwrap_or_default()
     }
     // ANCHOR_END: replica
 }
@@ -258,8 +238,9 @@ impl<V: Value> Layer for Quorum<V> {
         let phase = match call {
             RegisterOp::Get(key) => Phase::Reading(key, BTreeMap::new()),
             RegisterOp::Set(key, value) => {
-                let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);
-                self.store(RegisterWrite::Clock(stamp.0), ctx);
+                self.clock += 1;
+                ctx.store(RegisterWrite::Clock(self.clock));
+                let stamp = Timestamp(self.clock, ctx.me.0);
                 Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
             }
         };
@@ -276,7 +257,7 @@ impl<V: Value> Layer for Quorum<V> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
-            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.stored(key))),
+            Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.replica.read(key))),
             Packet::Set(op, key, pair) => self.on_set(from, op, (key, pair), ctx),
             Packet::Answer(op, pair) => self.on_answer(from, op, pair, ctx),
             Packet::Ok(op) => self.on_ok(from, op, ctx),
@@ -290,8 +271,9 @@ impl<V: Value> Layer for Quorum<V> {
     // ANCHOR_END: receive
 
     /// A replica keeps its registers, and a client its clock. Operations are forgotten.
-    fn on_recovery(fresh: Self, kept: RegisterState<V>, _: &mut Context<Self>) -> Self {
-        Quorum { kept, ..fresh }
+    fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {
+        let replica = Replica { registers: stored.registers, ..fresh.replica };
+        Quorum { clock: stored.clock, replica, ..fresh }
     }
 
     /// The values of its registers.
@@ -300,13 +282,7 @@ impl<V: Value> Layer for Quorum<V> {
             name: format!("register {key}").into(),
             value: FactValue::Text(format!("{:?}, {:?}", pair.value, pair.stamp)),
         };
-        self.kept.registers.iter().map(fact).collect()
-    }
-}
-
-impl<V> Default for Stamped<V> {
-    fn default() -> Self {
-        Stamped { stamp: Timestamp::default(), value: None }
+        self.replica.registers.iter().map(fact).collect()
     }
 }
 

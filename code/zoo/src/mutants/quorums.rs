@@ -48,46 +48,49 @@ const MUTANTS: &[Mutant] = mutants! {
             - "let newest = answers.values().max_by_key(|answer| answer.stamp);"
             + "let newest = answers.values().last();";
         "quorum-newest-not-kept" breaks "quorums::read_after_write": "a replica stores the value that arrives last, even if its timestamp is smaller",
-            - "        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
+            - "        if self.replica.take_if_newer(key, &pair) {
+            ctx.store(RegisterWrite::Has(key, pair));
         }"
-            + "        self.store(RegisterWrite::Has(key, pair), ctx);";
+            + "        self.replica.registers.insert(key, pair.clone());
+        ctx.store(RegisterWrite::Has(key, pair));";
         "quorum-counts-answers" breaks "quorums::read_after_write": "the client counts acknowledgements instead of replicas, so a duplicate counts as a second replica",
             - "        have_it.insert(from);"
             + "        have_it.insert(NodeId(have_it.len() as u32));";
         "quorum-memory-only" breaks "quorums::read_after_write": "a replica acknowledges a value that it has in memory only, and loses it in a crash",
-            - "            self.store(RegisterWrite::Has(key, pair), ctx);"
-            + "            self.kept.apply(RegisterWrite::Has(key, pair));";
+            - "            ctx.store(RegisterWrite::Has(key, pair));"
+            + "";
         "quorum-acknowledges-before-it-writes" breaks "quorums::read_after_write": "a replica acknowledges a value before it stores it, so a crash in between loses the value",
-            - "        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
+            - "        if self.replica.take_if_newer(key, &pair) {
+            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));"
             + "        ctx.send(from, Packet::Ok(op));
-        if pair.stamp > self.stored(key).stamp {
-            self.store(RegisterWrite::Has(key, pair), ctx);
+        if self.replica.take_if_newer(key, &pair) {
+            ctx.store(RegisterWrite::Has(key, pair));
         }";
         "quorum-clock-in-memory" breaks "quorums::read_after_write": "the clock of the client never advances, so all its sets have the same timestamp, and only the first one counts",
-            - "            RegisterWrite::Clock(number) => self.clock = number,"
-            + "            RegisterWrite::Clock(_) => {}";
+            - "self.clock += 1;"
+            + "self.clock = 1;";
         "quorum-clock-not-read" breaks "quorums::read_after_write": "a get does not advance the clock of the client, so its next set can get a smaller timestamp than the value that it has read",
-            - "            self.store(RegisterWrite::Clock(newest.stamp.0), ctx);"
+            - "            self.clock = newest.stamp.0;
+            ctx.store(RegisterWrite::Clock(self.clock));"
             + "";
         "quorum-retries-as-new" breaks "quorums::read_after_write": "a retry gets a new timestamp, so a late retry of an old set replaces newer values",
             - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
 "
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
-        let number = self.kept.clock + 1;
+        let number = self.clock + 1;
         if let Some(Phase::Writing(_, pair, _)) = self.phases.get_mut(&op) {
             pair.stamp.0 = number;
-            self.store(RegisterWrite::Clock(number), ctx);
+            self.clock = number;
+            ctx.store(RegisterWrite::Clock(self.clock));
         }
 ";
         "quorum-acknowledges-only-news" breaks "registers::termination": "a replica does not answer if its own value is newer, so the client can wait for ever",
-            - "            self.store(RegisterWrite::Has(key, pair), ctx);
+            - "            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));"
-            + "            self.store(RegisterWrite::Has(key, pair), ctx);
+            + "            ctx.store(RegisterWrite::Has(key, pair));
             ctx.send(from, Packet::Ok(op));
         }";
         "quorum-asks-once" breaks "registers::termination": "a client does not repeat its requests, so it waits for ever if packets are lost",
@@ -102,7 +105,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "repair-new-timestamp" breaks "quorums::read_after_write": "a repair gets a new timestamp, so an old value replaces a newer one",
             - "        for &node in &self.replicas {
             if answers"
-            + "        let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);
+            + "        let stamp = Timestamp(self.clock + 1, ctx.me.0);
         let newest = &Stamped { stamp, ..newest.clone() };
         for &node in &self.replicas {
             if answers";
@@ -117,7 +120,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "answers.get(&node).is_none_or(|answer|"
             + "answers.get(&node).is_some_and(|answer|";
         "quorum-no-node-in-timestamp" breaks "quorums::repaired": "the timestamp does not contain the name of the client, so two sets can have the same one, and replicas keep different values",
-            - "let stamp = Timestamp(self.kept.clock + 1, ctx.me.0);"
-            + "let stamp = Timestamp(self.kept.clock + 1, 0);";
+            - "let stamp = Timestamp(self.clock, ctx.me.0);"
+            + "let stamp = Timestamp(self.clock, 0);";
     }
 };

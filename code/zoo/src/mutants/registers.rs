@@ -68,10 +68,10 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        let newest = answers.values().max_by_key(|answer| answer.stamp);"
             + "        let newest = answers.get(&from);";
         "abd-ok-only-if-newer" breaks "registers::termination": "a replica that has a newer value does not acknowledge a set",
-            - "            self.store(RegisterWrite::Has(key, pair), ctx);
+            - "            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));"
-            + "            self.store(RegisterWrite::Has(key, pair), ctx);
+            + "            ctx.store(RegisterWrite::Has(key, pair));
             ctx.send(from, Packet::Ok(op));
         }";
         "abd-counts-answers" breaks "registers::linearizable": "a client counts acknowledgements, not replicas, so one replica can count twice",
@@ -80,11 +80,11 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        have_it.insert(NodeId(100 + have_it.len() as u32));
         if have_it.len() >= enough {";
         "abd-replica-in-memory" breaks "registers::linearizable": "a replica acknowledges a value that it has only in memory",
-            - "            self.store(RegisterWrite::Has(key, pair), ctx);"
-            + "            self.kept.apply(RegisterWrite::Has(key, pair));";
+            - "            ctx.store(RegisterWrite::Has(key, pair));"
+            + "";
         "abd-writer-begins-again" breaks "registers::linearizable": "the writer has its counter in memory only, and starts at 1 again after a crash",
-            - "                self.store(RegisterWrite::Numbered(stamp), ctx);"
-            + "                self.kept.apply(RegisterWrite::Numbered(stamp));";
+            - "                ctx.store(RegisterWrite::Numbered(self.last_set));"
+            + "";
         "abd-absent-is-no-answer" breaks "registers::termination": "a get does not count the answers of replicas that have no value",
             - "        answers.insert(from, pair);
 "
@@ -100,16 +100,17 @@ const MUTANTS: &[Mutant] = mutants! {
         "abd-retry-renumbers" breaks "registers::linearizable": "a set gets a new number each time that the client sends it again",
             - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {"
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
-        let stamp = self.kept.last_set + 1;
+        let stamp = self.last_set + 1;
         if let Some(Phase::Writing(_, pair, _, RegisterResult::Done)) = self.phases.get_mut(&op) {
             pair.stamp = stamp;
-            self.store(RegisterWrite::Numbered(stamp), ctx);
+            self.last_set = stamp;
+            ctx.store(RegisterWrite::Numbered(stamp));
         }";
     }
     in "quorum/abd_multi_writer.rs" of "abd-multi-writer" {
         "multi-writer-no-question" breaks "registers::linearizable": "a set uses the writer's own counter, and does not ask which timestamps exist",
-            - "            let number = newest.stamp.0.max(self.kept.last_set) + 1;"
-            + "            let number = self.kept.last_set + 1;";
+            - "            let number = newest.stamp.0.max(self.last_set) + 1;"
+            + "            let number = self.last_set + 1;";
         "multi-writer-no-name" breaks "registers::linearizable": "timestamps are numbers without the writer's name, so two sets can get the same one",
             - "stamp: Timestamp(number, ctx.me.0), value }"
             + "stamp: Timestamp(number, 0), value }";

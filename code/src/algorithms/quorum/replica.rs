@@ -1,0 +1,55 @@
+//! The replica of all three registers: it has the newest value that has reached it.
+
+use super::read_write::Timestamp;
+use crate::service::Key;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+// ANCHOR: stamped
+/// The value of a register, with the timestamp of its set.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Stamped<V, T = Timestamp> {
+    /// The timestamp of the set.
+    pub stamp: T,
+    /// The value; none if the register was never set.
+    pub value: Option<V>,
+}
+// ANCHOR_END: stamped
+
+impl<V, T: Default> Default for Stamped<V, T> {
+    fn default() -> Self {
+        Stamped { stamp: T::default(), value: None }
+    }
+}
+
+/// The registers of one replica, in memory.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Replica<V, T> {
+    /// The values of registers before their first set.
+    pub(super) at_first: BTreeMap<Key, Stamped<V, T>>,
+    /// The values that clients have set.
+    pub(super) registers: BTreeMap<Key, Stamped<V, T>>,
+}
+
+impl<V: Clone, T: Copy + Ord + Default> Replica<V, T> {
+    /// Makes a replica whose registers were never set.
+    pub(super) fn empty() -> Self {
+        Replica { at_first: BTreeMap::new(), registers: BTreeMap::new() }
+    }
+
+    /// Returns the value of a register.
+    pub(super) fn read(&self, key: Key) -> Stamped<V, T> {
+        self.registers.get(&key).or(self.at_first.get(&key)).cloned().unwrap_or_default()
+    }
+
+    // ANCHOR: take
+    /// Takes over the value if it is newer than the replica's own. Returns whether it was.
+    pub(super) fn take_if_newer(&mut self, key: Key, pair: &Stamped<V, T>) -> bool {
+        let is_newer = pair.stamp > self.read(key).stamp;
+        if is_newer {
+            self.registers.insert(key, pair.clone());
+        }
+        is_newer
+    }
+    // ANCHOR_END: take
+}
