@@ -5,5 +5,5 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let (mut out, mut err) = (std::io::stdout(), std::io::stderr());
     let arguments = std::env::args_os();
-    ExitCode::from(judge::run("check-history", arguments, std::io::stdin(), &mut out, &mut err))
+    ExitCode::from(checker::run("check-history", arguments, std::io::stdin(), &mut out, &mut err))
 }

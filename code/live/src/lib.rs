@@ -6,12 +6,12 @@
 
 mod engine;
 mod options;
-mod own;
 mod page;
+mod project;
 mod server;
 mod watch;
 
-pub use own::lab_of;
+pub use project::lab_of;
 
 use distsys::scenarios::Scenario;
 use std::process::ExitCode;
@@ -19,7 +19,7 @@ use std::process::ExitCode;
 /// Runs the program `live` of a project; for its `main`. `own` creates the scenario with the
 /// project's nodes.
 pub fn run(own: fn() -> Scenario) -> ExitCode {
-    let chapter = own::chapter(own);
+    let chapter = project::chapter(own);
     if engine::is_wanted() {
         engine::work(&chapter);
         return ExitCode::SUCCESS;

@@ -1,6 +1,6 @@
 //! The page and the files that it loads.
 
-use crate::own;
+use crate::project;
 use distsys::scenarios::Run;
 use lab::Chapter;
 use std::fs;
@@ -23,7 +23,7 @@ pub(crate) const POLICY: &str = "default-src 'none'; script-src 'self'; style-sr
 pub(crate) fn page(chapter: &Chapter, first: Option<&Run>, token: &str) -> Result<String, String> {
     let lab = chapter.labs.first().ok_or("there is no lab")?;
     let title = Template::of_scenario(lab.scenario).map_or(lab.scenario, |template| template.title);
-    let first = first.and_then(|run| own::address(chapter, run.clone()));
+    let first = first.and_then(|run| project::address(chapter, run.clone()));
     Ok(include_str!("../page/page.html")
         .replace("{{token}}", token)
         .replace("{{first}}", &first.unwrap_or_default())
@@ -36,7 +36,7 @@ pub(crate) fn page(chapter: &Chapter, first: Option<&Run>, token: &str) -> Resul
 fn failure(chapter: &Chapter, scenario: &str) -> Option<String> {
     let (step, run) = grader::last_failure()?;
     let name = Template::of_scenario(scenario).ok()?.steps.get(step)?.name;
-    let address = own::address(chapter, run)?;
+    let address = project::address(chapter, run)?;
     let number = step + 1;
     Some(format!(
         "<p class=\"failed\">Your last <code>cargo test</code> failed at step {number}, \u{201c}{name}\u{201d}. \

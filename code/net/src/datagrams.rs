@@ -1,6 +1,6 @@
 //! Packets as datagrams, if they fit: without a connection, an order or retransmission.
 
-use crate::door::{In, Inside};
+use crate::listener::{In, Inside};
 use crate::log::say;
 use crate::wire::{GREETING, Hello, encode, put_frame, read_greeting};
 use std::io;

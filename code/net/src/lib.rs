@@ -5,7 +5,7 @@
 //!
 //! - [`server`] runs a node: receives events, stores changes and sends packets;
 //! - [`host`] is the node with its timers, in the simulator's model of time;
-//! - [`disk`] is its stable storage; [`peer`], [`door`] and [`datagrams`] are its links;
+//! - [`disk`] is its stable storage; [`peer`], [`listener`] and [`datagrams`] are its links;
 //! - [`wire`] defines the encoding of values;
 //! - [`journal`] records the events as a simulator's trace does; [`recorded`] merges the journals
 //!   of all nodes into one run, and [`replay`] repeats that run in the simulator.
@@ -24,9 +24,9 @@ pub mod clock;
 pub mod cluster;
 pub mod datagrams;
 pub mod disk;
-pub mod door;
 pub mod host;
 pub mod journal;
+pub mod listener;
 pub mod log;
 pub mod maelstrom;
 pub mod peer;

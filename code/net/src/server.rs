@@ -7,9 +7,9 @@
 use crate::clock::Clock;
 use crate::datagrams::Datagrams;
 use crate::disk::{Care, Disk};
-use crate::door::{Arrivals, In, Inside, Listener};
 use crate::host::{Endless, Host, Out, Start};
 use crate::journal::Journal;
+use crate::listener::{Arrivals, In, Inside, Listener};
 use crate::log::say;
 use crate::peer::Peer;
 use crate::wire::{Hello, MOST_BETWEEN_NODES, Real, decode, encode, put_frame};

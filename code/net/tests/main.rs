@@ -9,8 +9,8 @@
 
 mod datagrams;
 mod disk;
-mod door;
 mod hosts;
+mod listener;
 mod maelstrom;
 mod recorded;
 mod session;

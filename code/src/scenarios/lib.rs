@@ -35,6 +35,7 @@ macro_rules! parameter {
     };
 }
 
+mod active_mutant;
 #[cfg(feature = "auth")]
 pub mod authenticated;
 #[cfg(feature = "broadcasts")]
@@ -48,7 +49,6 @@ pub mod commit;
 pub mod consensus;
 #[cfg(feature = "detectors")]
 pub mod detectors;
-mod fits;
 #[cfg(feature = "generals")]
 pub mod generals;
 #[cfg(feature = "links")]
@@ -56,7 +56,6 @@ pub mod links;
 #[cfg(feature = "logical")]
 pub mod logical;
 mod old_names;
-mod part;
 #[cfg(feature = "quorums")]
 pub mod quorums;
 #[cfg(feature = "raft_alone")]
@@ -78,6 +77,7 @@ pub mod spanner;
 pub mod stores;
 #[cfg(feature = "transactions")]
 pub mod transactions;
+mod validate;
 #[cfg(any(feature = "registers", feature = "spanner", feature = "transactions"))]
 mod workloads;
 mod world;
@@ -95,10 +95,10 @@ use simulator::{Mutator, Node, Script};
 use std::any::TypeId;
 use std::collections::BTreeMap;
 
+pub use active_mutant::ActiveMutant;
 pub use catalogue::scenarios;
 #[allow(deprecated, reason = "the old names go on working")]
 pub use old_names::*;
-pub use part::ActiveMutant;
 pub use run::{Heal, Report, Run, VERSION, search, with_either_end};
 use world::Opened;
 pub use world::{AnyWorld, Judge};

@@ -6,8 +6,8 @@
 
 use crate::Node;
 use crate::script::Script;
-use crate::told::Translation;
 use crate::trace::{Terms, Text, Trace};
+use crate::trace_text::Translation;
 use crate::world::World;
 use crate::{FaultMenu, RunError};
 use contract::layer::*;

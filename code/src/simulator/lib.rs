@@ -25,8 +25,8 @@ pub mod pending;
 mod record;
 pub mod script;
 pub mod synchrony;
-mod told;
 pub mod trace;
+mod trace_text;
 pub mod world;
 mod world_of;
 
@@ -41,8 +41,8 @@ pub use menu::{Clocks, FaultMenu, Partitions};
 pub use network::{Delay, Network, Rate};
 pub use script::{Fate, Script};
 pub use synchrony::Synchrony;
-pub use told::Outline;
 pub use trace::{Record, Text, Trace, What};
+pub use trace_text::Outline;
 pub use world::World;
 pub use world_of::{TraceOf, WorldOf};
 

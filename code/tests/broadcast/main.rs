@@ -9,5 +9,5 @@ mod executions;
 mod exercises;
 mod gossip;
 mod hierarchy;
+mod properties;
 mod runs;
-mod spec;

@@ -6,5 +6,5 @@
 mod checks;
 mod flp;
 mod logs;
+mod properties;
 mod reductions;
-mod spec;

@@ -8,6 +8,6 @@ mod framing;
 #[path = "../../examples/shared/json.rs"]
 mod json;
 mod payments;
+mod properties;
 mod runs;
-mod spec;
 mod start;

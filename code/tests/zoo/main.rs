@@ -3,13 +3,13 @@
 //! it. Some runs are also on the pages of their algorithms, together with the mistake:
 //! `golden/zoo-MUTANT.html`.
 
-mod part;
+mod excerpt;
 mod topics;
 
 use distsys::draw::{Style, figure, svg};
 use distsys::scenarios::Scenario;
 use distsys::sim::What;
-use part::Part;
+use excerpt::Part;
 use std::thread;
 use tests::{golden, mutants};
 use zoo::{Mutant, TOPICS, Topic};

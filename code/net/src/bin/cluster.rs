@@ -4,5 +4,5 @@ use net::cluster::algorithms::algorithms;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    net::cluster::own::run(&algorithms())
+    net::cluster::project::run(&algorithms())
 }

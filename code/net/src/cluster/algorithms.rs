@@ -1,7 +1,7 @@
 //! The algorithms that can run as a cluster. To run your own, add a line to [`algorithms()`].
 
 use super::key_value::{KeyValue, MapProtocol};
-use super::own::{causal, map_on, reliable};
+use super::project::{causal, map_on, reliable};
 use super::shared_map::CopyProtocol;
 use super::two_phase::TransactionProtocol;
 use crate::recorded::Recorded;

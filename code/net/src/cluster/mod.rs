@@ -5,8 +5,8 @@ pub mod client;
 pub mod drawing;
 pub mod key_value;
 pub mod options;
-pub mod own;
 pub mod processes;
+pub mod project;
 pub mod prompt;
 pub mod proxy;
 pub mod shared_map;
@@ -14,6 +14,10 @@ pub mod soak;
 pub mod speed;
 pub mod two_phase;
 pub mod view;
+
+/// The old name of [`project`], which builders' projects use.
+#[doc(hidden)]
+pub use project as own;
 
 use crate::log::say;
 use crate::server;

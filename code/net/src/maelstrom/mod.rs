@@ -16,7 +16,7 @@ mod simple;
 mod transactions;
 
 use crate::clock::Clock;
-use crate::cluster::own::reliable;
+use crate::cluster::project::reliable;
 use crate::host::{Host, Out, Start};
 use crate::server::ClientProtocol;
 use crate::wire::Real;

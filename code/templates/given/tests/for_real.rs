@@ -3,7 +3,7 @@
 
 #![allow(missing_docs, clippy::all, clippy::pedantic, reason = "the text is made")]
 
-use net::cluster::own::*;
+use net::cluster::project::*;
 
 include!(concat!(env!("OUT_DIR"), "/for_real.rs"));
 

@@ -15,8 +15,8 @@ const LOG: &str = "INFO  jepsen.util - 0\t:invoke\t:write\t12\nINFO  jepsen.util
 /// Returns the output for a file with these bytes, and the exit status.
 fn judged(bytes: &[u8]) -> (String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let arguments = ["judge", "-", "--model", "register"].map(Into::into);
-    let status = judge::run("judge", arguments, bytes, &mut out, &mut err);
+    let arguments = ["checker", "-", "--model", "register"].map(Into::into);
+    let status = checker::run("checker", arguments, bytes, &mut out, &mut err);
     (String::from_utf8([out, err].concat()).unwrap(), status)
 }
 

@@ -17,7 +17,7 @@ use std::process::{Command, ExitCode};
 const KINDS: [(&str, &[&str], i32); 11] = [
     (
         "panic",
-        &["A node panics: out of paper (grader/tests/careless.rs:", "Look at `on_receive`"],
+        &["A node panics: out of paper (grader/tests/misbehaving.rs:", "Look at `on_receive`"],
         1,
     ),
     // The hints are about the failure above, and each run gives the next one.
@@ -127,7 +127,7 @@ fn main() -> ExitCode {
     for (kind, expected, code) in &KINDS[..if thorough { 11 } else { 9 }] {
         if *kind == "memory" && !cfg!(target_os = "linux") {
             println!(
-                "skipped careless_memory: only Linux keeps a process to the memory it may have"
+                "skipped misbehaving_memory: only Linux keeps a process to the memory it may have"
             );
             continue;
         }
@@ -142,10 +142,10 @@ fn main() -> ExitCode {
         let said = String::from_utf8_lossy(&output.stdout).replace('\\', "/");
         let is_said = expected.iter().all(|expected| said.contains(expected));
         if is_said && output.status.code() == Some(*code) {
-            println!("test careless_{kind} ... ok");
+            println!("test misbehaving_{kind} ... ok");
         } else {
             println!("{said}\n{}", String::from_utf8_lossy(&output.stderr));
-            println!("test careless_{kind} ... FAILED");
+            println!("test misbehaving_{kind} ... FAILED");
             ended = ExitCode::FAILURE;
         }
     }

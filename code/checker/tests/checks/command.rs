@@ -5,8 +5,8 @@ use crate::golden;
 /// Returns the output of the command for this input, its error messages, and its exit status.
 pub(crate) fn check(arguments: &[&str], input: &str) -> (String, String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let arguments = ["judge"].iter().chain(arguments).map(Into::into);
-    let status = judge::run("cargo book check", arguments, input.as_bytes(), &mut out, &mut err);
+    let arguments = ["checker"].iter().chain(arguments).map(Into::into);
+    let status = checker::run("cargo book check", arguments, input.as_bytes(), &mut out, &mut err);
     (String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap(), status)
 }
 
