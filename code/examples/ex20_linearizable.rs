@@ -2,7 +2,7 @@
 //! and by the checker.
 
 use distsys::draw::history::{svg, text, window};
-use distsys::history::linearizability::{Budget, Verdict};
+use distsys::history::linearizability::{Budget, Linearizability};
 use distsys::history::objects::{CasCall, CasRegister, CasReturn};
 use distsys::history::{Moment, Operation, Sequential, linearizable};
 use distsys::service::OpId;
@@ -121,11 +121,11 @@ fn exercise() -> Result<ExitCode, String> {
     let verdict = linearizable(&object, &history, Budget::default());
     let window = window(&object, &history, &verdict);
     println!("\nThe verdict of the checker\n\n{}", text(&window));
-    if let Verdict::NotLinearizable(rejection) = &verdict {
+    if let Linearizability::NotLinearizable(rejection) = &verdict {
         let mut rest = history.clone();
         let misfit = rest.remove(rejection.operation);
         let verdict = linearizable(&object, &rest, Budget::default());
-        let fits = matches!(verdict, Verdict::Linearizable(_));
+        let fits = matches!(verdict, Linearizability::Linearizable(_));
         let without = if fits { "linearizable" } else { "not linearizable either" };
         println!("Without {}: {without}.", name(&object, &misfit));
     }

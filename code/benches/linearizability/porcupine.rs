@@ -5,7 +5,7 @@ use crate::operations::{of_map, of_register};
 use crate::{COMMAND, map_name};
 use benches::{Figure, Section, Wanted, nanos};
 use distsys::formats::{Format, Log};
-use distsys::history::linearizability::{Budget, Verdict};
+use distsys::history::linearizability::{Budget, Linearizability};
 use distsys::history::linearizable;
 use distsys::history::objects::{CasRegister, Map};
 use std::collections::BTreeMap;
@@ -147,11 +147,11 @@ fn check(file: &Path) -> Result<Checked, String> {
     }
 }
 
-fn verdict<K, T>(verdict: &Verdict<K, T>) -> Option<bool> {
+fn verdict<K, T>(verdict: &Linearizability<K, T>) -> Option<bool> {
     match verdict {
-        Verdict::Linearizable(_) => Some(true),
-        Verdict::NotLinearizable(_) => Some(false),
-        Verdict::NotDecided(_) => None,
+        Linearizability::Linearizable(_) => Some(true),
+        Linearizability::NotLinearizable(_) => Some(false),
+        Linearizability::NotDecided(_) => None,
     }
 }
 

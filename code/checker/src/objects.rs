@@ -9,7 +9,7 @@ use histories::consistency::{Sequence, sequential};
 use histories::formats::words::{Reading, contents, has_keys, operations_of};
 use histories::formats::{Clients, Datum, FormatError, Log};
 use histories::history::Sequential;
-use histories::history::linearizability::{Budget, Verdict, explain_of, linearizable};
+use histories::history::linearizability::{Budget, Linearizability, explain_of, linearizable};
 use histories::history::objects::{CasRegister, Counter, Mutex, Register};
 
 type ReadingOf<O> = Reading<<O as Sequential>::Call, <O as Sequential>::Return>;
@@ -76,20 +76,20 @@ fn linearizability(
     let call = |client| clients.call(client);
     let verdict = linearizable(object, operations, budget(options));
     let mut words = match &verdict {
-        Verdict::NotDecided(undecided) => {
+        Linearizability::NotDecided(undecided) => {
             let keys = undecided.keys.iter().filter_map(|part| part.0.as_ref());
             lacking(undecided.lack, &keys.collect::<Vec<_>>(), options)
         }
         verdict => explain_of(object, operations, verdict, &call),
     };
-    if let Verdict::NotLinearizable(rejection) = &verdict {
+    if let Linearizability::NotLinearizable(rejection) = &verdict {
         words += &format!("The operation begins in line {}.\n", lines[rejection.operation]);
     }
     let svg = options.svg.is_some().then(|| svg(&window_of(object, operations, &verdict, &call)));
     let verdict = match verdict {
-        Verdict::Linearizable(_) => Some(true),
-        Verdict::NotLinearizable(_) => Some(false),
-        Verdict::NotDecided(_) => None,
+        Linearizability::Linearizable(_) => Some(true),
+        Linearizability::NotLinearizable(_) => Some(false),
+        Linearizability::NotDecided(_) => None,
     };
     Judgement { words, verdict, svg }
 }

@@ -5,7 +5,8 @@ use crate::objects::budget;
 use crate::options::{Consistency, Options};
 use crate::{Judgement, NOTHING_SUCCEEDED, lacking};
 use histories::consistency::{
-    Access, Ambiguous, Verdict, What, causal, explain_of, monotonic_reads, read_your_writes,
+    Access, Ambiguous, ConsistencyVerdict, What, causal, explain_of, monotonic_reads,
+    read_your_writes,
 };
 use histories::formats::words::{Reading, has_keys, operations_of};
 use histories::formats::{Clients, Datum, FormatError, Log};
@@ -78,13 +79,13 @@ fn of(
     }
     let place = |index: usize| format!(" (line {})", lines[index]);
     let words = match &verdict {
-        Verdict::NotDecided(lack) => lacking(*lack, &[], options),
+        ConsistencyVerdict::NotDecided(lack) => lacking(*lack, &[], options),
         verdict => explain_of(guarantee, accesses, verdict, &place, &|client| clients.call(client)),
     };
     let verdict = match verdict {
-        Verdict::Kept => Some(true),
-        Verdict::Broken(_) => Some(false),
-        Verdict::NotDecided(_) => None,
+        ConsistencyVerdict::Kept => Some(true),
+        ConsistencyVerdict::Broken(_) => Some(false),
+        ConsistencyVerdict::NotDecided(_) => None,
     };
     Ok(Judgement { words, verdict, svg: None })
 }

@@ -6,8 +6,8 @@ use figures::cycle;
 use histories::formats::words::{Data, Numbered, Reader};
 use histories::formats::{Datum, Events, FormatError};
 use histories::txn::{
-    self, Action, Ambiguous, Anomaly, Isolated, Isolation, Level, Outcome, Store, Transaction,
-    Verdict, check, explain, isolated,
+    self, Action, Ambiguous, Anomaly, Isolated, Isolation, Level, Outcome, Serializability, Store,
+    Transaction, check, explain, isolated,
 };
 
 /// Result of the check of a guarantee.
@@ -100,9 +100,9 @@ fn verdict(
     let verdict = check(store, level, transactions, steps)?.translate(&name);
     let words = explain(store, guarantee, &verdict, call);
     Ok(match verdict {
-        Verdict::Serializable(_) => Result::Kept(words),
-        Verdict::NotSerializable(anomaly) => Result::Broken(anomaly, words),
-        Verdict::NotDecided(lack) => Result::NotDecided(lack),
+        Serializability::Serializable(_) => Result::Kept(words),
+        Serializability::NotSerializable(anomaly) => Result::Broken(anomaly, words),
+        Serializability::NotDecided(lack) => Result::NotDecided(lack),
     })
 }
 
@@ -127,13 +127,13 @@ fn weaker(
         Isolated::Broken(anomaly) => (anomaly, false),
         Isolated::NoOrder(cycle) => (Anomaly::Cycle(cycle), true),
     };
-    let verdict = Verdict::NotSerializable(anomaly).translate(name);
+    let verdict = Serializability::NotSerializable(anomaly).translate(name);
     let mut words = explain(store, guarantee, &verdict, call);
     if is_guessed {
         words += "  Every other order of the writes leads to such a cycle, too.\n";
     }
     Ok(match verdict {
-        Verdict::NotSerializable(anomaly) => Result::Broken(anomaly, words),
+        Serializability::NotSerializable(anomaly) => Result::Broken(anomaly, words),
         _ => Result::Kept(words),
     })
 }

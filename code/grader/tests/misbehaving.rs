@@ -53,9 +53,9 @@ const WHICH: &str = "CARELESS";
 
 /// A link that passes messages on, but misbehaves when it receives one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Careless;
+struct Misbehaving;
 
-impl Layer for Careless {
+impl Layer for Misbehaving {
     type Implements = FifoLink<String>;
     type Uses = ReliableLink<(String, u64)>;
     type Timer = NoTimer;
@@ -101,7 +101,7 @@ fn main() -> ExitCode {
         if which == "slowness" {
             return grader::test(links::fifo("fifo-link", slow, links::retransmit));
         }
-        let scenario = links::fifo("fifo-link", |_| Careless, links::retransmit);
+        let scenario = links::fifo("fifo-link", |_| Misbehaving, links::retransmit);
         if which == "panic in tests" {
             let tests = OwnTests::<FifoLink<String>> {
                 property: |_| Ok(()),

@@ -100,11 +100,11 @@ impl Listener {
 
     /// Accepts connections in a thread that never ends.
     pub fn open(self, listener: TcpListener) {
-        let door = Arc::new(self);
+        let shared = Arc::new(self);
         thread::spawn(move || {
             for stream in listener.incoming() {
                 match stream {
-                    Ok(stream) => door.let_in(stream),
+                    Ok(stream) => shared.let_in(stream),
                     // Errors such as too many open files may pass.
                     Err(_) => thread::sleep(Duration::from_millis(50)),
                 }
@@ -118,16 +118,16 @@ impl Listener {
             say(format_args!("sent away: {MOST_OPEN} connections are open"));
             return;
         }
-        let door = Arc::clone(self);
+        let shared = Arc::clone(self);
         let listen = move || {
             let who = stream.peer_addr().map_or("somebody".to_string(), |it| it.to_string());
-            if let Err(error) = door.listen(&stream)
+            if let Err(error) = shared.listen(&stream)
                 && error.kind() == io::ErrorKind::InvalidData
             {
                 say(format_args!("sent away: {who} {error}"));
             }
             let _ = stream.shutdown(std::net::Shutdown::Both);
-            door.open.fetch_sub(1, Relaxed);
+            shared.open.fetch_sub(1, Relaxed);
         };
         if let Err(error) = thread::Builder::new().spawn(listen) {
             self.open.fetch_sub(1, Relaxed);

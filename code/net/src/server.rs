@@ -260,7 +260,7 @@ impl<N: Real, D: ClientProtocol<N>> Server<N, D> {
         match come {
             Ok(come) => Ok(Some(come)),
             Err(RecvTimeoutError::Timeout) => Ok(None),
-            Err(RecvTimeoutError::Disconnected) => Err("the door is shut".to_string()),
+            Err(RecvTimeoutError::Disconnected) => Err("the listener has stopped".to_string()),
         }
     }
 

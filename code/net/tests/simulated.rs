@@ -1,7 +1,7 @@
 //! The cluster's map in the simulator, where nodes crash at any moment.
 
 use distsys::formats::Datum;
-use distsys::history::linearizability::{Budget, Verdict, explain, linearizable};
+use distsys::history::linearizability::{Budget, Linearizability, explain, linearizable};
 use distsys::history::objects::{Map, MapCall, MapReturn};
 use distsys::history::{History, Operation};
 use distsys::layer::*;
@@ -50,7 +50,7 @@ fn verdict<N: Real<Implements = Operations<KeyValue>>>(node: &N, seed: u64) -> R
     assert!(operations.iter().filter(|it| it.returned.is_some()).count() > 10, "seed {seed}");
     let map = Map::<Datum, Datum>::default();
     match linearizable(&map, &operations, Budget::default()) {
-        Verdict::Linearizable(_) => Ok(()),
+        Linearizability::Linearizable(_) => Ok(()),
         verdict => Err(explain(&map, &operations, &verdict)),
     }
 }

@@ -6,7 +6,7 @@ use contract::layer::Value;
 use contract::node::{NodeId, SECONDS};
 use contract::service::{Invoke, Return};
 use histories::history::linearizability::{
-    Budget, Verdict as Judged, linearizable as judge, summarise,
+    Budget, Linearizability, linearizable as judge, summarise,
 };
 use histories::history::objects::{KeyedRegisters, OnRegister};
 use histories::history::sequential::Effect;
@@ -26,16 +26,17 @@ where
     let history = History::of(trace).map_err(|error| broken(error.to_string()))?;
     let (object, operations) = (KeyedRegisters::<C>::default(), history.operations);
     match judge(&object, &operations, Budget::default()) {
-        Judged::Linearizable(_) => Ok(()),
-        Judged::NotLinearizable(rejection) => {
+        Linearizability::Linearizable(_) => Ok(()),
+        Linearizability::NotLinearizable(rejection) => {
             let operation = &operations[rejection.operation];
             let ends = operation.returned.map(|returned| returned.position);
-            let words = summarise(&object, &operations, &Judged::NotLinearizable(rejection));
+            let words =
+                summarise(&object, &operations, &Linearizability::NotLinearizable(rejection));
             let explanation = words.trim_end().trim_end_matches('.').replace('\n', ". ");
             let records = std::iter::once(operation.invoked.position).chain(ends).collect();
             Err(Violation { explanation, records })
         }
-        undecided @ Judged::NotDecided(_) => {
+        undecided @ Linearizability::NotDecided(_) => {
             Err(broken(summarise(&object, &operations, &undecided)))
         }
     }

@@ -16,7 +16,7 @@ enum Lapse {
 
 /// Sends ten packets on request, in an order or with contents that depend on its lapse.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Careless(Lapse);
+struct Nondeterministic(Lapse);
 
 #[expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "the point of this test")]
 fn numbers(lapse: Lapse) -> Vec<u32> {
@@ -34,7 +34,7 @@ fn numbers(lapse: Lapse) -> Vec<u32> {
     }
 }
 
-impl Layer for Careless {
+impl Layer for Nondeterministic {
     type Implements = FairLossLink<u32>;
     type Uses = FairLossLink<u32>;
     type Timer = NoTimer;
@@ -57,11 +57,12 @@ const NODES: &[Parameter] =
 
 /// Returns whether two runs of such nodes with the same seed give the same trace.
 fn is_the_same_again(lapse: Lapse) -> bool {
-    fn workload(_: &Parameters) -> Result<Workload<Careless>, String> {
+    fn workload(_: &Parameters) -> Result<Workload<Nondeterministic>, String> {
         Ok(vec![(MILLIS, NodeId(0), SendTo { to: NodeId(1), msg: 0 })])
     }
-    let build = move |_: &Parameters| vec![Careless(lapse); 2];
-    let scenario = Scenario::new("careless", "Careless", NODES, Vec::new, build, workload);
+    let build = move |_: &Parameters| vec![Nondeterministic(lapse); 2];
+    let scenario =
+        Scenario::new("nondeterministic", "Nondeterministic", NODES, Vec::new, build, workload);
     let run = Run::new(&scenario, 0);
     let first = hash(&scenario, &run);
     let before = numbers(Lapse::Clock);

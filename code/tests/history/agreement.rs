@@ -2,7 +2,7 @@
 
 use crate::history::brute;
 use crate::history::samples::{Bag, Blind, Sample, sample};
-use distsys::history::linearizability::{Budget, OperationOf, Point, Rejection, Verdict};
+use distsys::history::linearizability::{Budget, Linearizability, OperationOf, Point, Rejection};
 use distsys::history::objects::*;
 use distsys::history::{Sequential, linearizable};
 use std::collections::BTreeSet;
@@ -36,12 +36,12 @@ fn agrees<S: Sample>(name: &str, object: &S) {
         let operations = sample::<S>(seed, 7);
         let expected = brute::is_linearizable(object, &operations);
         match linearizable(object, &operations, Budget::default()) {
-            Verdict::Linearizable(order) => {
+            Linearizability::Linearizable(order) => {
                 assert!(expected, "seed {seed}: brute force finds no order of {operations:#?}");
                 tally.linearizable += 1;
                 explains(object, &operations, &order, u64::MAX, seed);
             }
-            Verdict::NotLinearizable(rejection) => {
+            Linearizability::NotLinearizable(rejection) => {
                 assert!(!expected, "seed {seed}: brute force finds an order of {operations:#?}");
                 tally.not_linearizable += 1;
                 match rejection.states.len() {
@@ -50,7 +50,7 @@ fn agrees<S: Sample>(name: &str, object: &S) {
                 }
                 holds(object, &operations, &rejection, seed);
             }
-            Verdict::NotDecided(why) => panic!("seed {seed}: {why:?} for {operations:#?}"),
+            Linearizability::NotDecided(why) => panic!("seed {seed}: {why:?} for {operations:#?}"),
         }
     }
     let Tally { linearizable, not_linearizable, .. } = tally;

@@ -1,6 +1,6 @@
 //! Histories of registers in the simulator: a correct one, and broken ones.
 
-use distsys::history::linearizability::{Budget, Verdict, VerdictOf};
+use distsys::history::linearizability::{Budget, Linearizability, VerdictOf};
 use distsys::history::objects::{Register, RegisterCall, RegisterReturn};
 use distsys::history::{History, linearizable};
 use distsys::layer::{MILLIS, NodeId};
@@ -58,9 +58,9 @@ fn rejected(reads: Reads, runs: u64) -> (u64, usize, usize) {
         operations += history.operations.len();
         pending += history.operations.iter().filter(|it| it.returned.is_none()).count();
         match verdict(&history) {
-            Verdict::Linearizable(_) => {}
-            Verdict::NotLinearizable(_) => rejected += 1,
-            Verdict::NotDecided(why) => panic!("seed {seed}: {why:?}"),
+            Linearizability::Linearizable(_) => {}
+            Linearizability::NotLinearizable(_) => rejected += 1,
+            Linearizability::NotDecided(why) => panic!("seed {seed}: {why:?}"),
         }
     }
     println!(

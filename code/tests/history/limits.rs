@@ -2,7 +2,7 @@
 //! reason.
 
 use distsys::formats::Log;
-use distsys::history::linearizability::{Budget, Lack, OperationOf, Undecided, Verdict};
+use distsys::history::linearizability::{Budget, Lack, Linearizability, OperationOf, Undecided};
 use distsys::history::objects::*;
 use distsys::history::{Moment, Operation, linearizable};
 use distsys::service::OpId;
@@ -36,7 +36,7 @@ fn subset_sum() -> Vec<OperationOf<Counter>> {
 fn sixty_pending_operations_are_not_decided_when_the_steps_are_used_up() {
     let verdict = linearizable(&Counter, &subset_sum(), SMALL);
     let undecided = Undecided { keys: vec![()], lack: Lack::Steps };
-    assert_eq!(verdict, Verdict::NotDecided(undecided));
+    assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn sixty_pending_operations_are_not_decided_when_the_memory_is_used_up() {
     let budget = Budget { steps: u64::MAX, bytes: 4 << 20 };
     let verdict = linearizable(&Counter, &subset_sum(), budget);
     let undecided = Undecided { keys: vec![()], lack: Lack::Bytes };
-    assert_eq!(verdict, Verdict::NotDecided(undecided));
+    assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 
 #[test]
@@ -56,9 +56,15 @@ fn sixty_pending_writes_are_no_problem() {
         let value = RegisterReturn::Read(value);
         operations.push(operation(RegisterCall::Read, Some(value), at, at + 1));
     }
-    assert!(matches!(linearizable(&register, &operations, SMALL), Verdict::Linearizable(_)));
+    assert!(matches!(
+        linearizable(&register, &operations, SMALL),
+        Linearizability::Linearizable(_)
+    ));
     operations.push(operation(RegisterCall::Read, Some(RegisterReturn::Read(8)), 300, 301));
-    assert!(matches!(linearizable(&register, &operations, SMALL), Verdict::NotLinearizable(_)));
+    assert!(matches!(
+        linearizable(&register, &operations, SMALL),
+        Linearizability::NotLinearizable(_)
+    ));
 }
 
 #[test]
@@ -78,7 +84,8 @@ fn one_key_is_refuted_while_another_is_hard() {
     for (hard, easy) in [(0, 1), (1, 0)] {
         let hard = subset_sum().into_iter().map(of_key(hard));
         let operations: Vec<_> = hard.chain([of_key(easy)(wrong.clone())]).collect();
-        let Verdict::NotLinearizable(rejection) = linearizable(&counters, &operations, SMALL)
+        let Linearizability::NotLinearizable(rejection) =
+            linearizable(&counters, &operations, SMALL)
         else {
             panic!("a counter that nothing was added to is not 1")
         };
@@ -113,7 +120,7 @@ fn a_hundred_thousand_operations_on_one_key_are_decided() {
     let operations = on_one_key(100_000, false);
     let map = Map::<u8, String>::default();
     let verdict = linearizable(&map, &operations, Budget::default());
-    assert!(matches!(verdict, Verdict::Linearizable(order) if order.len() == 100_000));
+    assert!(matches!(verdict, Linearizability::Linearizable(order) if order.len() == 100_000));
 }
 
 #[test]
@@ -121,7 +128,7 @@ fn a_value_that_grows_without_end_uses_up_the_memory() {
     let operations = on_one_key(20_000, true);
     let verdict = linearizable(&Map::<u8, String>::default(), &operations, SMALL);
     let undecided = Undecided { keys: vec![0], lack: Lack::Bytes };
-    assert_eq!(verdict, Verdict::NotDecided(undecided));
+    assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::history::broken::{run, verdict};
 use distsys::draw::history::{Place, figure, svg, text, window};
-use distsys::history::linearizability::{Budget, OperationOf, Verdict, explain};
+use distsys::history::linearizability::{Budget, Linearizability, OperationOf, explain};
 use distsys::history::objects::{CasCall, CasRegister, CasReturn, Register};
 use distsys::history::{Moment, Operation, linearizable};
 use distsys::service::OpId;
@@ -75,14 +75,15 @@ fn operations_of_four_nodes_are_drawn() {
     let caption = "The dots are in the order of their numbers. The last get of client 2 has no place: it returns 2, \
                    but x is 4 from dot 8 on.";
     drawn("history-four-nodes", caption, &any, &operations);
-    let Verdict::NotLinearizable(rejection) = linearizable(&any, &operations, Budget::default())
+    let Linearizability::NotLinearizable(rejection) =
+        linearizable(&any, &operations, Budget::default())
     else {
         panic!("2 is overwritten by 4, which was read before")
     };
     assert_eq!(rejection.operation, 9, "the last read");
     assert!(matches!(
         linearizable(&any, &operations[..9], Budget::default()),
-        Verdict::Linearizable(_)
+        Linearizability::Linearizable(_)
     ));
 }
 
@@ -120,7 +121,7 @@ fn what_took_effect_earlier_is_not_drawn_as_open() {
 fn a_run_of_a_register_without_write_back_is_drawn() {
     let found = (0..).map(|seed| run(Reads::WithoutWriteBack, seed)).find_map(|history| {
         let verdict = verdict(&history);
-        matches!(verdict, Verdict::NotLinearizable(_)).then_some((history, verdict))
+        matches!(verdict, Linearizability::NotLinearizable(_)).then_some((history, verdict))
     });
     let (history, verdict) = found.unwrap();
     let window = window(&Register::holding(0), &history.operations, &verdict);
@@ -141,12 +142,12 @@ fn operations_that_are_alike_take_effect_one_by_one() {
         read(4, 1, 30, 31),
     ];
     let verdict = linearizable(&Cas::holding(5), &operations, Budget::default());
-    assert!(matches!(verdict, Verdict::Linearizable(_)), "{verdict:?}");
+    assert!(matches!(verdict, Linearizability::Linearizable(_)), "{verdict:?}");
     // To return to 1 once more, a third write of 1 would be necessary.
     let more = [read(4, 0, 40, 41), read(4, 1, 42, 43)];
     let operations: Vec<_> = operations.into_iter().chain(more).collect();
     let verdict = linearizable(&Cas::holding(5), &operations, Budget::default());
-    assert!(matches!(verdict, Verdict::NotLinearizable(_)), "{verdict:?}");
+    assert!(matches!(verdict, Linearizability::NotLinearizable(_)), "{verdict:?}");
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn what_is_not_decided_is_drawn_too() {
     let operations = stale_read();
     let none = Budget { steps: 0, bytes: 0 };
     let verdict = linearizable(&Cas::holding(0), &operations, none);
-    assert!(matches!(verdict, Verdict::NotDecided(_)), "{verdict:?}");
+    assert!(matches!(verdict, Linearizability::NotDecided(_)), "{verdict:?}");
     let words = explain(&Cas::holding(0), &operations, &verdict);
     assert!(words.starts_with("not decided"), "{words}");
     assert!(text(&window(&Cas::holding(0), &operations, &verdict)).contains("read → 0"));

@@ -3,7 +3,7 @@
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes};
 use distsys::draw::{Style, history as bars};
-use distsys::history::linearizability::Verdict;
+use distsys::history::linearizability::Linearizability;
 use distsys::layer::{Layer, MILLIS, SECONDS};
 use distsys::link::{self, Retransmit};
 use distsys::node::NodeId;
@@ -33,7 +33,7 @@ fn operations(trace: &TraceOf<Registers<&'static str>>) -> Vec<Box> {
 }
 
 fn is_linearizable(trace: &TraceOf<Registers<&'static str>>) -> bool {
-    matches!(drawn::judged(trace).2, Verdict::Linearizable(_))
+    matches!(drawn::judged(trace).2, Linearizability::Linearizable(_))
 }
 
 const V1: Option<&str> = Some("v1");

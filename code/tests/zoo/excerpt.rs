@@ -18,7 +18,7 @@ const SCREEN: i32 = 860;
 const HIGHEST: i32 = 1500;
 
 /// Part of a run that fits into a figure.
-pub(crate) struct Part {
+pub(crate) struct Excerpt {
     pub(crate) trace: Trace<Text>,
     /// Records that show the violation.
     pub(crate) conflict: BTreeSet<usize>,
@@ -26,15 +26,16 @@ pub(crate) struct Part {
     pub(crate) left_out: &'static str,
 }
 
-impl Part {
+impl Excerpt {
     /// Returns the part to draw of a run that breaks the guarantee named `broken`.
-    pub(crate) fn of(report: &Report, broken: &str, style: &Style) -> Part {
+    pub(crate) fn of(report: &Report, broken: &str, style: &Style) -> Excerpt {
         let violation = report.breaks(broken).expect("it breaks the guarantee");
         let mut guarantees = report.verdicts.iter().map(|(guarantee, _)| guarantee);
         let endless = guarantees.any(|it| it.name == broken && it.kind == Kind::Liveness);
         let mut conflict: BTreeSet<_> = violation.records.iter().map(|&it| it as usize).collect();
         conflict.extend(outcome(&report.trace, &conflict).filter(|_| !endless));
-        let whole = Part { trace: report.trace.clone(), conflict, left_out: "" }.with_few_facts();
+        let whole =
+            Excerpt { trace: report.trace.clone(), conflict, left_out: "" }.with_few_facts();
         let is_short = whole.trace.records.len() <= SHORT;
         if endless && !is_short && report.trace.records.iter().any(tells_role) {
             whole.as_drawn(style).routine(style)
@@ -52,7 +53,7 @@ impl Part {
     }
 
     /// If facts show the violation, returns the part without all other facts, and shortens these.
-    fn with_few_facts(self) -> Part {
+    fn with_few_facts(self) -> Excerpt {
         let is_fact = |index: usize| matches!(self.trace.records[index].what, What::Facts { .. });
         if !self.conflict.iter().any(|&index| is_fact(index)) {
             return self;
@@ -69,7 +70,7 @@ impl Part {
     }
 
     /// Returns the part without records that are not drawn, and without packets that never arrive.
-    fn as_drawn(&self, style: &Style) -> Part {
+    fn as_drawn(&self, style: &Style) -> Excerpt {
         let is_drawn = |&index: &usize| match self.trace.records[index].what {
             What::Start
             | What::SetTimer { .. }
@@ -91,7 +92,7 @@ impl Part {
     ///
     /// If a liveness property is broken (`endless`) and only the same timers fire in the end, a
     /// screenful of them is enough.
-    fn beginning(mut self, endless: bool, style: &Style) -> Part {
+    fn beginning(mut self, endless: bool, style: &Style) -> Excerpt {
         let records = &mut self.trace.records;
         let all = records.len();
         if all > SHORT {
@@ -120,7 +121,7 @@ impl Part {
 
     /// Returns a stretch of the events that repeat in a run that breaks a liveness property. It
     /// starts at the last change of the facts, or else it is the end of the run.
-    fn routine(&self, style: &Style) -> Part {
+    fn routine(&self, style: &Style) -> Excerpt {
         let all = self.trace.records.len();
         let is_fact = |&index: &usize| matches!(self.trace.records[index].what, What::Facts { .. });
         let first = self.conflict.last().copied().filter(is_fact);
@@ -138,7 +139,7 @@ impl Part {
     }
 
     /// Returns the events that led to the violation, as far back as there is room.
-    fn ending(self, style: &Style) -> Part {
+    fn ending(self, style: &Style) -> Excerpt {
         let mut past = self.conflict.clone();
         past.extend(self.conflict.iter().flat_map(|&record| self.trace.past(record)));
         let last = self.conflict.last().copied().unwrap_or(0);
@@ -176,14 +177,14 @@ impl Part {
     }
 
     /// Returns the part with these records only.
-    fn only(&self, records: &BTreeSet<usize>, left_out: &'static str) -> Part {
+    fn only(&self, records: &BTreeSet<usize>, left_out: &'static str) -> Excerpt {
         let places: BTreeMap<usize, usize> = records.iter().copied().zip(0..).collect();
         let record = |&index: &usize| {
             let record = self.trace.records[index].clone();
             let cause = record.cause.and_then(|cause| places.get(&(cause as usize)));
             Record { cause: cause.map(|&place| place as u64), ..record }
         };
-        Part {
+        Excerpt {
             trace: Trace { records: records.iter().map(record).collect(), ..self.trace },
             conflict: self.conflict.iter().filter_map(|index| places.get(index).copied()).collect(),
             left_out,

@@ -9,7 +9,7 @@ mod topics;
 use distsys::draw::{Style, figure, svg};
 use distsys::scenarios::Scenario;
 use distsys::sim::What;
-use excerpt::Part;
+use excerpt::Excerpt;
 use std::thread;
 use tests::{golden, mutants};
 use zoo::{Mutant, TOPICS, Topic};
@@ -37,7 +37,7 @@ fn each_is_drawn(topic: &Topic) {
     for (mutant, run) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
         let report = run.report(&mutant.scenario().expect("it is built")).expect("it can be run");
         let original = mutants::scenario(mutant.scenario);
-        let part = Part::of(&report, mutant.breaks, &original.style);
+        let part = Excerpt::of(&report, mutant.breaks, &original.style);
         let violation = report.breaks(mutant.breaks).expect("it breaks the guarantee");
         let what_came =
             original.style.as_drawn(&violation.explanation.replace('`', "").replace("\\\"", ""));
@@ -55,7 +55,7 @@ fn each_is_drawn(topic: &Topic) {
 
 /// Returns the figure, with the guarantee and its violation as the title. The texts that show the
 /// violation are highlighted.
-fn riddle(mutant: &Mutant, original: &Scenario, part: &Part, what_came: &str) -> String {
+fn riddle(mutant: &Mutant, original: &Scenario, part: &Excerpt, what_came: &str) -> String {
     let guarantee = original.promises.iter().find(|guarantee| guarantee.name == mutant.breaks);
     let guarantee = guarantee.expect("the original guarantees it").says;
     let scenario = original.title;
@@ -73,7 +73,7 @@ fn riddle(mutant: &Mutant, original: &Scenario, part: &Part, what_came: &str) ->
 }
 
 /// Returns the style of the scenario's runs, with room for the facts that this run keeps.
-fn style(original: &Scenario, part: &Part) -> Style {
+fn style(original: &Scenario, part: &Excerpt) -> Style {
     let mut style = original.style.clone();
     let is_fact = |&index: &usize| matches!(part.trace.records[index].what, What::Facts { .. });
     if part.conflict.iter().any(is_fact) {

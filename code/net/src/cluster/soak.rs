@@ -6,7 +6,7 @@ use super::processes::Cluster;
 use contract::layer::NodeId;
 use histories::formats::words::{contents, operations};
 use histories::formats::{Datum, Format, Kind, Log};
-use histories::history::linearizability::{Budget, Verdict, explain, linearizable};
+use histories::history::linearizability::{Budget, Linearizability, explain, linearizable};
 use simulator::random::{Draws, below};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -215,9 +215,9 @@ pub fn judge(log: &Log, report: &mut Report) -> Result<(), String> {
     let verdict = linearizable(&object, &reading.operations, Budget::default());
     report.verdict = explain(&object, &reading.operations, &verdict);
     report.linearizable = match verdict {
-        Verdict::Linearizable(_) => Some(true),
-        Verdict::NotLinearizable(_) => Some(false),
-        Verdict::NotDecided(_) => None,
+        Linearizability::Linearizable(_) => Some(true),
+        Linearizability::NotLinearizable(_) => Some(false),
+        Linearizability::NotDecided(_) => None,
     };
     Ok(())
 }

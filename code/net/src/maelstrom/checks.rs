@@ -210,7 +210,7 @@ fn map_event(body: &Value) -> (&'static str, Datum) {
 fn serializable(log: &Log) -> Result<(), String> {
     let read = transactions(Store::Registers, log).map_err(|error| error.to_string())?;
     match txn::check(Store::Registers, Level::Serializable, &read.transactions, txn::STEPS) {
-        Ok(txn::Verdict::Serializable(_)) => Ok(()),
+        Ok(txn::Serializability::Serializable(_)) => Ok(()),
         Ok(verdict) => {
             Err(txn::explain(Store::Registers, "serializable", &verdict, |it| format!("T{it}")))
         }

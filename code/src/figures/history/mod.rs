@@ -10,7 +10,7 @@ pub use text::text;
 
 use histories::history::Sequential;
 use histories::history::linearizability::{
-    OperationOf, Point, Verdict, VerdictOf, explain_of, summarise_of,
+    Linearizability, OperationOf, Point, VerdictOf, explain_of, summarise_of,
 };
 use histories::history::sequential::Effect;
 use std::collections::BTreeMap;
@@ -92,11 +92,11 @@ pub fn window_of<S: Sequential>(
 ) -> Window {
     let why = explain_of(object, operations, verdict, client);
     let (order, misfit) = match verdict {
-        Verdict::Linearizable(order) => (order.as_slice(), None),
-        Verdict::NotLinearizable(rejection) => {
+        Linearizability::Linearizable(order) => (order.as_slice(), None),
+        Linearizability::NotLinearizable(rejection) => {
             (rejection.order.as_slice(), Some(rejection.operation))
         }
-        Verdict::NotDecided(_) => (&[][..], None),
+        Linearizability::NotDecided(_) => (&[][..], None),
     };
     let mut shown = last_placed(order);
     if let Some(misfit) = misfit {

@@ -3,7 +3,7 @@
 use super::cycle::{Edges, path};
 use super::order::Order;
 use super::registers::{Access, Ambiguous, Seen};
-use super::{Because, Verdict, Why};
+use super::{Because, ConsistencyVerdict, Why};
 use crate::basics::Value;
 use crate::history::linearizability::Lack;
 
@@ -20,38 +20,38 @@ const MOST: usize = 20_000;
 pub fn causal<K: Value + Ord, V: Value + Ord>(
     accesses: &[Access<K, V>],
     mut steps: u64,
-) -> Result<Verdict, Ambiguous<K, V>> {
+) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     let seen = Seen::of(accesses)?;
     if let Some(nowhere) = seen.nowhere {
-        return Ok(Verdict::Broken(vec![nowhere]));
+        return Ok(ConsistencyVerdict::Broken(vec![nowhere]));
     }
     if accesses.len() > MOST {
-        return Ok(Verdict::NotDecided(Lack::Bytes));
+        return Ok(ConsistencyVerdict::NotDecided(Lack::Bytes));
     }
     let mut view =
         View { order: Order::of(accesses.len()), because: Vec::new(), edges: Edges::new() };
     for indices in seen.clients.values() {
         for pair in indices.windows(2) {
             if let Err(steps) = view.add(pair[0], pair[1], pair.to_vec(), Why::InTurn) {
-                return Ok(Verdict::Broken(steps));
+                return Ok(ConsistencyVerdict::Broken(steps));
             }
         }
     }
     for (&read, source) in &seen.source {
         let Some(write) = *source else { continue };
         if let Err(steps) = view.add(write, read, vec![write, read], Why::Read) {
-            return Ok(Verdict::Broken(steps));
+            return Ok(ConsistencyVerdict::Broken(steps));
         }
     }
     // A client without reads sees no contradiction.
     let reads = |index: &usize| seen.source.contains_key(index);
     for indices in seen.clients.values().filter(|indices| indices.iter().any(reads)) {
         match view.clone().see(&seen, indices, &mut steps) {
-            Verdict::Kept => {}
+            ConsistencyVerdict::Kept => {}
             other => return Ok(other),
         }
     }
-    Ok(Verdict::Kept)
+    Ok(ConsistencyVerdict::Kept)
 }
 
 /// Order of the accesses, for all clients or as one of them sees it.
@@ -94,7 +94,7 @@ impl View {
         seen: &Seen<K, V>,
         indices: &[usize],
         steps: &mut u64,
-    ) -> Verdict {
+    ) -> ConsistencyVerdict {
         let mut has_changed = true;
         while has_changed {
             has_changed = false;
@@ -105,19 +105,19 @@ impl View {
                 let writes = writes.into_iter().flatten().rev().copied();
                 for other in writes.filter(|other| Some(*other) != *source) {
                     let Some(rest) = steps.checked_sub(1) else {
-                        return Verdict::NotDecided(Lack::Steps);
+                        return ConsistencyVerdict::NotDecided(Lack::Steps);
                     };
                     *steps = rest;
                     if !self.order.has(other, read) {
                         continue;
                     }
                     let Some(source) = *source else {
-                        return Verdict::Broken(self.saw_nothing(other, read));
+                        return ConsistencyVerdict::Broken(self.saw_nothing(other, read));
                     };
                     if !self.order.has(other, source) {
                         let accesses = vec![other, source, read];
                         if let Err(why) = self.add(other, source, accesses, Why::Overwritten) {
-                            return Verdict::Broken(self.explained(other, read, why));
+                            return ConsistencyVerdict::Broken(self.explained(other, read, why));
                         }
                         *steps = steps.saturating_sub(seen.accesses.len() as u64);
                         has_changed = true;
@@ -125,7 +125,7 @@ impl View {
                 }
             }
         }
-        Verdict::Kept
+        ConsistencyVerdict::Kept
     }
 
     /// Returns the steps that contradict a read of the initial value.

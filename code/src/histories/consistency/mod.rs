@@ -48,7 +48,7 @@ pub struct CycleStep {
 
 /// Verdict on whether a history of registers satisfies a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum ConsistencyVerdict {
     /// The guarantee holds.
     Kept,
     /// The guarantee is broken, because these steps contradict each other.
@@ -56,6 +56,10 @@ pub enum Verdict {
     /// Undecided, because the steps or the memory for a check ran out.
     NotDecided(Lack),
 }
+
+/// The old name of [`ConsistencyVerdict`].
+#[doc(hidden)]
+pub use self::ConsistencyVerdict as Verdict;
 
 /// Step of a contradiction: reason why one access must come before another.
 #[derive(Clone, Debug, PartialEq, Eq)]

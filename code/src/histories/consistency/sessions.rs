@@ -2,14 +2,14 @@
 
 use super::cycle::{Edges, cycle};
 use super::registers::{Access, Ambiguous, Seen};
-use super::{Because, Verdict, Why};
+use super::{Because, ConsistencyVerdict, Why};
 use crate::basics::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks that no client reads a value older than one that it wrote before.
 pub fn read_your_writes<K: Value + Ord, V: Value + Ord>(
     accesses: &[Access<K, V>],
-) -> Result<Verdict, Ambiguous<K, V>> {
+) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     judge(accesses, |own, source, read| {
         let write = own.wrote?;
         Some((write, source, Because { accesses: vec![write, read], why: Why::WroteBefore }))
@@ -19,7 +19,7 @@ pub fn read_your_writes<K: Value + Ord, V: Value + Ord>(
 /// Checks that no client reads a value older than one that it read before.
 pub fn monotonic_reads<K: Value + Ord, V: Value + Ord>(
     accesses: &[Access<K, V>],
-) -> Result<Verdict, Ambiguous<K, V>> {
+) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     judge(accesses, |own, source, read| {
         let (write, before) = own.read?;
         Some((write, source, Because { accesses: vec![before, read], why: Why::ReadBefore }))
@@ -44,10 +44,10 @@ type Older = (usize, usize, Because);
 fn judge<K: Value + Ord, V: Value + Ord>(
     accesses: &[Access<K, V>],
     tell: impl Fn(&Own, usize, usize) -> Option<Older>,
-) -> Result<Verdict, Ambiguous<K, V>> {
+) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     let seen = Seen::of(accesses)?;
     if let Some(nowhere) = seen.nowhere {
-        return Ok(Verdict::Broken(vec![nowhere]));
+        return Ok(ConsistencyVerdict::Broken(vec![nowhere]));
     }
     // The initial value of a register counts as a write before all others.
     let keys: BTreeSet<&K> = accesses.iter().map(|access| &access.key).collect();
@@ -62,10 +62,10 @@ fn judge<K: Value + Ord, V: Value + Ord>(
         if let Some(cycle) = cycle(&edges) {
             let steps = cycle.into_iter().map(|number| older[number].2.clone());
             let steps = steps.filter(|step| !step.accesses.is_empty());
-            return Ok(Verdict::Broken(steps.collect()));
+            return Ok(ConsistencyVerdict::Broken(steps.collect()));
         }
     }
-    Ok(Verdict::Kept)
+    Ok(ConsistencyVerdict::Kept)
 }
 
 /// Returns the order between writes that follows from one client's accesses.

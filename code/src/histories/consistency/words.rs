@@ -1,7 +1,7 @@
 //! Verdicts as text.
 
 use super::registers::{Access, What};
-use super::{Because, Verdict, Why};
+use super::{Because, ConsistencyVerdict, Why};
 use crate::basics::Value;
 
 /// Returns the verdict as text: the result in the first line, then the reasons, one sentence per
@@ -9,7 +9,7 @@ use crate::basics::Value;
 pub fn explain<K: Value, V: Value>(
     guarantee: &str,
     accesses: &[Access<K, V>],
-    verdict: &Verdict,
+    verdict: &ConsistencyVerdict,
     place: impl Fn(usize) -> String,
 ) -> String {
     explain_of(guarantee, accesses, verdict, &place, &|client| client.to_string())
@@ -19,17 +19,17 @@ pub fn explain<K: Value, V: Value>(
 pub fn explain_of<K: Value, V: Value>(
     guarantee: &str,
     accesses: &[Access<K, V>],
-    verdict: &Verdict,
+    verdict: &ConsistencyVerdict,
     place: &dyn Fn(usize) -> String,
     client: &dyn Fn(u32) -> String,
 ) -> String {
     let told = Wording { accesses, place, client };
     match verdict {
-        Verdict::Kept => {
+        ConsistencyVerdict::Kept => {
             format!("{guarantee}: of {} operations none says otherwise\n", accesses.len())
         }
-        Verdict::NotDecided(lack) => lack.explain(""),
-        Verdict::Broken(steps) => {
+        ConsistencyVerdict::NotDecided(lack) => lack.explain(""),
+        ConsistencyVerdict::Broken(steps) => {
             let mut text = format!("not {guarantee}: these cannot all be\n");
             for step in steps {
                 text += &format!("  {}\n", told.sentence(step));

@@ -115,7 +115,7 @@ pub enum Outcome {
 
 /// Verdict on whether a history satisfies the guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict<K, V> {
+pub enum Serializability<K, V> {
     /// Serializable, in this order. Transactions that did not happen, or need not have happened,
     /// are left out.
     Serializable(Vec<usize>),
@@ -124,6 +124,10 @@ pub enum Verdict<K, V> {
     /// Undecided, because the steps or the memory for a check ran out.
     NotDecided(Lack),
 }
+
+/// The old name of [`Serializability`].
+#[doc(hidden)]
+pub use self::Serializability as Verdict;
 
 /// Reason why a history breaks the guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -200,18 +204,18 @@ pub fn check<K: Value + Ord, V: Value + Ord>(
     level: Level,
     transactions: &[Transaction<K, V>],
     steps: u64,
-) -> Result<Verdict<K, V>, Ambiguous<K, V>> {
+) -> Result<Serializability<K, V>, Ambiguous<K, V>> {
     let writes = observed::Writes::of(transactions)?;
     let observed = match observed::Observed::of(store, transactions, &writes, true) {
         Ok(observed) => observed,
-        Err(anomaly) => return Ok(Verdict::NotSerializable(*anomaly)),
+        Err(anomaly) => return Ok(Serializability::NotSerializable(*anomaly)),
     };
     if let Some(in_turn) = witness::in_turn(store, transactions, &observed.happened) {
-        return Ok(Verdict::Serializable(in_turn));
+        return Ok(Serializability::Serializable(in_turn));
     }
     let mut graph = graph::Graph::new(transactions, &observed.happened);
     if let Err(anomaly) = graph.add_versions(store, &observed, &writes) {
-        return Ok(Verdict::NotSerializable(*anomaly));
+        return Ok(Serializability::NotSerializable(*anomaly));
     }
     let wanted = match level {
         Level::Serializable => Wanted::Any,
@@ -222,15 +226,15 @@ pub fn check<K: Value + Ord, V: Value + Ord>(
     };
     graph.sort();
     if let Some(cycle) = cycles::worst(&graph, wanted) {
-        return Ok(Verdict::NotSerializable(Anomaly::Cycle(cycle)));
+        return Ok(Serializability::NotSerializable(Anomaly::Cycle(cycle)));
     }
     if graph.is_full {
-        return Ok(Verdict::NotDecided(Lack::Bytes));
+        return Ok(Serializability::NotDecided(Lack::Bytes));
     }
     if store == Store::Lists {
-        return Ok(Verdict::Serializable(graph.order()));
+        return Ok(Serializability::Serializable(graph.order()));
     }
     let nearly_right = versions::of_long(&graph, &observed, wanted, steps);
     let searched = || orders::search(transactions, &graph, &observed, steps);
-    Ok(nearly_right.map_or_else(searched, Verdict::Serializable))
+    Ok(nearly_right.map_or_else(searched, Serializability::Serializable))
 }

@@ -2,7 +2,7 @@
 
 use super::graph::Graph;
 use super::observed::Observed;
-use super::{Anomaly, Clash, Store, Transaction, Verdict, witness};
+use super::{Anomaly, Clash, Serializability, Store, Transaction, witness};
 use crate::basics::Value;
 use crate::consistency::order::Order;
 use crate::history::linearizability::Lack;
@@ -18,10 +18,10 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
     graph: &Graph<K, V>,
     seen: &Observed<K, V>,
     mut steps: u64,
-) -> Verdict<K, V> {
+) -> Serializability<K, V> {
     let problem = Problem::of(seen);
     if Order::bytes(problem.transactions.len()) > BYTES {
-        return Verdict::NotDecided(Lack::Bytes);
+        return Serializability::NotDecided(Lack::Bytes);
     }
     let mut order = problem.start(graph);
     // For each choice, the mark of the state before it, and the alternative.
@@ -29,30 +29,30 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
     let (mut tried, mut first_clash) = (0, None);
     loop {
         match problem.settle(&mut order, &mut steps) {
-            Settled::OutOfSteps => return Verdict::NotDecided(Lack::Steps),
+            Settled::OutOfSteps => return Serializability::NotDecided(Lack::Steps),
             Settled::Clash(clash) => {
                 tried += 1;
                 let clash = first_clash.get_or_insert(clash);
                 let Some((mark, first, second)) = choices.pop() else {
                     let clash = clash.clone();
-                    return Verdict::NotSerializable(Anomaly::NoOrder { tried, clash });
+                    return Serializability::NotSerializable(Anomaly::NoOrder { tried, clash });
                 };
                 order.undo(mark);
                 order.add(first, second);
             }
             Settled::Open(a, b) => {
                 let guess = problem.line_up(&order);
-                if witness::fits(Store::Registers, transactions, &guess) {
-                    return Verdict::Serializable(guess);
+                if witness::explains_results(Store::Registers, transactions, &guess) {
+                    return Serializability::Serializable(guess);
                 }
                 let (first, second) = (a.min(b), a.max(b));
                 choices.push((order.mark(), second, first));
                 order.add(first, second);
             }
-            Settled::Order => return Verdict::Serializable(problem.line_up(&order)),
+            Settled::Order => return Serializability::Serializable(problem.line_up(&order)),
         }
         if order.size() > BYTES {
-            return Verdict::NotDecided(Lack::Bytes);
+            return Serializability::NotDecided(Lack::Bytes);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Conversion of transactions with timestamps for the checker, which ignores the timestamps.
 
-use super::{Action, Level, Outcome, Store, Transaction, Verdict, check, name};
+use super::{Action, Level, Outcome, Serializability, Store, Transaction, check, name};
 use crate::history::Operation;
 use contract::service::{Key, Tx, TxResult};
 
@@ -34,10 +34,10 @@ pub fn anomaly(
 ) -> Option<(&'static str, String)> {
     let transactions = of_operations(operations);
     match check(Store::Registers, Level::StrictSerializable, &transactions, steps) {
-        Ok(Verdict::Serializable(_)) => None,
+        Ok(Serializability::Serializable(_)) => None,
         Ok(verdict) => {
             let what = match &verdict {
-                Verdict::NotSerializable(anomaly) => name::<Key, u64>(anomaly),
+                Serializability::NotSerializable(anomaly) => name::<Key, u64>(anomaly),
                 _ => "not decided",
             };
             let call = |index: usize| format!("T{}", index + 1);

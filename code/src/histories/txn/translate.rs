@@ -1,7 +1,7 @@
 //! Conversion of keys and values: the checker is faster with numbers, and people want to read the
 //! names in the file.
 
-use super::{Action, Ambiguous, Anomaly, Clash, Edge, Kind, Seen, Transaction, Verdict};
+use super::{Action, Ambiguous, Anomaly, Clash, Edge, Kind, Seen, Serializability, Transaction};
 
 impl<T> Transaction<T, T> {
     /// Returns the transaction with converted keys and values.
@@ -20,13 +20,15 @@ impl<T> Transaction<T, T> {
     }
 }
 
-impl<T> Verdict<T, T> {
+impl<T> Serializability<T, T> {
     /// Returns the verdict with converted keys and values.
-    pub fn translate<U>(&self, to: &impl Fn(&T) -> U) -> Verdict<U, U> {
+    pub fn translate<U>(&self, to: &impl Fn(&T) -> U) -> Serializability<U, U> {
         match self {
-            Verdict::Serializable(order) => Verdict::Serializable(order.clone()),
-            Verdict::NotSerializable(anomaly) => Verdict::NotSerializable(translated(anomaly, to)),
-            Verdict::NotDecided(lack) => Verdict::NotDecided(*lack),
+            Serializability::Serializable(order) => Serializability::Serializable(order.clone()),
+            Serializability::NotSerializable(anomaly) => {
+                Serializability::NotSerializable(translated(anomaly, to))
+            }
+            Serializability::NotDecided(lack) => Serializability::NotDecided(*lack),
         }
     }
 }

@@ -14,11 +14,11 @@ pub(super) fn in_turn<K: Value + Ord, V: Value + Ord>(
 ) -> Option<Vec<usize>> {
     let mut in_turn = happened.to_vec();
     in_turn.sort_by_key(|&index| transactions[index].invoked);
-    fits(store, transactions, &in_turn).then_some(in_turn)
+    explains_results(store, transactions, &in_turn).then_some(in_turn)
 }
 
 /// Returns whether a serial execution in this order gives the results of the transactions.
-pub(super) fn fits<K: Value + Ord, V: Value + Ord>(
+pub(super) fn explains_results<K: Value + Ord, V: Value + Ord>(
     store: Store,
     transactions: &[Transaction<K, V>],
     order: &[usize],

@@ -1,7 +1,7 @@
 //! Verdicts as text.
 
 use super::edge::{Edge, Kind};
-use super::{Anomaly, Clash, Seen, Store, Verdict};
+use super::{Anomaly, Clash, Seen, Serializability, Store};
 use crate::basics::Value;
 use crate::consistency::CycleStep;
 
@@ -76,11 +76,11 @@ fn is_lost_update<K: Value, V: Value>(edges: &[Edge<K, V>]) -> bool {
 pub fn explain<K: Value, V: Value>(
     store: Store,
     guarantee: &str,
-    verdict: &Verdict<K, V>,
+    verdict: &Serializability<K, V>,
     call: impl Fn(usize) -> String,
 ) -> String {
     match verdict {
-        Verdict::Serializable(order) => {
+        Serializability::Serializable(order) => {
             let mut text = format!("{guarantee}: all {} transactions have an order\n", order.len());
             let first: Vec<String> = order.iter().take(12).map(|&index| call(index)).collect();
             let more = if order.len() > first.len() { ", …" } else { "" };
@@ -89,13 +89,13 @@ pub fn explain<K: Value, V: Value>(
             }
             text
         }
-        Verdict::NotSerializable(anomaly) => {
+        Serializability::NotSerializable(anomaly) => {
             let told = Wording { store, call: &call };
             let sentences = told.sentences(anomaly);
             let lines: String = sentences.iter().map(|line| format!("  {line}\n")).collect();
             format!("not {guarantee}: {}\n{lines}", name(anomaly))
         }
-        Verdict::NotDecided(lack) => lack.explain(""),
+        Serializability::NotDecided(lack) => lack.explain(""),
     }
 }
 
@@ -140,7 +140,7 @@ impl Wording<'_> {
             Anomaly::Unwritten(seen) => {
                 vec![self.read(seen), format!("Nobody wrote {}.", value_of(seen))]
             }
-            Anomaly::Internal(seen) => vec![self.read(seen), self.own(seen)],
+            Anomaly::Internal(seen) => vec![self.read(seen), self.against_own_writes(seen)],
             Anomaly::Duplicate(seen) => {
                 let but = format!("{} wrote {} only once.", self.writer(seen), value_of(seen));
                 vec![self.read(seen), but]
@@ -163,7 +163,7 @@ impl Wording<'_> {
     }
 
     /// Returns why a read contradicts the transaction's own writes.
-    fn own<K: Value, V: Value>(&self, seen: &Seen<K, V>) -> String {
+    fn against_own_writes<K: Value, V: Value>(&self, seen: &Seen<K, V>) -> String {
         match seen.of {
             None => "This contradicts its own earlier write.".to_string(),
             Some(_) => {

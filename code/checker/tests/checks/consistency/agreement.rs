@@ -4,8 +4,8 @@ use crate::consistency::brute::{Accesses, Guarantee, is_causal, is_sequential, k
 use crate::consistency::{operations, registers};
 use crate::golden;
 use histories::consistency::{
-    Access, Ambiguous, Sequence, Verdict, What, causal, monotonic_reads, read_your_writes,
-    sequential,
+    Access, Ambiguous, ConsistencyVerdict, Sequence, What, causal, monotonic_reads,
+    read_your_writes, sequential,
 };
 use histories::history::linearizability::{Budget, linearizable};
 use std::collections::BTreeMap;
@@ -97,14 +97,14 @@ fn agrees(name: &str, check: impl Fn(&Accesses) -> bool, brute: impl Fn(&Accesse
     }
 }
 
-fn is_kept(verdict: Result<Verdict, Ambiguous<u8, u32>>) -> bool {
+fn is_kept(verdict: Result<ConsistencyVerdict, Ambiguous<u8, u32>>) -> bool {
     match verdict.unwrap() {
-        Verdict::Kept => true,
-        Verdict::Broken(steps) => {
+        ConsistencyVerdict::Kept => true,
+        ConsistencyVerdict::Broken(steps) => {
             assert!(!steps.is_empty());
             false
         }
-        Verdict::NotDecided(_) => panic!("so few are decided"),
+        ConsistencyVerdict::NotDecided(_) => panic!("so few are decided"),
     }
 }
 
@@ -175,7 +175,7 @@ fn stronger_models_imply_weaker_ones() {
         let (one_by_one, budget) = (operations(&accesses), Budget::default());
         let linear = linearizable(&registers(), &one_by_one, budget);
         let is_linear =
-            matches!(linear, histories::history::linearizability::Verdict::Linearizable(_));
+            matches!(linear, histories::history::linearizability::Linearizability::Linearizable(_));
         let order = sequential(&registers(), &one_by_one, budget);
         let is_sequential = matches!(order, Sequence::Sequential(_));
         let is_causal = is_kept(causal(&accesses, budget.steps));

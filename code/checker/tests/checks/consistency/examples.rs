@@ -3,7 +3,8 @@
 use crate::consistency::{accesses, operations, registers};
 use crate::golden;
 use histories::consistency::{
-    Rejection, Sequence, Verdict, causal, explain, monotonic_reads, read_your_writes, sequential,
+    ConsistencyVerdict, Rejection, Sequence, causal, explain, monotonic_reads, read_your_writes,
+    sequential,
 };
 use histories::history::linearizability::{Budget, Lack, linearizable};
 
@@ -55,9 +56,9 @@ const EXAMPLES: &[(&str, &str, [bool; 5])] = &[
 /// Number of steps that always suffices.
 const STEPS: u64 = 50_000_000;
 
-fn is_kept(verdict: &Verdict) -> bool {
-    assert!(!matches!(verdict, Verdict::NotDecided(_)), "{verdict:?}");
-    *verdict == Verdict::Kept
+fn is_kept(verdict: &ConsistencyVerdict) -> bool {
+    assert!(!matches!(verdict, ConsistencyVerdict::NotDecided(_)), "{verdict:?}");
+    *verdict == ConsistencyVerdict::Kept
 }
 
 #[test]
@@ -68,7 +69,7 @@ fn each_history_is_what_it_is() {
         let linear = linearizable(&registers(), &operations, Budget::default());
         let order = sequential(&registers(), &operations, Budget::default());
         let is = [
-            matches!(linear, histories::history::linearizability::Verdict::Linearizable(_)),
+            matches!(linear, histories::history::linearizability::Linearizability::Linearizable(_)),
             matches!(order, Sequence::Sequential(_)),
             is_kept(&causal(&accesses, STEPS).unwrap()),
             is_kept(&monotonic_reads(&accesses).unwrap()),
@@ -151,7 +152,7 @@ fn causal_consistency_has_a_budget() {
     let reads = (0..all).map(|i| format!("{all} r x {i}"));
     let text: Vec<String> = writes.chain(reads).collect();
     let accesses = accesses(&text.join(", "));
-    assert_eq!(causal(&accesses, 10_000).unwrap(), Verdict::NotDecided(Lack::Steps));
+    assert_eq!(causal(&accesses, 10_000).unwrap(), ConsistencyVerdict::NotDecided(Lack::Steps));
     assert!(is_kept(&causal(&accesses, STEPS).unwrap()));
 }
 
@@ -168,7 +169,7 @@ fn long_histories_are_no_trouble() {
     assert!(is_kept(&causal(&accesses, STEPS).unwrap()));
     let many: Vec<String> = (0..20_001).map(|i| format!("0 w x {i}")).collect();
     let verdict = causal(&crate::consistency::accesses(&many.join(", ")), STEPS).unwrap();
-    assert_eq!(verdict, Verdict::NotDecided(Lack::Bytes));
+    assert_eq!(verdict, ConsistencyVerdict::NotDecided(Lack::Bytes));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::formats::read;
 use histories::formats::words::{Reading, Words, contents, has_keys, operations, transactions};
 use histories::formats::{Datum, Log};
-use histories::history::linearizability::{Budget, Verdict, linearizable};
+use histories::history::linearizability::{Budget, Linearizability, linearizable};
 use histories::history::objects::{CasRegister, Counter, Each, Queue, Register};
 use histories::txn::Store;
 
@@ -142,7 +142,7 @@ fn a_file_can_be_checked() {
     for (text, is_good) in [(good, true), (bad, false)] {
         let reading = operations(&register(), &read(text)).unwrap();
         let verdict = linearizable(&register(), &reading.operations, Budget::default());
-        assert_eq!(matches!(verdict, Verdict::Linearizable(_)), is_good);
+        assert_eq!(matches!(verdict, Linearizability::Linearizable(_)), is_good);
     }
 }
 
@@ -191,7 +191,7 @@ fn to_append_nothing_changes_nothing() {
     let map = contents(&log);
     let reading = operations(&map, &log).unwrap();
     let verdict = linearizable(&map, &reading.operations, Budget::default());
-    assert!(matches!(verdict, Verdict::Linearizable(_)), "{verdict:?}");
+    assert!(matches!(verdict, Linearizability::Linearizable(_)), "{verdict:?}");
 }
 
 /// A failed `cas` has failed like any other operation: the values need not have differed.
@@ -202,5 +202,5 @@ fn a_failed_cas_says_nothing() {
     let reading = operations(&register(), &read(text)).unwrap();
     assert_eq!(reading.operations.len(), 2);
     let verdict = linearizable(&register(), &reading.operations, Budget::default());
-    assert!(matches!(verdict, Verdict::Linearizable(_)), "{verdict:?}");
+    assert!(matches!(verdict, Linearizability::Linearizable(_)), "{verdict:?}");
 }

@@ -2,7 +2,7 @@
 
 use crate::golden;
 use crate::txn::brute::{History, carry_out, holds};
-use histories::txn::{Action, Level, Outcome, STEPS, Store, Transaction, Verdict, check};
+use histories::txn::{Action, Level, Outcome, STEPS, Serializability, Store, Transaction, check};
 use std::collections::BTreeMap;
 
 /// Random numbers that are the same in every run.
@@ -90,7 +90,7 @@ fn agrees(store: Store, level: Level) {
         let history = sample(store, &mut draws);
         let expected = holds(store, level, &history);
         match check(store, level, &history, STEPS).unwrap() {
-            Verdict::Serializable(order) => {
+            Serializability::Serializable(order) => {
                 assert!(expected, "{store:?} {level:?} {history:#?}");
                 let mut state = BTreeMap::new();
                 for index in order {
@@ -98,10 +98,10 @@ fn agrees(store: Store, level: Level) {
                 }
                 fine += 1;
             }
-            Verdict::NotSerializable(anomaly) => {
+            Serializability::NotSerializable(anomaly) => {
                 assert!(!expected, "{store:?} {level:?} {anomaly:?} {history:#?}");
             }
-            Verdict::NotDecided(_) => panic!("so few are decided"),
+            Serializability::NotDecided(_) => panic!("so few are decided"),
         }
     }
     // Neither verdict is rare.

@@ -3,7 +3,7 @@
 use crate::golden;
 use crate::txn::{at_once, in_turn, judged};
 use figures::cycle::figure;
-use histories::txn::{Anomaly, Level, STEPS, Store, Verdict, check, steps};
+use histories::txn::{Anomaly, Level, STEPS, Serializability, Store, check, steps};
 use std::collections::BTreeSet;
 
 /// Name, store, history with the anomaly, and correct history.
@@ -173,7 +173,9 @@ fn a_cycle_is_drawn() {
     let texts = ["r anna 1, r ben 1, w anna 2", "r anna 1, r ben 1, w ben 2", "w anna 1, w ben 1"];
     let transactions = at_once(&texts);
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-    let Verdict::NotSerializable(Anomaly::Cycle(edges)) = verdict else { panic!("{verdict:?}") };
+    let Serializability::NotSerializable(Anomaly::Cycle(edges)) = verdict else {
+        panic!("{verdict:?}")
+    };
     let call = |index| format!("T{}", index + 1);
     let steps = steps(Store::Registers, &edges, call, |index| texts[index].to_string());
     let caption = "T1 and T2 each read that both are on call (1), and each takes itself off (2).";

@@ -3,7 +3,8 @@
 use crate::txn::{at_once, in_turn};
 use histories::history::linearizability::Lack;
 use histories::txn::{
-    Ambiguous, Anomaly, Clash, Level, STEPS, Store, Transaction, Verdict, check, explain, involved,
+    Ambiguous, Anomaly, Clash, Level, STEPS, Serializability, Store, Transaction, check, explain,
+    involved,
 };
 
 #[test]
@@ -25,7 +26,7 @@ fn what_is_open_counts_if_somebody_saw_it() {
     ] {
         for store in [Store::Lists, Store::Registers] {
             let verdict = check(store, Level::StrictSerializable, &in_turn(texts), STEPS).unwrap();
-            assert_eq!(verdict, Verdict::Serializable(order.clone()), "{texts:?}");
+            assert_eq!(verdict, Serializability::Serializable(order.clone()), "{texts:?}");
         }
     }
 }
@@ -50,9 +51,9 @@ fn all_at_once(texts: Vec<String>) -> Vec<Transaction<String, u32>> {
 fn hard_histories_of_registers_end_with_the_budget() {
     let transactions = reads_before_writes(60);
     let verdict = check(Store::Registers, Level::Serializable, &transactions, 100).unwrap();
-    assert_eq!(verdict, Verdict::NotDecided(Lack::Steps));
+    assert_eq!(verdict, Serializability::NotDecided(Lack::Steps));
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-    assert!(matches!(verdict, Verdict::Serializable(order) if order.len() == 120));
+    assert!(matches!(verdict, Serializability::Serializable(order) if order.len() == 120));
 }
 
 /// Many writes with an unknown order are no problem if the order of the file, or a similar one, is
@@ -63,7 +64,7 @@ fn many_writes_in_unknown_order_are_no_trouble() {
         (1..=400).flat_map(|i| [format!("w x {i}"), format!("r x {i}")]).collect();
     for transactions in [all_at_once(in_file), reads_before_writes(400)] {
         let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-        assert!(matches!(verdict, Verdict::Serializable(order) if order.len() == 800));
+        assert!(matches!(verdict, Serializability::Serializable(order) if order.len() == 800));
     }
 }
 
@@ -76,7 +77,7 @@ fn too_many_edges_are_not_decided() {
     let edges = all_at_once(writes.chain((0..all).map(|_| "r x".to_string())).collect());
     for store in [Store::Lists, Store::Registers] {
         let verdict = check(store, Level::Serializable, &edges, STEPS).unwrap();
-        assert_eq!(verdict, Verdict::NotDecided(Lack::Bytes));
+        assert_eq!(verdict, Serializability::NotDecided(Lack::Bytes));
         let said = explain(store, "serializable", &verdict, |index| index.to_string());
         assert!(!said.contains("larger budget"), "{said}");
     }
@@ -88,14 +89,14 @@ fn of_many_registers_an_order_is_found_without_all_pairs() {
     let pairs = (0..3_000).flat_map(|i| [format!("r x{i} 1"), format!("w x{i} 1")]);
     let long = all_at_once(pairs.collect());
     let verdict = check(Store::Registers, Level::Serializable, &long, STEPS).unwrap();
-    assert!(matches!(verdict, Verdict::Serializable(order) if order.len() == 6_000));
+    assert!(matches!(verdict, Serializability::Serializable(order) if order.len() == 6_000));
 }
 
 #[test]
 fn a_contradiction_names_three_transactions() {
     let transactions = at_once(&["w x 1, w y 1", "w x 2, w y 2", "r x 1, r y 2", "r x 2, r y 1"]);
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-    let Verdict::NotSerializable(anomaly) = verdict else { panic!("{verdict:?}") };
+    let Serializability::NotSerializable(anomaly) = verdict else { panic!("{verdict:?}") };
     let Anomaly::NoOrder { tried: 1, clash } = &anomaly else { panic!("{anomaly:?}") };
     // The third transaction read 1 from x, so the second comes before the first. But then the first
     // has overwritten the 2 that the third read from y.
@@ -120,7 +121,7 @@ fn both_orders_of_two_writes_are_tried() {
         let transactions = at_once(texts);
         let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
         assert!(
-            matches!(&verdict, Verdict::Serializable(order) if order.len() == 7),
+            matches!(&verdict, Serializability::Serializable(order) if order.len() == 7),
             "{texts:?}: {verdict:?}"
         );
     });
@@ -161,6 +162,6 @@ fn thousands_of_transactions_are_no_trouble() {
     let leaked: Vec<&'static str> = transactions.into_iter().map(|text| &*text.leak()).collect();
     for history in [at_once(&leaked), in_turn(&leaked)] {
         let verdict = check(Store::Lists, Level::StrictSerializable, &history, STEPS).unwrap();
-        assert!(matches!(verdict, Verdict::Serializable(order) if order.len() == 5_000));
+        assert!(matches!(verdict, Serializability::Serializable(order) if order.len() == 5_000));
     }
 }

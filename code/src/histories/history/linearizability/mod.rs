@@ -60,7 +60,7 @@ impl Default for Budget {
 
 /// Verdict on whether a history is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict<K, T> {
+pub enum Linearizability<K, T> {
     /// Linearizable. The witness is an order in which the operations can take effect, without those
     /// that never returned and need not have taken effect.
     Linearizable(Vec<Point>),
@@ -69,6 +69,10 @@ pub enum Verdict<K, T> {
     /// Undecided, because the budget ran out.
     NotDecided(Undecided<K>),
 }
+
+/// The old name of [`Linearizability`].
+#[doc(hidden)]
+pub use self::Linearizability as Verdict;
 
 /// Point at which an operation takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -120,7 +124,7 @@ pub enum Lack {
 }
 
 /// Verdict on a history of an object with the specification `S`.
-pub type VerdictOf<S> = Verdict<<S as Sequential>::Key, <S as Sequential>::State>;
+pub type VerdictOf<S> = Linearizability<<S as Sequential>::Key, <S as Sequential>::State>;
 /// Operation in a history of an object with the specification `S`.
 pub type OperationOf<S> = Operation<<S as Sequential>::Call, <S as Sequential>::Return>;
 
@@ -144,7 +148,7 @@ pub fn linearizable<S: Sequential>(
         match check.round(slice) {
             Round::Refuted(part, search) => {
                 let rejection = refute::rejection(object, operations, part, &search, budget);
-                return Verdict::NotLinearizable(Box::new(rejection));
+                return Linearizability::NotLinearizable(Box::new(rejection));
             }
             Round::Over if check.open.is_empty() => break None,
             Round::Over => slice = slice.saturating_mul(4),
@@ -155,11 +159,11 @@ pub fn linearizable<S: Sequential>(
         None => {
             // The points of one part are in order already, and no event belongs to two parts.
             check.order.sort_by_key(|point| point.before);
-            Verdict::Linearizable(check.order)
+            Linearizability::Linearizable(check.order)
         }
         Some(lack) => {
             let keys = check.open.iter().map(|((key, _), _)| (*key).clone()).collect();
-            Verdict::NotDecided(Undecided { keys, lack })
+            Linearizability::NotDecided(Undecided { keys, lack })
         }
     }
 }

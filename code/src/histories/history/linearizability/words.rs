@@ -1,6 +1,6 @@
 //! Verdicts as text.
 
-use super::{Lack, OperationOf, Point, Rejection, Undecided, Verdict, VerdictOf};
+use super::{Lack, Linearizability, OperationOf, Point, Rejection, Undecided, VerdictOf};
 use crate::history::Sequential;
 
 /// Maximum number of operations or keys in a text.
@@ -24,7 +24,7 @@ pub fn explain_of<S: Sequential>(
     client: &dyn Fn(u32) -> String,
 ) -> String {
     match verdict {
-        Verdict::Linearizable(order) => {
+        Linearizability::Linearizable(order) => {
             let (all, placed) = (operations.len(), order.len());
             match all - placed {
                 0 => format!("linearizable: all {all} operations can be placed in one order\n"),
@@ -33,12 +33,12 @@ pub fn explain_of<S: Sequential>(
                 ),
             }
         }
-        Verdict::NotLinearizable(rejection) => {
+        Linearizability::NotLinearizable(rejection) => {
             why_not(object, operations, rejection, client)
                 + "All that returned before it can be explained, for example by this order:\n"
                 + &order_in_words(object, operations, &rejection.order, client)
         }
-        Verdict::NotDecided(undecided) => not_decided(undecided),
+        Linearizability::NotDecided(undecided) => not_decided(undecided),
     }
 }
 
@@ -59,7 +59,9 @@ pub fn summarise_of<S: Sequential>(
     client: &dyn Fn(u32) -> String,
 ) -> String {
     match verdict {
-        Verdict::NotLinearizable(rejection) => why_not(object, operations, rejection, client),
+        Linearizability::NotLinearizable(rejection) => {
+            why_not(object, operations, rejection, client)
+        }
         _ => explain_of(object, operations, verdict, client),
     }
 }
