@@ -1,8 +1,8 @@
 // @ts-check
-// Small helpers of the labs for elements. Text only ever becomes text.
+// DOM helpers of the labs. Strings are inserted as text, never as HTML, except by `labSvg`.
 
 /**
- * Makes an element. Properties that are functions listen; `class`, `aria-…` and `data-…` are attributes.
+ * Creates an element. Function properties become event listeners; `class`, `aria-…` and `data-…` become attributes.
  * @template {keyof HTMLElementTagNameMap} T
  * @param {T} tag
  * @param {Record<string, unknown>} [properties]
@@ -25,7 +25,7 @@ function make(tag, properties = {}, ...children) {
 }
 
 /**
- * Puts these in the place of all that an element holds.
+ * Replaces the children of an element.
  * @param {Element} element
  * @param {...(Node | string | null | undefined | false)} children
  */
@@ -33,14 +33,14 @@ function fill(element, ...children) {
     element.replaceChildren(...children.flatMap((child) => child || []));
 }
 
-/** What `refill` was told last, by element. @type {WeakMap<Element, string | undefined>} */
+/** The last `what` that `refill` got for each element, as JSON. @type {WeakMap<Element, string | undefined>} */
 const labFilled = new WeakMap();
 
 /**
- * Fills an element, unless it shows just that: then nothing is laid out anew, and what a reader has opened stays so. The focus
- * stays on what has the same mark.
+ * Fills an element unless `what` is unchanged, which saves a layout and keeps unfolded parts open. The focus stays on the element
+ * with the same `data-key`.
  * @param {Element} element
- * @param {unknown} what all that the children depend on; if undefined, they are always new
+ * @param {unknown} what the data that the children depend on; if undefined, they are always rebuilt
  * @param {() => Parameters<typeof make>[2][]} children
  */
 function refill(element, what, children) {
@@ -53,7 +53,7 @@ function refill(element, what, children) {
 }
 
 /**
- * A button that does something.
+ * Creates a button with a click handler.
  * @param {string} text
  * @param {() => void} click
  * @param {Record<string, unknown>} [properties]
@@ -63,9 +63,9 @@ function button(text, click, properties = {}) {
 }
 
 /**
- * A choice among values, with its name before it. If `change` gives false, the old value is back.
+ * Creates a labelled menu. If `change` returns false, the old value is restored.
  * @param {string} name
- * @param {[string, string][]} options values and what they are called
+ * @param {[string, string][]} options values and their labels
  * @param {string} value
  * @param {(value: string) => unknown} change
  * @param {string} [title]
@@ -82,7 +82,7 @@ function choice(name, options, value, change, title = "") {
 }
 
 /**
- * The element with this mark inside another, to go on where the reader was.
+ * Focuses the descendant with this `data-key`, so that the reader keeps their place.
  * @param {Element} inside @param {string} key
  */
 function focusOn(inside, key) {
@@ -90,9 +90,9 @@ function focusOn(inside, key) {
     if (element instanceof HTMLElement) element.focus();
 }
 
-/** The picture in this text. The engine made it, and escapes all that is text in it. @param {string} svg */
+/** Parses an SVG picture from the engine, which escapes all text in it. @param {string} svg */
 function labSvg(svg) {
-    // A template costs less than a parser, which makes a page of its own each time.
+    // A template is cheaper than a `DOMParser`, which creates a new document each time.
     const template = document.createElement("template");
     template.innerHTML = svg;
     return document.adoptNode(/** @type {Element} */ (template.content.querySelector("svg")));

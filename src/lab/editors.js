@@ -1,5 +1,5 @@
 // @ts-check
-// Editors of one shared text, each of a node of its own, with a switch to cut it off.
+// Editors of one shared text, one for each node, each with a switch that disconnects the node.
 
 class LabEditors {
     /** @param {Lab} lab */
@@ -8,15 +8,15 @@ class LabEditors {
         this.box = make("div", { class: "lab-editors" });
         /** @type {{ area: HTMLTextAreaElement, link: HTMLInputElement }[]} */
         this.editors = [];
-        /** Where readers have typed something that their nodes do not know yet. @type {Set<number>} */
+        /** The nodes that have not yet received the reader's latest typing. @type {Set<number>} */
         this.typing = new Set();
         /** @type {number | undefined} */
         this.waits = undefined;
-        /** Until when letters are gathered. */
+        /** The time until which keystrokes are batched. */
         this.free = 0;
     }
 
-    /** Tells the nodes what was typed since they were last told: a quick reader types several letters meanwhile. */
+    /** Sends the pending edits to the nodes. A fast typist enters several letters between two calls. */
     flush() {
         clearTimeout(this.waits);
         this.waits = undefined;
@@ -44,7 +44,7 @@ class LabEditors {
         texts.forEach((text, node) => {
             const { area, link } = this.editors[node];
             if (area.value !== text) {
-                // The caret stays where it was in the text, as far as it is there.
+                // The caret keeps its position in the text, as far as possible.
                 const { selectionStart, selectionEnd } = area;
                 const ahead = area.value.slice(0, selectionStart);
                 const moved = text.startsWith(ahead) ? 0 : text.length - area.value.length;
@@ -80,7 +80,7 @@ class LabEditors {
         );
     }
 
-    /** Tells the node what changed: what both texts have in common stays. @param {number} node */
+    /** Sends an edit to the node: the difference between the old and the new text. @param {number} node */
     typed(node) {
         const old = [...(this.lab.view.texts?.[node] ?? "")];
         const now = [...this.editors[node].area.value];

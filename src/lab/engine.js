@@ -2,7 +2,7 @@
 // The engine of the labs: the notebook's own Rust, compiled to WebAssembly.
 
 /**
- * Answers questions. The class is also the source of a worker, so it uses nothing from around it.
+ * A WebAssembly instance that answers queries. The class is also the source of a worker, so it must be self-contained.
  */
 class LabEngine {
     /** @param {WebAssembly.Module} module */
@@ -17,7 +17,7 @@ class LabEngine {
     }
 
     /**
-     * Asks the engine. Throws what it has to say against the question.
+     * Sends a query to the engine. Throws the engine's error if it rejects the query.
      * @param {unknown} question
      * @returns {any}
      */
@@ -45,8 +45,7 @@ class LabEngine {
 const labEngines = new Map();
 
 /**
- * The engine with this module, loaded when first asked for. A module is a script, so that it loads from a
- * file too.
+ * Returns the engine for a module, loading it on first use. Modules are scripts, so that they also load from disk.
  * @param {string} name
  */
 function labEngine(name) {
@@ -80,7 +79,7 @@ function labScript(file) {
 }
 
 /**
- * Starts a worker with this script. As a text, since a page that was opened from a disk gets no worker from a file.
+ * Starts a worker from source text, because a page opened from disk cannot load a worker from a file.
  * @param {string} script
  */
 function labWorker(script) {
@@ -94,7 +93,7 @@ function labWorker(script) {
 }
 
 /**
- * Unpacks a module beside the page, which goes on scrolling.
+ * Unpacks a module in a worker, so that the page stays responsive.
  * @param {Uint8Array<ArrayBuffer>} packed
  * @returns {Promise<Uint8Array<ArrayBuffer>>}
  */
@@ -108,7 +107,7 @@ function unpackBeside(packed) {
     return unpacked.finally(stop);
 }
 
-/** What a worker does: it searches, a few seeds at a time, and tells how far it is. */
+/** Runs the search inside a worker, a few seeds at a time, and reports its progress. */
 function labSearch() {
     onmessage = ({ data: { module, lab, subject, from, most } }) => {
         const engine = new LabEngine(module);
@@ -131,11 +130,11 @@ function labSearch() {
 }
 
 /**
- * Searches for a run that breaks a guarantee, beside the page.
+ * Starts a worker that searches for a run that breaks a guarantee.
  * @param {LabEngine} engine
  * @param {{ lab: string, subject: string, from: number, most: number }} what
  * @param {(news: { tried?: number, found?: State, smallest?: State, none?: boolean, error?: string }) => void} tell
- * @returns {() => void} stops it
+ * @returns {() => void} a function that stops the search
  */
 function searchBeside(engine, what, tell) {
     const { worker, stop } = labWorker(`${LabEngine}\n(${labSearch})();`);

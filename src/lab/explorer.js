@@ -12,7 +12,7 @@ class LabExplorer {
         const { title, sliders } = engine.ask({ Sliders: { name: this.name } });
         /** @type {number | undefined} */
         this.frame = undefined;
-        /** How high the highest picture was. */
+        /** The height of the tallest picture so far. */
         this.highest = 0;
         this.values = Object.fromEntries(sliders.map(({ name, start }) => [name, start]));
         this.box = make("div", { class: "run-box", tabIndex: 0, role: "region", "aria-label": `Picture: ${title}` });

@@ -5,7 +5,7 @@ class LabGuess {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        /** What the reader has chosen so far. @type {string[]} */
+        /** The reader's choices so far. @type {string[]} */
         this.guess = [];
         /** The run that the guess is about. */
         this.about = "";

@@ -1,5 +1,5 @@
 // @ts-check
-// Hands on the run: a reader who chooses a packet, a node or a link gets the actions on it, at the moment that is shown.
+// Actions on a run: a reader who selects a packet, a node or a link gets buttons that act on it at the moment shown.
 
 /** @typedef {{ node: number } | { link: [number, number] } | { packet: number }} Thing */
 
@@ -34,7 +34,7 @@ class LabHands {
         if (document.activeElement?.closest(".stage")) first?.focus();
     }
 
-    /** Offers nothing any more. Whoever came here with the keyboard is back at what was chosen, or near it. */
+    /** Removes the buttons. If one had the focus, the focus returns to the selected item, or else to the play button. */
     clear() {
         const { activeElement } = document;
         const name = this.row.contains(activeElement) && this.row.dataset.of;
@@ -44,7 +44,7 @@ class LabHands {
         (thing instanceof SVGElement ? thing : this.lab.time.player).focus({ preventScroll: true });
     }
 
-    /** What a packet in flight can meet. @param {Pending} pending */
+    /** Returns the buttons for a packet in flight. @param {Pending} pending */
     fates({ id, due }) {
         const move = (/** @type {string} */ text, /** @type {unknown} */ move) => button(text, () => this.lab.do({ Move: move }));
         return [move("Deliver", { Take: id }), move("Drop", { Drop: id }), move("Double", { Duplicate: id }), move("20 ms later", { Delay: [id, due + 20e6] })];
@@ -56,7 +56,7 @@ class LabHands {
         if (is === "down") return [this.strike("Bring it back", { Recover: node })];
         if (is === "paused") return [this.strike("Let it go on", { Resume: node })];
         const others = this.lab.view.nodes.map((_, other) => other).filter((other) => other !== node);
-        // With one other node, that is its only link.
+        // With only one other node, isolating this node is the same as cutting its link.
         const apart = others.length < 2 ? []
             : others.every((other) => this.lab.actors?.[0].isCut([node, other])) ? [this.strike("Connect it again", { Heal: [[node], others] }, { Heal: [others, [node]] })]
             : [this.strike("Cut it off", { Cut: [[node], others] }, { Cut: [others, [node]] })];
@@ -69,7 +69,7 @@ class LabHands {
         return [this.lab.actors?.[0].isCut([a, b]) ? this.strike("Heal it", ...both("Heal")) : this.strike("Cut the link", ...both("Cut"))];
     }
 
-    /** A button for faults that come now: by hand at once, else at the time that is shown. @param {string} text @param {...unknown} faults */
+    /** Creates a button that injects faults: at once in "Be the network", otherwise at the time shown. @param {string} text @param {...unknown} faults */
     strike(text, ...faults) {
         const { lab } = this;
         const byHand = lab.mode === "hand" && !lab.view.state.hand?.rest;

@@ -1,7 +1,7 @@
 // @ts-check
 // "Break it": a broken variant of the algorithm, and the search for a run that shows it.
 
-/** So many seeds are tried. */
+/** The number of seeds that a search tries. */
 const LAB_SEEDS = 2000;
 
 class LabHunt {
@@ -43,7 +43,7 @@ class LabHunt {
         ];
     }
 
-    /** What was changed. @param {About["twins"][number]} mutant */
+    /** Renders the mutant's change as a diff. @param {About["twins"][number]} mutant */
     change({ file, old, new: changed }) {
         const lines = (/** @type {string} */ text, /** @type {string} */ mark, /** @type {string} */ is) =>
             text.split("\n").map((line) => make("span", { class: `lab-line-${is}` }, `${mark} ${line}\n`));
@@ -51,7 +51,7 @@ class LabHunt {
         return make("details", { class: "lab-change" }, make("summary", {}, `What was changed in ${file}`), text);
     }
 
-    /** Shows the run that is stored for this bug; else searches for one. @param {string} subject */
+    /** Shows the stored run for this mutant, or searches for a run if none is stored. @param {string} subject */
     async find(subject) {
         await labScript("known.js").catch(() => {});
         const run = globalThis.labKnown?.[subject];

@@ -3,7 +3,7 @@
 
 /** @typedef {"play" | "hand" | "break" | "compare" | "predict"} Mode */
 
-/** What a lab can do, in the order of its buttons. @type {[Mode, string][]} */
+/** The modes of a lab, in the order of their buttons. @type {[Mode, string][]} */
 const LAB_MODES = [
     ["play", "Watch"],
     ["hand", "Be the network"],
@@ -14,9 +14,9 @@ const LAB_MODES = [
 
 class Lab {
     /**
-     * Puts a lab in the place of the picture in `root`.
+     * Replaces the picture in `root` with a lab.
      * @param {HTMLElement} root @param {LabEngine} engine
-     * @param {string | null} address what the address of the page says of this lab
+     * @param {string | null} address the lab's state from the page's address
      */
     constructor(root, engine, address) {
         this.root = root;
@@ -88,7 +88,7 @@ class Lab {
     }
 
     /**
-     * Lets the engine do something, and shows what comes of it.
+     * Applies an action in the engine and shows the result.
      * @param {unknown} action
      */
     do(action) {
@@ -112,7 +112,7 @@ class Lab {
         this.keepFocus();
     }
 
-    /** Keeps those who use keys in the lab when the button that they pressed has gone, or can do no more. */
+    /** Keeps the keyboard focus in the lab when the pressed button is removed or disabled. */
     keepFocus() {
         const { activeElement } = document;
         if (!this.root.contains(activeElement) || activeElement?.matches(":disabled")) this.time.player.focus({ preventScroll: true });
@@ -137,7 +137,7 @@ class Lab {
         }
     }
 
-    /** The address of this page with what this lab shows. */
+    /** Returns the page's address with the lab's current state. */
     address() {
         return `${location.href.split("#")[0]}#lab=${this.view.address}`;
     }
@@ -162,21 +162,21 @@ class Lab {
         this.status.classList.toggle("lab-broken", broken.length > 0);
     }
 
-    /** Lights up the event with which a challenge was met, as soon as it is found. @param {string} goal */
+    /** Finds the event that solved a challenge, and highlights it. @param {string} goal */
     async light(goal) {
         const { view } = this;
         const record = await labMoment(this, goal);
-        // The reader may have gone on, or the picture may end before.
+        // The reader may have changed the run meanwhile, or the picture may end before the event.
         if (record === undefined || this.view !== view || this.root.matches(".lab-covered, .lab-two")) return;
         if (view.pending.length === 0) this.time.choose(record);
         this.picture.prove([record], "This solves the challenge.", true);
     }
 
-    /** Puts the run on the stage, and the one beside it on another. @param {View} view */
+    /** Shows the run on a stage, and the compared run, if any, on a second stage. @param {View} view */
     showStages({ stages, nodes, state, picture }) {
         const titles = stages.length > 1 ? [state.run.subject, state.beside ?? ""].map((name) => this.nameOf(name)) : [""];
         const cuts = stages.length > 1 ? [] : labCuts(picture, nodes.map(({ name }) => name));
-        // Of two runs, neither is in the hands of a reader.
+        // The reader cannot act on runs that are being compared.
         const choose = (/** @type {Thing} */ thing) => stages.length === 1 && this.hands.choose(thing);
         /** @type {LabStage[]} */
         this.actors = stages.map((stage, side) => new LabStage(stage, nodes, titles[side], choose, cuts));
@@ -187,28 +187,28 @@ class Lab {
 
     /**
      * Shows a moment on the stage.
-     * @param {number} time @param {number} [record] the record that comes next @param {boolean} [still] whether nothing moves
+     * @param {number} time @param {number} [record] the record that comes next @param {boolean} [still] whether animation is off
      */
     stageAt(time, record, still) {
-        // Two runs have their records numbered together, so that only the time tells where they are.
+        // Compared runs share one numbering of records, so only the time identifies the moment.
         const next = this.actors?.length === 1 ? record : undefined;
         this.actors?.forEach((stage) => stage.at(time, next, still));
     }
 
-    /** What an algorithm is called. @param {string} name */
+    /** Returns the display name of an algorithm or mutant. @param {string} name */
     nameOf(name) {
         const { rivals, twins, subject, title } = this.about;
         const bug = twins.find((mutant) => mutant.name === name)?.bug;
         return bug ? `Broken: ${bug}` : name === subject ? title : (rivals.find(([rival]) => rival === name)?.[1] ?? name);
     }
 
-    /** Shows another picture instead, as long as the run is not to be seen. @param {Picture | null} picture */
+    /** Hides the run behind another picture; `null` ends the hiding. @param {Picture | null} picture */
     cover(picture) {
         this.root.classList.toggle("lab-covered", picture !== null);
         if (picture) this.picture.show({ ...this.view, picture });
     }
 
-    /** Says which algorithm it is, and how it is broken if it is. */
+    /** Shows the algorithm's name and, for a mutant, its bug. */
     showTitle() {
         const { title, subject, twins } = this.about;
         const own = this.view.state.run.subject;
@@ -224,14 +224,14 @@ class Lab {
         );
     }
 
-    /** What a state is for, that an address gave. @param {State} state @returns {Mode} */
+    /** Returns the mode for a state that was loaded from an address. @param {State} state @returns {Mode} */
     modeOf({ beside, hand, run }) {
         if (beside) return "compare";
         if (hand && !hand.rest) return "hand";
         return run.subject === this.about.subject ? "play" : "break";
     }
 
-    /** Loads what breaks the algorithm, a module of its own that most readers do not need. */
+    /** Loads the mutants, which are in a separate module because most readers do not need them. */
     async loadZoo() {
         this.say("The broken algorithms are being loaded …");
         this.engine = await labEngine(`${this.root.dataset.chapter}-zoo`);
@@ -268,7 +268,7 @@ class Lab {
         if (this.picture.box.getBoundingClientRect().top < 0) this.root.scrollIntoView({ behavior: "instant" });
     }
 
-    /** Tells what a reader has to know, beside what is shown. @param {string} text */
+    /** Shows a message to the reader. @param {string} text */
     say(text) {
         fill(this.message, text);
     }
@@ -279,7 +279,7 @@ class Lab {
     }
 }
 
-/** When links are cut and healed, as the run tells it. @param {Picture} picture @param {string[]} names @returns {Cut[]} */
+/** Extracts the cuts and heals of links from the run's transcript. @param {Picture} picture @param {string[]} names @returns {Cut[]} */
 function labCuts({ words, times }, names) {
     return words.flatMap(([record, says], place) => {
         const [, from, to, how] = /: the link from (.+) to (.+) is (cut|healed)$/.exec(says) ?? [];
@@ -287,12 +287,12 @@ function labCuts({ words, times }, names) {
     });
 }
 
-/** Whether so much goes wrong in a run that nothing was guaranteed. @param {View} view */
+/** Returns whether the run has so many faults that no guarantee applies. @param {View} view */
 function labVain({ notes }) {
     return notes.some((note) => note.endsWith("nothing was guaranteed."));
 }
 
-/** What is to be said of the guarantees in one line. @param {View} view */
+/** Summarises the verdicts on the guarantees in one line. @param {View} view */
 function labJudged(view) {
     const { verdicts } = view;
     const [broken, open] = ["broken", "open"].map((wanted) => verdicts.filter(({ verdict }) => verdict === wanted));

@@ -1,9 +1,9 @@
 // @ts-check
-// Loads the labs of a page when one of them comes near.
+// Loads the labs of a page when one of them approaches the viewport.
 
 (() => {
     const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".lab[data-chapter]"))];
-    /** What each kind of box needs. @type {[string, string[]][]} */
+    /** The scripts that each kind of box needs. @type {[string, string[]][]} */
     const kinds = [
         ["chapter", ["dom", "unpack", "engine"]],
         ["lab", ["picture", "stage", "hands", "steps", "hunt", "guess", "editors", "panels", "lab"]],
@@ -18,7 +18,7 @@
     const load = (file) =>
         new Promise((resolve, reject) => {
             const script = document.createElement("script");
-            // In their order, whichever comes first.
+            // The scripts must run in order, whichever downloads first.
             script.async = false;
             script.src = `${path_to_root}lab/${file}.js`;
             script.onload = () => resolve();
@@ -31,18 +31,18 @@
     style.href = `${path_to_root}lab/lab.css`;
     document.head.append(style);
 
-    /** What the address says, and of which lab. */
+    /** The lab state in the page's address, and the name of its lab. */
     const [, address, named] = /^#lab=(([\w-]*).*)$/.exec(location.hash) ?? [];
 
-    // Another address for the same page: a link that was pasted, say.
+    // The address can change without a page load, for example when the reader pastes a link.
     addEventListener("hashchange", () => location.hash.startsWith("#lab=") && location.reload());
 
-    /** Opens whatever an element is folded away in. @param {Element} element */
+    /** Opens every `<details>` around an element. @param {Element} element */
     const unfold = (element) => {
         for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
     };
 
-    /** Gives the views of a lab the height with which it is as high as the picture whose place it takes. @param {HTMLElement} box @param {number} height */
+    /** Resizes the views so that the lab is as tall as the picture that it replaces. @param {HTMLElement} box @param {number} height */
     const fit = (box, height) => {
         box.style.minHeight = "0";
         const picture = (box.querySelector("figure.run .run-box")?.clientHeight ?? 0) + height - box.offsetHeight;
@@ -50,7 +50,7 @@
         box.style.minHeight = `${height}px`;
     };
 
-    /** Scrolls at once. On the way up, the bar at the top of the page finds its place only with a second step. @param {number} by */
+    /** Scrolls instantly. Scrolling up takes two steps, because the menu bar only moves into place on the second. @param {number} by */
     const go = (by) => {
         scrollBy({ top: by < 0 ? by + 1 : by, behavior: "instant" });
         if (by >= 0) return;
@@ -71,7 +71,7 @@
             const end = () => box.getBoundingClientRect().bottom;
             // Visible text below the lab stays where it is.
             const { top, bottom } = box.getBoundingClientRect();
-            // Whoever sees only the middle of the picture sees only the lab then, however much smaller it is.
+            // If the picture fills the window, the lab must stay in view, even if it is much shorter.
             const within = top <= -1 && bottom > innerHeight;
             const height = within ? 0 : Math.min(box.offsetHeight, Math.max(0, innerHeight - top));
             if (box.dataset.lab) box.style.minHeight = `${height}px`;
@@ -88,12 +88,12 @@
             else if (within) go(Math.min(0, end() - innerHeight));
             else if (before < 100) go(end() - before);
         } catch (error) {
-            // The picture stays.
+            // The static picture stays in place.
             console.warn("a lab cannot be started", error);
         }
     };
 
-    // An address that names no lab is told so by the first.
+    // If the address names an unknown lab, the first lab reports the error.
     const first = address === undefined
         ? null
         : (boxes.find((box) => box.dataset.lab === named) ?? boxes.find((box) => box.dataset.lab));

@@ -1,7 +1,7 @@
 // @ts-check
 // The panels around the picture of a lab.
 
-/** So many controls matter most, and are always there. */
+/** The number of main controls, which are always visible. */
 const LAB_FIRST = 2;
 
 class LabPanels {
@@ -95,7 +95,7 @@ class LabPanels {
         const { pending, state } = view;
         const { lab } = this;
         const shown = pending.filter(({ quiet }) => !quiet || state.everything);
-        // Items are marked by their places. When an event has happened, the keyboard focus moves on to the next one.
+        // Items are keyed by position, so that the keyboard focus moves to the next event once one has happened.
         const items = shown.map((event, place) => {
             const { id, due, record } = event;
             const happen = () => (record === null ? void lab.do({ Move: { Take: id } }) : lab.hands.choose({ packet: record }));
@@ -140,8 +140,8 @@ class LabPanels {
     }
 
     /**
-     * Shows an event: its node before and after, and what could have led to it. Without one, the logs as they are in the end,
-     * where there are any: who is the network wants to know who leads.
+     * Shows an event: its node's state before and after, and its causal past. Without an event, shows the latest logs, if any,
+     * because a reader who plays the network needs to know the leader.
      * @param {number | null} record
      */
     look(record) {
@@ -166,7 +166,7 @@ class LabPanels {
         }
     }
 
-    /** The state of a node, with what changed. @param {Detail["lines"]} lines */
+    /** Renders a node's state with its changes marked. @param {Detail["lines"]} lines */
     state(lines) {
         const marks = { same: " ", gone: "−", new: "+" };
         const code = lines.map(({ text, is }) => make("span", { class: `lab-line-${is}` }, `${marks[is]} ${text}\n`));
@@ -174,7 +174,7 @@ class LabPanels {
     }
 
     /**
-     * What the network can do with a packet that is chosen: the same as to draw its arrow, or to lose it.
+     * Creates the buttons for a selected packet, which drop it or move its arrival as dragging its arrow does.
      * @param {number} record @param {NonNullable<Detail["packet"]>} packet
      */
     packet(record, { sent, arrives }) {
@@ -239,7 +239,7 @@ class LabPanels {
                 await navigator.clipboard.writeText(text);
                 fill(told, "Copied.");
             } catch {
-                // Where a page may not copy, a reader can.
+                // If the page cannot use the clipboard, the reader can copy the text by hand.
                 fill(told, text);
             }
         };
@@ -262,13 +262,13 @@ class LabPanels {
     }
 }
 
-/** What can happen next: a packet with the message in it, as on the stage. @param {View} view @param {Pending} event */
+/** Describes a pending event. A packet is described by its message, as on the stage. @param {View} view @param {Pending} event */
 function labPending({ nodes, stages }, { record, says }) {
     const trip = stages[0].trips.find((trip) => trip.record === record);
     return trip ? `${nodes[trip.from].name} → ${nodes[trip.to].name}: ${trip.says}` : labFault(says);
 }
 
-/** A fault that is due, in words: `Cut([A], [C])` as "the link from A to C is cut". Other events say it themselves. @param {string} says */
+/** Describes a pending fault: `Cut([A], [C])` becomes "the link from A to C is cut". Other events keep their text. @param {string} says */
 function labFault(says) {
     const [, fault, ends] = /^(Cut|Heal|Crash|Recover|Pause|Resume)\((.*)\)$/.exec(says) ?? [];
     if (!fault) return says;
@@ -278,7 +278,7 @@ function labFault(says) {
     return `the link from ${from} to ${to} is ${fault === "Cut" ? "cut" : "healed"}`;
 }
 
-/** What is written for a value of a control. @param {string} value */
+/** Formats the value of a control for display. @param {string} value */
 function labValue(value) {
     const range = /^(\d+)([a-z]+)\.\.(\d+)([a-z]+)$/.exec(value);
     const says = range ? `${range[1]}${range[2] === range[4] ? "" : range[2]} to ${range[3]}${range[4]}` : value;
@@ -292,26 +292,26 @@ function labName(name) {
 }
 
 /**
- * The event with which a goal is reached: the last one of the shortest beginning of the run that reaches it.
+ * Finds the event that reaches a goal: the last event of the shortest prefix of the run that reaches it.
  * @param {Lab} lab @param {string} goal @returns {Promise<number | undefined>} its record, if the picture has it
  */
 async function labMoment({ engine, prefix, view }, goal) {
     const { beside, hand, ...state } = view.state;
     const last = view.picture.words.at(-1)?.[0] ?? 0;
-    // What was typed is no row of events.
+    // A run made by typing cannot be replayed event by event.
     if (state.typed) return undefined;
     if (hand && !hand.rest) return last;
     const { moves = [] } = hand ?? {};
-    /** The last record of a beginning, if it reaches the goal. @param {number} events */
+    /** Returns the last record of a prefix of the run, if the prefix reaches the goal. @param {number} events */
     const reaching = async (events) => {
-        // Between two questions, the reader goes on.
+        // Yields between queries, so that the page stays responsive.
         await new Promise((resolve) => setTimeout(resolve));
         const begun = hand ? { after: hand.after, moves: [...moves, ...Array(events).fill("Next")] } : { after: events };
         /** @type {View} */
         const { reached, picture } = engine.ask({ Show: { state: { ...state, hand: begun }, prefix } });
         return reached.includes(goal) ? picture.words.at(-1)?.[0] : undefined;
     };
-    // Each event has a record at least. A run by hand has room for 2,000 moves.
+    // Each event has at least one record. A manual run is limited to 2,000 moves.
     let [few, many] = [1, Math.min(last + 1, 1_990 - moves.length)];
     let found = await reaching(many);
     while (found !== undefined && few < many) {
@@ -323,7 +323,7 @@ async function labMoment({ engine, prefix, view }, goal) {
     return found;
 }
 
-/** Goals that were reached, as this browser remembers. @param {string} lab @returns {string[]} */
+/** Returns the reached goals that this browser has stored. @param {string} lab @returns {string[]} */
 function labReached(lab) {
     try {
         const names = JSON.parse(localStorage.getItem(`lab-${lab}`) ?? "[]");
@@ -338,6 +338,6 @@ function labRemember(lab, names) {
     try {
         localStorage.setItem(`lab-${lab}`, JSON.stringify(names));
     } catch {
-        // A browser that keeps nothing forgets them.
+        // Without browser storage, the goals are not saved.
     }
 }

@@ -2,14 +2,14 @@
 // The picture of a run: which event is chosen, and arrows that can be dragged.
 
 /**
- * @typedef {object} Hands what a reader does with the picture
+ * @typedef {object} Hands callbacks for the reader's actions on the picture
  * @property {(record: number) => void} choose
  * @property {(record: number, at: number) => void} arrive a packet is to arrive at another time
  * @property {(record: number) => void} take a packet that is still in flight was chosen
  * @property {(thing: Thing, at: number) => void} strike a node or a link was chosen at that time
  */
 
-/** So much of the column of times at the left of a picture is left out on a phone at most. */
+/** The maximum width cropped from the time column at the left of a picture on a phone. */
 const LAB_TIMES = 42;
 
 class LabPicture {
@@ -31,9 +31,9 @@ class LabPicture {
         this.heights = [];
         /** The picture. @type {Element | undefined} */
         this.drawn = undefined;
-        /** Makes what is drawn easier to hit, and to drag, if that is still to be done. @type {(() => void) | undefined} */
+        /** The deferred step, if any, that makes the drawn parts easier to click and drag. @type {(() => void) | undefined} */
         this.equip = undefined;
-        /** What is still to be drawn, each with its place. @type {[number, string][]} */
+        /** The parts not yet drawn, each with its index. @type {[number, string][]} */
         this.far = [];
         /** The last record of each arrow, by its first. @type {Map<string, string>} */
         this.ends = new Map();
@@ -42,29 +42,29 @@ class LabPicture {
         /** Whether some parts of the picture look different from the others. */
         this.marked = false;
         this.proven = false;
-        /** What can be seen of the picture: the top, the width and the height. */
+        /** The visible area of the picture. */
         this.seen = { top: 0, width: Infinity, height: Infinity };
         this.box.addEventListener("scroll", () => {
             this.seen.top = this.box.scrollTop;
             this.offer();
         });
         new ResizeObserver(([{ contentRect: { width, height } }]) => Object.assign(this.seen, { width, height })).observe(this.box);
-        /** What happened, by record. @type {Map<number, string>} */
+        /** The description of each record. @type {Map<number, string>} */
         this.words = new Map();
     }
 
     /** @param {View} view */
     show({ picture, pending, stages, state }) {
         const whole = Number(/ width="(\d+)"/.exec(picture.svg)?.[1]);
-        // On a phone, there is no room for the times: they are told with the events.
+        // A phone has no room for the time column; the events' descriptions include the times.
         const phone = matchMedia("(max-width: 30rem)").matches;
         const beside = (/** @type {string} */ side) => [...picture.svg.matchAll(/<text class="(?!run-time)\S+ (run-\w+)"[^>]* x="(\d+)"[^>]*>([^<]*)/g)]
             .filter(([, way]) => way === side).map(([, , x, text]) => [Number(x), 10 * text.length]);
         const starts = beside("run-end").map(([x, long]) => x - long);
         const left = phone && picture.svg.includes("run-time run-end") ? Math.min(LAB_TIMES, ...starts) : 0;
-        // Letters are larger there, so that notes at the right end later.
+        // Letters are larger on a phone, so notes at the right need more width.
         const width = (phone ? Math.max(whole, ...beside("run-start").map(([x, long]) => x + long)) : whole) - left;
-        // As on the stage, packets that only keep things going say what they are when a pointer comes to them.
+        // As on the stage, housekeeping packets show their labels only on hover.
         const svg = state.everything ? picture.svg : picture.svg.replace(/<text class="run-packet run-faint".*\n/g, "");
         const [near, far] = this.divide(svg, width);
         const drawn = labSvg(near);
@@ -82,14 +82,12 @@ class LabPicture {
             if (stages.length === 1) this.bands(drawn);
             if (pending.length === 0 && !labDragged() && !this.box.closest(".lab-covered")) this.invite(drawn);
         };
-        // As wide as its place, as long as that leaves the text readable.
-        // On a phone, letters are ten pixels high, or nearly so.
+        // The picture shrinks to fit its box as long as its text stays readable. On a phone, letters are about ten pixels high.
         const letters = Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
         drawn.setAttribute("style", `width: min(${width}px, max(100%, ${(phone ? 0.49 : 0.66) * width}px)); --lab-text: ${letters}px`);
         fill(this.box, this.namesOf(drawn), drawn);
         this.drawn = drawn;
-        // After the frame that shows what can be seen: what a reader can take hold of, the rest of the picture, and whether there
-        // is more of it than its box holds.
+        // The drag handles, the rest of the picture and the scroll button wait until the visible part has been painted.
         requestAnimationFrame(() => requestAnimationFrame(() => {
             if (this.drawn !== drawn) return;
             this.finish();
@@ -98,8 +96,8 @@ class LabPicture {
     }
 
     /**
-     * Divides the text of a picture: the part that can be seen, and what is below it, each with the number of parts before it.
-     * That is most of a picture, and of the time that a browser takes for it.
+     * Splits an SVG text into the visible part and the parts below it, each with its index. The parts below make up most of a
+     * picture and of its rendering time.
      * @param {string} svg @param {number} width @returns {[string, [number, string][]]}
      */
     divide(svg, width) {
@@ -108,7 +106,7 @@ class LabPicture {
         const parts = svg.match(/<g [^]*?<\/g>\n|.+\n/g) ?? [];
         this.ends = new Map([...svg.matchAll(/<g [^>]*data-index="(\d+)" data-end="(\d+)"/g)].map(([, record, end]) => [record, end]));
         const isNear = parts.map((part) => !(labTop(part) > end));
-        // The first is the picture's own tag.
+        // The first part is the `<svg>` tag itself.
         const far = parts.flatMap((part, place) => (isNear[place] ? [] : [/** @type {[number, string]} */ ([place - 1, part])]));
         return [parts.filter((_, place) => isNear[place]).join(""), far];
     }
@@ -123,7 +121,7 @@ class LabPicture {
             const tip = head && /^M(-?[\d.]+) (-?[\d.]+)/.exec(head);
             if (tip) this.grip(arrow, record, Number(tip[1]), Number(tip[2]));
         }
-        // The label of an arrow goes with it.
+        // A label ends at the same record as its arrow.
         for (const label of drawn.querySelectorAll("text.run-packet")) {
             const end = this.ends.get(label.getAttribute("data-index") ?? "");
             if (end) label.setAttribute("data-end", end);
@@ -143,7 +141,7 @@ class LabPicture {
         if (this.further.textContent !== says) fill(this.further, says);
     }
 
-    /** Shows what comes later, and after the end the start. */
+    /** Scrolls further down, or from the end back to the start. */
     turn() {
         const { scrollTop, scrollHeight, clientHeight } = this.box;
         const top = scrollHeight - scrollTop - clientHeight > 8 ? scrollTop + 0.8 * clientHeight : 0;
@@ -151,7 +149,7 @@ class LabPicture {
         this.box.scrollTo({ top, behavior: still ? "instant" : "smooth" });
     }
 
-    /** Draws all that was left out, where it belongs. */
+    /** Draws the deferred parts in their original positions. */
     finish() {
         const { drawn, equip, far } = this;
         this.equip = undefined;
@@ -161,7 +159,7 @@ class LabPicture {
         const late = labSvg(`<svg>${far.map(([, part]) => part).join("")}</svg>`);
         this.prepare(late);
         const [parts, all] = [[...late.children], [...drawn.children].filter((part) => !part.matches(".lab-band, .lab-invites"))];
-        /** Parts that stand side by side come at once. @type {Element[]} */
+        /** Adjacent parts, which are inserted together. @type {Element[]} */
         let row = [];
         far.forEach(([place], number) => {
             row.push(parts[number]);
@@ -174,7 +172,7 @@ class LabPicture {
         this.uncross(drawn);
     }
 
-    /** Leaves out the line of a cut between nodes that are no neighbours: it would seem to cut others. What is written there says enough. @param {Element} drawn */
+    /** Removes the line of a cut between non-adjacent nodes, because it would seem to cut other links. Its label is enough. @param {Element} drawn */
     uncross(drawn) {
         const names = [...drawn.querySelectorAll(".run-name")].map(({ textContent }) => textContent);
         for (const line of drawn.querySelectorAll(".run-cut")) {
@@ -197,7 +195,7 @@ class LabPicture {
         drawn.prepend(...links, ...nodes);
     }
 
-    /** Says once that arrows can be dragged, at a head with room below it. @param {Element} drawn */
+    /** Shows one hint that arrows can be dragged, at an arrowhead with room below it. @param {Element} drawn */
     invite(drawn) {
         const ways = [...drawn.querySelectorAll("g:has(> .lab-grip)")].map((arrow) => {
             const start = /^M(-?[\d.]+) (-?[\d.]+)/.exec(arrow.querySelector(".run-way")?.getAttribute("d") ?? "") ?? [];
@@ -211,7 +209,7 @@ class LabPicture {
         drawn.append(draw("text", { class: "lab-invites", x: free[2] - 12, y: free[3] + 18, style: "text-anchor: end" }, "↕ drag me"));
     }
 
-    /** The names of the nodes, which stay in sight when the picture scrolls. @param {Element} drawn */
+    /** Creates a header with the nodes' names, which stays visible when the picture scrolls. @param {Element} drawn */
     namesOf(drawn) {
         const [width, height] = [drawn.getAttribute("width") ?? "", "30"];
         const head = /** @type {Element} */ (drawn.cloneNode());
@@ -228,7 +226,7 @@ class LabPicture {
         if (titles.length > 1) this.box.prepend(make("div", { class: "lab-titles" }, ...titles.map((title) => make("strong", {}, title))));
     }
 
-    /** Gives a part a tooltip when a pointer comes to it: all at once, they would be a third of the picture. @param {Element} target */
+    /** Adds a tooltip to a part on hover. Created up front, tooltips would make up a third of the picture. @param {Element} target */
     explain(target) {
         const part = target.closest("[data-index]");
         const words = this.words.get(Number(part?.getAttribute("data-index")));
@@ -254,7 +252,7 @@ class LabPicture {
     }
 
     /**
-     * Lets an arrow be drawn to another time by its head.
+     * Adds a handle for dragging an arrowhead to another time.
      * @param {Element} arrow @param {number} record @param {number} x @param {number} y
      */
     grip(arrow, record, x, y) {
@@ -293,13 +291,13 @@ class LabPicture {
         arrow.append(grip);
     }
 
-    /** Where in the picture a pointer is. @param {MouseEvent} event @param {SVGGraphicsElement} inside */
+    /** Returns the pointer's y coordinate in the picture. @param {MouseEvent} event @param {SVGGraphicsElement} inside */
     heightOf({ clientX, clientY }, inside) {
         const matrix = inside.getScreenCTM()?.inverse();
         return new DOMPoint(clientX, clientY).matrixTransform(matrix).y;
     }
 
-    /** The time at a height, between the events above and below it. @param {number} height */
+    /** Interpolates the time at a y coordinate from the events above and below it. @param {number} height */
     timeAt(height) {
         const below = this.heights.findIndex(([y]) => y > height);
         const last = this.heights.at(-1) ?? [0, 0];
@@ -327,7 +325,7 @@ class LabPicture {
     }
 
     /**
-     * Shows an event with what happened before it: in time, or as far as it could have led to it.
+     * Highlights an event and its past: the causal past if given, otherwise all earlier events.
      * @param {number | null} chosen @param {number[]} [past]
      */
     mark(chosen, past) {
@@ -358,7 +356,7 @@ class LabPicture {
     }
 
     /**
-     * Shows which events prove something, and says at the last of them what.
+     * Highlights the events that prove a verdict, and shows `says` at the last of them.
      * @param {number[]} records @param {string} [says] @param {boolean} [good] whether they solve a challenge, and break nothing
      */
     prove(records, says, good = false) {
@@ -376,34 +374,33 @@ class LabPicture {
         }
         if (!says) return;
         parts.sort((a, b) => this.lastOf(a) - this.lastOf(b));
-        // What is not drawn is told at the event before it, and what never happens at the end.
+        // The note for an undrawn event goes at the preceding event; the note for an event that never happens goes at the end.
         const latest = Math.max(...records);
         const last = parts.findLast((part) => part.matches(".lab-proof, .lab-solved"))
             ?? parts.findLast((part) => records.length === 0 || this.lastOf(part) <= latest);
         if (!last) return;
         const [event, box, drawn] = [last, this.box, this.box.lastElementChild ?? last].map((part) => part.getBoundingClientRect());
         const note = make("p", { class: `lab-culprit${good ? " lab-good" : ""}` }, `${good ? "✓" : "✗"} ${says}`);
-        // Below a small picture nothing is hidden by it.
+        // If the picture is small, the note goes below it, where it hides nothing.
         const above = drawn.bottom + 60 < box.bottom ? drawn.bottom : event.bottom + 6;
         note.style.top = `${above - box.top + this.box.scrollTop}px`;
         this.box.append(note);
         this.reveal(last);
     }
 
-    /** The last record that a part of the picture stands for. @param {Element} part */
+    /** Returns the last record that a part of the picture stands for. @param {Element} part */
     lastOf(part) {
         return Number(part.getAttribute("data-end") ?? part.getAttribute("data-index"));
     }
 }
 
-/** Where a part of a picture begins, from the top. @param {string} part */
+/** Returns the y coordinate at which a part of a picture begins. @param {string} part */
 function labTop(part) {
     return Number((/ d="M-?[\d.]+ (-?[\d.]+)/.exec(part) ?? / (-?[\d.]+)\)"/.exec(part) ?? / y="(-?[\d.]+)"/.exec(part))?.[1]);
 }
 
 /**
- * The room of a text in the picture: left, right, top and bottom. As it is when the letters are of usual width: to measure them
- * would lay the picture out at once.
+ * Estimates the bounds of a text (left, right, top, bottom) from the usual letter width, because measuring would force a layout.
  * @param {Element} text
  */
 function labRoom(text) {
@@ -419,7 +416,7 @@ function labRoom(text) {
     return [middle - half, middle + half, y - 12, y + 4];
 }
 
-/** Whether a reader has dragged an arrow before, as this browser remembers. @param {boolean} [now] that it happens now */
+/** Returns whether the reader has ever dragged an arrow in this browser. @param {boolean} [now] whether to record a drag */
 function labDragged(now = false) {
     try {
         if (now) localStorage.setItem("lab-dragged", "yes");

@@ -4,9 +4,9 @@
 /** @typedef {{ client: number, value: number, writes: boolean, from: number, to: number }} Block */
 /** @typedef {{ linearizable: boolean, order: [number, number][], misfit: number | null }} Judgement */
 
-/** The moments that a box can begin and end at. */
+/** The length of the time axis, in steps. */
 const LAB_MOMENTS = 40;
-/** The operations at first: a get that returns an old value, after one that returned the new. */
+/** The initial operations: a get that returns the old value after another get returned the new one. */
 const LAB_BLOCKS = [
     { client: 0, value: 1, writes: true, from: 4, to: 30 },
     { client: 1, value: 1, writes: false, from: 8, to: 14 },
@@ -45,7 +45,7 @@ class LabPuzzle {
         this.draw();
     }
 
-    /** Adds an operation of a client that is free at the end. @param {boolean} writes */
+    /** Appends an operation to the client that finishes first. @param {boolean} writes */
     add(writes) {
         const last = (/** @type {number} */ client) =>
             Math.max(0, ...this.blocks.filter((block) => block.client === client).map(({ to }) => to));
@@ -105,7 +105,7 @@ class LabPuzzle {
     }
 
     /**
-     * Moves both ends of a box as far as its client lets it: who does one thing does no other.
+     * Moves the ends of a box, provided that it still fits: a client's operations must not overlap.
      * @param {Block} block @param {Block} before @param {number} from @param {number} to
      */
     move(block, before, from, to) {
@@ -126,7 +126,7 @@ class LabPuzzle {
         this.draw();
     }
 
-    /** Another value for an operation: up to one more than there is. @param {Block} block */
+    /** Cycles an operation's value, up to one more than the greatest value in use. @param {Block} block */
     other(block) {
         const most = Math.max(...this.blocks.map(({ value }) => value));
         block.value = (block.value + 1) % (most + 2);

@@ -1,13 +1,13 @@
 // @ts-check
 // The stage of a lab: nodes in a circle, the packets between them, and the state of each node, at one moment of the run.
 
-/** Where nodes and packets are drawn, in units of the stage. */
+/** The stage's width and a node's radius, in SVG units. */
 const LAB_STAGE = { width: 400, node: 21 };
-/** So long a lost packet is seen, in nanoseconds: about as long as others are on their way. */
+/** The time for which a lost packet is shown, in nanoseconds: about as long as other packets are in flight. */
 const LAB_WAY = 10e6;
 
 /**
- * Makes an element of a picture.
+ * Creates an SVG element.
  * @param {string} tag @param {Record<string, string | number>} [attributes] @param {...(Node | string)} children
  */
 function draw(tag, attributes = {}, ...children) {
@@ -34,9 +34,9 @@ class LabStage {
         /** @type {Map<Trip, Element>} */
         this.flying = new Map();
         this.packets = draw("g");
-        /** The links, each with how it is drawn. @type {[[number, number], Element][]} */
+        /** The links, each with its SVG element. @type {[[number, number], Element][]} */
         this.ways = [];
-        /** The circle of each node, which readers can choose; what is known of the node stands below it. */
+        /** The selectable circle of each node. The node's state is shown below it. */
         this.circles = nodes.map(() => draw("circle", { r: LAB_STAGE.node }));
         this.texts = nodes.map(() => draw("g"));
         this.nodes = nodes.map(({ name }, node) => {
@@ -50,7 +50,7 @@ class LabStage {
                 ...this.links(), ...this.nodes, this.packets));
     }
 
-    /** Two nodes face each other; more stand in a circle, the first at the top. @param {number} node */
+    /** Returns a node's position. Two nodes face each other; more form a circle, with the first at the top. @param {number} node */
     placeOf(node) {
         const many = this.names.length;
         const angle = (2 * Math.PI * node) / many - (many === 2 ? Math.PI : Math.PI / 2);
@@ -80,13 +80,13 @@ class LabStage {
         return part;
     }
 
-    /** Whether a link is cut at the moment that is shown, one way at least. @param {[number, number]} link */
+    /** Returns whether a link is cut in at least one direction at the moment shown. @param {[number, number]} link */
     isCut([a, b]) {
         const last = [[a, b], [b, a]].map(([from, to]) => this.past?.findLast((cut) => cut.from === from && cut.to === to));
         return last.some((cut) => cut?.cut);
     }
 
-    /** How a node is at the moment that is shown. @param {number} node */
+    /** Returns whether a node is up, down or paused at the moment shown. @param {number} node */
     stateOf(node) {
         return this.states?.[node]?.is;
     }
@@ -94,8 +94,8 @@ class LabStage {
     /**
      * Shows a moment of the run.
      * @param {number} time
-     * @param {number} [record] of what happens at that time, only what comes before this record
-     * @param {boolean} [still] whether nothing moves, so that packets stand where they can be read
+     * @param {number} [record] at that time, only events before this record are shown
+     * @param {boolean} [still] whether animation is off, so that packets rest where they can be read
      */
     at(time, record = Infinity, still = false) {
         const known = this.stage.scenes.filter((scene) => scene.at <= time && scene.record < record);
@@ -116,7 +116,7 @@ class LabStage {
         for (const trip of now) this.showTrip(trip, time, still);
     }
 
-    /** Packets of which nobody knows when they arrive wait on their way, one behind the other. @param {Trip[]} open */
+    /** Lines up packets without an arrival time along their links. @param {Trip[]} open */
     spread(open) {
         for (const trip of open) {
             const queue = open.filter(({ from, to }) => from === trip.from && to === trip.to);
@@ -141,7 +141,7 @@ class LabStage {
         const gone = lost && (still || past >= stops);
         element.classList.toggle("stage-lost", gone);
         const whole = gone || trip.ends === null ? stops : still ? 0.2 + 0.7 * past : past;
-        // One way is beside the other; and a packet leaves the edge of its node.
+        // The two directions run side by side, and a packet starts at the edge of its node.
         const [x, y] = [to[0] - from[0], to[1] - from[1]];
         const length = Math.hypot(x, y);
         const along = (LAB_STAGE.node + whole * (length - 2 * LAB_STAGE.node)) / length;
@@ -153,7 +153,7 @@ class LabStage {
     showNode({ node, is, role, term, has, committed, waits, doubts = [] }) {
         this.circles[node].setAttribute("class", `stage-${role ?? (doubts.length > 0 ? "doubt" : "plain")} stage-${is}`);
         refill(this.texts[node], [is, role, term, has, committed, waits, doubts], () => {
-            // Names of messages stand in a row, in their order; sentences one below the other.
+            // Message names share one line, in order; sentences get a line each.
             const told = has.some((word) => word.includes(" ")) ? has.slice(-3) : [has.join(" ")];
             const lines = [
                 [role, term !== null && `term ${term}`].filter(Boolean).join(", "),
@@ -171,7 +171,7 @@ class LabStage {
     }
 }
 
-/** The state of a node, in sentences. @param {string} name @param {Scene} scene */
+/** Describes the state of a node in sentences. @param {string} name @param {Scene} scene */
 function labState(name, { is, role, term, has, committed, waits, doubts = [] }) {
     if (is === "down") return `${name} is down.`;
     const list = (/** @type {string[]} */ words) => words.join(", ");

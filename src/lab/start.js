@@ -1,7 +1,7 @@
 // @ts-check
-// The first screen of the notebook: a run that plays once by itself, and then is in the hands of the reader.
+// The first screen of the notebook: a run that plays once by itself, and that the reader then controls.
 
-/** The packets of a run, in letters: `-` arrives, `x` is lost. The first one that is shown loses the answer. */
+/** The fates of the packets in the initial run, which loses the reply: `-` arrives, `x` is lost. */
 const START_FATES = "-x--";
 
 class LabStart {
@@ -18,7 +18,7 @@ class LabStart {
         this.player = part("button");
         /** @type {HTMLInputElement} */
         this.memory = part("input");
-        /** What is shown: its packets, its run, and how far it is. */
+        /** The current run: its packets' fates, its data, and its playback time. */
         this.fates = "";
         /** @type {StartRun} */
         this.run = this.runs.plain[START_FATES];
@@ -33,28 +33,28 @@ class LabStart {
         this.tell("");
     }
 
-    /** The run in which these packets get lost, and no later one. @param {string} fates */
+    /** Returns the run in which these packets get lost, and no later one. @param {string} fates */
     find(fates) {
         const lost = fates.slice(0, fates.lastIndexOf("x") + 1);
         const runs = Object.entries(this.runs[this.memory.checked ? "once" : "plain"]);
         return runs.find(([name]) => name.startsWith(lost) && !name.includes("x", lost.length));
     }
 
-    /** Puts a run on the stage; its clock goes on. False if there is none. @param {string} fates */
+    /** Puts a run on the stage without resetting the clock. Returns false if there is no such run. @param {string} fates */
     show(fates) {
         const found = this.find(fates);
         if (!found) return false;
         [this.fates, this.run] = found;
         const names = ["shop", "payments"].map((name) => ({ name, is: /** @type {const} */ ("up"), cut: [] }));
         this.stage = new LabStage(this.run.stage, names, "", (thing) => "packet" in thing && this.lose(thing.packet));
-        // As much of the stage as two nodes need.
+        // Crops the stage to the area that two nodes need.
         this.stage.element.querySelector("svg")?.setAttribute("viewBox", "18 24 364 112");
         fill(this.place, this.stage.element);
         this.stage.at(0);
         return true;
     }
 
-    /** A reader loses a packet on its way. @param {number} record */
+    /** Drops the packet in flight that the reader selected. @param {number} record */
     lose(record) {
         const { trips } = this.run.stage;
         const packet = trips.findIndex((trip) => trip.record === record);
@@ -77,7 +77,7 @@ class LabStart {
         let before = performance.now();
         const move = (/** @type {number} */ now) => {
             const [run, time] = [this.run, this.time];
-            // A window that was hidden goes on where it was.
+            // The step is capped, so that a hidden window resumes where it stopped.
             const next = time + Math.min(50, now - before) * startPace(run, time);
             before = now;
             this.time = next;
@@ -105,14 +105,14 @@ class LabStart {
     }
 }
 
-/** The end of a run: a little later than what happens last. @param {StartRun} run */
+/** Returns the end time of a run, shortly after its last event. @param {StartRun} run */
 function startEnd({ stage: { trips }, told }) {
     const ends = trips.map(({ leaves, ends, lost }) => (lost ? leaves + LAB_WAY : (ends ?? leaves)));
     return Math.max(...ends, ...told.map(([at]) => at)) + 2e6;
 }
 
 /**
- * How many nanoseconds of the run pass in a millisecond: packets are slow enough for a finger, and waiting is short.
+ * Returns the playback speed in simulated nanoseconds per millisecond: slow enough to tap a packet, faster during waits.
  * @param {StartRun} run @param {number} time
  */
 function startPace({ stage: { trips } }, time) {

@@ -5,7 +5,7 @@ class LabTime {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        /** The record that is chosen. @type {number | null} */
+        /** The selected record. @type {number | null} */
         this.chosen = null;
         /** @type {[number, string][]} */
         this.words = [];
@@ -39,7 +39,7 @@ class LabTime {
         this.go(this.words.length);
     }
 
-    /** Chooses the event at a place of the slider; its end means all. @param {number} place */
+    /** Selects the event at a slider position. The last position shows the whole run. @param {number} place */
     go(place) {
         this.pause();
         this.stand(place);
@@ -48,19 +48,19 @@ class LabTime {
         this.later = setTimeout(() => this.lab.panels.look(this.chosen), this.chosen === null ? 0 : 80);
     }
 
-    /** Stands at the last event before that time. @param {number} time */
+    /** Moves to the last event at or before `time`. @param {number} time */
     reach(time) {
         this.pause();
         clearTimeout(this.later);
         this.stand(this.times.findLastIndex((at) => at <= time));
     }
 
-    /** The time that is shown; at the end, that of the last event. */
+    /** Returns the time that is shown; at the end, that of the last event. */
     now() {
         return this.times[Math.min(this.slider.valueAsNumber, this.times.length - 1)] ?? 0;
     }
 
-    /** Shows the event at a place in all views. @param {number} place */
+    /** Shows the event at a slider position in all views. @param {number} place */
     stand(place) {
         this.lab.hands.clear();
         const { words, slider, lab } = this;
@@ -79,7 +79,7 @@ class LabTime {
     }
 
     play() {
-        // A lesson that was read to its end starts again.
+        // A run that has played to its end starts again.
         if (this.slider.valueAsNumber >= this.words.length - 1) this.stand(0);
         fill(this.player, "❚❚ Pause");
         const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -114,7 +114,7 @@ class LabTime {
     }
 }
 
-/** How long a stretch of simulated time takes to play, in milliseconds: quiet ones are passed quickly. @param {number} nanoseconds */
+/** Returns the playback time of a simulated interval, in milliseconds. Long quiet intervals are shortened. @param {number} nanoseconds */
 function labPace(nanoseconds) {
     return Math.min(900, 120 + nanoseconds / 1e6 * 45);
 }

@@ -3,16 +3,16 @@
 // only within 32 kB, and the modules would be a third larger.
 
 /**
- * Unpacks what `xz --format=lzma --lzma1=lc=3,lp=0,pb=0` has packed, if its size is written down in it. The function is
- * also the source of a worker, so it uses nothing from around it.
+ * Unpacks the output of `xz --format=lzma --lzma1=lc=3,lp=0,pb=0`, whose header must contain the unpacked size. The function is
+ * also the source of a worker, so it must be self-contained.
  * @param {Uint8Array<ArrayBuffer>} packed
  */
 function labUnpack(packed) {
     // Offsets of the probabilities for each decision: whether bytes are copied, from which distance and how many, and the value
-// of a new byte.
+    // of a new byte.
     const [COPY, KNOWN, SECOND, THIRD, FOURTH, LONG] = [0, 12, 24, 36, 48, 60];
     const [LENGTH, KNOWN_LENGTH, SLOT, DISTANCE, LOW, BYTE] = [72, 346, 620, 876, 1004, 1020];
-    /** How likely each decision is a 0, in parts of 2048: as often as it was so far. */
+    /** The probability that each decision is 0, in units of 1/2048, adapted to the data so far. */
     const chances = new Uint16Array(BYTE + 8 * 768).fill(1024);
     const head = new DataView(packed.buffer, packed.byteOffset);
     const bytes = new Uint8Array(head.getUint32(5, true));
@@ -33,13 +33,13 @@ function labUnpack(packed) {
         widen();
         return is;
     };
-    /** A number of so many bits, the highest first. @param {number} place @param {number} bits */
+    /** Decodes a number of `bits` bits, highest bit first. @param {number} place @param {number} bits */
     const number = (place, bits) => {
         let tree = 1;
         while (tree < 1 << bits) tree = (tree << 1) | decide(place + tree);
         return tree - (1 << bits);
     };
-    /** A number of so many bits, the lowest first. @param {number} place @param {number} bits */
+    /** Decodes a number of `bits` bits, lowest bit first. @param {number} place @param {number} bits */
     const reversed = (place, bits) => {
         let [tree, value] = [1, 0];
         for (let i = 0; i < bits; i += 1) {
@@ -53,7 +53,7 @@ function labUnpack(packed) {
         if (!decide(place)) return 2 + number(place + 2, 3);
         return decide(place + 1) ? 18 + number(place + 18, 8) : 10 + number(place + 10, 3);
     };
-    /** How far back bytes are copied from that are so many. @param {number} count */
+    /** Decodes the distance for a copy of `count` bytes. @param {number} count */
     const distance = (count) => {
         const slot = number(SLOT + 64 * Math.min(count - 2, 3), 6);
         if (slot < 4) return slot;
@@ -77,7 +77,7 @@ function labUnpack(packed) {
         if (!decide(COPY + state)) {
             const place = BYTE + 768 * ((bytes[to - 1] ?? 0) >> 5);
             let byte = 1;
-            // After a copy, the byte is another than the one that would have been next; it is alike up to some bit.
+            // After a copy, the new byte differs from the next byte of the source, but may share its leading bits.
             for (let other = bytes[to - a - 1] << 1; state > 6 && byte < 256; other <<= 1) {
                 const bit = decide(place + 256 + (other & 256) + byte);
                 byte = (byte << 1) | bit;

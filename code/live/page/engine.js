@@ -1,8 +1,8 @@
 // @ts-check
-// The engine of a builder's own lab: a program on this machine, in the place of the notebook's WebAssembly. It answers the same
-// questions. The server sends this after `src/lab/engine.js`.
+// The engine of a builder's own lab: a local program that answers the same queries as the notebook's WebAssembly. The server
+// sends this script after `src/lab/engine.js`.
 
-/** Asks the program. @param {unknown} question @param {boolean} waits whether the page waits for the answer */
+/** Prepares a request to the program. @param {unknown} question @param {boolean} waits whether the page waits for the answer */
 function ownRequest(question, waits) {
     const request = new XMLHttpRequest();
     request.open("POST", "ask", !waits);
@@ -11,7 +11,7 @@ function ownRequest(question, waits) {
     return { request, send: () => request.send(JSON.stringify(question)) };
 }
 
-/** What the program answered. Throws what it has to say against the question. @param {XMLHttpRequest} request */
+/** Returns the program's answer, or throws its error. @param {XMLHttpRequest} request */
 function ownAnswer({ status, responseText }) {
     if (status === 0) throw new Error("The program has ended. Start it again with `cargo run`.");
     if (status !== 200) throw new Error(responseText.trim());
@@ -21,7 +21,7 @@ function ownAnswer({ status, responseText }) {
 }
 
 class OwnEngine {
-    /** The labs wait for each answer, as they do for WebAssembly. @param {unknown} question @returns {any} */
+    /** Sends a query synchronously, as the labs do with WebAssembly. @param {unknown} question @returns {any} */
     ask(question) {
         const { request, send } = ownRequest(question, true);
         try {
@@ -32,13 +32,13 @@ class OwnEngine {
         try {
             return ownAnswer(request);
         } catch (error) {
-            // Without a first answer there is no lab that could show it.
+            // If the first query fails, there is no lab yet to show the error.
             if (!document.querySelector(".lab-live")) fill(/** @type {Element} */ (document.getElementById("trouble")), String(error));
             throw error;
         }
     }
 
-    /** Does not let the page wait. @param {unknown} question @returns {Promise<any>} */
+    /** Sends a query without blocking the page. @param {unknown} question @returns {Promise<any>} */
     askBeside(question) {
         const { request, send } = ownRequest(question, false);
         return new Promise((resolve, reject) => {
@@ -59,7 +59,7 @@ class OwnEngine {
  * @param {OwnEngine} engine
  * @param {{ lab: string, subject: string, from: number, most: number }} what
  * @param {Parameters<typeof searchBeside>[2]} tell
- * @returns {() => void} stops it
+ * @returns {() => void} a function that stops the search
  */
 function ownSearch(engine, { lab, subject, from, most }, tell) {
     let stopped = false;

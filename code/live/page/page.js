@@ -1,5 +1,5 @@
 // @ts-check
-// Before the labs are loaded: where their scripts are, the colours of the system, and the run to begin with.
+// Sets the script path, the colour scheme and the initial run before the labs load.
 
 Object.assign(globalThis, { path_to_root: "" });
 
@@ -14,12 +14,12 @@ Object.assign(globalThis, { path_to_root: "" });
 }
 
 {
-    /** How many builds there had been when the page was loaded. @type {number | undefined} */
+    /** The build count when the page was loaded. @type {number | undefined} */
     let known;
     const look = async () => {
         if (document.hidden) return;
         const answer = await fetch("builds").catch(() => null);
-        // A program that has ended says so when it is asked for something.
+        // If the program has ended, the lab's next query reports it.
         if (!answer?.ok) return;
         const { builds, failed } = await answer.json();
         known ??= builds;
