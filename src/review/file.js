@@ -1,16 +1,16 @@
 // @ts-check
 // A reader's progress as a file, to take to another browser.
 
-/** What the file says of itself. */
+/** The marker that identifies a progress file. */
 const REVIEW_FILE = "progress in Distributed Systems, runnable";
 
-/** All that the browser remembers, as text. @param {Progress} progress @param {Record<string, string[]>} challenges */
+/** Serialises all progress that the browser has stored. @param {Progress} progress @param {Record<string, string[]>} challenges */
 function reviewSaved(progress, challenges) {
     return `${JSON.stringify({ what: REVIEW_FILE, ...progress, challenges }, null, 1)}\n`;
 }
 
 /**
- * Reads such a file. Throws an error that says what is wrong with it.
+ * Parses a progress file. Throws a descriptive error if it is invalid.
  * @param {string} text
  * @returns {{ progress: Progress, challenges: Record<string, string[]> }}
  */
@@ -51,7 +51,7 @@ function reviewRead(text) {
 }
 
 /**
- * Adds what a file knows to what is known here. Of two states of a question, the one that was asked last counts.
+ * Merges imported progress into the local progress. For each question, the more recently reviewed state wins.
  * @param {Progress} here @param {Progress} there
  */
 function reviewMerge(here, there) {

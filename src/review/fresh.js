@@ -1,5 +1,5 @@
 // @ts-check
-// Questions that are new each time: a run with another seed, and the real code knows the answer.
+// Generated questions: each uses a run with a new seed, and the real code computes the answer.
 
 /**
  * @typedef {object} Fresh
@@ -8,17 +8,17 @@
  * @property {string} chapter the module of the labs that knows the answer
  * @property {string} lab
  * @property {string} [live] the page on which the lab is, if it is another one
- * @property {(engine: LabEngine, seed: number) => Task | null} ask makes a question, unless this seed is good for none
+ * @property {(engine: LabEngine, seed: number) => Task | null} ask generates a question, or null if the seed is unsuitable
  */
 
 /**
  * @typedef {object} Task
  * @property {string} question
- * @property {Node[]} shows what the question is about
+ * @property {Node[]} shows the pictures or tables that the question is about
  * @property {"one" | "order" | "some"} kind whether the answer is one of the choices, several in their order, or any number of them
  * @property {string[]} choices
  * @property {string[]} answer
- * @property {Node[]} proof the whole run, or what else explains the answer
+ * @property {Node[]} proof the whole run, or another explanation of the answer
  * @property {string} [address] the run, as the lab opens it
  */
 
@@ -41,12 +41,12 @@ class FreshRun {
         this.view = this.after(this.view.state, action);
     }
 
-    /** What a state becomes. @param {State} state @param {unknown} action @returns {View} */
+    /** Returns the view after applying an action to a state. @param {State} state @param {unknown} action @returns {View} */
     after(state, action) {
         return this.engine.ask({ Do: { state, action, prefix: "review" } });
     }
 
-    /** What a node knows after an event, line by line. @param {number} record @returns {Detail} */
+    /** Returns a node's state after an event, line by line. @param {number} record @returns {Detail} */
     look(record) {
         return this.engine.ask({ Look: { state: this.view.state, record } });
     }
@@ -57,7 +57,7 @@ class FreshRun {
     }
 }
 
-/** A run, as a picture and in words. @param {Picture} picture @param {string} name */
+/** Renders a run as a picture and in words. @param {Picture} picture @param {string} name */
 function freshPicture({ svg, words }, name) {
     const list = make("ol", {}, ...words.map(([, says]) => make("li", {}, says)));
     return make("figure", { class: "run" },
@@ -66,7 +66,7 @@ function freshPicture({ svg, words }, name) {
 }
 
 /**
- * A table with a head. @param {string[]} head @param {(string | number)[][]} rows
+ * Creates a table with a header row. @param {string[]} head @param {(string | number)[][]} rows
  */
 function freshTable(head, rows) {
     return make("table", {},
@@ -74,7 +74,7 @@ function freshTable(head, rows) {
         make("tbody", {}, ...rows.map((row) => make("tr", {}, ...row.map((cell) => make("td", {}, String(cell)))))));
 }
 
-/** What a node knows after an event, in one line. @param {Detail} detail */
+/** Returns a node's state after an event, in one line. @param {Detail} detail */
 function freshState({ lines }) {
     return lines.filter(({ is }) => is !== "gone").map(({ text }) => text.trim()).join(" ");
 }
@@ -84,11 +84,11 @@ function freshState({ lines }) {
  * @typedef {{ node: string, says: string, lamport: number, vector: number[] }} Stamped
  */
 
-/** The events of a run, with the timestamps that a Lamport clock and a vector clock give them. @param {View} view @returns {Stamped[]} */
+/** Returns the events of a run, with the timestamps that a Lamport clock and a vector clock give them. @param {View} view @returns {Stamped[]} */
 function freshStamps({ nodes, picture }) {
     /** @type {Stamped[]} */
     const events = [];
-    /** The sending of each packet. @type {Map<string, Stamped>} */
+    /** The send event of each packet. @type {Map<string, Stamped>} */
     const sent = new Map();
     for (const [, says] of picture.words) {
         const [, when, node, what, message, other] = /^(.*): (\w) (sends|receives) (\w+) (?:to|from) (\w)/.exec(says) ?? [];
@@ -108,7 +108,7 @@ function freshStamps({ nodes, picture }) {
     return events;
 }
 
-/** Which timestamp the Lamport clock of a node gives to a receipt. @type {Fresh["ask"]} */
+/** Asks which timestamp a node's Lamport clock gives to a receipt. @type {Fresh["ask"]} */
 function freshLamport(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 1, senders: 2, apart: 15 });
     const events = freshStamps(run.view);
@@ -121,7 +121,7 @@ function freshLamport(engine, seed) {
         question: `Every node has a Lamport clock, which is 0 at first. Only sendings and receipts are events, and a message that is sent to two nodes at once is a single event. Which timestamp does ${node} give to the receipt of ${message} at ${when}?`,
         shows: [freshPicture(run.view.picture, "The run")],
         kind: "one",
-        // The right one may be any of them.
+        // The position of the correct choice varies with the seed.
         choices: [0, 1, 2, 3, 4].map((by) => String(Math.max(1, lamport - (seed % 5)) + by)),
         answer: [String(lamport)],
         proof: [make("p", {}, "A receipt gets 1 more than the greater of two numbers: the receiver’s counter, and the timestamp of the sending. These are all timestamps:"),
@@ -130,13 +130,13 @@ function freshLamport(engine, seed) {
     };
 }
 
-/** Which events happened before another one, by their vector timestamps. @type {Fresh["ask"]} */
+/** Asks which events happened before a given event, by their vector timestamps. @type {Fresh["ask"]} */
 function freshVectors(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 1, senders: 3, apart: 15 });
     const events = freshStamps(run.view);
     const text = (/** @type {Stamped} */ { vector }) => `⟨${vector.join(",")}⟩`;
     const happened = (/** @type {Stamped} */ before, /** @type {Stamped} */ after) => before.vector.every((entry, i) => entry <= after.vector[i]);
-    // Two to four of the others happened before it.
+    // Two to four of the events offered happened before the target.
     const count = 2 + (seed % 3);
     const tasks = events.flatMap((target) => {
         const others = events.filter((event) => event !== target);
@@ -145,7 +145,7 @@ function freshVectors(engine, seed) {
     });
     if (tasks.length === 0) return null;
     const { target, chosen } = tasks[seed % tasks.length];
-    // In an order that gives nothing away.
+    // Shuffles the events, so that their order gives nothing away.
     const place = (/** @type {Stamped} */ { vector }) => vector.reduce((sum, entry) => (sum * 31 + entry) % 101, seed);
     chosen.sort((a, b) => place(a) - place(b));
     const letters = ["a", "b", "c", "d", "e", "f"];
@@ -162,7 +162,7 @@ function freshVectors(engine, seed) {
     };
 }
 
-/** Which messages a FIFO link has delivered when some have overtaken others. @type {Fresh["ask"]} */
+/** Asks which messages a FIFO link has delivered when some have overtaken others. @type {Fresh["ask"]} */
 function freshDelivered(engine, seed) {
     const run = new FreshRun(engine, "fifo-link", seed, { messages: 4 });
     const { scenes } = run.view.stages[0];
@@ -188,7 +188,7 @@ function freshDelivered(engine, seed) {
     };
 }
 
-/** In which order a causal broadcast delivers: what the lab lets its readers predict. @type {Fresh["ask"]} */
+/** Asks for the delivery order of a causal broadcast, like the lab's "Predict" mode. @type {Fresh["ask"]} */
 function freshCausalOrder(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 2, apart: 15 });
     const prediction = run.predict();
@@ -204,7 +204,7 @@ function freshCausalOrder(engine, seed) {
     };
 }
 
-/** In which order a total order broadcast delivers messages with these Lamport timestamps. @type {Fresh["ask"]} */
+/** Asks in which order a total order broadcast delivers messages with given Lamport timestamps. @type {Fresh["ask"]} */
 function freshTotalOrder(engine, seed) {
     const run = new FreshRun(engine, "lamport-total-order", seed, { messages: 2, apart: 15 });
     const stamps = run.view.picture.words.flatMap(([record, says]) => {
@@ -226,7 +226,7 @@ function freshTotalOrder(engine, seed) {
     };
 }
 
-/** Which vector a message of a causal broadcast carries. @type {Fresh["ask"]} */
+/** Asks which vector a message of a causal broadcast carries. @type {Fresh["ask"]} */
 function freshDependencies(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 2, senders: 3, apart: 15 });
     const requests = run.view.picture.words.filter(([, says]) => / is asked: broadcast /.test(says));
@@ -236,7 +236,7 @@ function freshDependencies(engine, seed) {
     if (!carried) return null;
     const right = carried.split(", ").map(Number);
     const text = (/** @type {number[]} */ vector) => `⟨${vector.join(",")}⟩`;
-    // The tempting ones: each entry off by one.
+    // Each wrong choice has one entry that is off by one.
     const others = right.flatMap((_, i) => [1, -1].map((by) => right.map((entry, j) => (i === j ? entry + by : entry))));
     const choices = [...new Set([right, ...others.filter((vector) => vector.every((entry) => entry >= 0))].map(text))];
     return {
@@ -250,7 +250,7 @@ function freshDependencies(engine, seed) {
     };
 }
 
-/** The logs of five nodes while a leader copies its entries, all of one term; `null` if the logs are never different. @param {LabEngine} engine @param {number} seed */
+/** Returns the logs of five nodes while a leader copies its entries, all of one term; `null` if the logs are never different. @param {LabEngine} engine @param {number} seed */
 function freshLogs(engine, seed) {
     const run = new FreshRun(engine, "raft", seed, { nodes: 5, messages: 2, senders: 2 });
     const names = run.view.nodes.map(({ name }) => name);
@@ -271,7 +271,7 @@ function freshLogs(engine, seed) {
     return terms.size === 1 ? { run, names, ...moment } : null;
 }
 
-/** Who can win an election: each node is made to stand for one. @type {Fresh["ask"]} */
+/** Asks which nodes can win an election, and finds the answer by making each a candidate. @type {Fresh["ask"]} */
 function freshCandidates(engine, seed) {
     const found = freshLogs(engine, seed);
     if (!found) return null;
@@ -301,7 +301,7 @@ function freshCandidates(engine, seed) {
     };
 }
 
-/** How many entries a leader has committed, once an acknowledgement has come. @type {Fresh["ask"]} */
+/** Asks how many entries a leader has committed after an acknowledgement. @type {Fresh["ask"]} */
 function freshCommitted(engine, seed) {
     const run = new FreshRun(engine, "raft", seed, { nodes: 5, messages: 2, senders: 2 });
     const names = run.view.nodes.map(({ name }) => name);
@@ -330,7 +330,7 @@ function freshCommitted(engine, seed) {
     return null;
 }
 
-/** Whether a history of a register is linearizable: the checker knows. @type {Fresh["ask"]} */
+/** Asks whether a register's history is linearizable. The checker provides the answer. @type {Fresh["ask"]} */
 function freshHistory(engine, seed) {
     // A small generator, so that a seed always gives the same history.
     let state = seed + 1;
@@ -395,13 +395,13 @@ const FRESH = [
     { id: "fresh-history", page: "ch07-replica-consistency/7.2-linearizability", chapter: "register", lab: "linearizable", ask: freshHistory },
 ];
 
-/** A new question of this kind, and the engine that knows the answer. @param {Fresh} fresh @returns {Promise<Task>} */
+/** Loads the engine and generates a question of this kind. @param {Fresh} fresh @returns {Promise<Task>} */
 async function freshTask({ ask, chapter }) {
     const engine = await labEngine(chapter);
     for (let tries = 0; tries < 50; tries += 1) {
         const task = ask(engine, Math.floor(Math.random() * 1e6));
         if (task) return task;
-        // The page stays alive meanwhile.
+        // Yields between attempts, so that the page stays responsive.
         await new Promise((resolve) => setTimeout(resolve));
     }
     throw new Error("no run was found that is worth a question");

@@ -14,14 +14,14 @@
     const load = (/** @type {string} */ file) =>
         new Promise((resolve, reject) => {
             const script = document.createElement("script");
-            // In their order, whichever comes first.
+            // The scripts must run in order, whichever downloads first.
             script.async = false;
             script.src = `${path_to_root}${file}.js`;
             script.onload = resolve;
             script.onerror = () => reject(new Error(`${file}.js cannot be loaded`));
             document.head.append(script);
         });
-    // The notes of what was read come with the page's own scripts, which stand at its end.
+    // The reading progress comes from a script at the end of the page.
     const isParsed = new Promise((resolve) => {
         if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", resolve);
         else resolve(null);

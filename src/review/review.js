@@ -1,5 +1,5 @@
 // @ts-check
-// The page "Review": asks the questions that are due, and keeps how well each was remembered.
+// The page "Review": asks the questions that are due, and records how well each was remembered.
 
 class Review {
     /** @param {HTMLElement} root */
@@ -10,13 +10,13 @@ class Review {
             ...notebookCards.cards.map((card) => ({ id: card.id, page: card.link.split(/\.html/)[0], card })),
             ...FRESH.map((fresh) => ({ id: fresh.id, page: fresh.page, fresh })),
         ];
-        // In the order of the course; those that are new each time come last on their page.
+        // Questions follow the order of the course; generated questions come last on their page.
         const pages = notebookCards.sections.flatMap(({ pages }) => pages.map((page) => page.replace(/\.html$/, "")));
         this.items.sort((a, b) => pages.indexOf(a.page) - pages.indexOf(b.page));
         this.box = make("section", { class: "review-box", "aria-label": "Question" });
         this.message = make("p", { class: "review-message", role: "status" });
         this.asked = 0;
-        /** Runs while nothing is due. */
+        /** The timer that runs while no question is due. */
         this.timer = 0;
         fill(root, this.box, this.message, this.footer());
         // A reader comes back to a page that was left open.
@@ -42,7 +42,7 @@ class Review {
         if (this.box.getBoundingClientRect().top < 0) this.box.scrollIntoView();
     }
 
-    /** Nothing is due. @param {number | null} next */
+    /** Shows that no question is due, and schedules the next check. @param {number | null} next */
     rest(next) {
         const done = this.asked > 0 ? `That is all for now: ${this.asked} ${this.asked === 1 ? "answer" : "answers"}. ` : "";
         const text = next === null
@@ -58,7 +58,7 @@ class Review {
         return section ? `${section.id} ${section.title}` : "";
     }
 
-    /** A question of the pages: the reader thinks of the answer, and looks. @param {Node} left @param {Item} item @param {Card} card */
+    /** Asks a question from the pages. The reader thinks of the answer and then reveals it. @param {Node} left @param {Item} item @param {Card} card */
     ask(left, item, card) {
         const about = card.exercise !== null && make("small", {}, `On exercise ${card.exercise}`);
         const answer = make("div", { class: "review-answer", tabIndex: -1 });
@@ -77,7 +77,7 @@ class Review {
     }
 
     /**
-     * Ways back into the notebook.
+     * Creates the links back to the explanation and its lab.
      * @param {string} link @param {string | null | undefined} lab @param {string} text
      */
     links(link, lab, text) {
@@ -85,7 +85,7 @@ class Review {
         return make("p", { class: "review-links" }, make("a", { href: to(link) }, text), lab && " · ", lab && make("a", { href: to(lab) }, "Live picture"));
     }
 
-    /** A question that is made anew. @param {Node} left @param {Item} item @param {Fresh} fresh */
+    /** Generates a question and asks it. @param {Node} left @param {Item} item @param {Fresh} fresh */
     async askFresh(left, item, fresh) {
         fill(this.box, left, make("p", { role: "status" }, "A new run is being made …"));
         try {
@@ -130,7 +130,7 @@ class Review {
         show();
     }
 
-    /** The buttons that say how well it went, each with when the question comes back. @param {Item} item @param {number} [from] @param {number} [to] */
+    /** Creates the grading buttons, each labelled with the time until the question returns. @param {Item} item @param {number} [from] @param {number} [to] */
     grades({ id }, from = 1, to = 4) {
         const now = Date.now();
         const after = this.schedule.after(notebookProgress.get().cards[id], now);
@@ -149,7 +149,7 @@ class Review {
         void this.go();
     }
 
-    /** What was answered can be taken to another browser, or be forgotten. */
+    /** Creates the footer for exporting, importing and deleting progress. */
     footer() {
         const file = make("input", { type: "file", accept: ".json,application/json", hidden: true, "aria-label": "File with your progress", change: () => this.load(file) });
         const say = (/** @type {string} */ text) => fill(this.message, text);

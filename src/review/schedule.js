@@ -1,15 +1,15 @@
 // @ts-check
-// When which question is asked: FSRS says how long each is likely to be remembered.
+// The review schedule. FSRS estimates how long each answer will be remembered.
 
-/** How many questions are asked for the first time on one day, so that ten sections read at once are no burden. */
+/** The daily limit on new questions, so that reading ten sections at once does not flood the review. */
 const REVIEW_NEW = 20;
-/** A question that was forgotten comes again after some minutes, or a little earlier if there is nothing else to ask. */
+/** The time by which a forgotten question may be repeated early if no other question is due. */
 const REVIEW_EARLY = 20 * 60_000;
-/** The answers of a reader, from bad to good, as FSRS counts them. @type {[number, string][]} */
+/** The grades from worst to best, with their FSRS numbers. @type {[number, string][]} */
 const REVIEW_GRADES = [[1, "Forgotten"], [2, "Hard"], [3, "Good"], [4, "Easy"]];
 
 /**
- * A question that can be asked: one of the pages, or one that is made anew each time.
+ * A review question, either from the pages or generated.
  * @typedef {{ id: string, page: string, fresh?: Fresh, card?: Card }} Item
  */
 
@@ -20,7 +20,7 @@ class ReviewSchedule {
     }
 
     /**
-     * What is to be asked now, the most urgent first. Only questions of pages that were read are asked.
+     * Returns the questions that are due, the most urgent first. Only pages that were read count.
      * @param {Item[]} items @param {Progress} progress @param {number} now
      */
     due(items, { cards, read }, now) {
@@ -36,7 +36,7 @@ class ReviewSchedule {
     }
 
     /**
-     * When there is something to ask again; null if never.
+     * Returns the time at which the next question is due, or null if there is none.
      * @param {Item[]} items @param {Progress} progress @param {number} now
      */
     next(items, progress, now) {
@@ -56,7 +56,7 @@ class ReviewSchedule {
     }
 
     /**
-     * What becomes of a question after each answer.
+     * Returns the question's next state for each grade.
      * @param {Known | undefined} known @param {number} now
      * @returns {Record<number, Known>}
      */
@@ -64,13 +64,13 @@ class ReviewSchedule {
         const date = new Date(now);
         const card = known ?? FSRS.createEmptyCard(date);
         const outcomes = this.fsrs.repeat(card, date);
-        // Dates become text, as the browser keeps them.
+        // Dates become strings, as in the browser's storage.
         const kept = (/** @type {unknown} */ card) => ({ ...JSON.parse(JSON.stringify(card)), first: known?.first ?? now });
         return Object.fromEntries(REVIEW_GRADES.map(([grade]) => [grade, kept(outcomes[grade].card)]));
     }
 }
 
-/** How long it is until then, roughly. @param {number} milliseconds */
+/** Formats a duration, rounded to its largest unit. @param {number} milliseconds */
 function reviewSpan(milliseconds) {
     const units = /** @type {[number, string][]} */ ([[365 * 86_400_000, "year"], [30 * 86_400_000, "month"], [86_400_000, "day"], [3_600_000, "hour"], [60_000, "minute"]]);
     const [length, unit] = units.find(([length]) => milliseconds >= length) ?? units[4];

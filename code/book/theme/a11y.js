@@ -1,8 +1,8 @@
 // @ts-check
-// Adds to mdBook's pages what readers with a keyboard or a screen reader need; loaded after book.js.
+// Keyboard and screen reader support for mdBook's pages; loaded after book.js.
 
 (() => {
-    // The first thing that Tab reaches: past the sidebar with its many links.
+    // The first Tab stop is a link that skips the sidebar.
     const text = document.querySelector("main");
     if (text) {
         text.tabIndex = -1;
@@ -34,8 +34,8 @@
         field.setAttribute("aria-label", "Code, to edit and run");
     }
 
-    // Code that is wider than its box scrolls, by keyboard too; whether it is, changes with the window
-    // and where a folded part is opened.
+    // Code that overflows its box must scroll by keyboard too. Overflow can change when the window is resized or a folded part is
+    // opened.
     const observer = new ResizeObserver((entries) => {
         for (const { target } of entries) {
             if (target.scrollWidth > target.clientWidth) target.setAttribute("tabindex", "0");
@@ -45,8 +45,7 @@
     const boxes = "pre > code:not(.editable), .run pre, .table-wrapper";
     for (const code of document.querySelectorAll(boxes)) observer.observe(code);
 
-    // The arrows scroll the box that has the focus, or move the cursor in the editor. mdBook, which hears of them last,
-    // would turn the page.
+    // The arrow keys scroll the focused box or move the editor's cursor. If the event reached mdBook, it would turn the page.
     document.body.addEventListener("keydown", (event) => {
         if (!/^Arrow(Left|Right)$/.test(event.key) || !(event.target instanceof Element)) return;
         const box = event.target.closest(boxes);

@@ -1,6 +1,6 @@
 // @ts-check
-// Which sections a reader has read and which exercises are solved: marks in the sidebar, and the way back on the first page.
-// All of it stays in the browser.
+// Tracks the sections read and the exercises solved, marks them in the sidebar, and adds a resume link to the first page. All
+// data stays in the browser.
 
 /**
  * @typedef {object} Progress
@@ -11,35 +11,35 @@
  * @property {Record<string, string>} labs the pages of the labs that were seen
  * @property {Record<string, Known>} cards how well the questions of the review are known
  * @property {{ page: string, id: string, title: string, at: number } | null} last where the reader stopped
- * @property {number | null} next when the review has something to ask
+ * @property {number | null} next when the next review question is due
  */
 
-/** The headings of a page that have been on the screen, and for how many milliseconds the page has. @typedef {{ seen: string[], spent: number }} Begun */
+/** A partly read page: the headings seen, and the milliseconds spent on it. @typedef {{ seen: string[], spent: number }} Begun */
 
 const notebookProgress = (() => {
     const KEY = "notebook-progress";
     /** @returns {Progress} */
     const nothing = () => ({ version: 1, read: {}, begun: {}, solved: {}, labs: {}, cards: {}, last: null, next: null });
-    /** For browsers that keep nothing. */
+    /** The fallback for browsers without storage. */
     let inMemory = nothing();
     let isKept = true;
 
-    /** What is known now; other tabs may have changed it. @returns {Progress} */
+    /** Reads the current progress, which other tabs may have changed. @returns {Progress} */
     const get = () => {
         if (!isKept) return inMemory;
         try {
             const found = JSON.parse(localStorage.getItem(KEY) ?? "{}");
-            // A newer edition of the notebook, at the same address, knows more: its notes stay as they are.
+            // Data from a newer edition of the notebook at the same address must not be overwritten.
             isKept = !(found?.version > 1);
             return isKept ? { ...nothing(), ...(found?.version === 1 && found) } : inMemory;
         } catch (error) {
-            // Notes that cannot be read are written anew. A browser that keeps nothing throws another error.
+            // Unparsable data is overwritten. A browser without storage throws a different error.
             isKept = error instanceof SyntaxError;
             return isKept ? nothing() : inMemory;
         }
     };
 
-    /** Changes it and shows the change. @param {(progress: Progress) => void} change */
+    /** Updates the progress and its display. @param {(progress: Progress) => void} change */
     const set = (change) => {
         const progress = get();
         change(progress);
@@ -52,7 +52,7 @@ const notebookProgress = (() => {
         dispatchEvent(new Event("notebook-progress"));
     };
 
-    /** The challenges of the live labs that were met, by lab: the labs write them down themselves. */
+    /** Returns the solved challenges by lab. The labs store them themselves. */
     const challenges = () => {
         /** @type {Record<string, string[]>} */
         const met = {};
@@ -63,7 +63,7 @@ const notebookProgress = (() => {
                 if (Array.isArray(names) && names.length > 0) met[key.slice("lab-".length)] = names.map(String);
             }
         } catch {
-            // As above.
+            // The storage is unavailable, or an entry is not JSON.
         }
         return met;
     };
@@ -76,12 +76,12 @@ const notebookProgress = (() => {
                 localStorage.setItem(`lab-${lab}`, JSON.stringify([...new Set([...(met[lab] ?? []), ...names])]));
             }
         } catch {
-            // As above.
+            // Without browser storage, the challenges are not saved.
         }
         dispatchEvent(new Event("notebook-progress"));
     };
 
-    /** Whether the browser keeps it. */
+    /** Returns whether the browser stores the progress. */
     const keeps = () => {
         get();
         return isKept;
@@ -92,7 +92,7 @@ const notebookProgress = (() => {
 (() => {
     const root = new URL(path_to_root || "./", location.href);
     const main = document.querySelector("main");
-    /** A page as it is written down, from its address. @param {string} address */
+    /** Returns the storage key of the page at an address. @param {string} address */
     const pageOf = (address) => {
         const { origin, pathname } = new URL(address);
         const isOurs = origin === root.origin && pathname.startsWith(root.pathname);
@@ -113,10 +113,10 @@ const notebookProgress = (() => {
     /** @param {number} count @param {string} one @param {string} [more] */
     const counted = (count, one, more = `${one}s`) => `${count} ${count === 1 ? one : more}`;
 
-    /** The links of the sidebar to pages, in their order. @returns {HTMLAnchorElement[]} */
+    /** Returns the links of the sidebar to pages, in their order. @returns {HTMLAnchorElement[]} */
     const links = () => [...document.querySelectorAll(/** @type {"a"} */ ("#mdbook-sidebar .chapter-link-wrapper > a[href]:not(.header-in-summary)"))];
 
-    /** Puts a mark behind a link, which says in words what it means. @param {Element} link @param {string} text @param {string} says */
+    /** Adds a mark after a link, with `says` as its description. @param {Element} link @param {string} text @param {string} says */
     const mark = (link, text, says) => {
         const old = link.querySelector(".progress-mark");
         if (old?.textContent === text) return;
@@ -154,7 +154,7 @@ const notebookProgress = (() => {
         }
     };
 
-    /** A box to tick, which shows what is known. @param {string} text @param {(progress: Progress) => boolean} is @param {(progress: Progress, is: boolean) => void} change */
+    /** Creates a checkbox that is bound to the progress. @param {string} text @param {(progress: Progress) => boolean} is @param {(progress: Progress, is: boolean) => void} change */
     const tick = (text, is, change) => {
         const box = document.createElement("input");
         box.type = "checkbox";
@@ -171,15 +171,15 @@ const notebookProgress = (() => {
         else if (!(page in progress.read)) {
             progress.read[page] = Date.now();
             delete progress.begun[page];
-            // It has questions, which were not asked yet.
+            // The page's questions have not been asked yet, so they are due now.
             progress.next = 0;
         }
     };
 
-    /** The headings of this page that are not folded away. @returns {HTMLElement[]} */
+    /** Returns the headings of this page that are not folded away. @returns {HTMLElement[]} */
     const headings = () => [...main.querySelectorAll(/** @type {"h2"} */ ("h2[id], h3[id]"))].filter((heading) => !heading.closest("details"));
 
-    /** A section is read when all its headings down to the questions have been on the screen, and there was time to read. */
+    /** Marks the section as read once all headings down to the questions have been visible and enough time has passed. */
     const watchReading = () => {
         const questions = document.getElementById("check-yourself");
         const { read, begun } = notebookProgress.get();
@@ -221,7 +221,7 @@ const notebookProgress = (() => {
         });
     };
 
-    /** Below each exercise, its reader can say that it is solved. */
+    /** Adds a checkbox below each exercise to mark it as solved. */
     const addExercises = () => {
         for (const heading of main.querySelectorAll("h3[id^='exercise-']")) {
             const number = heading.id.slice("exercise-".length);
@@ -237,7 +237,7 @@ const notebookProgress = (() => {
         }
     };
 
-    /** Notes where the reader stops. */
+    /** Records where the reader stopped. */
     const noteStop = () => {
         const above = headings().filter((heading) => heading.getBoundingClientRect().top < innerHeight / 2).at(-1);
         // Looking at the top of a page does not count as reading.
@@ -260,7 +260,7 @@ const notebookProgress = (() => {
         document.addEventListener("visibilitychange", () => document.hidden && noteStop());
     };
 
-    /** The way back, on the first page. */
+    /** The box with the resume link on the first page. */
     const start = element("div", "progress-start");
     const showStart = () => {
         const { read, solved, last, next } = notebookProgress.get();
@@ -301,7 +301,7 @@ const notebookProgress = (() => {
         showStart();
     }
     addEventListener("notebook-progress", showMarks);
-    // Another tab has changed it.
+    // Another tab has changed the progress.
     addEventListener("storage", () => dispatchEvent(new Event("notebook-progress")));
     showMarks();
 })();

@@ -6,7 +6,7 @@
     if (!elasticlunr) return;
     const index = elasticlunr.Index.prototype;
     const find = index.search;
-    /** How much more a result in a lesson counts. */
+    /** The factor by which results in lessons are boosted. */
     const LESSON = 1.7;
     index.search = function (/** @type {unknown[]} */ ...words) {
         /** @type {{ ref: string, score: number }[]} */
