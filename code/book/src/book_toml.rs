@@ -1,4 +1,4 @@
-//! The settings as the tool finds them, without mdBook: in book.toml.
+//! Reads the settings directly from book.toml, without mdBook.
 
 use std::fs;
 

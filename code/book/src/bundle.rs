@@ -54,7 +54,7 @@ impl Sources {
         Ok(Self { folder, texts })
     }
 
-    /// The items in them.
+    /// Parses the sources into a tree of items.
     pub(crate) fn tree(&self) -> Result<Tree<'_>, String> {
         Tree::read(&self.folder, &self.texts)
     }
@@ -72,7 +72,7 @@ impl<'t, 'a> Library<'t, 'a> {
         Self { tree, graph: Graph::new(tree), texts: Texts::new(tree) }
     }
 
-    /// The text `mod distsys { … }` with what this snippet uses; empty if it does not use the crate.
+    /// Returns `mod distsys { … }` with the items that the snippet uses; empty if it does not use the crate.
     pub(crate) fn bundle(&self, snippet: &str) -> Result<String, String> {
         let tokens = tokens(snippet).map_err(|error| format!("a snippet is not Rust: {error}"))?;
         if !tokens.iter().any(|token| token.is("distsys")) {

@@ -20,9 +20,9 @@ use names::Name;
 pub(crate) use names::compare;
 use place::Place;
 
-/// The page that shows them, and holds the questions on the exercises.
+/// The page that shows the cards and holds the questions on the exercises.
 pub(crate) const PAGE: &str = "src/review.md";
-/// The file with all of them, in the folder of the notes and of the built notebook.
+/// The file with all cards, relative to the folder of the notes or of the built notebook.
 const FILE: &str = "bundles/cards.js";
 /// Version of the file's format.
 const VERSION: u8 = 1;
@@ -30,13 +30,13 @@ const VERSION: u8 = 1;
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Card {
-    /// Stays the same when the question is edited a little.
+    /// The id, which survives small edits of the question.
     pub(crate) id: String,
     /// The section that it belongs to: `4.1`.
     pub(crate) section: &'static str,
     /// The exercise that it is about, if it is about one.
     pub(crate) exercise: Option<u8>,
-    /// HTML within a line.
+    /// The question, as inline HTML.
     pub(crate) question: String,
     /// HTML, in paragraphs: the answer, why it is right, and often why another one is not. Links lead from the root of the
     /// notebook, like all of a card's addresses.
@@ -49,7 +49,7 @@ pub(crate) struct Card {
     pub(crate) picture: Option<String>,
 }
 
-/// All cards, in the order of the course. Without `solutions`, there are none on the exercises.
+/// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
 pub(crate) fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
     let pages = Page::all(project)?;
     let questions = names::named(project, questions(&pages, solutions))?;
@@ -61,20 +61,20 @@ pub(crate) fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, Strin
     Ok(questions.into_iter().map(card).collect())
 }
 
-/// A question as it stands on a page.
+/// A question as written on a page.
 #[derive(Clone)]
 struct Question<'a> {
     section: &'static Section,
     exercise: Option<&'static Exercise>,
     /// The page that explains it, below `src/`.
     page: &'static str,
-    /// The page that it stands on.
+    /// The page that contains the question.
     from: &'a Page,
     question: String,
     answer: &'a str,
 }
 
-/// The questions of each section: those of its pages, then those on its exercises.
+/// Returns the questions of each section: those of its pages, then those on its exercises.
 fn questions(pages: &[Page], solutions: bool) -> Vec<Question<'_>> {
     let on_exercises = if solutions { read::on_exercises(pages) } else { Vec::new() };
     let sections = CHAPTERS.iter().flat_map(|chapter| chapter.sections);
@@ -99,7 +99,7 @@ fn card(id: String, question: Question<'_>, place: Place) -> Card {
     }
 }
 
-/// Writes the cards where mdBook finds them, and copies them from beside the pages.
+/// Writes the cards into `src/`, from where mdBook copies them beside the pages.
 pub(crate) fn write(project: &Project, solutions: bool) -> Result<(), String> {
     let path = project.src().join(FILE);
     let text = script(&all(project, solutions)?);
@@ -107,7 +107,7 @@ pub(crate) fn write(project: &Project, solutions: bool) -> Result<(), String> {
     written.map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// The script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
+/// Returns the script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
 fn script(cards: &[Card]) -> String {
     let sections = CHAPTERS.iter().flat_map(|chapter| chapter.sections).map(|section| {
         let pages = section.pages();

@@ -20,7 +20,7 @@ use collection::Note;
 
 /// Name of the deck in Anki.
 const NAME: &str = "Distributed Systems, runnable";
-/// Its file in the built notebook.
+/// The deck's file in the built notebook.
 pub(crate) const FILE: &str = "distributed-systems.apkg";
 const LOOKS: &str = include_str!("../theme/runs.css");
 
@@ -59,7 +59,8 @@ pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize),
     Ok((cards.len(), count))
 }
 
-/// The files of the pictures that belong to a question, as to `In figure 7, who votes for A?`, and of those that explain the answer.
+/// Returns the files of the pictures that the question refers to (`In figure 7, who votes for A?`), and of those that
+/// explain the answer.
 fn shown(card: &Card) -> (Vec<String>, Vec<String>) {
     let words = card.question.split(|c: char| !c.is_alphanumeric() && c != '.');
     let is_run = |word: &&str| {
@@ -77,8 +78,8 @@ fn shown(card: &Card) -> (Vec<String>, Vec<String>) {
     }
 }
 
-/// A card as a note, with the pictures of its question and of its answer; `address` is where the notebook is published, if that
-/// is known.
+/// Returns a card as a note, with the pictures of its question and of its answer; `address` is where the notebook is
+/// published, if that is known.
 fn note(card: &Card, [asked, explains]: [String; 2], address: Option<&str>) -> Note {
     let html = |html: &str| write(&linked(parse(html), address));
     let title = Section::find(card.section).map_or("", |section| section.title);
@@ -92,7 +93,7 @@ fn note(card: &Card, [asked, explains]: [String; 2], address: Option<&str>) -> N
     }
 }
 
-/// The same nodes with links that work in Anki: into the published notebook, or none.
+/// Points relative links at the published notebook, so that they work in Anki, or removes them if it has no address.
 fn linked(nodes: Vec<Node>, address: Option<&str>) -> Vec<Node> {
     let node = |node| match node {
         Node::Element(mut element) => {
@@ -109,7 +110,7 @@ fn linked(nodes: Vec<Node>, address: Option<&str>) -> Vec<Node> {
     nodes.into_iter().flat_map(node).collect()
 }
 
-/// The pictures in a file of the repository, as HTML that shows them; their files are added to `pictures`.
+/// Returns the pictures in a file of the repository, as HTML that shows them; their files are added to `pictures`.
 fn images(project: &Project, path: &str, pictures: &mut Pictures) -> Result<String, String> {
     let html = fs::read_to_string(project.root().join(path))
         .map_err(|error| format!("{path}: {error}"))?;
@@ -124,7 +125,7 @@ fn images(project: &Project, path: &str, pictures: &mut Pictures) -> Result<Stri
     Ok(shown)
 }
 
-/// A picture of a page, without its closing tag, as a file by itself.
+/// Turns an inline SVG, given without its closing tag, into a standalone file.
 fn alone(picture: &str) -> String {
     let picture = picture.replacen(
         "<svg class=\"",

@@ -2,7 +2,7 @@
 
 use crate::page::{Fence, fences};
 
-/// `content` with the code that is only for reading (`rust,ignore`) moved to the left margin.
+/// Returns `content` with the code that is only for reading (`rust,ignore`) moved to the left margin.
 pub(crate) fn dedented(content: &str) -> String {
     let mut lines: Vec<&str> = content.split_inclusive('\n').collect();
     for fence in fences(content).iter().filter(|fence| is_for_reading(fence)) {
@@ -21,7 +21,7 @@ fn is_for_reading(fence: &Fence) -> bool {
     fence.says("rust") && fence.says("ignore")
 }
 
-/// How many spaces every line begins with that is not blank.
+/// Returns the common indentation of the non-blank lines.
 fn margin(lines: &[&str]) -> usize {
     let full = lines.iter().filter(|line| !line.trim().is_empty());
     full.map(|line| line.len() - line.trim_start_matches(' ').len()).min().unwrap_or(0)

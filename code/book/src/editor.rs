@@ -5,7 +5,7 @@ use std::path::Path;
 
 use crate::page::files_below;
 
-/// The beginnings of the names of its files.
+/// The prefixes of the editor's file names.
 const FILES: [&str; 5] = ["ace-", "mode-rust-", "editor-", "theme-dawn-", "theme-tomorrow_night-"];
 
 /// Removes the editor from all pages of a built book that have no code to edit.
@@ -20,7 +20,7 @@ pub(crate) fn leave_out(book: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// The page without the editor, if it has one and does not need it.
+/// Returns the page without the editor, if it has one and does not need it.
 fn without(html: &str) -> Option<String> {
     let is_editor = |line: &&str| {
         let address = line.trim_start().strip_prefix("<script src=\"").unwrap_or_default();

@@ -31,7 +31,7 @@ impl Externs {
         Ok(Self { crates })
     }
 
-    /// The arguments for `rustc` and `rustdoc`.
+    /// Returns the arguments for `rustc` and `rustdoc`.
     pub(crate) fn arguments(&self) -> Vec<String> {
         let mut arguments = Vec::new();
         for (name, path) in &self.crates {
@@ -46,13 +46,13 @@ impl Externs {
     }
 }
 
-/// The folder that holds the crates that the library `path` was built from.
+/// Returns the folder that holds the crates that the library `path` was built from.
 fn dependencies_of(path: &Path) -> Option<PathBuf> {
     let dir = path.parent()?;
     Some(if dir.ends_with("deps") { dir.to_path_buf() } else { dir.join("deps") })
 }
 
-/// Compiles what `arguments` select, showing cargo's progress; gives cargo's report of each artifact.
+/// Compiles the targets that `arguments` select, showing cargo's progress. Returns cargo's report of each artifact.
 pub(crate) fn compile(project: &Project, arguments: &[&str]) -> Result<Vec<Value>, String> {
     let output = project
         .cargo("build")
@@ -73,7 +73,7 @@ pub(crate) fn artifacts(messages: &str) -> Vec<Value> {
     messages.filter(|message| message["reason"] == "compiler-artifact").collect()
 }
 
-/// The version in `registry+https://…#rand@0.10.4`.
+/// Returns the version in `registry+https://…#rand@0.10.4`.
 fn version(artifact: &Value) -> Vec<u64> {
     let id = artifact["package_id"].as_str().and_then(|id| id.rsplit(['#', '@']).next());
     id.unwrap_or_default().split('.').filter_map(|part| part.parse().ok()).collect()
@@ -88,7 +88,7 @@ fn library(artifacts: &[Value], name: &str) -> Result<PathBuf, String> {
     let mut files = named.into_iter().filter_map(|artifact| {
         let files = artifact["filenames"].as_array()?.iter().filter_map(Value::as_str);
         let files: Vec<_> = files.map(PathBuf::from).collect();
-        // Beside its metadata a library has a name of its own; the other one belongs to whichever build was last.
+        // The library beside the metadata has a unique name; the other copy is overwritten by every build.
         let own = files.iter().find(|file| file.extension().is_some_and(|e| e == "rmeta"));
         let own = own.map(|file| file.with_extension("rlib")).filter(|file| file.is_file());
         own.or_else(|| files.into_iter().find(|file| file.extension().is_some_and(|e| e == "rlib")))

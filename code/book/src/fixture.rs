@@ -12,7 +12,7 @@ use crate::project::Project;
 pub(crate) struct Fixture(Project);
 
 impl Fixture {
-    /// A notebook of these files, named from its root.
+    /// Creates a notebook from these files, with paths relative to its root.
     pub(crate) fn new(files: &[(&str, &str)]) -> Self {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let number = COUNT.fetch_add(1, Ordering::Relaxed);

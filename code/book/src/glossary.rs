@@ -1,4 +1,4 @@
-//! The glossary: each term with the sentence that defines it, from where a page does so.
+//! The glossary: each term with its definition, collected from the pages.
 //!
 //! A page marks a term where it defines it: `<dfn id="term-node" title="A sentence.">node</dfn>`.
 
@@ -24,11 +24,11 @@ struct Term {
     /// A full sentence.
     meaning: String,
     section: &'static Section,
-    /// Where in the section it is defined: the page below `src/`.
+    /// The page that defines the term, below `src/`.
     page: &'static str,
 }
 
-/// The page as it is, and as it ought to be.
+/// Returns the page's name, its current text and its expected text.
 pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String), String> {
     let found = fs::read_to_string(project.root().join(PAGE));
     let found = found.map_err(|error| format!("{PAGE}: {error}"))?.replace("\r\n", "\n");
@@ -40,12 +40,12 @@ pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String), 
     Ok((PAGE, found, wanted))
 }
 
-/// A line for each term, in the order of the alphabet.
+/// Returns a line for each term, in the order of the alphabet.
 fn table(mut terms: Vec<Term>) -> String {
     terms.sort_by_key(|term| term.name.to_lowercase());
     let mut table = String::from("| Term | What it is | Section |\n| --- | --- | --- |\n");
     for Term { name, id, meaning, section, page } in &terms {
-        // In a sentence most terms are small, and some begin it.
+        // Capitalises every term, because on the pages its case depends on its place in the sentence.
         let (first, rest) = name.split_at(name.chars().next().map_or(0, char::len_utf8));
         let name = first.to_uppercase() + rest;
         let _ = writeln!(table, "| **{name}** | {meaning} | [{}]({page}#{id}) |", section.id);
@@ -53,7 +53,7 @@ fn table(mut terms: Vec<Term>) -> String {
     table
 }
 
-/// The terms of all sections, in the order of the course.
+/// Returns the terms of all sections, in the order of the course.
 fn terms(pages: &[Page]) -> Vec<Term> {
     let mut terms = Vec::new();
     for section in CHAPTERS.iter().flat_map(|chapter| chapter.sections) {
@@ -64,7 +64,7 @@ fn terms(pages: &[Page]) -> Vec<Term> {
     terms
 }
 
-/// The terms that the page at `path`, one of the section's, defines.
+/// Returns the terms that the page at `path`, one of the section's, defines.
 fn terms_of(section: &'static Section, path: &'static str, pages: &[Page]) -> Vec<Term> {
     let name = format!("src/{path}");
     let Some(page) = pages.iter().find(|page| page.name == name) else {
@@ -86,7 +86,7 @@ fn terms_of(section: &'static Section, path: &'static str, pages: &[Page]) -> Ve
     marked.collect()
 }
 
-/// The terms that are defined twice, or not by a sentence.
+/// Returns the terms that are defined twice, or not by a sentence.
 pub(crate) fn problems(pages: &[Page]) -> Vec<Problem> {
     let mut problems = Vec::new();
     let terms = terms(pages);

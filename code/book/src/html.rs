@@ -1,6 +1,6 @@
-//! The little that the tool needs to know about HTML.
+//! Minimal helpers for HTML.
 
-/// The values of the named attributes, in the order in which they stand.
+/// Returns the values of the named attributes, in document order.
 pub(crate) fn attributes(html: &str, names: &[&str]) -> Vec<String> {
     let mut values = Vec::new();
     for (at, _) in html.match_indices("=\"") {
@@ -13,8 +13,8 @@ pub(crate) fn attributes(html: &str, names: &[&str]) -> Vec<String> {
     values
 }
 
-/// `text` without the elements that begin with `open` and end with `close`, which hold none of their
-/// own kind. One that is never closed is kept: better a solution too many than half a page lost.
+/// Removes the elements from `open` to `close`, which must not be nested. An unclosed element is kept, because showing
+/// a solution is better than losing half a page.
 pub(crate) fn without(text: &str, open: &str, close: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut rest = text;

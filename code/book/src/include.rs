@@ -8,11 +8,11 @@ use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::{Project, clean};
 
-/// A line of a page after the includes took their place.
+/// A line of a page after its includes are expanded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Line {
     pub(crate) text: String,
-    /// The file it stands in, from the root of the notebook, and its line there.
+    /// The line's source file, relative to the root of the notebook.
     pub(crate) file: String,
     pub(crate) number: usize,
 }
@@ -27,7 +27,7 @@ struct Include<'a> {
     after: &'a str,
 }
 
-/// Which lines of a file are wanted.
+/// The lines of a file to include.
 #[derive(Debug, PartialEq, Eq)]
 enum Selection<'a> {
     Anchor(&'a str),
@@ -35,7 +35,7 @@ enum Selection<'a> {
     Lines(usize, Option<usize>),
 }
 
-/// The lines of `page` with every include in its place, and the includes that are broken.
+/// Returns the lines of `page` with every include in its place, and the includes that are broken.
 pub(crate) fn expand(project: &Project, page: &Page) -> (Vec<Line>, Vec<Problem>) {
     let (mut lines, mut problems) = (Vec::new(), Vec::new());
     for (i, text) in page.text.lines().enumerate() {
@@ -51,12 +51,12 @@ pub(crate) fn expand(project: &Project, page: &Page) -> (Vec<Line>, Vec<Problem>
     (lines, problems)
 }
 
-/// Whether `line` is an include.
+/// Returns whether `line` is an include.
 pub(crate) fn is_include(line: &str) -> bool {
     parse(line).is_some()
 }
 
-/// The include in `line`, unless it is escaped with a backslash.
+/// Returns the include in `line`, unless it is escaped with a backslash.
 fn parse(line: &str) -> Option<Include<'_>> {
     let (before, rest) = line.split_once("{{#")?;
     let (inside, after) = rest.split_once("}}")?;

@@ -21,7 +21,7 @@ use crate::problem::Problem;
 use crate::project::Project;
 use crate::serve::base64;
 
-/// The modules, as the examples of the package `lab` are called.
+/// The modules, named after the examples of the package `lab`.
 pub(crate) const MODULES: [&str; 16] = [
     "models",
     "models-zoo",
@@ -41,12 +41,12 @@ pub(crate) const MODULES: [&str; 16] = [
     "spanner-zoo",
 ];
 
-/// Where a module is, for pages.
+/// Returns the path from which pages load a module.
 fn path_of(project: &Project, module: &str) -> PathBuf {
     project.src().join("lab").join(format!("{module}.js"))
 }
 
-/// Builds the modules anew if readers would see something else than these sources do; or in any case.
+/// Rebuilds the modules if they no longer match the sources, or if `in_any_case` is set.
 pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<(), String> {
     let up_to_date = || check(project).is_ok_and(|(_, problems)| problems.is_empty());
     if !in_any_case && up_to_date() {
@@ -62,8 +62,8 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<(), String> 
     Ok(())
 }
 
-/// Compiles the modules anew, as they come, and checks that they play as this machine does. Skipped where no compiler makes
-/// WebAssembly.
+/// Makes a quick build of the modules, and checks that their runs match the native ones. Skipped if no compiler can
+/// target WebAssembly.
 pub(crate) fn compare(project: &Project) -> Result<(usize, Vec<Problem>), String> {
     if let Err(why) = build::cargo() {
         println!("skipped labs compiled anew: {why}");
@@ -93,7 +93,7 @@ pub(crate) fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> 
     Ok((same, problems))
 }
 
-/// The modules that were built from other sources, or not at all.
+/// Returns the modules that were built from other sources, or not at all.
 fn stale(project: &Project) -> Result<Vec<&'static str>, String> {
     let hash = sources::hash(project)?;
     let is_fresh = |module: &&str| {
@@ -103,14 +103,14 @@ fn stale(project: &Project) -> Result<Vec<&'static str>, String> {
     Ok(MODULES.into_iter().filter(|module| !is_fresh(module)).collect())
 }
 
-/// Writes a module down for pages; returns how many bytes that took.
+/// Writes a module's script, and returns its size in bytes.
 fn write_module(path: &Path, name: &str, hash: &str, wasm: &[u8]) -> Result<usize, String> {
     let text = script(name, hash, wasm)?;
     fs::write(path, &text).map_err(|error| format!("{}: {error}", path.display()))?;
     Ok(text.len())
 }
 
-/// The script that holds a module.
+/// Returns the script that holds a module.
 fn script(name: &str, hash: &str, wasm: &[u8]) -> Result<String, String> {
     let packed = base64(&packed(wasm)?);
     Ok(format!(
@@ -132,7 +132,7 @@ fn packed(wasm: &[u8]) -> Result<Vec<u8>, String> {
         .spawn()
         .map_err(missing)?;
     let mut input = xz.stdin.take().ok_or("xz reads nothing")?;
-    // Beside reading: it writes before it has read all.
+    // A second thread writes the input, because xz produces output before it has read everything.
     let output = thread::scope(|scope| {
         scope.spawn(move || input.write_all(wasm));
         xz.wait_with_output()
@@ -142,7 +142,7 @@ fn packed(wasm: &[u8]) -> Result<Vec<u8>, String> {
         return Err(format!("xz could not pack a module: {}", output.status));
     }
     let mut packed = output.stdout;
-    // It could not know the size when it began.
+    // Fills in the unpacked size, which xz did not know when it wrote the header.
     let size = packed.get_mut(5..13).ok_or("xz packs nothing")?;
     size.copy_from_slice(&(wasm.len() as u64).to_le_bytes());
     Ok(packed)

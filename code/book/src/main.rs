@@ -45,7 +45,7 @@ fn main() -> ExitCode {
     match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(what) => {
-            // A check that failed has said all there is to say.
+            // A failed check has already printed its problems.
             if !what.is_empty() {
                 eprintln!("error: {what}");
             }
@@ -133,7 +133,7 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<(), String> {
     })
 }
 
-/// The value of `--port`.
+/// Returns the value of `--port`.
 fn port_of(arguments: &mut Parser) -> Result<u16, String> {
     let value = arguments.value().and_then(|value| value.parse());
     value.map_err(|error| format!("--port takes a number from 0 to 65535: {error}"))
@@ -147,7 +147,7 @@ fn build() -> Result<(), String> {
     Ok(())
 }
 
-/// Builds the pages, and says where they are.
+/// Builds the pages, and returns their folder.
 fn pages(project: &Project) -> Result<PathBuf, String> {
     let mdbook = mdbook::find(project)?;
     let destination = project.target().join("book");
@@ -196,7 +196,7 @@ fn deck(mut arguments: Parser) -> Result<(), String> {
     Ok(())
 }
 
-/// The chapter with this number.
+/// Returns the chapter with this number.
 fn chapter(number: &str) -> Result<&'static course::Chapter, String> {
     let chapter = course::CHAPTERS.iter().find(|chapter| chapter.number.to_string() == number);
     let last = course::CHAPTERS.len();
@@ -234,7 +234,7 @@ fn setting(mut arguments: Parser) -> Result<(), String> {
     }
 }
 
-/// The template whose page has the worked solution.
+/// Returns the template whose page has the worked solution.
 fn solution(mut arguments: Parser) -> Result<&'static Template, String> {
     let name = match arguments.next().map_err(|error| error.to_string())? {
         Some(Arg::Value(name)) => name.to_string_lossy().into_owned(),

@@ -13,11 +13,11 @@ use crate::project::Project;
 use crate::serve::Build;
 use crate::settings::Settings;
 
-/// How a fitting version begins.
+/// The prefix of supported versions.
 const SERIES: &str = "0.5.";
-/// Tells mdBook to name files without a hash of their contents, with which an edit would change every page.
+/// The setting that turns off content hashes in file names, with which an edit would change every page.
 pub(crate) const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
-/// How often a build is asked whether it is done.
+/// The interval at which a build is polled.
 const LOOK: Duration = Duration::from_millis(20);
 
 /// Finds the program to use; where there is none, compiles it.
@@ -86,7 +86,7 @@ fn cannot_start(program: &Path, error: &std::io::Error) -> String {
     format!("cannot start {}: {error}", program.display())
 }
 
-/// The command that builds the notebook in `destination`.
+/// Returns the command that builds the notebook in `destination`.
 pub(crate) fn command(
     project: &Project,
     program: &Path,
@@ -102,7 +102,7 @@ pub(crate) fn command(
     Ok(mdbook)
 }
 
-/// A path as mdBook reads it in a command, which it splits as a shell does.
+/// Quotes a path for a command, which mdBook splits as a shell does.
 fn quoted(path: &Path) -> String {
     format!("'{}'", path.display().to_string().replace('\'', "'\\''"))
 }
@@ -112,7 +112,7 @@ fn fits(program: &Path) -> bool {
     output.is_ok_and(|output| version_fits(&String::from_utf8_lossy(&output.stdout)))
 }
 
-/// Whether `mdbook --version` said a version that the notebook is written for.
+/// Returns whether the output of `mdbook --version` names a supported version.
 fn version_fits(said: &str) -> bool {
     let version = said.trim().trim_start_matches("mdbook").trim_start().trim_start_matches('v');
     version.starts_with(SERIES)

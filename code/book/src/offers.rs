@@ -12,7 +12,7 @@ use crate::project::Project;
 
 /// A line with links that is on each page of a section.
 const LINE: &str = "<div class=\"lecture\">";
-/// Where the introduction lists the chapters.
+/// The marker of the list of chapters in the introduction.
 const COURSE: &str = "id=\"the-course\"";
 
 /// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
@@ -48,7 +48,7 @@ pub(crate) fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
     change(&book.join("review.html"), |html| inserted(html, "<main>", "<h2", &deck))
 }
 
-/// Links to the PDFs, as the end of a list.
+/// Returns links to the PDFs, as the end of a list.
 fn pdfs(chapters: &[&Chapter]) -> String {
     let links = chapters
         .iter()
@@ -57,7 +57,7 @@ fn pdfs(chapters: &[&Chapter]) -> String {
     if links.is_empty() { links } else { format!(", and PDFs of chapters {links}") }
 }
 
-/// Changes a page, if SUMMARY.md names it, so that it was built.
+/// Changes a page if it exists. Only pages listed in SUMMARY.md are built.
 fn change(page: &Path, change: impl Fn(&str) -> Option<String>) -> Result<(), String> {
     if !page.is_file() {
         return Ok(());
@@ -67,7 +67,7 @@ fn change(page: &Path, change: impl Fn(&str) -> Option<String>) -> Result<(), St
     change(&html).map_or(Ok(()), |html| fs::write(page, html).map_err(named))
 }
 
-/// The page with `addition` before the first `end` that follows `start`, if it has both.
+/// Returns the page with `addition` before the first `end` that follows `start`, if it has both.
 fn inserted(html: &str, start: &str, end: &str, addition: &str) -> Option<String> {
     let start = html.find(start)?;
     let at = start + html[start..].find(end)?;

@@ -11,13 +11,13 @@ use crate::project::Project;
 /// A page, read from disk.
 #[derive(Debug)]
 pub(crate) struct Page {
-    /// From the root of the notebook: `src/introduction.md`.
+    /// The path from the root of the notebook: `src/introduction.md`.
     pub(crate) name: String,
     pub(crate) path: PathBuf,
     pub(crate) text: String,
 }
 
-/// Where something leads to.
+/// A link's line and target.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Link {
     pub(crate) line: usize,
@@ -35,7 +35,7 @@ pub(crate) struct Fence {
 }
 
 impl Fence {
-    /// Whether one of the words after the fence is `word`.
+    /// Returns whether one of the words after the fence is `word`.
     pub(crate) fn says(&self, word: &str) -> bool {
         self.info.split([',', ' ']).any(|part| part == word)
     }
@@ -48,14 +48,14 @@ impl Page {
         Ok(Self { name, path: path.to_path_buf(), text: text.replace("\r\n", "\n") })
     }
 
-    /// All pages below `src/`, but for SUMMARY.md, in the order of their names.
+    /// Reads all pages below `src/` except SUMMARY.md, sorted by name.
     pub(crate) fn all(project: &Project) -> Result<Vec<Self>, String> {
         let pages = files_below(&project.src(), "md")?;
         let pages = pages.iter().filter(|path| !path.ends_with("SUMMARY.md"));
         pages.map(|path| Self::read(project, path)).collect()
     }
 
-    /// Where each link and picture leads, in Markdown and in HTML.
+    /// Returns the targets of all links and pictures, in Markdown and in HTML.
     pub(crate) fn links(&self) -> Vec<Link> {
         let mut links = Vec::new();
         for (event, range) in parser(&self.text).into_offset_iter() {
@@ -79,7 +79,7 @@ impl Page {
         links
     }
 
-    /// The ids that a link into this page can name, as mdBook makes them.
+    /// Returns the ids that a link into this page can name, as mdBook makes them.
     pub(crate) fn ids(&self) -> Vec<String> {
         let mut ids = Ids::default();
         for event in parser(&self.text) {
@@ -88,7 +88,7 @@ impl Page {
         ids.found
     }
 
-    /// The ids of the headings.
+    /// Returns the ids of the headings.
     pub(crate) fn headings(&self) -> Vec<String> {
         let (mut ids, mut headings) = (Ids::default(), Vec::new());
         for event in parser(&self.text) {
@@ -99,13 +99,13 @@ impl Page {
         headings
     }
 
-    /// The fenced blocks of code.
+    /// Returns the fenced blocks of code.
     pub(crate) fn fences(&self) -> Vec<Fence> {
         fences(&self.text)
     }
 }
 
-/// The fenced blocks of code in a text.
+/// Returns the fenced blocks of code in a text.
 pub(crate) fn fences(text: &str) -> Vec<Fence> {
     let mut fences: Vec<Fence> = Vec::new();
     let mut open = false;
@@ -131,7 +131,7 @@ pub(crate) fn fences(text: &str) -> Vec<Fence> {
     fences
 }
 
-/// Collects the ids of a page in the order in which mdBook gives them out.
+/// A collector of a page's ids, in the order in which mdBook assigns them.
 #[derive(Default)]
 struct Ids {
     found: Vec<String>,
@@ -181,7 +181,7 @@ fn unique(id: String, used: &[String]) -> String {
     numbered.unwrap_or(id)
 }
 
-/// A parser set as mdBook sets its own.
+/// Creates a parser with mdBook's options.
 pub(crate) fn parser(text: &str) -> Parser<'_> {
     let options = Options::ENABLE_TABLES
         | Options::ENABLE_FOOTNOTES
@@ -194,12 +194,12 @@ pub(crate) fn parser(text: &str) -> Parser<'_> {
     Parser::new_ext(text, options)
 }
 
-/// The number of the line that holds the byte `offset`.
+/// Returns the number of the line that holds the byte `offset`.
 fn line_of(text: &str, offset: usize) -> usize {
     text[..offset].matches('\n').count() + 1
 }
 
-/// Every file below `dir` whose name ends in `.extension`, in the order of their paths.
+/// Returns every file below `dir` whose name ends in `.extension`, in the order of their paths.
 pub(crate) fn files_below(dir: &Path, extension: &str) -> Result<Vec<PathBuf>, String> {
     let entries = fs::read_dir(dir).map_err(|error| format!("{}: {error}", dir.display()))?;
     let mut files = Vec::new();

@@ -24,7 +24,7 @@ pub(crate) fn lighten(book: &Path) -> Result<(), String> {
     write(&book.join(PRINT), &document::whole(documents, &links))
 }
 
-/// The documents that the notebook consists of, from mdBook's page for printing.
+/// Returns the documents that the notebook consists of, from mdBook's page for printing.
 fn read(book: &Path) -> Result<(Vec<Document>, Links), String> {
     let path = book.join(PRINT);
     let html = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
@@ -35,7 +35,7 @@ fn read(book: &Path) -> Result<(Vec<Document>, Links), String> {
     Ok((document::documents(&pictures::fit(main.children.clone(), book)), links))
 }
 
-/// The first element, from the outside in, for which `fits` is true.
+/// Returns the first element, from the outside in, for which `fits` is true.
 fn find<'a>(nodes: &'a [Node], fits: &dyn Fn(&Element) -> bool) -> Option<&'a Element> {
     nodes.iter().find_map(|node| match node {
         Node::Element(element) if fits(element) => Some(element),

@@ -12,11 +12,11 @@ use crate::project::Project;
 /// The page.
 const PAGE: &str = "src/engine/performance.md";
 
-/// Opens the generated part of a section; the section's name follows.
+/// The marker that opens the generated part of a section; the section's name follows.
 const BEGIN: &str = "<!-- measured: ";
 const END: &str = "<!-- end -->";
 
-/// The page as it is, and as it ought to be.
+/// Returns the page's name, its current text and its expected text.
 pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String), String> {
     let found = fs::read_to_string(project.root().join(PAGE));
     let found = found.map_err(|error| format!("{PAGE}: {error}"))?.replace("\r\n", "\n");
@@ -48,7 +48,7 @@ fn with_measured(text: &str, report: &Report) -> Result<String, String> {
     }
 }
 
-/// All tables and pictures from one run of a program.
+/// Returns all tables and pictures from one run of a program.
 fn measured(name: &str, section: &Section) -> String {
     let Section { about, command, date, machine, figures, targets, curves } = section;
     let Machine { cpu, cores, os, rust } = machine;
@@ -80,7 +80,7 @@ fn measured(name: &str, section: &Section) -> String {
     text
 }
 
-/// A number for people: digits in groups of three.
+/// Formats a number with its digits in groups of three.
 fn number(value: f64) -> String {
     let text = value.to_string();
     let (whole, fraction) = text.split_once('.').map_or((&*text, ""), |(a, b)| (a, b));

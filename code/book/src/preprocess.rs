@@ -112,7 +112,7 @@ fn add_buttons(project: &Project, book: &mut Value, all: bool) -> Result<(), Str
     Ok(())
 }
 
-/// A key's value as a teacher writes it.
+/// Returns a key's value as a teacher writes it.
 fn text_of(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,
@@ -121,14 +121,14 @@ fn text_of(value: &Value) -> Option<String> {
     }
 }
 
-/// Whether the reader waits for this page. `cargo book serve` sets the key [`ONLY`] after an edit; mdBook then
+/// Returns whether the reader waits for this page. `cargo book serve` sets the key [`ONLY`] after an edit; mdBook then
 /// renders the other pages empty, which takes no time, and the tool takes over only those that it asked for.
 fn is_wanted(page: &str, keys: &Value) -> bool {
     let Some(wanted) = keys[ONLY].as_array() else { return true };
     wanted.iter().any(|wanted| wanted == page)
 }
 
-/// A page as its readers are to see it.
+/// Prepares a page for readers: dedents code, fills in the seed, and removes hidden solutions.
 fn prepared(content: &str, settings: &Settings) -> String {
     let seed = settings.seed.unwrap_or(1).to_string();
     let content = dedented(content).replace("{{seed}}", &seed);

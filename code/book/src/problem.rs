@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-/// One thing that is wrong, with the place where it is to be mended.
+/// A problem and its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Problem {
     /// A path from the root of the notebook.
     pub(crate) file: String,
-    /// Counted from 1; none if the whole file is meant.
+    /// The line, counted from 1; `None` for the whole file.
     pub(crate) line: Option<usize>,
     pub(crate) what: String,
 }

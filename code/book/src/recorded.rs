@@ -44,7 +44,7 @@ pub(crate) fn read(project: &Project) -> Result<Recordings, String> {
     recordings.ok_or_else(|| format!("{FILE} holds something else than recordings"))
 }
 
-/// The text of the file: a line of it for a line of output, so that a difference can be read.
+/// Serialises the recordings with one line for each line of output, so that diffs are readable.
 fn text_of(recordings: &Recordings) -> String {
     let entry = |(hash, Recording { page, output }): (&String, &Recording)| {
         let lines: Vec<&str> = output.split('\n').collect();
@@ -54,7 +54,8 @@ fn text_of(recordings: &Recordings) -> String {
     format!("{:#}\n", Value::Object(all))
 }
 
-/// The hash of a snippet and of the part of the crate that it reaches. How far a page indents the snippet does not count.
+/// Returns the hash of a snippet and of the part of the crate that it reaches. How far a page indents the snippet does
+/// not count.
 pub(crate) fn hash_of(snippet: &str, bundle: &str) -> String {
     let mut hasher = Sha256::new();
     for line in snippet.trim().lines().map(str::trim).chain([bundle]) {

@@ -16,7 +16,7 @@
  * @property {string} [token] put there by `cargo book serve`: proves to the server that the page is its own
  * @property {Record<string, string>} [bundles] parts of the crate, by their names
  * @property {Record<string, string>} [recorded] outputs of snippets, by their hashes
- * @property {boolean} [runs] whether this script is at work: print.html holds it many times
+ * @property {boolean} [runs] whether this script has already run: print.html holds it many times
  *
  * @typedef {{ edit(code: Element): { getValue(): string, originalCode?: string } }} Ace the editor; mdBook adds the code as it was
  *
@@ -33,11 +33,11 @@
 
     const PLAYGROUND = "https://play.rust-lang.org";
     const CRATES = ["distsys", "rand", "serde"];
-    /** The Playground gives up after 10 s; its answer may have to wait before and after. */
+    /** The timeout for the Playground, which gives up after 10 s but may add delays before and after. */
     const LIMIT_OF_PLAYGROUND = 20_000;
-    /** The notebook's server gives up by itself, however slow the machine is (`Limits` in `evaluate.rs`). */
+    /** The timeout for the notebook's server, which gives up earlier by itself (`Limits` in `evaluate.rs`). */
     const LIMIT_OF_SERVER = 150_000;
-    /** What the Playground takes: 1 MiB in all. An edited snippet stays far below it. */
+    /** The size limit: the Playground accepts 1 MiB in all. An edited snippet stays far below it. */
     const MOST = 1_000_000;
     const ADVICE = "`cargo book serve` runs snippets on your own machine.";
     const RECORDED = "This output was recorded.";
@@ -49,7 +49,7 @@
         return Response.json({ crates: CRATES.map((id) => ({ id })) });
     };
 
-    // Before mdBook's own listeners: the button, and the key in the editor.
+    // Captures the button and the editor's shortcut before mdBook's own listeners get them.
     document.addEventListener("click", (event) => take(event, ".play-button"), true);
     document.addEventListener("keydown", (event) => event.ctrlKey && event.key === "Enter" && take(event, ".ace_editor"), true);
 
@@ -63,10 +63,10 @@
         void run(block);
     }
 
-    /** Runs the snippet in this block and shows what comes of it below. @param {Element} block */
+    /** Runs the snippet in this block and shows the result below it. @param {Element} block */
     async function run(block) {
         const box = block.querySelector(".result") ?? document.createElement("code");
-        // Pressed twice: the first answer is on its way.
+        // A second press is ignored while the first request is pending.
         if (box.ariaBusy === "true") return;
         box.className = "result hljs language-bash";
         block.append(box);
@@ -90,7 +90,7 @@
         show(box, text);
     }
 
-    /** Shows an output, and below it what there is to say about it. @param {Element} box @param {string} text @param {string} [note] */
+    /** Shows an output, with an optional note below it. @param {Element} box @param {string} text @param {string} [note] */
     function show(box, text, note) {
         box.classList.toggle("result-no-output", !text.trim());
         box.textContent = text.trim() ? text : "No output";
@@ -105,7 +105,7 @@
         else box.removeAttribute("tabindex");
     }
 
-    /** The recorded output of a snippet that nobody has edited. @param {Element} block */
+    /** Returns the recorded output of a snippet, unless it was edited. @param {Element} block */
     function recordingOf(block) {
         const code = block.querySelector("code");
         const hash = /\brecorded-(\w+)/.exec(code?.className ?? "")?.[1];
@@ -115,7 +115,7 @@
         return isEdited ? undefined : notebook.recorded?.[hash];
     }
 
-    /** Whether a snippet uses more of the crate than the Playground can compile. @param {Element} block */
+    /** Returns whether a snippet uses more of the crate than the Playground can compile. @param {Element} block */
     function isTooLong(block) {
         return block.querySelector("code.too-long") !== null;
     }
@@ -151,7 +151,7 @@
         return lacks ? `${said}\n${note}` : said;
     }
 
-    /** Loads a part of the crate; as a script, since a page from a disk may fetch nothing. @param {string} name @returns {Promise<string>} */
+    /** Loads a part of the crate as a script, because a page opened from disk cannot use `fetch`. @param {string} name @returns {Promise<string>} */
     function load(name) {
         const loaded = () => notebook.bundles?.[name] ?? "";
         if (loaded()) return Promise.resolve(loaded());
@@ -164,12 +164,12 @@
     }
 
     /**
-     * Sends a program away and returns what it printed, or why it did not run.
+     * Posts a program, and returns its output or the reason why it did not run.
      * @param {string} url
      * @param {Record<string, string>} headers
      * @param {{ code: string, tests: boolean }} program
      * @param {number} limit in milliseconds
-     * @param {string} lost what to say if there is no answer
+     * @param {string} lost the message to show if there is no answer
      */
     async function post(url, headers, program, limit, lost) {
         try {
@@ -189,17 +189,17 @@
         }
     }
 
-    /** Why a program was not run. @param {string} reason @param {number} status */
+    /** Explains why a program was not run. @param {string} reason @param {number} status */
     function inWords(reason, status) {
         if (/timed out/i.test(reason)) return "The Rust Playground gave up: it has 10 s to compile and run a snippet. Try again.";
         if (status === 413) return "This snippet is too long.";
         if (status === 429) return "The Rust Playground has too much to do: try again in a minute.";
-        // A page of HTML is no reason.
+        // An HTML error page is useless as a message.
         const why = reason && !reason.startsWith("<") ? reason : `status ${status}`;
         return `This snippet was refused: ${why.replace(/[^.!?]$/, "$&.")}`;
     }
 
-    /** Refusals may be plain text. @param {string} text @returns {Reply} */
+    /** Parses a reply, tolerating refusals in plain text. @param {string} text @returns {Reply} */
     function replyIn(text) {
         try {
             return JSON.parse(text);
@@ -208,7 +208,7 @@
         }
     }
 
-    /** Whether there are tests to run, and nothing else. @param {string} code */
+    /** Returns whether the code has tests but no `main`. @param {string} code */
     function hasOnlyTests(code) {
         return /#\[test\]/.test(code) && !/\bfn\s+main\s*\(/.test(code);
     }

@@ -21,11 +21,11 @@ pub(crate) const FOLDER: &str = "bundles";
 
 const SCRIPT: &str = include_str!("run.js");
 
-/// The most that a snippet may have with its part of the crate, in bytes, to be sent to the Rust Playground: that has 10 s to
-/// compile and run it.
+/// The maximum size in bytes of a snippet with its part of the crate. The Rust Playground has only 10 s to compile and
+/// run it.
 pub(crate) const MOST: usize = 100_000;
 
-/// Makes the Run buttons of pages work.
+/// A generator of the data for the pages' Run buttons.
 pub(crate) struct RunButtons<'t, 'a> {
     library: Library<'t, 'a>,
     folder: PathBuf,
@@ -40,7 +40,7 @@ impl<'t, 'a> RunButtons<'t, 'a> {
         Ok(Self { library, folder, files, recordings: recorded::read(project)? })
     }
 
-    /// The page with working Run buttons.
+    /// Returns the page with working Run buttons.
     pub(crate) fn add_to(&mut self, content: &str) -> Result<String, String> {
         let mut lines: Vec<String> = content.lines().map(str::to_owned).collect();
         let mut outputs = serde_json::Map::new();
@@ -68,7 +68,8 @@ impl<'t, 'a> RunButtons<'t, 'a> {
         Ok(format!("{page}\n\n<script>\n{recorded}\n{SCRIPT}</script>\n"))
     }
 
-    /// Writes a bundle where mdBook finds it, as a script: from a disk, a browser loads nothing else. Returns its name.
+    /// Writes a bundle where mdBook finds it, and returns its name. It is a script, so that pages opened from disk can
+    /// load it.
     fn write(&mut self, bundle: &str) -> Result<String, String> {
         let hash = Sha256::digest(bundle);
         let name: String = hash.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
@@ -89,14 +90,14 @@ impl<'t, 'a> RunButtons<'t, 'a> {
     pub(crate) fn tidy(&self) {
         for entry in fs::read_dir(&self.folder).into_iter().flatten().flatten() {
             if !self.files.contains(&*entry.file_name().to_string_lossy()) {
-                // One that stays does no harm.
+                // A leftover file does no harm.
                 let _ = fs::remove_file(entry.path());
             }
         }
     }
 }
 
-/// Whether the page has a Run button.
+/// Returns whether the page has a Run button.
 pub(crate) fn has_buttons(content: &str) -> bool {
     fences(content).iter().any(has_button)
 }
@@ -106,7 +107,7 @@ pub(crate) fn has_button(fence: &Fence) -> bool {
     fence.says("rust") && !has_none
 }
 
-/// A snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space.
+/// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space.
 pub(crate) fn unhidden(code: &str) -> String {
     let line = |line: &str| match line.trim_start() {
         "#" => String::new(),

@@ -6,7 +6,7 @@ use std::env;
 /// The settings of one copy of the notebook.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Settings {
-    /// Where its source lives: `https://github.com/me/notes`; edit links lead there.
+    /// The repository that edit links point to: `https://github.com/me/notes`.
     pub(crate) repository: Option<String>,
     /// The path it is published at: `/notes/`.
     pub(crate) site_url: Option<String>,
@@ -19,13 +19,14 @@ pub(crate) struct Settings {
 }
 
 impl Settings {
-    /// The settings, with a function that looks up the keys of `[preprocessor.notebook]`.
+    /// Reads the settings from the environment, or else from `in_book`, which looks up keys of
+    /// `[preprocessor.notebook]`.
     pub(crate) fn with_keys(in_book: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let in_environment = |name: &str| env::var(variable(name)).ok().filter(|v| !v.is_empty());
         Self::from(|name| in_environment(name).or_else(|| in_book(name)))
     }
 
-    /// The settings, looked up one by one.
+    /// Returns the settings, looked up one by one.
     fn from(look_up: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let hides_solutions = match look_up("solutions").as_deref() {
             None | Some("shown") => false,
@@ -46,7 +47,7 @@ impl Settings {
         })
     }
 
-    /// The same for mdBook, which reads its own keys from the environment.
+    /// Returns the settings as environment variables for mdBook.
     pub(crate) fn for_mdbook(&self) -> Vec<(&'static str, String)> {
         let mut variables = Vec::new();
         if let Some(repository) = &self.repository {
@@ -61,7 +62,7 @@ impl Settings {
     }
 }
 
-/// The variable that overrides the key `name`.
+/// Returns the variable that overrides the key `name`.
 fn variable(name: &str) -> String {
     format!("DISTSYS_{}", name.to_uppercase().replace('-', "_"))
 }

@@ -54,7 +54,7 @@ pub(crate) fn test<'a>(
     Ok(outcome)
 }
 
-/// The snippets among the lines of one page that are to be compiled.
+/// Returns the snippets among the lines of one page that are to be compiled.
 fn snippets_of(lines: &[Line]) -> Vec<Snippet> {
     let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
     let rust = page::fences(&text).into_iter().filter(|fence| fence.says("rust"));
@@ -68,7 +68,7 @@ fn snippets_of(lines: &[Line]) -> Vec<Snippet> {
         .collect()
 }
 
-/// One module a snippet, so that rustdoc's report names the snippet and not a line of a file of ours.
+/// Writes one module per snippet, so that rustdoc's report names the snippet rather than a line of a generated file.
 fn write(dir: &Path, snippets: &[Snippet]) -> std::io::Result<()> {
     if dir.exists() {
         fs::remove_dir_all(dir)?;
@@ -97,7 +97,7 @@ fn rustdoc(dir: &Path, externs: &Externs) -> Result<String, String> {
     if finished { Ok(report.into_owned()) } else { Err(format!("rustdoc failed:\n{report}")) }
 }
 
-/// The failed snippets in rustdoc's report, each with the compiler's or the program's own words.
+/// Returns the failed snippets in rustdoc's report, each with the compiler's or the program's output.
 fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
     let mut said: BTreeMap<usize, String> = BTreeMap::new();
     let mut current = None;
@@ -123,13 +123,13 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
     said.into_iter().filter_map(problem).collect()
 }
 
-/// 7 in `7.md - snippet_7 (line 1)`.
+/// Extracts the snippet's number: 7 in `7.md - snippet_7 (line 1)`.
 fn number_in(text: &str) -> Option<usize> {
     let (_, rest) = text.split_once("snippet_")?;
     rest.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// A line of the compiler's message, naming the place that the reader can mend.
+/// Rewrites a line of a compiler message to name the snippet's original file and line.
 fn with_origin(line: &str, number: usize, snippet: &Snippet) -> String {
     let ours = format!("{number}.md");
     let place = line.split_once("--> ").and_then(|(margin, place)| {

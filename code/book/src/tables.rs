@@ -21,7 +21,7 @@ const FILES: [(&str, &str); 3] =
 /// Writes a table, given the relative path to `src/`.
 type Table = fn(&str) -> String;
 
-/// The tables. All of them can be anywhere; each stands where its markers are.
+/// The tables. Each is written wherever its markers are, in any of the files.
 const TABLES: [(&str, Table); 4] = [
     ("algorithms", algorithms),
     ("chapters", chapters),
@@ -65,7 +65,7 @@ pub(crate) fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> 
     Ok((files.len() - stale.len(), stale))
 }
 
-/// Each file that is written from the registry, as it is and as it ought to be.
+/// Returns the name, current text and expected text of each file generated from the registry.
 fn compare(project: &Project) -> Result<Vec<(String, String, String)>, String> {
     let read = |name: &str| {
         let text = fs::read_to_string(project.root().join(name));
@@ -88,7 +88,7 @@ fn compare(project: &Project) -> Result<Vec<(String, String, String)>, String> {
     Ok(files)
 }
 
-/// `text` with each table written anew between its markers.
+/// Returns `text` with each table written anew between its markers.
 fn with_tables(name: &str, text: &str, base: &str) -> Result<String, String> {
     if !text.contains(BEGIN) {
         return Err(format!("{name}: there is no `{BEGIN}… -->`, and so no place for a table"));
@@ -105,7 +105,7 @@ fn with_tables(name: &str, text: &str, base: &str) -> Result<String, String> {
     Ok(text)
 }
 
-/// The eight chapters, and how much of each there is.
+/// Returns the table of the eight chapters, with counts of their contents.
 fn chapters(base: &str) -> String {
     let mut table = String::from(
         "| No. | Chapter | Sections | Topics | Algorithms | Runs | Exercises |\n\
@@ -127,12 +127,12 @@ fn chapters(base: &str) -> String {
     table
 }
 
-/// `text`, as a link to the section.
+/// Returns `text`, as a link to the section.
 fn link(section: &Section, text: &str, base: &str) -> String {
     format!("[{text}]({base}{})", section.page)
 }
 
-/// The sections with their lectures and algorithms.
+/// Returns the sections with their lectures and algorithms.
 fn sections(base: &str) -> String {
     let mut table = String::from(
         "| No. | Section | Lecture | Algorithms |\n\
@@ -153,8 +153,8 @@ fn sections(base: &str) -> String {
     table
 }
 
-/// Each algorithm with its page, its files and its tests. The files are named from ARCHITECTURE.md, the only place of this
-/// table.
+/// Returns the table of algorithms with their pages, files and tests. Paths are relative to ARCHITECTURE.md, the only
+/// file with this table.
 fn algorithms(base: &str) -> String {
     let mut table =
         String::from("| Algorithm | Page | Source | Tests |\n| --- | --- | --- | --- |\n");
@@ -172,7 +172,7 @@ fn algorithms(base: &str) -> String {
     table
 }
 
-/// The index of the exercises.
+/// Returns the index of the exercises.
 fn exercises(base: &str) -> String {
     let mut table = String::from(
         "| No. | Exercise | Kind | Section |\n\
@@ -190,7 +190,7 @@ fn exercises(base: &str) -> String {
     table
 }
 
-/// The table of contents.
+/// Returns the table of contents.
 fn summary() -> String {
     let mut summary = String::from(
         "# Summary\n\n[About this notebook](introduction.md)\n[Review](review.md)\n\n",
@@ -243,7 +243,7 @@ mod tests {
     #[test]
     fn every_section_and_every_exercise_is_in_the_tables() {
         assert_eq!(summary().matches("\n  - [").count(), 23 + BUILD.len() + FOR_REAL.len());
-        // Each table has two lines of its own.
+        // Each table has two header lines.
         assert_eq!(chapters("").lines().count(), 2 + 8);
         assert_eq!(sections("").lines().count(), 2 + 23);
         assert_eq!(exercises("").lines().count(), 2 + 22);

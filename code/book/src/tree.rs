@@ -2,20 +2,20 @@
 
 /// Elements without content, which are never closed.
 const VOID: [&str; 8] = ["br", "hr", "img", "input", "link", "meta", "source", "wbr"];
-/// Elements whose content is no HTML.
+/// Elements whose content is not HTML.
 const RAW: [&str; 2] = ["script", "style"];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Node {
     Element(Element),
-    /// As it stands in the source, with its entities.
+    /// Source text, with its entities undecoded.
     Text(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Element {
     pub(crate) name: String,
-    /// As they stand in the source: `id="x" class="y"`.
+    /// The attributes as source text: `id="x" class="y"`.
     pub(crate) attributes: String,
     pub(crate) children: Vec<Node>,
 }
@@ -25,7 +25,7 @@ impl Element {
         Self { name: name.to_owned(), attributes: attributes.to_owned(), children }
     }
 
-    /// The value of an attribute, or nothing where it is missing.
+    /// Returns the value of an attribute, or an empty string if it is missing.
     pub(crate) fn attribute(&self, name: &str) -> &str {
         let mut rest = self.attributes.as_str();
         while let Some((before, after)) = rest.split_once("=\"") {
@@ -86,7 +86,7 @@ fn text(text: &str) -> Option<Node> {
     (!text.is_empty()).then(|| Node::Text(text.to_owned()))
 }
 
-/// Where the tag at the beginning of `html` ends. A `>` within quotes does not end it.
+/// Returns the end of the tag at the start of `html`. A `>` within quotes does not end it.
 fn end_of_tag(html: &str) -> usize {
     let mut is_quoted = false;
     let end = html.find(|c| {
@@ -137,7 +137,7 @@ fn write_node(node: &Node, html: &mut String) {
     }
 }
 
-/// The text of nodes, without any elements.
+/// Returns the text of nodes, without any elements.
 pub(crate) fn text_of(nodes: &[Node]) -> String {
     let texts = nodes.iter().map(|node| match node {
         Node::Text(text) => text.clone(),

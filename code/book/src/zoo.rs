@@ -28,13 +28,13 @@ use lines::Lines;
 /// The parts of the zoo that pages use.
 pub(crate) struct Zoo {
     changes: Vec<Patch>,
-    /// Why some mutants do not fit their algorithms, which a reader may have changed.
+    /// Messages about mutants whose patches no longer apply, as after a reader's edit of an algorithm.
     pub(crate) misfits: Vec<String>,
     lines: Lines,
 }
 
 impl Zoo {
-    /// Reads the algorithms, and which of their lines stand on which of the pages.
+    /// Reads the algorithms, and finds the pages that embed their lines.
     pub(crate) fn read(project: &Project, pages: &[Page]) -> Result<Self, String> {
         let (mut changes, mut misfits) = (Vec::new(), Vec::new());
         for topic in TOPICS {
@@ -71,7 +71,7 @@ impl Zoo {
         Ok(self.with_links(&self.lines.explained(page, text, &self.changes, &to_root), &to_root))
     }
 
-    /// The text with a link in each row of a table that begins with the name of a mutant.
+    /// Returns the text with a link in each row of a table that begins with the name of a mutant.
     fn with_links(&self, text: &str, to_root: &str) -> String {
         let linked = |line: &str| {
             let (name, rest) = line.strip_prefix("| ")?.split_once(" |")?;

@@ -1,5 +1,5 @@
-//! Arms of `match` for variants that no code of a bundle makes. Their bodies are left out, with all that only they reach:
-//! without a fault in the snippet, the simulator needs no code for faults.
+//! Arms of `match` for variants that a bundle never constructs. Their bodies are left out, with the code that only they
+//! reach: a snippet without faults needs none of the simulator's code for faults.
 
 use std::ops::Range;
 
@@ -14,7 +14,7 @@ pub(super) const ALL: &str = "*";
 /// Fields that are `None`, unless this function is called.
 const UNSET: [(&str, &str); 2] = [("adversary", "with_adversary"), ("nested", "keep_flights")];
 
-/// The function that has to be called for a pattern `Some(…)` to fit this field.
+/// Returns the function that has to be called for a pattern `Some(…)` to fit this field.
 pub(super) fn setter(field: &str) -> Option<&'static str> {
     UNSET.iter().find(|(name, _)| *name == field).map(|(_, setter)| *setter)
 }
@@ -22,7 +22,7 @@ pub(super) fn setter(field: &str) -> Option<&'static str> {
 /// An arm of a `match`, or the block behind an `if let`, that is needed only for certain variants.
 #[derive(Clone, Debug)]
 pub(super) struct Arm<'a> {
-    /// For each alternative of the pattern, the variants that it needs. One of the facade itself is a [`setter`].
+    /// The variants that each alternative of the pattern needs. An entry with the facade's id names a [`setter`].
     pub(super) alternatives: Vec<Vec<Variant<'a>>>,
     /// The guard, the arrow and the body, or the block, in the tokens of the file.
     pub(super) body: Range<usize>,
@@ -30,13 +30,13 @@ pub(super) struct Arm<'a> {
     pub(super) needs: Needs<'a>,
 }
 
-/// Where an arm stands.
+/// The token ranges of an arm.
 pub(super) struct Place {
     pub(super) pattern: Range<usize>,
     pub(super) body: Range<usize>,
 }
 
-/// Finds the arms of the `match` whose brace opens here. Arms that are left out of every bundle are no part of them.
+/// Finds the arms of the `match` whose brace opens here, except those that every bundle leaves out.
 pub(super) fn places(tokens: &[Token<'_>], open: usize) -> Vec<Place> {
     let end = tokens[open].close;
     let (mut at, mut places) = (open + 1, Vec::new());
@@ -58,7 +58,7 @@ pub(super) fn places(tokens: &[Token<'_>], open: usize) -> Vec<Place> {
     places
 }
 
-/// The first place that is wanted and stands in no bracket.
+/// Returns the first index outside brackets that satisfies `is_wanted`.
 pub(super) fn find(
     tokens: &[Token<'_>],
     range: Range<usize>,
@@ -71,7 +71,7 @@ pub(super) fn find(
     at.min(range.end)
 }
 
-/// Where a body without braces ends: at a comma, but not at one between parameters.
+/// Returns the end of a body without braces: the next comma outside a parameter list.
 fn end_of_body(tokens: &[Token<'_>], range: Range<usize>) -> usize {
     let mut at = range.start;
     while at < range.end && !tokens[at].is(",") {
@@ -88,7 +88,7 @@ fn end_of_body(tokens: &[Token<'_>], range: Range<usize>) -> usize {
     at.min(range.end)
 }
 
-/// Where the types `<…>` end that begin here.
+/// Returns the end of the type list `<…>` that begins at `start`.
 fn end_of_list(tokens: &[Token<'_>], start: usize) -> usize {
     let mut depth = 0;
     for (at, token) in tokens.iter().enumerate().skip(start) {
@@ -100,7 +100,7 @@ fn end_of_list(tokens: &[Token<'_>], start: usize) -> usize {
     tokens.len()
 }
 
-/// The alternatives of a pattern.
+/// Returns the alternatives of a pattern.
 pub(super) fn alternatives(tokens: &[Token<'_>], pattern: Range<usize>) -> Vec<Range<usize>> {
     let (mut start, mut all) = (pattern.start, Vec::new());
     while start < pattern.end {
@@ -108,7 +108,7 @@ pub(super) fn alternatives(tokens: &[Token<'_>], pattern: Range<usize>) -> Vec<R
         all.push(start..end);
         start = end + 1;
     }
-    // One that begins with a bar.
+    // A leading `|` produces an empty alternative.
     all.retain(|range| !range.is_empty());
     all
 }

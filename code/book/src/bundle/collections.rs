@@ -207,7 +207,7 @@ pub trait Steps: Iterator + Sized {
 
 impl<I: Iterator> Steps for I {}
 
-/// The method of an `Option` that has the name of one of an iterator.
+/// `filter_` for `Option`, whose `filter` is renamed along with the iterator method.
 pub trait OneStep<T> {
     fn filter_(self, wanted: impl FnOnce(&T) -> bool) -> Option<T>;
 }
@@ -254,7 +254,7 @@ impl<I: Iterator, T, F: FnMut(I::Item) -> Option<T>> Iterator for FilterMap<I, F
     }
 }
 
-/// What `collect_` can make.
+/// A type that `collect_` can build.
 pub trait Collected<T> {
     fn collected(items: impl Iterator<Item = T>) -> Self;
 }
@@ -601,7 +601,7 @@ impl<T: Ord> BTreeSet<T> {
     where
         T: Borrow<Q>,
     {
-        // Not the filter above, which has no end to begin from.
+        // The `Filter` above is not double-ended, so this uses the standard one.
         Iterator::filter(self.0.iter(), move |member| range.contains((*member).borrow()))
     }
     pub fn is_subset(&self, other: &Self) -> bool {
@@ -676,7 +676,8 @@ impl<T> VecDeque<T> {
     pub fn remove(&mut self, at: usize) -> Option<T> {
         if at < self.0.len() { Some(Short::remove(&mut self.0, at)) } else { None }
     }
-    /// Not that of `Vec`, whose borrow begins before the arguments are computed.
+    /// Removes a range. Calling `Vec::drain` through `DerefMut` would borrow the queue before the arguments are
+    /// evaluated.
     pub fn drain(&mut self, range: impl RangeBounds<usize>) -> vec::Drain<'_, T> {
         self.0.drain(range)
     }
@@ -703,7 +704,7 @@ impl<T> FromIterator<T> for VecDeque<T> {
     }
 }
 
-/// Methods that all of them share.
+/// Methods that maps, sets and queues share.
 macro_rules! list {
     ($name:ident<$($parameter:ident),*>, $element:ty) => {
         impl<$($parameter),*> Deref for $name<$($parameter),*> {

@@ -10,7 +10,7 @@ use super::names::Search;
 use super::needs::{Needs, Reader};
 use super::tokens::Token;
 
-/// The traits by which values are read from text. Where nothing is parsed, they are there for serde.
+/// Traits that parse values. If a snippet parses nothing, only serde would need them.
 const READERS: [&str; 2] = ["FromStr", "TryFrom"];
 pub(super) const PARSE: &str = "parse";
 
@@ -21,11 +21,11 @@ type Import = (Id, Vec<Id>);
 pub(super) struct Graph<'t, 'a> {
     pub(super) tree: &'t Tree<'a>,
     needs: Vec<OnceCell<Needs<'a>>>,
-    /// Each `impl`.
+    /// The first line of each `impl`.
     pub(super) impls: HashMap<Id, Impl>,
     /// The `impl`s that wait for an item.
     pub(super) waiting: HashMap<Id, Vec<Id>>,
-    /// The macros' uses that may add to a type.
+    /// The macro calls that may add an `impl` to each type.
     pub(super) calls: HashMap<Id, Vec<Id>>,
     /// Items that are needed only if something is parsed.
     pub(super) readers: HashSet<Id>,
@@ -52,7 +52,7 @@ impl<'t, 'a> Graph<'t, 'a> {
         graph
     }
 
-    /// Notes the types for which a macro's use may write an `impl`.
+    /// Records the types for which a macro call may generate an `impl`.
     fn add_call(&mut self, id: Id) {
         if self.tree.made.values().any(|made| *made == id) {
             return;
@@ -93,7 +93,7 @@ impl<'t, 'a> Graph<'t, 'a> {
         self.impls.insert(id, found);
     }
 
-    /// Dependencies of an item; for an `impl` or a trait, only those of its first line.
+    /// Returns the dependencies of an item; for an `impl` or a trait, only those of its first line.
     pub(super) fn needs(&self, id: Id) -> &Needs<'a> {
         self.needs[id].get_or_init(|| {
             let (tree, item) = (self.tree, &self.tree.items[id]);
@@ -112,8 +112,8 @@ impl<'t, 'a> Graph<'t, 'a> {
         })
     }
 
-    /// The variants that an item makes without naming them: a macro may make all of each type that it is given, and a
-    /// derived `default` makes one.
+    /// Returns the variants that an item constructs without naming them: a macro may construct any variant of the types
+    /// passed to it, and a derived `default` constructs one.
     fn made_by(&self, id: Id, needs: &Needs<'a>) -> Vec<(Option<Id>, &'a str)> {
         match self.tree.items[id].kind {
             Kind::Call => needs.items.iter().map(|id| (Some(*id), ALL)).collect(),
@@ -144,7 +144,7 @@ impl<'t, 'a> Graph<'t, 'a> {
         Needs { items: needs.items, functions, of_type, arms: Vec::new() }
     }
 
-    /// The traits whose functions can be called in a module.
+    /// Returns the traits whose functions can be called in a module.
     pub(super) fn traits(&self, module: Id) -> &[Import] {
         self.traits[module].get_or_init(|| {
             let tree = self.tree;

@@ -14,11 +14,11 @@ pub(super) struct Impl {
     /// The type, if it is one of ours.
     pub(super) owner: Option<Id>,
     pub(super) interface: Interface,
-    /// Where the line ends, in the tokens of its file.
+    /// The token index at which the line ends.
     pub(super) end: usize,
 }
 
-/// Whose functions an `impl` has.
+/// The kind of an `impl`: inherent, or for a local or foreign trait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Interface {
     Own,
@@ -53,7 +53,7 @@ impl Impl {
     }
 }
 
-/// The types and traits that these tokens of an `impl` name.
+/// Returns the types and traits that these tokens of an `impl` name.
 fn named(tree: &Tree<'_>, id: Id, range: Range<usize>) -> Vec<Id> {
     let item = &tree.items[id];
     let mut reader = Reader::new(tree, item.home, None);
@@ -64,7 +64,7 @@ fn named(tree: &Tree<'_>, id: Id, range: Range<usize>) -> Vec<Id> {
     items
 }
 
-/// Where the parameters `<…>` end that may begin here.
+/// Returns the end of the parameters `<…>` at `start`, or `start` if there are none.
 fn end_of_parameters(tokens: &[Token<'_>], start: usize) -> usize {
     let mut depth = 0;
     for at in start..tokens.len() {

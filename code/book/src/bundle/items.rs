@@ -26,7 +26,7 @@ pub(super) enum Kind<'a> {
     Value,
     /// A macro's definition.
     Macro,
-    /// A macro's use in the place of items.
+    /// A macro call in item position.
     Call,
     Impl,
     /// One name of a `use`, with its full path.
@@ -39,16 +39,16 @@ pub(super) struct Item<'a> {
     pub(super) kind: Kind<'a>,
     /// The item's name; `*` for a `use` of all names.
     pub(super) name: &'a str,
-    /// The item that this one stands in.
+    /// The enclosing item.
     pub(super) home: Id,
     pub(super) is_public: bool,
-    /// Whose tokens these are.
+    /// The index of the item's file.
     pub(super) file: usize,
     /// The item without its attributes and without `pub`.
     pub(super) tokens: Range<usize>,
-    /// Where the attributes begin.
+    /// The token index at which the attributes begin.
     pub(super) start: usize,
-    /// Where the brace opens that holds the parts.
+    /// The token index of the brace that opens the item's parts.
     pub(super) brace: Option<usize>,
     pub(super) parts: Vec<Id>,
 }
@@ -62,9 +62,9 @@ pub(crate) struct Tree<'a> {
     pub(super) files: Vec<Vec<Token<'a>>>,
     /// The items of that name in a module.
     pub(super) names: HashMap<(Id, &'a str), Vec<Id>>,
-    /// By module and name: the use of a macro that makes the item of that name.
+    /// The macro call that generates an item, by module and item name.
     pub(super) made: HashMap<(Id, &'a str), Id>,
-    /// Those of the facade's modules that are rooms.
+    /// The facade's modules that are rooms.
     pub(super) rooms: Vec<Id>,
     /// Cache: the items that the first word of a path names in a module.
     pub(super) found: RefCell<HashMap<(Id, String), Found>>,
@@ -73,7 +73,7 @@ pub(crate) struct Tree<'a> {
     texts: &'a BTreeMap<PathBuf, String>,
 }
 
-/// Where items are read from.
+/// The location from which items are read.
 struct Place<'p> {
     home: Id,
     file: usize,
@@ -105,7 +105,7 @@ impl<'a> Tree<'a> {
         for path in texts.keys().filter(|path| path.ends_with("lib.rs")) {
             let Some(room) = path.parent().filter(|room| *room != folder) else { continue };
             let name = room.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-            // Without features, the facade names no other.
+            // Skips the rooms that the facade names only with features that a bundle lacks.
             let is_named =
                 |item: &Item<'_>| matches!(&item.kind, Kind::Use(path) if path[0] == name);
             if name == COLLECTIONS.0 || tree.items.iter().any(is_named) {
@@ -209,13 +209,13 @@ impl<'a> Tree<'a> {
         id
     }
 
-    /// The tokens of an item, without its attributes and its visibility.
+    /// Returns the tokens of an item, without its attributes and its visibility.
     pub(super) fn tokens_of(&self, id: Id) -> &[Token<'a>] {
         let item = &self.items[id];
         &self.files[item.file][item.tokens.clone()]
     }
 
-    /// Notes for each use of a macro in the place of items which names it may declare.
+    /// Records the names that each macro call in item position may declare.
     fn note_what_macros_make(&mut self) {
         const KEYWORDS: [&str; 6] = ["struct", "enum", "fn", "const", "type", "trait"];
         let is_call = |id: &Id| self.items[*id].kind == Kind::Call;
@@ -230,7 +230,7 @@ impl<'a> Tree<'a> {
             let given = self.tokens_of(id).iter().filter(|token| token.kind == Sort::Word);
             let names = declared.map(|pair| pair[1].text).chain(given.map(|token| token.text));
             let names: Vec<&str> = names.collect();
-            // Two uses of a macro share some words. These must not lead from the first use to the second.
+            // Two calls of a macro share some words, which must not make the first call depend on the second.
             for name in names {
                 self.made.entry((home, name)).or_insert(id);
             }
@@ -241,7 +241,7 @@ impl<'a> Tree<'a> {
 /// Traits of the bundle's own collections, which each module uses.
 pub(super) const TRAITS: [&str; 3] = ["OneStep", "Short", "Steps"];
 
-/// Methods of iterators with those that replace them.
+/// Iterator methods and their replacements.
 const STEPS: [(&str, &str); 14] = [
     ("all", "all_"),
     ("any", "any_"),
@@ -280,7 +280,7 @@ fn rename_steps(tokens: &mut [Token<'_>]) {
     }
 }
 
-/// The names that a `use` brings in, each with its full path.
+/// Returns the names that a `use` brings in, each with its full path.
 pub(super) fn read_leaves<'a>(
     tokens: &[Token<'a>],
     range: Range<usize>,
@@ -320,7 +320,7 @@ pub(super) fn read_leaves<'a>(
     prefix.truncate(depth);
 }
 
-/// Whether the bundle has its own collection of this name.
+/// Returns whether the bundle has its own collection of this name.
 fn is_replaced(name: &str) -> bool {
     ["BTreeMap", "BTreeSet", "VecDeque"].contains(&name)
 }
@@ -382,7 +382,7 @@ impl Head {
     }
 }
 
-/// The attribute at this place, if there is one.
+/// Returns the attribute at this place, if there is one.
 pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>> {
     if !tokens.get(at)?.is("#") {
         return None;
@@ -397,8 +397,8 @@ pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>>
 const WITHOUT: [&str; 6] =
     ["\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
 
-/// Whether the Playground leaves out the item with this attribute: it is for tests, for documentation, for one of these
-/// features, or for builds without one of the others.
+/// Returns whether the Playground leaves out the item with this attribute: it is for tests, for documentation, for one
+/// of these features, or for builds without one of the others.
 pub(super) fn is_gate(attribute: &[Token<'_>]) -> bool {
     // Names of features are literals, which `Token::is` passes over.
     let says = |word: &&str| attribute.iter().any(|token| token.text == *word);
@@ -406,7 +406,7 @@ pub(super) fn is_gate(attribute: &[Token<'_>]) -> bool {
     attribute.get(2).is_some_and(|token| token.is("cfg")) && is_absent != says(&"not")
 }
 
-/// Where the part ends that begins here: an item, an element of a list, an arm or a statement.
+/// Returns the end of the item, list element, arm or statement that begins at `at`.
 pub(super) fn end_of_part(tokens: &[Token<'_>], mut at: usize) -> usize {
     while let Some(token) = tokens.get(at).filter(|token| token.kind != Sort::Close) {
         at = token.close.max(at) + 1;

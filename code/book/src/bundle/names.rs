@@ -4,10 +4,10 @@ use std::mem;
 
 use super::items::{Id, Kind, ROOT, Tree};
 
-/// Looks names up, and notes by which `use` they were found.
+/// A name lookup that records the `use` lines that it follows.
 pub(super) struct Search<'t, 'a> {
     tree: &'t Tree<'a>,
-    /// The module in which the name stands.
+    /// The module in which the name occurs.
     from: Id,
     /// The modules and the `use` that led to the last names.
     pub(super) ways: Vec<Id>,
@@ -50,8 +50,8 @@ impl<'t, 'a> Search<'t, 'a> {
         found
     }
 
-    /// Returns the items that a path names in `module`, and the index of the word that named them. After a type, the
-    /// next words are names of its own.
+    /// Returns the items that a path names in `module`, and the index of the word that named them. Words after a type
+    /// name its members.
     pub(super) fn path(&mut self, module: Id, path: &[&'a str]) -> (Vec<Id>, usize) {
         let Some((first, rest)) = path.split_first() else { return (vec![module], 0) };
         let mut found = self.first(module, first);
@@ -83,7 +83,7 @@ impl<'t, 'a> Search<'t, 'a> {
         self.path(item.home, &[path, scope].concat()).0
     }
 
-    /// The items that `name` means in a module.
+    /// Returns the items that `name` means in a module.
     fn within(&mut self, module: Id, name: &'a str) -> Vec<Id> {
         let mut found = Vec::new();
         for id in self.tree.named(module, name) {
@@ -147,7 +147,7 @@ impl<'t, 'a> Search<'t, 'a> {
 }
 
 impl<'a> Tree<'a> {
-    /// The items of that name that are declared in a module.
+    /// Returns the items of that name that are declared in a module.
     pub(super) fn named(
         &self,
         module: Id,
@@ -176,7 +176,7 @@ impl<'a> Tree<'a> {
         Some((found, search.ways))
     }
 
-    /// The room of that name, or the facade.
+    /// Returns the room of that name, or the facade.
     pub(super) fn room(&self, name: &str) -> Option<Id> {
         if name == self.items[ROOT].name {
             return Some(ROOT);
@@ -184,12 +184,12 @@ impl<'a> Tree<'a> {
         self.rooms.iter().copied().find(|id| self.items[*id].name == name)
     }
 
-    /// The room that an item is in, or the facade.
+    /// Returns the room that an item is in, or the facade.
     pub(super) fn room_of(&self, id: Id) -> Id {
         if id == ROOT || self.rooms.contains(&id) { id } else { self.room_of(self.items[id].home) }
     }
 
-    /// The module that an item is in, or the item itself if it is one.
+    /// Returns the module that an item is in, or the item itself if it is one.
     pub(super) fn module_of(&self, id: Id) -> Id {
         match self.items[id].kind {
             Kind::Module => id,
@@ -197,7 +197,7 @@ impl<'a> Tree<'a> {
         }
     }
 
-    /// Whether an item may be named in the module `from`.
+    /// Returns whether an item may be named in the module `from`.
     fn is_visible(&self, id: Id, from: Id) -> bool {
         let item = &self.items[id];
         item.is_public || self.is_inside(from, item.home)

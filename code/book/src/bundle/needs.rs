@@ -19,14 +19,14 @@ pub(super) struct Needs<'a> {
     pub(super) arms: Vec<Arm<'a>>,
 }
 
-/// Reads a piece of the sources.
+/// A collector of the dependencies of a piece of the sources.
 pub(super) struct Reader<'t, 'a> {
     tree: &'t Tree<'a>,
-    /// The module in which the names stand.
+    /// The module in which names are resolved.
     module: Id,
-    /// What `Self` is, where that is known.
+    /// The type of `Self`, if known.
     owner: Option<Id>,
-    /// What `use` brought in within a function: names with their paths.
+    /// The names imported by `use` within a function, with their paths.
     locals: Vec<(Vec<&'a str>, &'a str)>,
     /// The macro whose text is being read.
     inside: Option<Id>,
@@ -82,8 +82,8 @@ impl<'t, 'a> Reader<'t, 'a> {
         }
     }
 
-    /// Notes the function that this word calls, or that a macro or a snippet writes for a trait. Says
-    /// whether the word is more than that.
+    /// Records the function that this word calls, or that a macro or a snippet defines for a trait. Returns whether the
+    /// word begins a path instead.
     fn begins_path(&mut self, tokens: &[Token<'a>], at: usize) -> bool {
         let word = tokens[at].text;
         let is = |index: usize, text: &str| tokens.get(index).is_some_and(|it| it.is(text));
@@ -130,7 +130,7 @@ impl<'t, 'a> Reader<'t, 'a> {
             path.push(tokens[end + 2].text);
             end += 3;
         }
-        // Before a colon, a type has a bound.
+        // A type before a colon has a bound, and is not a field.
         let is_type = word.starts_with(|first: char| first.is_ascii_uppercase());
         let is_field = path.len() == 1 && is(end, ":") && !is(end + 1, ":") && !is_type;
         if self.has_arms && self.inside.is_none() && word == "matches" && is(end, "!") {
@@ -198,7 +198,7 @@ impl<'t, 'a> Reader<'t, 'a> {
         }
     }
 
-    /// Notes a variant that a pattern names: this does not make one.
+    /// Records the name if it is a variant in a pattern, which constructs no value. Returns whether it is.
     fn is_of_pattern(&mut self, id: Id, name: &'a str) -> bool {
         let Some(variants) = &mut self.pattern else { return false };
         let tokens = self.tree.tokens_of(id);
@@ -299,7 +299,7 @@ impl<'t, 'a> Reader<'t, 'a> {
         if !self.macros.contains(&id) {
             self.macros.push(id);
             let outer = self.inside.replace(id);
-            // Behind `macro_rules!` and the name.
+            // Skips `macro_rules!` and the name.
             let item = &self.tree.items[id];
             self.read(&self.tree.files[item.file], item.tokens.start + 3..item.tokens.end);
             self.inside = outer;

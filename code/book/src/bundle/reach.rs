@@ -24,7 +24,7 @@ pub(super) struct Reach<'g, 't, 'a> {
     readers: Vec<Id>,
     /// All names of functions that are called.
     called: HashSet<&'a str>,
-    /// Arms for variants that nothing makes, each with its item.
+    /// Arms for variants that are never constructed, each with its item.
     pub(super) arms: Vec<(Id, &'g Arm<'a>)>,
 }
 
@@ -112,7 +112,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
     }
 
-    /// Keeps a part of an `impl` or a trait if that is there and the part is asked for.
+    /// Keeps a part of an `impl` or a trait if its parent is kept and the part is needed.
     fn try_part(&mut self, id: Id) {
         let item = &self.graph.tree.items[id];
         if !self.kept[item.home] || self.kept[id] {
@@ -131,7 +131,8 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
     }
 
-    /// Adds what the arms need whose variants are made. Returns whether there were any: they may make further variants.
+    /// Adds the dependencies of arms whose variants are constructed. Returns whether there were any, because they may
+    /// construct further variants.
     fn add_arms(&mut self) -> bool {
         let mut has_grown = false;
         for (id, arm) in mem::take(&mut self.arms) {

@@ -134,7 +134,7 @@ fn an_arm_may_make_a_variant_for_an_earlier_one() {
     assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
 }
 
-/// Compiles and runs a program; returns what went wrong.
+/// Compiles and runs a program, and returns its errors.
 fn compile(program: &str) -> String {
     let fixture = Fixture::new(&[("main.rs", program)]);
     let folder = fixture.project().root();
@@ -242,7 +242,7 @@ fn the_iterators_of_a_bundle_do_what_those_of_the_standard_library_do() {
         assert_eq!(all().position_(|it| it > 3), all().position(|it| it > 3));
         assert_eq!(all().fold_(1, |a, b| 2 * a + b), all().fold(1, |a, b| 2 * a + b));
         assert_eq!(all().count_(), length);
-        // The last of the greatest and the first of the smallest.
+        // On a tie, `max` returns the last element and `min` the first.
         let pairs = || all().map(|it| Half(it, it % 3));
         assert_eq!(pairs().max_().map(|it| it.0), pairs().max().map(|it| it.0));
         assert_eq!(pairs().min_().map(|it| it.0), pairs().min().map(|it| it.0));
@@ -294,7 +294,7 @@ fn only_methods_of_iterators_get_short_names() {
 /// A snippet with a Run button.
 struct Snippet {
     page: String,
-    /// As the Playground gets it.
+    /// The program that is sent to the Playground.
     program: String,
     compiles: bool,
 }
@@ -354,7 +354,7 @@ fn all_snippets_compile_with_the_crates_of_the_playground() {
     check(&project, &snippets(&project));
 }
 
-/// Writes the programs down, to be timed or read: `cargo test -p book write_programs -- --ignored`.
+/// Saves the programs for timing or reading: `cargo test -p book write_programs -- --ignored`.
 #[test]
 #[ignore = "writes files for people to read"]
 fn write_programs() {

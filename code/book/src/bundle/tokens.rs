@@ -29,7 +29,7 @@ pub(super) struct Token<'a> {
 }
 
 impl Token<'_> {
-    /// Whether the token is this word, mark or bracket.
+    /// Returns whether the token is this word, mark or bracket.
     pub(super) fn is(&self, text: &str) -> bool {
         self.kind != Kind::Literal && self.text == text
     }
@@ -63,7 +63,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
     if open.is_empty() { Ok(tokens) } else { Err("a bracket is never closed".into()) }
 }
 
-/// The length of the white space and the comments at the head of a text.
+/// Returns the length of the white space and the comments at the head of a text.
 fn white_space(text: &[u8]) -> usize {
     let mut length = 0;
     loop {
@@ -76,7 +76,7 @@ fn white_space(text: &[u8]) -> usize {
     }
 }
 
-/// The length of a comment after its `/*`; comments may be nested.
+/// Returns the length of a comment after its `/*`; comments may be nested.
 fn rest_of_comment(text: &[u8]) -> usize {
     let (mut depth, mut length) = (1, 0);
     while depth > 0 && length < text.len() {
@@ -95,7 +95,7 @@ fn rest_of_comment(text: &[u8]) -> usize {
     length
 }
 
-/// The kind and the length of the first token of a text that begins with one.
+/// Returns the kind and the length of the first token of a text that begins with one.
 fn first(text: &[u8]) -> Option<(Kind, usize)> {
     let &byte = text.first()?;
     Some(match byte {
@@ -117,7 +117,7 @@ fn length_of_word(text: &[u8]) -> usize {
     text.iter().take_while(|byte| is_part_of_word(**byte)).count()
 }
 
-/// A word, or a string or character with letters before it, as in `r#"…"#`.
+/// Scans a word, or a string or character with a prefix, as in `r#"…"#`.
 fn word(text: &[u8]) -> (Kind, usize) {
     let length = length_of_word(text);
     let (prefix, rest) = text.split_at(length);
@@ -137,7 +137,7 @@ fn word(text: &[u8]) -> (Kind, usize) {
     }
 }
 
-/// Length of a quoted text, with its quotes.
+/// Returns the length of a quoted text, with its quotes.
 fn quoted(text: &[u8], quote: u8) -> usize {
     let mut length = 1;
     while length < text.len() && text[length] != quote {

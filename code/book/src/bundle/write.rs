@@ -10,7 +10,7 @@ use super::arms::Arm;
 use super::items::{Id, Item, Kind, ROOT, TRAITS, Tree, attribute, end_of_part, is_gate};
 use super::tokens::{Kind as Sort, Token};
 
-/// Attributes that say nothing to a program that is compiled once.
+/// Attributes that a bundle does not need.
 const SILENT: [&str; 9] =
     ["doc", "serde", "must_use", "allow", "expect", "inline", "cfg", "cfg_attr", "track_caller"];
 /// Derived traits for files and networks, which no snippet uses.
@@ -43,12 +43,12 @@ pub(super) struct Texts<'t, 'a> {
 const LEFT_OUT: &str = "macro_rules! no{()=>{crate::__::no()}}\n\
     fn no()->!{panic!(\"`distsys` was sent to the Playground without what the edited snippet needs\")}";
 
-/// A shorter way to a list of equal elements than that of the standard library.
+/// A version of `vec![x; n]` with less code than the standard library's.
 const FILL: &str = "
 macro_rules! vec{($one:expr;$n:expr)=>{crate::__::fill($one,$n)};($($all:tt)*)=>{std::vec![$($all)*]}}
 fn fill<T:Clone>(one:T,n:usize)->Vec<T>{let mut all=Vec::new();while all.len()<n{all.push(one.clone());}all}";
 
-/// Writes the items that are kept.
+/// A writer of the items that are kept.
 struct Writer<'t, 'a> {
     texts: &'t Texts<'t, 'a>,
     kept: &'t [bool],
@@ -63,7 +63,7 @@ impl<'t, 'a> Texts<'t, 'a> {
         Texts { tree, texts, uses: RefCell::default() }
     }
 
-    /// The module `distsys` with the items that are kept, and without the bodies of these arms.
+    /// Returns the module `distsys` with the items that are kept, and without the bodies of these arms.
     pub(super) fn bundle(&self, kept: &[bool], arms: &[(Id, &Arm<'a>)]) -> String {
         let arms = arms.iter().map(|(id, arm)| ((*id, arm.body.start), arm.body.end)).collect();
         let mut writer = Writer { texts: self, kept, arms, text: String::new() };
@@ -77,19 +77,19 @@ impl<'t, 'a> Texts<'t, 'a> {
         let is_filled = text.contains("vec![");
         let fill = if is_filled { FILL } else { "" };
         let left_out = if writer.arms.is_empty() { "" } else { LEFT_OUT };
-        // The long name stands a hundred times in it, and a snippet has little room.
+        // The long name occurs about a hundred times, and a snippet's size is limited.
         let text = text.replace("crate::distsys::", "crate::__::");
         format!(
             "#[allow(warnings)]\nmod distsys {{{rules}{fill}{left_out}{text}\n}}\n#[allow(unused)]\nuse distsys as __;\n"
         )
     }
 
-    /// The text of an item; of an `impl` or a trait, up to its brace.
+    /// Returns the text of an item; of an `impl` or a trait, up to its brace.
     fn of(&self, id: Id) -> &str {
         self.texts[id].get_or_init(|| self.without(id, &|_| None))
     }
 
-    /// The text of an item without some arms, whose ends `skipped` returns.
+    /// Returns the text of an item without some arms, whose ends `skipped` returns.
     fn without(&self, id: Id, skipped: &dyn Fn(usize) -> Option<usize>) -> String {
         let item = &self.tree.items[id];
         let end = item.brace.map_or(item.tokens.end, |brace| brace + 1);
@@ -145,7 +145,7 @@ impl Writer<'_, '_> {
         }
     }
 
-    /// Whether the text from `start` on calls a method of this trait, if it is one that all modules use.
+    /// Returns whether the text from `start` on calls a method of this trait, if it is one that all modules use.
     fn is_called(&self, id: Id, start: usize) -> bool {
         let tree = self.texts.tree;
         let calls =
@@ -154,7 +154,7 @@ impl Writer<'_, '_> {
             || tree.target(id).iter().any(|id| tree.items[*id].parts.iter().any(calls))
     }
 
-    /// Whether the target of a `use` is kept, or comes from another crate.
+    /// Returns whether the target of a `use` is kept, or comes from another crate.
     fn is_used(&self, id: Id) -> bool {
         let tree = self.texts.tree;
         let item = &tree.items[id];
@@ -210,7 +210,7 @@ fn uses_of(tree: &Tree<'_>, module: Id, used: &[Id]) -> String {
     text
 }
 
-/// The path that a first word stands for in the bundle, if it is another one there.
+/// Returns the bundle's path for the first word of a path, if it differs from the word.
 fn absolute(tree: &Tree<'_>, module: Id, word: &str) -> Option<String> {
     let room = match word {
         "crate" => tree.room_of(module),
@@ -264,7 +264,7 @@ fn write(
             text.push_str("pub ");
             at = tokens[at].close + 1;
         } else if token.is(",") && (is(at, "}") || is(at, "]")) {
-            // One that nothing follows.
+            // A trailing comma is dropped.
         } else if is_path(at) && !(at > 2 && is_path(at - 3)) {
             text.push_str(absolute(tree, module, token.text).as_deref().unwrap_or(token.text));
         } else {
@@ -289,7 +289,7 @@ fn write_attribute(tokens: &[Token<'_>], text: &mut String) {
     let _ = write!(text, "#[derive({})]", names.join(","));
 }
 
-/// White space to write between two tokens: a blank where they would merge.
+/// Returns the white space between two tokens: a blank where they would merge.
 fn gap(left: &Token<'_>, right: &Token<'_>) -> &'static str {
     let is_word = |token: &Token<'_>| matches!(token.kind, Sort::Word | Sort::Literal);
     let is_operator = || right.is("=") || right.is(">") || right.is("-") || left.text == right.text;

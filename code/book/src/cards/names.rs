@@ -1,7 +1,7 @@
 //! The names of the cards, under which browsers and other programs remember how well they are known.
 //!
-//! They are written down with the questions, so that a question keeps its name when it is edited. Beside a question can stand
-//! the heading that explains it (`"see"`), for those where [`place`](super::place) finds another.
+//! The names are stored with the questions, so that an edited question keeps its name. An entry may also name the
+//! heading that explains the question (`"see"`), if [`place`](super::place) finds the wrong one.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -16,12 +16,12 @@ use crate::project::Project;
 
 /// The file of the names, from the root of the notebook.
 const FILE: &str = "code/book/cards.json";
-/// How many words make a new name.
+/// The number of words in a new name.
 const WORDS: usize = 5;
 /// An edited question counts as the same one if at least one in `ALIKE` of all words of both texts is in both.
 const ALIKE: usize = 2;
 
-/// A name with its question, as it is written down.
+/// A stored name with its question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Name {
     pub(super) id: String,
@@ -29,7 +29,7 @@ pub(super) struct Name {
     pub(super) see: Option<String>,
 }
 
-/// The file as it is, and as it ought to be.
+/// Returns the file's name, its current text and its expected text.
 pub(crate) fn compare(project: &Project) -> Result<(&'static str, String, String), String> {
     let found = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();
     let pages = Page::all(project)?;
@@ -46,7 +46,7 @@ pub(crate) fn compare(project: &Project) -> Result<(&'static str, String, String
     Ok((FILE, found.replace("\r\n", "\n"), wanted + "}\n"))
 }
 
-/// The questions with their names.
+/// Returns the questions with their names.
 pub(super) fn named<'a>(
     project: &Project,
     questions: Vec<Question<'a>>,
@@ -68,8 +68,8 @@ fn read(project: &Project) -> Result<Vec<Name>, String> {
     names.ok_or_else(|| format!("{FILE} holds something else than names with their questions"))
 }
 
-/// The names of these questions, each with its section: the old name for the same words, then for nearly the same words of
-/// the same section, or else a new one.
+/// Names the questions, each given with its section. A question gets the name of an identical old question, or else of
+/// a similar one in the same section, or else a new name.
 fn names(known: &[Name], questions: &[(&str, &str)]) -> Vec<Name> {
     let mut free: Vec<&Name> = known.iter().collect();
     let mut take = |fits: &dyn Fn(&Name) -> bool| {
@@ -102,7 +102,7 @@ fn are_alike(a: &str, b: &str) -> bool {
     a.intersection(&b).count() * ALIKE >= a.union(&b).count()
 }
 
-/// A new name from the first words: `4.1-to-save-space-a-message`.
+/// Creates a new name from the first words: `4.1-to-save-space-a-message`.
 fn new_id(section: &str, question: &str, used: &BTreeSet<String>) -> String {
     let words =
         question.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());

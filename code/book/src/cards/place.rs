@@ -10,14 +10,14 @@ use super::Question;
 use super::read::{address, page_at};
 use crate::page::{Page, parser};
 
-/// How much more a word of the question counts than one of the answer.
+/// The weight of a word in the question, relative to a word in the answer.
 const OF_QUESTION: f64 = 2.0;
 /// Beginnings of the ids of headings below which nothing is explained.
 const ASK: [&str; 4] = ["exercise", "check-yourself", "further-reading", "try-it"];
-/// How many words of a paragraph an address names.
+/// The number of a paragraph's words that a link quotes.
 const NAMED: usize = 7;
 
-/// Where a question leads back to.
+/// The explanation, lab and picture that a card links to.
 pub(super) struct Place {
     pub(super) link: String,
     pub(super) lab: Option<String>,
@@ -26,12 +26,12 @@ pub(super) struct Place {
 
 /// A paragraph that explains something.
 struct Paragraph {
-    /// Where it begins in the text of the page.
+    /// The paragraph's offset in the page.
     at: usize,
     /// The ids of the headings above it, the nearest one last.
     ids: Vec<String>,
     text: String,
-    /// Its words and those of the headings, with how often each is there.
+    /// The word counts of the paragraph and its headings.
     words: BTreeMap<String, u32>,
 }
 
@@ -46,7 +46,7 @@ impl<'a> Places<'a> {
         Self { pages, paragraphs: BTreeMap::new() }
     }
 
-    /// The place that explains the question best, below the heading `see` if there is one.
+    /// Returns the place that explains the question best, below the heading `see` if there is one.
     pub(super) fn find(&mut self, question: &Question<'_>, see: Option<&str>) -> Place {
         let page = page_at(question.page, self.pages);
         let own = self.paragraphs.entry(question.page);
@@ -68,7 +68,7 @@ impl<'a> Places<'a> {
     }
 }
 
-/// The paragraphs of a page that explain something.
+/// Returns the paragraphs of a page that explain something.
 fn paragraphs(page: &Page) -> Vec<Paragraph> {
     let mut paragraphs: Vec<Paragraph> = Vec::new();
     let mut headings: Vec<(HeadingLevel, String, String)> = Vec::new();
@@ -105,8 +105,8 @@ fn counted(text: &str) -> BTreeMap<String, u32> {
     words
 }
 
-/// The paragraph that shares the most words with the question, where rare words count more and long paragraphs are no
-/// better than short ones (BM25).
+/// Returns the paragraph that shares the most words with the question, where rare words count more and long paragraphs
+/// are no better than short ones (BM25).
 fn best<'a>(
     question: &Question<'_>,
     paragraphs: &'a [Paragraph],
@@ -138,13 +138,13 @@ fn best<'a>(
     scores.max_by(|a, b| a.0.total_cmp(&b.0)).map(|best| best.1)
 }
 
-/// The words of a text, without their endings.
+/// Returns the words of a text, without their endings.
 pub(super) fn stems(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     words.map(|word| word.to_lowercase().chars().take(6).collect()).collect()
 }
 
-/// The beginning of a paragraph as an address names it, so that a browser marks it.
+/// Encodes the start of a paragraph as a text fragment, so that a browser highlights it.
 fn beginning(text: &str) -> String {
     let words = text.split_whitespace().take(NAMED).collect::<Vec<_>>().join(" ");
     let mut encoded = String::new();
@@ -158,7 +158,8 @@ fn beginning(text: &str) -> String {
     encoded
 }
 
-/// The live lab of this part of the page, or else the last one before it, or the next; or else one of the section.
+/// Returns the live lab of this part of the page, or else the last one before it, or the next; or else one of the
+/// section.
 fn lab(question: &Question<'_>, at: usize, pages: &[Page]) -> Option<String> {
     let others = question.section.pages();
     let own = std::iter::once((question.page, at));
@@ -173,7 +174,7 @@ fn lab(question: &Question<'_>, at: usize, pages: &[Page]) -> Option<String> {
     })
 }
 
-/// The first picture after this place, up to the next heading; or else the last one since the heading.
+/// Returns the first picture after this place, up to the next heading; or else the last one since the heading.
 fn picture(page: &Page, at: usize) -> Option<String> {
     let part = part(&page.text, at, "\n#");
     let mut pictures = included(page, |_| true);
@@ -183,13 +184,13 @@ fn picture(page: &Page, at: usize) -> Option<String> {
     Some(format!("code/tests/golden/{name}.html"))
 }
 
-/// The part of a text around `at` that begins with `heading`, and ends before the next.
+/// Returns the part of a text around `at` that begins with `heading`, and ends before the next.
 fn part(text: &str, at: usize, heading: &str) -> Range<usize> {
     let start = text[..at].rfind(heading).unwrap_or(0);
     start..text[at..].find(heading).map_or(text.len(), |end| at + end)
 }
 
-/// The pictures that a page includes, with their places.
+/// Returns the pictures that a page includes, with their places.
 fn included(page: &Page, is_wanted: impl Fn(&str) -> bool) -> Vec<(usize, String)> {
     let name = |(at, _): (usize, &str)| {
         let (name, _) = page.text[at..].split_once("}}")?;

@@ -13,7 +13,7 @@ const QUESTION: &str = "<details class=\"check\">";
 /// A question on an exercise, which a teacher hides with the solutions.
 const ON_EXERCISE: &str = "<details class=\"solution\">";
 
-/// The questions under "Check yourself" on the pages of a section.
+/// Returns the questions under "Check yourself" on the pages of a section.
 pub(super) fn of_section<'a>(section: &'static Section, pages: &'a [Page]) -> Vec<Question<'a>> {
     let mut questions = Vec::new();
     for path in section.pages() {
@@ -33,7 +33,7 @@ pub(super) fn of_section<'a>(section: &'static Section, pages: &'a [Page]) -> Ve
     questions
 }
 
-/// The questions on the exercises: `<summary>Exercise 4: …</summary>`.
+/// Returns the questions on the exercises: `<summary>Exercise 4: …</summary>`.
 pub(super) fn on_exercises(pages: &[Page]) -> Vec<Question<'_>> {
     let Some(from) = pages.iter().find(|page| page.name == PAGE) else { return Vec::new() };
     let question = |(question, answer)| {
@@ -47,7 +47,7 @@ pub(super) fn on_exercises(pages: &[Page]) -> Vec<Question<'_>> {
     folded(&from.text, ON_EXERCISE).filter_map(question).collect()
 }
 
-/// The page at that path below `src/`.
+/// Returns the page at that path below `src/`.
 pub(super) fn page_at<'a>(path: &str, pages: &'a [Page]) -> Option<&'a Page> {
     pages.iter().find(|page| page.name.strip_prefix("src/") == Some(path))
 }
@@ -65,7 +65,7 @@ fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Markdown of the page `from` as HTML whose links lead from the root of the notebook.
+/// Renders Markdown of the page `from` as HTML, with links relative to the root of the notebook.
 pub(super) fn html(markdown: &str, from: &Page) -> String {
     let events = parser(markdown).map(|event| match event {
         Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
@@ -79,7 +79,7 @@ pub(super) fn html(markdown: &str, from: &Page) -> String {
     html.trim().to_owned()
 }
 
-/// Where a link on the page `from` leads.
+/// Makes a link on the page `from` relative to the root of the notebook.
 fn from_root(target: &str, from: &Page) -> String {
     if target.contains("://") || target.starts_with("mailto:") {
         return target.to_owned();
@@ -94,7 +94,7 @@ fn from_root(target: &str, from: &Page) -> String {
     id.map_or_else(|| file.clone(), |id| format!("{file}#{id}"))
 }
 
-/// The address of a page, or of another file, below `src/`.
+/// Returns the address of a page, or of another file, below `src/`.
 pub(super) fn address(file: &str) -> String {
     file.strip_suffix(".md").map_or_else(|| file.to_owned(), |page| format!("{page}.html"))
 }

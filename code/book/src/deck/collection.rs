@@ -17,7 +17,7 @@ const STYLE: &str = ".card { font: 20px/1.45 sans-serif; max-width: 40em; margin
 /// A note of Anki, which has one card.
 #[derive(Clone, Debug)]
 pub(super) struct Note {
-    /// By this, Anki knows a note again that it has imported before.
+    /// The id by which Anki recognises a note that it has imported before.
     pub(super) guid: String,
     pub(super) chapter: u8,
     pub(super) tags: String,
@@ -25,8 +25,8 @@ pub(super) struct Note {
     pub(super) fields: [String; 4],
 }
 
-/// The database with the notes, in a deck for each chapter. `changed` is the time of the deck, in seconds: Anki updates
-/// notes that have an earlier one.
+/// Returns the database with the notes, in a deck for each chapter. `changed` is the time of the deck, in seconds: Anki
+/// updates notes that have an earlier one.
 pub(super) fn collection(
     name: &str,
     chapters: &[(u8, &str)],
@@ -78,7 +78,7 @@ pub(super) fn collection(
 /// Rows with their ids.
 type Rows = Vec<(i64, Vec<Value>)>;
 
-/// The rows of the notes, and those of their cards, which are new and in the order of the course.
+/// Returns the rows of the notes, and those of their cards, which are new and in the order of the course.
 fn rows(notes: &[Note], changed: i64) -> (Rows, Rows) {
     let mut ids = BTreeMap::new();
     for (due, note) in (1..).zip(notes) {
@@ -106,14 +106,14 @@ fn rows(notes: &[Note], changed: i64) -> (Rows, Rows) {
     (rows.collect(), cards.collect())
 }
 
-/// An id that a note keeps. Anki takes it for the time in milliseconds at which the note was made.
+/// Returns a stable id for a note. Anki reads it as the note's creation time in milliseconds.
 fn id_of(guid: &str) -> i64 {
     let hash = Sha256::digest(guid);
     let number = hash.iter().take(6).fold(0, |number, byte| number << 8 | i64::from(*byte));
     1_600_000_000_000 + number % 100_000_000_000
 }
 
-/// The only row of the table `col`.
+/// Returns the only row of the table `col`.
 fn settings(name: &str, chapters: &[(u8, &str)], changed: i64) -> Vec<Value> {
     let mut decks = json!({ "1": deck(1, "Default", changed) });
     decks[IDS.to_string()] = deck(IDS, name, changed);
@@ -145,7 +145,7 @@ fn deck(id: i64, name: &str, changed: i64) -> Json {
     })
 }
 
-/// The note type: its fields, and the templates for both sides of a card.
+/// Returns the note type: its fields, and the templates for both sides of a card.
 fn model(name: &str, changed: i64) -> Json {
     let fields = FIELDS.iter().enumerate().map(|(i, field)| {
         json!({ "name": field, "ord": i, "font": "Arial", "size": 20, "rtl": false, "sticky": false, "media": [] })

@@ -3,7 +3,7 @@
 
 /// The largest size that a page may have, so that every row fits into one.
 const PAGE: usize = 65536;
-/// The file's own header, which stands on the first page.
+/// The size of the file header at the start of the first page.
 const HEADER: usize = 100;
 
 /// A value in a row. The column of the table's ids holds `Null`.
@@ -34,7 +34,7 @@ pub(super) struct Table {
     pub(super) rows: Vec<(i64, Vec<Value>)>,
 }
 
-/// The database with these tables.
+/// Returns the database with these tables.
 pub(super) fn database(tables: &[Table]) -> Result<Vec<u8>, String> {
     // The first page lists the tables, so it is written last.
     let mut pages = vec![Vec::new()];
@@ -53,7 +53,7 @@ pub(super) fn database(tables: &[Table]) -> Result<Vec<u8>, String> {
     Ok(pages.concat())
 }
 
-/// Adds the pages of a table, and returns the number of the one to begin with.
+/// Adds the pages of a table, and returns the number of its root page.
 fn add_table(pages: &mut Vec<Vec<u8>>, rows: &[(i64, Vec<Value>)]) -> Result<i64, String> {
     // The pages of rows, each with the last id on it.
     let mut leaves = vec![(0, Vec::new())];
@@ -91,7 +91,7 @@ fn number(number: usize) -> [u8; 4] {
     u32::try_from(number).unwrap_or_default().to_be_bytes()
 }
 
-/// A page with these cells; `kind` is its type, and for an inner page also its last child.
+/// Returns a page with these cells; `kind` is its type, and for an inner page also its last child.
 fn page(start: usize, kind: &[u8], cells: &[Vec<u8>]) -> Vec<u8> {
     let mut page = vec![0; PAGE];
     // Offsets have two bytes. The size of the page does not fit into them, and is written as 0.
@@ -111,7 +111,7 @@ fn page(start: usize, kind: &[u8], cells: &[Vec<u8>]) -> Vec<u8> {
     page
 }
 
-/// A row as it is stored: its length, its id, the types of the values, and the values.
+/// Encodes a row: its length, its id, the types of the values, and the values.
 fn cell(id: i64, row: &[Value]) -> Vec<u8> {
     let (mut types, mut values) = (Vec::new(), Vec::new());
     for value in row {
@@ -133,7 +133,7 @@ fn cell(id: i64, row: &[Value]) -> Vec<u8> {
     [varint(length), varint(id), head, values].concat()
 }
 
-/// A number that is not negative, seven bits a byte.
+/// Encodes a non-negative number with seven bits per byte.
 fn varint(number: i64) -> Vec<u8> {
     let mut bytes = vec![(number & 0x7f) as u8];
     let mut rest = number >> 7;
@@ -144,7 +144,7 @@ fn varint(number: i64) -> Vec<u8> {
     bytes
 }
 
-/// The file's own header.
+/// Returns the file's own header.
 fn header(pages: usize) -> [u8; HEADER] {
     let mut header = [0; HEADER];
     header[..16].copy_from_slice(b"SQLite format 3\0");

@@ -1,4 +1,4 @@
-//! Anki itself imports the deck, where its library is there: `pip install anki`.
+//! Tests that import the deck into Anki, if its library is installed: `pip install anki`.
 
 use std::process::Command;
 

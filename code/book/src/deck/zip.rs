@@ -2,10 +2,10 @@
 
 /// The version of the format, flags, the method (deflate), and the first of January 1980, 0:00.
 const COMMON: [u8; 10] = [20, 0, 0, 0, 8, 0, 0, 0, 0x21, 0];
-/// The compression takes little time even where this program was compiled for a fast start.
+/// The compression level, low enough to be fast in an unoptimised build.
 const LEVEL: u8 = 1;
 
-/// An archive with these files: their names and contents.
+/// Returns an archive with these files: their names and contents.
 pub(super) fn archive(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     let (mut archive, mut directory) = (Vec::new(), Vec::new());
     for (name, content) in files {
@@ -29,7 +29,7 @@ pub(super) fn archive(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     archive
 }
 
-/// A size as the format has it. A deck is far below its limit of 4 GiB.
+/// Converts a size to the format's 32 bits. A deck is far below the limit of 4 GiB.
 fn size(size: usize) -> u32 {
     u32::try_from(size).unwrap_or(u32::MAX)
 }

@@ -10,15 +10,15 @@ use crate::project::Project;
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Where Debian's `rustc-web`, `cargo-web` and `rust-web-src` put their programs.
+/// The folder of the programs from Debian's `rustc-web`, `cargo-web` and `rust-web-src`.
 const DEBIAN: &str = "/usr/bin";
 
-/// How much is done for the modules.
+/// The optimisation effort for the modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effort {
     /// For readers: small and fast.
     ForReaders,
-    /// To see whether they still do the same: as they come.
+    /// For comparing runs: quick to build.
     ToCompare,
 }
 
@@ -29,7 +29,7 @@ const USED_IN_PART: [&str; 3] = ["distsys", "lab", "zoo"];
 /// Modules of the labs with the longest runs, which are compiled for speed more than for size.
 const FAST: [&str; 2] = ["consensus", "replication"];
 
-/// All modules, as WebAssembly.
+/// Compiles all modules to WebAssembly.
 pub(super) fn all(
     project: &Project,
     effort: Effort,
@@ -82,7 +82,7 @@ fn compile(
 fn without_names(wasm: &[u8]) -> Option<Vec<u8>> {
     /// Length of the magic number and the version.
     const HEAD: usize = 8;
-    /// The kind of section that means nothing to the machine.
+    /// The id of custom sections, which do not affect execution.
     const CUSTOM: u8 = 0;
     let (head, mut rest) = wasm.split_at_checked(HEAD)?;
     let mut bare = head.to_vec();
@@ -104,7 +104,7 @@ fn leb128(bytes: &[u8]) -> Option<(usize, usize)> {
     Some((digits.fold(0, |number, byte| number << 7 | usize::from(byte & 0x7f)), last + 1))
 }
 
-/// The names of folders are the same in every copy of the notebook, so that the bytes are too.
+/// Returns the compiler flags. Paths are remapped, so that every copy of the notebook builds the same bytes.
 fn flags(project: &Project) -> OsString {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")));
@@ -117,8 +117,8 @@ fn flags(project: &Project) -> OsString {
     flags.join("\u{1f}").into()
 }
 
-/// A cargo that can, and that makes the standard library anew: small, and without the words of panics. With the sources that
-/// rustup has installed, or else Debian's. Says how to get them if there are none.
+/// Returns a cargo command that rebuilds the standard library for WebAssembly, small and without panic messages. It
+/// uses rustup's sources, or else Debian's; if there are none, the error explains how to install them.
 pub(super) fn cargo() -> Result<Command, String> {
     let root = printed(Command::new("rustc").args(["--print", "sysroot"]))?;
     let library = Path::new(root.trim()).join("lib/rustlib");
@@ -144,7 +144,7 @@ fn of_debian(library: &Path) -> Result<Command, String> {
     let host = printed(Command::new("rustc").args(["--print", "host-tuple"]))?;
     let mut command = Command::new(cargo);
     command.env("RUSTC", rustc);
-    // Debian's has no linker of its own.
+    // Debian's compiler has no linker of its own.
     let linker = library.join(host.trim()).join("bin/rust-lld");
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker);
     for name in ["RUSTUP_TOOLCHAIN", "RUSTC_WORKSPACE_WRAPPER", "RUSTFLAGS", "CARGO"] {

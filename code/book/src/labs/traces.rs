@@ -1,4 +1,4 @@
-//! The same runs in WebAssembly as on this machine: their hashes are compared.
+//! Checks that runs have the same hashes in WebAssembly as in native code.
 
 use std::fs;
 use std::path::Path;
@@ -7,8 +7,8 @@ use std::process::Command;
 use crate::problem::Problem;
 use crate::project::Project;
 
-/// Runs the modules in this folder in Node, and compares the hashes of their traces with those of the native test. Gives
-/// how many are the same.
+/// Runs the modules in this folder in Node, and compares the hashes of their traces with those of the native test.
+/// Returns the number of matches.
 pub(super) fn compare(
     project: &Project,
     modules: &Path,

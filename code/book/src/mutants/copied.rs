@@ -15,7 +15,7 @@ use crate::project::Project;
 /// Names of folders that are not copied.
 const LEFT_BEHIND: [&str; 4] = [".git", "target", "node_modules", "artifacts"];
 
-/// How much processor time the tests of one program may take, in seconds. They take a tenth of it.
+/// The limit on processor time for one test program, in seconds. The tests need a tenth of it.
 const SECONDS: u32 = 300;
 
 /// The copy, compiled.
@@ -24,15 +24,15 @@ pub(super) struct Copied {
     programs: BTreeMap<String, PathBuf>,
     /// The folder of their package.
     folder: PathBuf,
-    /// The mutants that act when they are told to, by number.
+    /// The numbers of the mutants that can be activated.
     pub(super) viable: BTreeSet<usize>,
-    /// The numbers of those that no function can hold.
+    /// The numbers of the mutants that cannot be switched on inside a function.
     pub(super) left_out: BTreeSet<usize>,
 }
 
 impl Copied {
-    /// Makes the copy and compiles these tests in it; again and again, each time without the mutants that the
-    /// compiler refuses. The graders get only these features of `distsys`.
+    /// Makes the copy and compiles these tests in it, retrying without the mutants that the compiler rejects. The
+    /// graders get only these features of `distsys`.
     pub(super) fn build(
         project: &Project,
         mutants: &[Mutant],
@@ -42,7 +42,7 @@ impl Copied {
         let root = project.target().join("mutants");
         copy(project.root(), &root).map_err(|error| format!("{}: {error}", root.display()))?;
         let code = root.join("code");
-        // The zoo patches the algorithms as they are.
+        // The zoo's patches need the unmodified algorithms.
         copy(&project.code().join("src"), &code.join("clean")).map_err(|e| e.to_string())?;
         edit(&code.join("zoo/build.rs"), |text| {
             text.replace("../src/algorithms", "../clean/algorithms")
@@ -73,7 +73,7 @@ impl Copied {
         }
     }
 
-    /// That the tests pass if no mutant acts: else they notice nothing.
+    /// Checks that the tests pass without a mutant; otherwise a failure would prove nothing.
     pub(super) fn can_notice(&self, tests: &[Tests]) -> Result<(), String> {
         if self.notice(tests, 0)? {
             let programs: Vec<_> = tests.iter().map(|tests| tests.program).collect();
@@ -82,7 +82,7 @@ impl Copied {
         Ok(())
     }
 
-    /// Whether one of these tests fails, hangs or crashes when that mutant acts.
+    /// Returns whether one of these tests fails, hangs or crashes when that mutant acts.
     pub(super) fn notice(&self, tests: &[Tests], mutant: usize) -> Result<bool, String> {
         for tests in tests {
             let name = tests.program;
@@ -209,7 +209,7 @@ fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Comp
     Ok(Err(errors))
 }
 
-/// The mutants in the lines that the compiler refuses.
+/// Returns the mutants in the lines that the compiler refuses.
 fn refused(
     files: &BTreeMap<String, Schemata>,
     errors: &[(String, usize, String)],

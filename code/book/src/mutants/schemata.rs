@@ -1,4 +1,4 @@
-//! One text that holds many mutants: each function that is changed asks which of them is acting.
+//! One source text with many mutants: each changed function checks which mutant is active.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -25,7 +25,7 @@ pub(super) struct Schemata {
     pub(super) text: String,
     /// The lines of each mutant, counted from 1.
     pub(super) lines: Vec<(Range<usize>, usize)>,
-    /// Those that cannot be put in: they change a constant, or something that is computed when compiling.
+    /// The mutants that cannot be inserted, because they change a constant or code evaluated at compile time.
     pub(super) left_out: Vec<usize>,
 }
 
@@ -56,7 +56,7 @@ pub(super) fn with_all(text: &str, mutants: &[(usize, &Mutant)]) -> Schemata {
 }
 
 impl Schemata {
-    /// The body of a function, once for each mutant and once as it was.
+    /// Appends a function's body once for each mutant, and once unchanged.
     fn add(&mut self, text: &str, body: &Range<usize>, mutants: &[(usize, &Mutant)]) {
         self.text += "match crate::mutant::acting() {\n";
         for &(number, mutant) in mutants {
@@ -70,22 +70,22 @@ impl Schemata {
     }
 }
 
-/// Where that place is in the text, in bytes.
+/// Returns the byte offset of a position in the text.
 fn offset(text: &str, place: Place) -> usize {
     let line: usize = text.split_inclusive('\n').take(place.line - 1).map(str::len).sum();
     let characters = text[line..].char_indices().nth(place.column - 1);
     line + characters.map_or(text.len() - line, |(at, _)| at)
 }
 
-/// The lines between the braces of a function. None if it may run when compiling, or if its type depends on
-/// its body.
+/// Returns the lines between the braces of a function. None if it may run when compiling, or if its type depends on its
+/// body.
 fn body(text: &str, function: &Range<usize>) -> Option<Range<usize>> {
     let line = text[..function.start].rfind('\n').map_or(0, |at| at + 1);
     let margin = text[line..].len() - text[line..].trim_start().len();
     let mut start = line;
     for line in text[line..function.end].split_inclusive('\n') {
         start += line.len();
-        // The last line of a head of several begins where the first one does.
+        // The last line of a multi-line signature is indented like the first.
         if line.ends_with("{\n") && !line[margin..].starts_with(' ') {
             let head = &text[function.start..start];
             let movable = !head.contains("const fn") && !head.contains("-> impl ");
@@ -102,7 +102,7 @@ mod tests {
 
     const TEXT: &str = "const A: u8 = 1 + 1;\n\nimpl B {\n    fn c(\n        d: u8,\n    ) -> u8 {\n        d + 1\n    }\n}\n";
 
-    /// A mutant as `cargo mutants` lists it, of the characters from `start` to `end` of one line.
+    /// Returns a mutant as `cargo mutants` lists it, of the characters from `start` to `end` of one line.
     fn mutant(
         function: Option<[usize; 4]>,
         [line, start, end]: [usize; 3],

@@ -6,10 +6,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The variable that names the browser, here as for the browser's tests.
+/// The environment variable that names the browser, which the browser tests also use.
 const VARIABLE: &str = "CHROMIUM";
 
-/// What Chromium and its relatives are called, and where they are on systems that have them on no PATH.
+/// Program names of Chromium and related browsers, and full paths for systems that do not have them on the PATH.
 const NAMES: [&str; 8] = [
     "chromium",
     "chromium-browser",
@@ -21,7 +21,7 @@ const NAMES: [&str; 8] = [
     r"C:\Program Files (x86)\Microsoft\Edge\Application\msedge.exe",
 ];
 
-/// No window, no network of its own, no dialogue.
+/// Options for printing without a window, background networking or dialogues.
 const OPTIONS: [&str; 10] = [
     "--headless",
     "--disable-gpu",
@@ -31,7 +31,7 @@ const OPTIONS: [&str; 10] = [
     "--disable-component-update",
     "--disable-sync",
     "--no-pdf-header-footer",
-    // The headings, which readers of PDFs show beside the pages.
+    // PDF viewers show this outline of the headings beside the pages.
     "--generate-pdf-document-outline",
     "--export-tagged-pdf",
 ];
@@ -50,7 +50,7 @@ impl Chromium {
 
     fn among(named: Option<OsString>, path: &OsString, names: &[&str]) -> Result<Self, String> {
         let folders: Vec<_> = env::split_paths(path).collect();
-        // An absolute name takes the place of the folder.
+        // `join` ignores the folder if the name is absolute.
         let find = |name: &Path| folders.iter().map(|dir| dir.join(name)).find(|it| it.is_file());
         if let Some(named) = named.map(PathBuf::from) {
             let program = if named.is_file() { Some(named.clone()) } else { find(&named) };
@@ -67,7 +67,7 @@ impl Chromium {
         })
     }
 
-    /// Prints a page. The browser's profile, a new one, is in `scratch` meanwhile.
+    /// Prints a page, using a temporary browser profile in `scratch`.
     pub(super) fn print(&self, page: &Path, pdf: &Path, scratch: &Path) -> Result<(), String> {
         let profile = scratch.join(format!("chromium-{}", std::process::id()));
         let _ = fs::remove_file(pdf);
@@ -96,7 +96,7 @@ fn option(name: &str, value: &Path) -> OsString {
     option
 }
 
-/// The address of a file.
+/// Returns the address of a file.
 fn address_of(path: &Path) -> String {
     let mut address = String::from("file://");
     for byte in path.display().to_string().replace('\\', "/").bytes() {

@@ -11,7 +11,7 @@ const TITLE: &str = "Distributed Systems, runnable";
 const CREDIT: &str =
     "A study notebook for Martin Kleppmann’s Cambridge lectures. Text: CC BY-SA 4.0.";
 const STYLE: &str = include_str!("../../theme/paper.css");
-/// Colours the code, and opens the reader's dialogue for printing.
+/// Scripts that highlight the code and open the print dialogue.
 const HIGHLIGHT: &str = "for (const code of document.querySelectorAll('code.language-rust')) hljs.highlightBlock(code);";
 const PRINT: &str = "addEventListener('load', () => setTimeout(() => window.print(), 100));";
 
@@ -35,7 +35,7 @@ pub(super) struct Links {
 }
 
 impl Links {
-    /// Those among the files that mdBook's page names, as they may have a hash in their names.
+    /// Looks the files up in mdBook's page, because their names may contain a hash.
     pub(super) fn of(html: &str) -> Self {
         let hrefs = crate::html::attributes(html, &["href", "src"]);
         let file = |start: &'static str, end: &'static str| {
@@ -52,7 +52,7 @@ impl Links {
 }
 
 impl Document {
-    /// `4 Broadcast protocols and logical time`.
+    /// Returns the title, such as `4 Broadcast protocols and logical time`.
     pub(super) fn title(&self) -> String {
         let chapter = CHAPTERS.iter().find(|chapter| Some(chapter.number) == self.number);
         chapter.map_or_else(
@@ -61,7 +61,7 @@ impl Document {
         )
     }
 
-    /// The pages with the appendix behind them.
+    /// Returns the pages followed by the appendix.
     fn nodes(self) -> Vec<Node> {
         let mut nodes = self.pages;
         let name = self.number.map_or_else(String::new, |number| format!(" of chapter {number}"));
@@ -77,7 +77,7 @@ impl Document {
     }
 }
 
-/// A part of the appendix, if it has any notes.
+/// Returns a part of the appendix, if it has any notes.
 fn appendix(title: &str, notes: &[&Note]) -> Vec<Node> {
     let Some(first) = notes.first() else { return Vec::new() };
     let id = format!("id=\"appendix-{}\"", first.id);
@@ -95,7 +95,7 @@ fn appendix(title: &str, notes: &[&Note]) -> Vec<Node> {
     nodes
 }
 
-/// The documents in mdBook's page for printing, in which each page begins with a heading of the first rank.
+/// Splits mdBook's print page into documents. Each page in it begins with an `<h1>`.
 pub(super) fn documents(main: &[Node]) -> Vec<Document> {
     let mut documents: Vec<Document> = Vec::new();
     let mut lightener = Lightener::default();
@@ -107,7 +107,7 @@ pub(super) fn documents(main: &[Node]) -> Vec<Document> {
         }
         let number =
             text_of(&page[..1]).split_once('.').and_then(|(number, _)| number.parse().ok());
-        // Between two pages, there is an empty element that begins a new sheet; the style does so, too.
+        // Drops mdBook's empty page-break elements, because sections follow each other on the same sheet.
         let page =
             page.iter().filter(|node| !is(node, "div") || !text_of(&[(*node).clone()]).is_empty());
         let light = lightener.light(page.cloned().collect());
@@ -123,14 +123,14 @@ pub(super) fn documents(main: &[Node]) -> Vec<Document> {
     documents
 }
 
-/// Whether a page is of no use on paper: the page *Review*, and those of the bug zoo, which have riddles.
+/// Returns whether a page is of no use on paper: the page *Review*, and those of the bug zoo, which have riddles.
 fn is_for_the_screen(page: &[Node]) -> bool {
     let is_riddle =
         |node: &Node| matches!(node, Node::Element(element) if element.has_class("riddles"));
     text_of(&page[..1]) == "Review" || page.iter().any(is_riddle)
 }
 
-/// The section that each id of the chapters is in: `4.1`.
+/// Returns the section that each id of the chapters is in: `4.1`.
 pub(super) fn sections(documents: &[Document]) -> BTreeMap<String, String> {
     let mut sections = BTreeMap::new();
     let mut add = |title: &str, nodes: &[Node]| {
@@ -152,7 +152,7 @@ pub(super) fn sections(documents: &[Document]) -> BTreeMap<String, String> {
     sections
 }
 
-/// The part of the introduction that explains the pictures, from its picture to the last sign.
+/// Returns the part of the introduction that explains the pictures, from its picture to the last sign.
 pub(super) fn legend(introduction: &Document) -> Vec<Node> {
     let pages = &introduction.pages;
     let is_legend = |node: &Node| match node {
@@ -164,21 +164,21 @@ pub(super) fn legend(introduction: &Document) -> Vec<Node> {
     heading.name = "h1".to_owned();
     let rest = &pages[start + 1..];
     let end = rest.iter().position(|node| is(node, "h2")).unwrap_or(rest.len());
-    // Before the picture, there is only where else it is shown.
+    // The text before the picture only says where else it is shown.
     let start = rest[..end].iter().position(|node| is(node, "figure")).unwrap_or_default();
-    // Behind the tables of signs, there is only what to do on the screen.
+    // The text after the tables of signs applies only on screen.
     let is_table = |node: &Node| is(node, "table") || is(node, "div");
     let end = rest[..end].iter().rposition(is_table).map_or(end, |last| last + 1);
     [Node::Element(heading)].into_iter().chain(rest[start..end].to_vec()).collect()
 }
 
-/// All of the notebook, for the reader's own dialogue for printing.
+/// Renders the whole notebook for printing from the browser.
 pub(super) fn whole(documents: Vec<Document>, links: &Links) -> String {
     let nodes = documents.into_iter().flat_map(Document::nodes).collect();
     page(TITLE, nodes, &["h1"], links, &BTreeMap::new(), PRINT)
 }
 
-/// One chapter, for a PDF. Links to other chapters say the section, which `sections` knows.
+/// Renders one chapter for a PDF. Links to other chapters become section numbers from `sections`.
 pub(super) fn chapter(
     document: Document,
     legend: Vec<Node>,
@@ -191,7 +191,7 @@ pub(super) fn chapter(
     page(&title, nodes, &["h1", "h2"], links, sections, "")
 }
 
-/// A page with its contents, which list the headings of these ranks.
+/// Renders a page with a table of contents that lists the headings of these ranks.
 fn page(
     title: &str,
     mut nodes: Vec<Node>,
@@ -223,7 +223,7 @@ fn page(
     )
 }
 
-/// The list of the headings that have an id.
+/// Returns the list of the headings that have an id.
 fn contents(nodes: &[Node], ranks: &[&str]) -> Node {
     let entries = nodes.iter().filter_map(|node| match node {
         Node::Element(heading) if ranks.contains(&heading.name.as_str()) => Some(heading),
@@ -248,7 +248,8 @@ fn collect_ids(nodes: &[Node], ids: &mut BTreeSet<String>) {
     }
 }
 
-/// A node in which links to what is not in this document are only text, with the section of another chapter behind it.
+/// Turns links to targets missing from this document into text, followed by the section if the target is in another
+/// chapter.
 fn without_dead_links(
     node: Node,
     ids: &BTreeSet<String>,
@@ -272,7 +273,7 @@ fn without_dead_links(
     nodes
 }
 
-/// The same nodes, with each section in brackets at the end of the clause that its link was in.
+/// Moves each section reference, in brackets, to the end of the clause that contained its link.
 fn with_sections(nodes: Vec<Node>) -> Vec<Node> {
     let mut held: Vec<String> = Vec::new();
     let mut placed = Vec::new();
@@ -307,13 +308,13 @@ fn in_brackets(sections: &mut Vec<String>) -> String {
     format!(" ({})", std::mem::take(sections).join(" and "))
 }
 
-/// Whether the text of a link already says where the section is: `section 5.1`, or `chapter 5`.
+/// Returns whether the text of a link already says where the section is: `section 5.1`, or `chapter 5`.
 fn names(text: &str, section: &str) -> bool {
     let chapter = section.split('.').next().unwrap_or_default();
     text.contains(section) || text.to_lowercase().contains(&format!("chapter {chapter}"))
 }
 
-/// The same document with the numbers of the pages on which ids stand.
+/// Fills in the page numbers of link targets.
 pub(super) fn with_numbers(html: &str, numbers: &BTreeMap<String, usize>) -> String {
     let start = page_of("");
     let start = start.trim_end_matches('"');

@@ -6,7 +6,7 @@ use crate::tree::{Element, Node, text_of};
 /// The part of the introduction that explains the pictures.
 pub(super) const LEGEND: &str = "Reading the pictures";
 
-/// What a reader unfolds on the screen, and looks up at the end of the chapter on paper.
+/// The kind of a folded part that is printed in the chapter's appendix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Hint,
@@ -26,11 +26,11 @@ pub(super) struct Note {
     pub(super) body: Vec<Node>,
 }
 
-/// Makes pages light, one after the other, and collects their notes.
+/// A converter that simplifies pages for paper, in order, and collects their notes.
 #[derive(Default)]
 pub(super) struct Lightener {
     pub(super) notes: Vec<Note>,
-    /// How many notes there were in all chapters: no two have the same id.
+    /// The number of notes in all chapters so far, which keeps their ids unique.
     count: usize,
     section: String,
     heading: Vec<Node>,
@@ -57,7 +57,7 @@ impl Lightener {
             "a" if element.has_class("header") => return self.light(element.children),
             "figure" => element.children.retain(|child| !is(child, "details")),
             "g" => element.children.retain(|child| !is(child, "title")),
-            // On two sheets, a short program is hard to read.
+            // A short program is hard to read if it is split across two sheets.
             "pre" if text_of(&element.children).lines().count() <= 16 => {
                 let attributes = format!("{} data-short=\"\"", element.attributes);
                 element.attributes = attributes.trim_start().to_owned();
@@ -77,7 +77,7 @@ impl Lightener {
         vec![Node::Element(element)]
     }
 
-    /// What stands on paper in the place of a folded part.
+    /// Returns the printed replacement for a folded part.
     fn unfold(&mut self, mut details: Element) -> Vec<Node> {
         let summary = details.children.iter().position(|child| is(child, "summary"));
         let summary = match summary.map(|at| details.children.remove(at)) {
@@ -88,7 +88,7 @@ impl Lightener {
             "hint" => Kind::Hint,
             "solution" => Kind::Solution,
             "check" => Kind::Answer,
-            // Whoever reads only a chapter needs all signs.
+            // The legend is printed in full, because the reader of a single chapter needs all signs.
             _ if text_of(&self.heading) == LEGEND => return self.light(details.children),
             _ => return vec![in_the_notebook(summary)],
         };
@@ -106,7 +106,7 @@ impl Lightener {
         vec![element("span", "turn", vec![text(&format!("{name}: ")), Node::Element(link)])]
     }
 
-    /// A question, with its number. The first one of a section says where the answers are.
+    /// Numbers a question and moves its answer to the appendix. A section's first question says where the answers are.
     fn question(&mut self, question: Vec<Node>, answer: Vec<Node>) -> Vec<Node> {
         self.questions += 1;
         let mut numbered = vec![text(&format!("{}. ", self.questions))];
@@ -131,7 +131,7 @@ impl Lightener {
     }
 }
 
-/// The attributes of a link that gets the page's number as its text, once that is known.
+/// Returns the attributes of a link that gets the page's number as its text, once that is known.
 pub(super) fn page_of(id: &str) -> String {
     format!("class=\"page\" href=\"#{id}\"")
 }
@@ -144,7 +144,7 @@ pub(super) fn element(name: &str, class: &str, children: Vec<Node>) -> Node {
     Node::Element(Element::new(name, &format!("class=\"{class}\""), children))
 }
 
-/// Whether a node is an element of this name.
+/// Returns whether a node is an element of this name.
 pub(super) fn is(node: &Node, name: &str) -> bool {
     matches!(node, Node::Element(element) if element.name == name)
 }
@@ -169,7 +169,7 @@ fn without_headings_of_toys(nodes: Vec<Node>) -> Vec<Node> {
     kept.map(|(node, _)| node).collect()
 }
 
-/// Leaves out what a reader is invited to play with on the screen: the invitation, and the live picture right behind it.
+/// Removes each invitation to play on screen, and the live picture right after it.
 fn without_toys(nodes: Vec<Node>) -> Vec<Node> {
     let has = |node: &Node, class| matches!(node, Node::Element(it) if it.has_class(class));
     let mut is_invited = false;
@@ -184,7 +184,7 @@ fn without_toys(nodes: Vec<Node>) -> Vec<Node> {
 /// Leaves out headings below which nothing is left.
 fn without_empty_headings(nodes: Vec<Node>) -> Vec<Node> {
     let mut left: Vec<Node> = Vec::new();
-    // From the end, as the node behind a heading decides.
+    // Iterates backwards, because the node after a heading decides whether the heading stays.
     for node in nodes.into_iter().rev() {
         let next = left.iter().rev().find(|node| !is_blank(node));
         let is_empty = match (rank(&node), next) {
@@ -199,7 +199,7 @@ fn without_empty_headings(nodes: Vec<Node>) -> Vec<Node> {
     left
 }
 
-/// The rank of a heading, from 0 for the title of a page.
+/// Returns the rank of a heading, from 0 for the title of a page.
 fn rank(node: &Node) -> Option<usize> {
     ["h1", "h2", "h3", "h4"].into_iter().position(|name| is(node, name))
 }
@@ -208,7 +208,7 @@ fn is_blank(node: &Node) -> bool {
     matches!(node, Node::Text(text) if text.trim().is_empty())
 }
 
-/// Whether an element is of no use on paper.
+/// Returns whether an element is of no use on paper.
 fn is_for_the_screen(element: &Element) -> bool {
     // Marks beside the code (`why`) are the only lists with that style.
     let is_mark = element.name == "ul" && element.children.iter().any(is_mark);

@@ -1,8 +1,9 @@
-//! The pages on which the targets of links stand, read from a PDF that Chromium has written.
+//! The page numbers of link targets, read from a PDF that Chromium has written.
 
 use std::collections::BTreeMap;
 
-/// The number of the page for each target. Chromium compresses only the pages' contents, so the rest can be read as text.
+/// Returns the number of the page for each target. Chromium compresses only the pages' contents, so the rest can be
+/// read as text.
 pub(super) fn numbers(pdf: &[u8]) -> BTreeMap<String, usize> {
     let text = String::from_utf8_lossy(pdf);
     let mut pages = BTreeMap::new();
@@ -22,7 +23,8 @@ pub(super) fn numbers(pdf: &[u8]) -> BTreeMap<String, usize> {
     targets.into_iter().filter_map(number).collect()
 }
 
-/// The entries of a dictionary of targets, as in `/name [7 0 R /XYZ 6 826 0]`: the name and the object of the page.
+/// Returns the entries of a dictionary of targets, as in `/name [7 0 R /XYZ 6 826 0]`: the name and the object of the
+/// page.
 fn targets_in(body: &str) -> Vec<(&str, &str)> {
     let parts: Vec<_> = body.split(" 0 R /XYZ ").collect();
     let entries = parts.iter().take(parts.len() - 1).filter_map(|part| {
@@ -32,7 +34,7 @@ fn targets_in(body: &str) -> Vec<(&str, &str)> {
     entries.collect()
 }
 
-/// A name without its escapes: `#2e` is a full stop.
+/// Returns a name without its escapes: `#2e` is a full stop.
 fn decoded(name: &str) -> String {
     let mut parts = name.split('#');
     let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();

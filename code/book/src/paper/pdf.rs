@@ -9,10 +9,10 @@ use super::chromium::Chromium;
 use super::document;
 use super::{numbers, read, write};
 
-/// Their folder in the built notebook.
+/// The folder of the PDFs in the built notebook.
 const FOLDER: &str = "pdf";
 
-/// Makes the PDFs of these chapters in the built notebook `book`, and says where they are.
+/// Makes the PDFs of these chapters in the built notebook `book`, and returns their paths.
 pub(crate) fn make(
     browser: &Chromium,
     book: &Path,
@@ -36,9 +36,9 @@ pub(crate) fn make(
     Ok(made)
 }
 
-/// Prints a document twice: only the first PDF tells on which pages the headings are.
+/// Prints a document twice, because the headings' page numbers have to be read from the first PDF.
 fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<(), String> {
-    // Beside the pages, since it uses the same files.
+    // The document goes beside the pages, because it uses the same files.
     let page = book.join("paper.html");
     write(&page, html)?;
     browser.print(&page, pdf, book)?;
@@ -48,7 +48,7 @@ fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<(), 
     fs::remove_file(&page).map_err(|error| format!("{}: {error}", page.display()))
 }
 
-/// Where the PDF of a chapter is, from the root of the built notebook: `pdf/ch04-broadcast.pdf`.
+/// Returns the path of a chapter's PDF in the built notebook: `pdf/ch04-broadcast.pdf`.
 pub(crate) fn file_of(chapter: &Chapter) -> String {
     let folder = chapter.sections[0].page.split('/').next().unwrap_or_default();
     format!("{FOLDER}/{folder}.pdf")

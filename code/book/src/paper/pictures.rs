@@ -10,22 +10,22 @@ use crate::tree::{Element, Node, parse, text_of};
 /// The width of the text, and of a picture that is wider than it, in pixels of 1/96 inch.
 const TEXT: f64 = 657.0;
 const WIDE: f64 = 725.0;
-/// The height of a sheet that has room for the caption.
+/// The usable height of a sheet, leaving room for the caption.
 const SHEET: f64 = 880.0;
-/// A picture that is higher than this would often leave the rest of a sheet empty, if it stayed whole.
+/// The height above which an unsplit picture would often leave the rest of a sheet empty.
 const TALL: f64 = 600.0;
-/// How large the style draws a picture that has enough room.
+/// The style sheet's scale for a picture that has enough room.
 const USUAL: f64 = 0.87;
-/// How large a picture has to be, so that its text can be read well.
+/// The smallest scale at which a picture's text is easy to read.
 const READABLE: f64 = 0.75;
-/// How near the nodes may move to each other, so that their texts still have room.
+/// The smallest factor for the distance between nodes that leaves room for their texts.
 const NEAR: f64 = 0.7;
-/// The height that is worth a part of its own.
+/// The minimum height of a part.
 const PART: f64 = 180.0;
-/// Where the lines of the nodes begin, below their names.
+/// The y coordinate at which the nodes' lines begin, below their names.
 const NAMES: f64 = 34.0;
 
-/// The same nodes, in which each run fits on paper. `book` is the folder in which the files of pictures are.
+/// Fits the picture of each run on paper. `book` is the folder with the pictures' files.
 pub(super) fn fit(nodes: Vec<Node>, book: &Path) -> Vec<Node> {
     let fitted = nodes.into_iter().map(|node| match node {
         Node::Element(mut element) => {
@@ -54,7 +54,7 @@ fn fit_box(mut run_box: Element, book: &Path) -> Node {
     Node::Element(run_box)
 }
 
-/// The picture as an element, also where it is a file.
+/// Returns the picture as an element, reading its file if necessary.
 fn picture(node: &Node, book: &Path) -> Option<Element> {
     let Node::Element(element) = node else { return None };
     match element.name.as_str() {
@@ -74,7 +74,7 @@ fn size(picture: &Element) -> Option<(f64, f64)> {
     Some((number("width")?, number("height")?))
 }
 
-/// The picture as it is drawn on paper, or nothing if the style can do it.
+/// Lays a picture out for paper. Returns `None` if the style sheet is enough.
 fn arranged(picture: &Element, width: f64, height: f64) -> Option<Node> {
     let nodes = nodes(picture).filter(|_| width > TEXT / READABLE);
     let nearer = nodes.map_or(1.0, |(first, last)| {
@@ -89,7 +89,7 @@ fn arranged(picture: &Element, width: f64, height: f64) -> Option<Node> {
     let picture = squeezed(picture, nodes.unwrap_or_default(), nearer);
     let longest = cuts.windows(2).map(|ends| ends[1] - ends[0]).fold(0.0, f64::max) * scale;
     let whole = scale.min(SHEET / height);
-    // Parts are of use if they are much smaller than a sheet, or if the whole picture is too small.
+    // Splitting helps if the parts are much smaller than a sheet, or if the unsplit picture would be too small.
     let is_cut = longest > 0.0 && (longest < SHEET / 2.0 || whole < 0.85 * scale);
     let (width_on_paper, drawn) = if is_cut && longest + NAMES <= SHEET {
         (width * scale, in_parts(&picture, width, scale, &cuts))
@@ -99,7 +99,7 @@ fn arranged(picture: &Element, width: f64, height: f64) -> Option<Node> {
     Some(if width_on_paper > TEXT { element("div", "wide", vec![drawn]) } else { drawn })
 }
 
-/// The places of the first and the last node, if there are several.
+/// Returns the x coordinates of the first and the last node, if there are several.
 fn nodes(picture: &Element) -> Option<(f64, f64)> {
     let names = picture.children.iter().filter_map(|child| match child {
         Node::Element(text) if text.has_class("run-name") => text.attribute("x").parse().ok(),
@@ -110,7 +110,7 @@ fn nodes(picture: &Element) -> Option<(f64, f64)> {
     (last > first).then_some((first, last))
 }
 
-/// Where the parts of a tall picture begin and end. There are none if nothing ever stands still.
+/// Returns the boundaries of a tall picture's parts. A run without idle periods is not split.
 fn cuts(picture: &Element, height: f64) -> Vec<f64> {
     let mut cuts = vec![NAMES];
     for gap in gaps(picture) {
@@ -122,7 +122,7 @@ fn cuts(picture: &Element, height: f64) -> Vec<f64> {
     if cuts.len() > 2 { cuts } else { Vec::new() }
 }
 
-/// The same picture with its nodes nearer to each other, and with texts as large as before.
+/// Moves the nodes closer together without shrinking the texts.
 fn squeezed(picture: &Element, (first, last): (f64, f64), factor: f64) -> Element {
     if factor > 0.999 {
         return picture.clone();
@@ -132,7 +132,7 @@ fn squeezed(picture: &Element, (first, last): (f64, f64), factor: f64) -> Elemen
     let left = first * (1.0 - factor);
     let transform = format!("transform=\"translate({left:.1} 0) scale({factor:.3} 1)\"");
     let shapes = Element::new("g", &transform, shapes);
-    // What stands beside the first and the last node stays there.
+    // Texts outside the first and the last node keep their distance from that node.
     let place =
         |x: f64| x.min(first) + (x.clamp(first, last) - first) * factor + (x - last).max(0.0);
     let texts = texts.into_iter().map(|text| match text {
@@ -143,12 +143,12 @@ fn squeezed(picture: &Element, (first, last): (f64, f64), factor: f64) -> Elemen
     Element::new(&picture.name, &picture.attributes, children)
 }
 
-/// Whether a part of a picture is drawn, and is no text.
+/// Returns whether a part of a picture is a shape rather than text.
 fn is_shape(node: &Node) -> bool {
     !["text", "defs", "title"].into_iter().any(|name| is(node, name))
 }
 
-/// A text at its new place, and still along its arrow.
+/// Moves a text to its new position, keeping it aligned with its arrow.
 fn moved(mut text: Element, factor: f64, place: impl Fn(f64) -> f64) -> Element {
     let old = text.attribute("transform").to_owned();
     let numbers = old.trim_start_matches("matrix(").trim_end_matches(')').split([' ', ',']);
@@ -166,7 +166,7 @@ fn moved(mut text: Element, factor: f64, place: impl Fn(f64) -> f64) -> Element 
     text
 }
 
-/// The heights below which the picture can be cut: all lines are interrupted there, because nothing happens.
+/// Returns the heights below which the picture can be cut: all lines are interrupted there, because nothing happens.
 fn gaps(picture: &Element) -> Vec<f64> {
     let mut gaps: Vec<f64> = Vec::new();
     for child in &picture.children {
@@ -183,9 +183,9 @@ fn gaps(picture: &Element) -> Vec<f64> {
     gaps
 }
 
-/// A table with a row for each part. Browsers repeat its head on each sheet.
+/// Returns a table with a row for each part. Browsers repeat its head on each sheet.
 fn in_parts(picture: &Element, width: f64, scale: f64, cuts: &[f64]) -> Node {
-    // Nothing but texts stands beside the names.
+    // The row of names contains only texts.
     let names = picture.children.iter().filter(|child| !is_shape(child)).cloned().collect();
     let names = Element::new(&picture.name, &picture.attributes, names);
     let row = |picture: &Element, cell: &str, from: f64, to: f64| {
@@ -198,7 +198,7 @@ fn in_parts(picture: &Element, width: f64, scale: f64, cuts: &[f64]) -> Node {
     element("table", "parts", vec![Node::Element(head), Node::Element(body)])
 }
 
-/// What a picture shows between two heights.
+/// Crops a picture to the range between two y coordinates.
 fn part(picture: &Element, width: f64, (from, to): (f64, f64), scale: f64) -> Node {
     let attributes = format!(
         "class=\"run-svg\" width=\"{:.1}\" height=\"{:.1}\" viewBox=\"0 {from} {width} {}\"",
@@ -207,7 +207,7 @@ fn part(picture: &Element, width: f64, (from, to): (f64, f64), scale: f64) -> No
         to - from,
     );
     let is_seen = |node: &&Node| {
-        // What has an id is in the first part only.
+        // Elements with ids appear only in the first part.
         let is_defined = (is(node, "defs") || is(node, "title")) && from > 0.0;
         !is_defined && height_of_text(node).is_none_or(|at| (from..to).contains(&at))
     };
@@ -215,7 +215,7 @@ fn part(picture: &Element, width: f64, (from, to): (f64, f64), scale: f64) -> No
     Node::Element(Element::new("svg", &attributes, children))
 }
 
-/// The height at which a text stands, so that it is not repeated, unseen, in every part.
+/// Returns the y coordinate of a text, so that only the part that shows the text contains it.
 fn height_of_text(node: &Node) -> Option<f64> {
     let Node::Element(text) = node else { return None };
     if text.name != "text" || text_of(&text.children).is_empty() {
@@ -264,7 +264,7 @@ mod tests {
             html.contains("scale(0.700 1)") && html.contains("viewBox=\"0 0 900 600\""),
             "{html}"
         );
-        // The texts stay as large, and the names above their nodes.
+        // The texts keep their size, and the names stay above their nodes.
         assert!(html.contains("x=\"100\"") && html.contains("x=\"800\""), "{html}");
         assert!(html.contains("matrix(1.000 0.000 -0.000 1.000 170.0 500)"), "{html}");
     }

@@ -1,4 +1,4 @@
-//! A curve as a picture in which both axes are logarithms: a power is a straight line there.
+//! Log-log plots of curves, in which a power law is a straight line.
 
 use std::fmt::Write as _;
 
@@ -60,7 +60,7 @@ pub(super) fn plot(id: &str, curve: &Curve) -> String {
     svg + "</svg>\n</div>"
 }
 
-/// The points, joined.
+/// Draws the points and the line through them.
 fn line(points: &[(f64, f64)], along: &Axis, up: &Axis) -> String {
     let places = points.iter().map(|(x, y)| (along.place(*x), up.place(*y)));
     let places: Vec<_> = places.collect();
@@ -85,13 +85,13 @@ impl Axis {
     fn over(values: impl Iterator<Item = f64> + Clone, from: f64, to: f64) -> Self {
         let least = values.clone().fold(f64::INFINITY, f64::min);
         let most = values.fold(f64::MIN_POSITIVE, f64::max);
-        // Over a short range not only powers of ten, but 2 and 5 times them too.
+        // A short range also gets ticks at 2 and 5 times each power of ten.
         let steps: &[f64] = if most / least < 60.0 { &[1.0, 2.0, 5.0] } else { &[1.0] };
         let decades = least.log10().floor() as i32..=most.log10().ceil() as i32;
         let all =
             decades.flat_map(|decade| steps.iter().map(move |step| step * power_of_10(decade)));
         let all: Vec<f64> = all.collect();
-        // From the tick before the least to the one after the most.
+        // The axis spans the nearest ticks that enclose all values.
         let first = all.iter().rposition(|tick| *tick <= least * 1.001).unwrap_or(0);
         let last = all.iter().position(|tick| *tick >= most * 0.999).unwrap_or(all.len() - 1);
         let last = if first == last { (last + 1).min(all.len() - 1) } else { last };
@@ -104,7 +104,7 @@ impl Axis {
     }
 }
 
-/// Exact, where `powi` is off in the last digit: 0.001, not 0.0010000000000000002.
+/// Returns a power of ten without the rounding error of `powi`: 0.001, not 0.0010000000000000002.
 fn power_of_10(exponent: i32) -> f64 {
     format!("1e{exponent}").parse().unwrap_or(1.0)
 }

@@ -1,4 +1,4 @@
-//! Runs the snippets that are recorded, all of them as one program: that is linked once.
+//! Runs the recorded snippets as one program, so that the linker runs only once.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -64,7 +64,7 @@ pub(crate) fn check(
     Ok((passed, problems))
 }
 
-/// The snippets with a Run button that compile and end well.
+/// Returns the snippets with a Run button that are expected to compile and succeed.
 fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
     let sources = Sources::read(&project.code())?;
     let tree = sources.tree()?;
@@ -89,7 +89,7 @@ fn ends_well(fence: &Fence) -> bool {
     has_button(fence) && !["compile_fail", "no_run", "should_panic"].iter().any(|it| fence.says(it))
 }
 
-/// The output of each snippet that prints the same whenever it is run.
+/// Returns the output of each snippet that prints the same whenever it is run.
 fn run(
     project: &Project,
     snippets: &[Snippet],
@@ -127,7 +127,7 @@ fn compile(folder: &Path, snippets: &[Snippet], externs: &Externs) -> Result<Pat
     Err(format!("the snippets do not compile as one program:\n{}", said.trim_end()))
 }
 
-/// A program that runs the snippet whose number it is given.
+/// Returns a program that runs the snippet whose number it is given.
 fn program(snippets: &[Snippet]) -> String {
     let mut text = "#![allow(warnings)]\n".to_owned();
     let mut arms = String::new();
@@ -184,7 +184,7 @@ mod tests {
         assert_eq!(outputs.len(), 2, "{outputs:?}");
         assert_eq!(check(project, &pages, &externs).unwrap().0, 2);
 
-        // A snippet that was edited afterwards: its recording fits no longer, and its new output is missing.
+        // After a snippet is edited, its recording is stale and its new output is missing.
         fs::write(project.src().join("a.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
         let (passed, problems) = check(project, &fixture.pages(), &externs).unwrap();
         let places: Vec<_> = problems.iter().map(|it| (it.file.as_str(), it.line)).collect();

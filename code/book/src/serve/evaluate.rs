@@ -1,4 +1,4 @@
-//! The Run button's other end: hands code to a process of its own and waits for the result.
+//! The server side of the Run button: hands code to a helper process and waits for the result.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -15,9 +15,9 @@ use super::server::Setup;
 /// Limits of a program. The page waits longer than all of them together (`run.js`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Limits {
-    /// For everything: waiting for a turn, compiling, running.
+    /// The total time for queueing, compiling and running.
     pub(crate) answer: Duration,
-    /// For the program alone.
+    /// The time for running alone.
     pub(crate) run: Duration,
     /// Bytes of output.
     pub(crate) output: usize,
@@ -34,7 +34,7 @@ pub(crate) struct Limits {
 impl Default for Limits {
     fn default() -> Self {
         Limits {
-            // A slow machine, or a busy one, gets its time to compile.
+            // The limit leaves a slow or busy machine time to compile.
             answer: Duration::from_secs(120),
             run: Duration::from_secs(10),
             output: 64 * 1024,
@@ -54,7 +54,7 @@ pub(super) struct Question {
     edition: String,
     #[serde(default)]
     optimize: String,
-    /// Whether to run the tests in it, and not its function `main`.
+    /// Whether to run the code's tests instead of `main`.
     #[serde(default)]
     tests: bool,
 }
@@ -67,14 +67,14 @@ pub(super) struct Reply {
 }
 
 impl Reply {
-    /// A reply that there is no output, and why.
+    /// Creates a reply that contains only an error.
     pub(super) fn failure(reason: impl Into<String>) -> Self {
         let error = reason.into();
         Reply { result: error.clone(), error: Some(error) }
     }
 }
 
-/// One program to compile and run, as the helper process is told.
+/// A program for the helper process to compile and run.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Job {
     pub(super) code: String,
@@ -88,7 +88,7 @@ pub(super) struct Job {
     pub(super) limits: Limits,
 }
 
-/// Runs programs, a few at a time.
+/// A runner of programs, a few at a time.
 pub(super) struct Evaluator {
     helper: PathBuf,
     scratch: PathBuf,
@@ -164,7 +164,7 @@ impl Evaluator {
         serde_json::from_str(&reply).map_err(|_| "the process that runs programs died".to_owned())
     }
 
-    /// Waits until fewer programs run than may; refuses when too many wait already.
+    /// Waits for a free slot. Fails if too many programs are already waiting.
     fn wait_for_turn(&self, deadline: Instant) -> Result<Turn<'_>, String> {
         let mut queue = self.queue();
         let is_busy = queue.running >= self.limits.running;
@@ -200,7 +200,7 @@ impl Drop for Turn<'_> {
     }
 }
 
-/// A helper that is waited for, however its use ends.
+/// A helper process that is waited for when dropped.
 struct Running(Child);
 
 impl Drop for Running {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The file below `root` that a request path names, if it names one.
+/// Returns the file below `root` that a request path names, if it names one.
 ///
 /// The path is taken apart before it meets the file system: a segment that could mean anything but
 /// a plain name is refused on every system. Links are followed afterwards, and must not lead out.
@@ -25,8 +25,8 @@ pub(super) fn find(root: &Path, request_path: &str) -> Option<PathBuf> {
     (path.starts_with(root) && path.is_file()).then_some(path)
 }
 
-/// Whether a segment is a file's name: neither empty nor hidden, nor `..`, nor with a separator,
-/// drive or stream of any system.
+/// Returns whether a segment is a file's name: neither empty nor hidden, nor `..`, nor with a separator, drive or
+/// stream of any system.
 fn is_plain_name(segment: &str) -> bool {
     let odd = |c: char| matches!(c, '\\' | ':') || c.is_control();
     !segment.is_empty() && !segment.starts_with('.') && !segment.contains(odd)
@@ -45,12 +45,12 @@ fn percent_decode(text: &str) -> Option<String> {
     String::from_utf8(decoded).ok()
 }
 
-/// The value of a hexadecimal digit.
+/// Returns the value of a hexadecimal digit.
 fn hex_digit(byte: u8) -> Option<u8> {
     char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok())
 }
 
-/// The content type of a file, by its extension.
+/// Returns the content type of a file, by its extension.
 pub(super) fn content_type(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-/// Compiles the crates and gives the compiler's arguments that name them.
+/// A function that compiles the crates and returns the compiler arguments that name them.
 pub(crate) type CompileCrates = dyn Fn() -> Result<Vec<String>, String> + Send + Sync;
 
 /// The compiler's arguments by which a snippet finds the crates.
@@ -19,13 +19,13 @@ struct Shared {
 
 #[derive(Default)]
 struct State {
-    /// How many builds were asked for and are not finished.
+    /// The number of unfinished builds.
     builds: usize,
     arguments: Option<Result<Vec<String>, String>>,
 }
 
 impl Library {
-    /// A library in which nothing is compiled yet.
+    /// Creates a library in which nothing is compiled yet.
     pub(super) fn new(compile: Arc<CompileCrates>) -> Self {
         let (state, changed) = (Mutex::default(), Condvar::new());
         Library { shared: Arc::new(Shared { compile, state, changed }) }
@@ -44,7 +44,7 @@ impl Library {
         });
     }
 
-    /// The arguments for the crates as their sources are now; waits for a build in flight.
+    /// Returns the arguments for the up-to-date crates, waiting for any running build.
     pub(super) fn arguments(&self, deadline: Instant) -> Result<Vec<String>, String> {
         let state = self.shared.state();
         let left = deadline.saturating_duration_since(Instant::now());

@@ -31,12 +31,12 @@ pub(crate) use server::{Notebook, Setup, start};
 
 /// The first port to try when none is asked for: the one of `mdbook serve`.
 const DEFAULT_PORT: u16 = 3000;
-/// How many ports after it are tried when it is taken.
+/// The number of further ports to try if the default port is taken.
 const PORTS_TO_TRY: u16 = 20;
 /// The hidden command by which the server starts itself again to run one program.
 pub(crate) const EVALUATE: &str = "evaluate-in-this-process";
 
-/// What `cargo book serve` was asked to do, and how it is done.
+/// The options and build functions of `cargo book serve`.
 pub(crate) struct Options {
     /// The port to listen on; without one, the first free port from 3000.
     pub(crate) port: Option<u16>,
@@ -58,7 +58,7 @@ pub(crate) fn run(options: Options) -> Result<(), String> {
         .map_err(|error| format!("cannot find the program that is running: {error}"))?;
     let scratch = options.target.join("snippets");
     let compile_crates: Arc<CompileCrates> = options.compile_crates.into();
-    // Listening comes first: then the port is this server's own while it builds.
+    // The server listens first, so that it holds the port while it builds.
     let (notebook, server) = listen(options.port, &|port| {
         let (helper, scratch) = (helper.clone(), scratch.clone());
         let compile_crates = Arc::clone(&compile_crates);
@@ -112,7 +112,7 @@ fn listen(
     Err(format!("the ports {DEFAULT_PORT} to {last} are all taken; choose one with --port"))
 }
 
-/// A port that is free now.
+/// Returns a port that is free now.
 pub(crate) fn free_port() -> std::io::Result<u16> {
     Ok(TcpListener::bind(("127.0.0.1", 0))?.local_addr()?.port())
 }

@@ -1,7 +1,7 @@
 // Put into every page by `cargo book serve`, before all other scripts.
 window.notebook = { ...window.notebook, token: "{{token}}" };
 
-// Live reload: asks, while the page is looked at, whether it has changed.
+// Live reload: polls for changes while the page is visible.
 setInterval(async () => {
     if (document.hidden) return;
     try {

@@ -15,7 +15,7 @@ pub(super) struct Page {
 pub(super) fn dress(html: &str, token: &str, version: &str) -> Page {
     let script = SCRIPT.replace("{{token}}", token).replace("{{version}}", version);
     let script = format!("<script>\n{script}</script>");
-    // Lines ends are normalised before a browser hashes a script.
+    // Browsers normalise line endings before they hash a script.
     let html = html.replace("\r\n", "\n");
     let head = html.find("<head>").map_or(0, |start| start + "<head>".len());
     let html = format!("{}\n{script}{}", &html[..head], &html[head..]);
@@ -23,7 +23,7 @@ pub(super) fn dress(html: &str, token: &str, version: &str) -> Page {
     Page { html, policy }
 }
 
-/// Allows the page's own files and the inline scripts that stand in it now, by their hashes.
+/// Returns a policy that allows the page's own files and, by their hashes, its current inline scripts.
 ///
 /// The editor of mdBook writes inline styles, so these are allowed; `wasm-unsafe-eval` lets the
 /// labs run WebAssembly (and nothing else). Their worker is a text that the page itself makes, and has the page's policy.
@@ -38,7 +38,7 @@ fn policy(html: &str) -> String {
     )
 }
 
-/// The contents of the `<script>` elements that have no `src`.
+/// Returns the contents of the `<script>` elements that have no `src`.
 fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     html.split("<script").skip(1).filter_map(|rest| {
         let (attributes, body) = rest.split_once('>')?;
@@ -47,12 +47,12 @@ fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// A script's SHA-256 in the form of a content policy.
+/// Returns a script's SHA-256 in the form of a content policy.
 fn hash(script: &str) -> String {
     base64(&Sha256::digest(script))
 }
 
-/// RFC 4648 base64 with padding.
+/// Encodes bytes as RFC 4648 base64 with padding.
 pub(crate) fn base64(bytes: &[u8]) -> String {
     const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);

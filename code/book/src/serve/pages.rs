@@ -1,4 +1,4 @@
-//! The built pages on disk: made anew as a whole in one of two folders, and one by one after an edit.
+//! The built pages on disk. Full builds alternate between two folders; edited pages are also rebuilt individually.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,21 +13,21 @@ pub(crate) struct Build<'a> {
     pub(crate) is_outdated: &'a dyn Fn() -> bool,
 }
 
-/// Builds pages; returns whether it has built them or ended early, since they were out of date.
+/// A function that builds pages. It returns false if it stopped early because they were out of date.
 pub(crate) type BuildPages = dyn Fn(&Build<'_>) -> Result<bool, String> + Send + Sync;
 
-/// Builds into two folders in turn, so that the old pages stay whole while the new ones are made,
-/// and stay altogether when a build fails.
+/// A builder that alternates between two folders, so that the old pages stay intact during a build and after a failed
+/// one.
 pub(super) struct Builder {
     /// The next build goes into the first one; the second one is shown.
     folders: [PathBuf; 2],
-    /// For pages that are built by themselves.
+    /// The folder for pages that are built individually.
     single: PathBuf,
     build: Box<BuildPages>,
 }
 
 impl Builder {
-    /// A builder that uses folders below `folder`.
+    /// Creates a builder that uses folders below `folder`.
     pub(super) fn new(folder: &Path, build: Box<BuildPages>) -> Self {
         let folders = [folder.join("a"), folder.join("b")];
         Builder { folders, single: folder.join("single"), build }

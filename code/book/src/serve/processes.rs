@@ -63,7 +63,7 @@ mod system {
         if let Some(threads) = threads_on_this_machine() {
             super::set_limit(Resource::Nproc, threads + 1024);
         }
-        // No child becomes another user by a set-uid program: we could not end it.
+        // Children must not change user through a set-uid program, because they could then not be killed.
         let _ = set_no_new_privs(true);
     }
 
@@ -73,7 +73,7 @@ mod system {
         total.parse().ok()
     }
 
-    /// All living processes below this one.
+    /// Returns all living processes below this one.
     pub(in super::super) fn descendants() -> Vec<Process> {
         let mut children: BTreeMap<i32, Vec<Process>> = BTreeMap::new();
         for entry in fs::read_dir("/proc").into_iter().flatten().flatten() {
@@ -93,7 +93,7 @@ mod system {
         found
     }
 
-    /// The parent and the process that a line of /proc/…/stat describes; `None` for a dead one.
+    /// Returns the parent and the process that a line of /proc/…/stat describes; `None` for a dead one.
     fn parse_stat(stat: &str) -> Option<(i32, Process)> {
         // The name, in brackets, may hold anything, also spaces and brackets.
         let (head, tail) = stat.rsplit_once(')')?;
@@ -115,12 +115,13 @@ mod system {
             if living.is_empty() {
                 break;
             }
-            // The group at once: even processes that start others without end cannot slip away.
+            // Kills the whole group at once, so that even processes that keep forking cannot escape.
             if living.iter().any(|process| Some(process.group) == group) {
                 let _ =
                     group.and_then(Pid::from_raw).map(|id| kill_process_group(id, Signal::KILL));
             }
-            // Those that left it one by one; stopped first, so that they start no others meanwhile.
+            // Processes that left the group are killed one by one, and stopped first so that they cannot fork
+            // meanwhile.
             for signal in [Signal::STOP, Signal::KILL] {
                 for process in living.iter().filter_map(|process| Pid::from_raw(process.id)) {
                     let _ = kill_process(process, signal);
@@ -153,7 +154,7 @@ mod system {
 
     use super::{Child, Limits, Process};
 
-    /// Not to be had here: a process that leaves its group is lost.
+    /// Does nothing on this system, so a process that leaves its group is not found.
     pub(in super::super) fn adopt_orphans() {}
 
     /// Puts limits on this process, which all processes that it starts from now on inherit.
@@ -161,7 +162,7 @@ mod system {
         super::set_limits(limits);
     }
 
-    /// Not to be had without another program: the limits of each single process have to do.
+    /// Returns no processes, because listing them needs another program. Only the per-process limits apply.
     pub(in super::super) fn descendants() -> Vec<Process> {
         Vec::new()
     }
@@ -182,13 +183,13 @@ mod system {
 
     use super::{Child, Limits, Process};
 
-    /// Not to be had here: a process whose parent has ended is lost.
+    /// Does nothing on this system, so a process whose parent has ended is not found.
     pub(in super::super) fn adopt_orphans() {}
 
-    /// Not to be had without unsafe code: memory is not limited here.
+    /// Does nothing, because limiting memory on this system needs unsafe code.
     pub(in super::super) fn limit_this_process(_: &Limits) {}
 
-    /// Not to be had without unsafe code.
+    /// Returns no processes, because listing them needs unsafe code.
     pub(in super::super) fn descendants() -> Vec<Process> {
         Vec::new()
     }

@@ -25,9 +25,9 @@ use loopback::random_hex;
 use super::evaluate::{Job, Limits, Reply};
 use super::processes;
 
-/// How often it is looked whether a program has ended.
+/// The interval between checks of whether a program has ended.
 const LOOK: Duration = Duration::from_millis(10);
-/// How many of these looks there are for one at all its processes, which takes longer.
+/// The number of these checks per scan of all the program's processes, which takes longer.
 const LOOKS_PER_COUNT: usize = 5;
 /// Memory that the compiler may use in any case: the reader has no influence on its needs.
 const COMPILER_MEMORY: u64 = 2 * 1024 * 1024 * 1024;
@@ -73,7 +73,7 @@ fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply, String> {
     Ok(program.run(&mut run(&folder.0))?.into_reply())
 }
 
-/// The command that compiles `snippet.rs`; run in its folder, so that messages name it so.
+/// Returns the command that compiles `snippet.rs`. It runs in the file's folder, so that messages show no path.
 fn compile(job: &Job, folder: &Path) -> Result<Command, String> {
     let edition = if job.edition.is_empty() { "2024" } else { &job.edition };
     if !EDITIONS.contains(&edition) {
@@ -92,7 +92,7 @@ fn compile(job: &Job, folder: &Path) -> Result<Command, String> {
     Ok(command)
 }
 
-/// The command that runs the program, with as little of this process's surroundings as works.
+/// Returns the command that runs the program with a minimal environment.
 fn run(folder: &Path) -> Command {
     let mut command = Command::new(folder.join("snippet.exe"));
     command.current_dir(folder).env_clear().env("HOME", folder).env("TMPDIR", folder);
@@ -104,7 +104,7 @@ fn run(folder: &Path) -> Command {
     command
 }
 
-/// How a process came to its end.
+/// The way in which a process ended.
 enum End {
     Exited(ExitStatus),
     Stopped(String),
@@ -138,7 +138,7 @@ impl Outcome {
     }
 }
 
-/// Looks after one process.
+/// The supervisor of one process.
 struct Watch<'a> {
     who: &'static str,
     limits: &'a Limits,
@@ -194,7 +194,7 @@ impl Watch<'_> {
         is_late.then(|| format!("was not done after {:.1} s", start.elapsed().as_secs_f32()))
     }
 
-    /// Whether the process and those that it started are too many or too large.
+    /// Returns a reason to stop if the process and its descendants are too many or use too much memory.
     fn takes_too_much(&self) -> Option<String> {
         let Limits { memory, processes, .. } = *self.limits;
         let family = processes::descendants();

@@ -1,4 +1,4 @@
-//! The HTTP server: which request gets which answer.
+//! The HTTP server and its routes.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hasher as _};
@@ -18,11 +18,11 @@ use super::{files, page};
 
 /// Configuration of a server.
 pub(crate) struct Setup {
-    /// The port it is reached under.
+    /// The port to listen on.
     pub(crate) port: u16,
     /// The program that runs one snippet when called with [`super::EVALUATE`].
     pub(crate) helper: PathBuf,
-    /// Where each program gets its private folder.
+    /// The parent of each program's private folder.
     pub(crate) scratch: PathBuf,
     /// Compiles the crates that snippets use.
     pub(crate) compile_crates: Arc<CompileCrates>,
@@ -38,7 +38,7 @@ pub(crate) struct Notebook {
     /// The folder of the pages, once they are built.
     pages: RwLock<Option<PathBuf>>,
     start: String,
-    /// How often something has changed that every page uses.
+    /// The number of changes to files that every page uses.
     changes: AtomicU64,
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
 }
 
 impl Notebook {
-    /// A notebook that has no pages yet.
+    /// Creates a notebook that has no pages yet.
     pub(crate) fn new(setup: Setup) -> Result<Self, String> {
         Ok(Notebook {
             port: setup.port,
@@ -62,13 +62,13 @@ impl Notebook {
         })
     }
 
-    /// The port it is reached under.
+    /// Returns the server's port.
     pub(crate) fn port(&self) -> u16 {
         self.port
     }
 
-    /// Serves the pages in this folder from now on. Pages that are open load again if they have changed, or if
-    /// something has that every page uses.
+    /// Serves the pages in this folder from now on. Open pages reload if they, or files that every page uses, have
+    /// changed.
     pub(crate) fn show(&self, pages: PathBuf, concerns_all: bool) {
         *self.pages.write().unwrap_or_else(PoisonError::into_inner) = Some(pages);
         self.changes.fetch_add(concerns_all.into(), Ordering::SeqCst);
@@ -131,7 +131,7 @@ impl Notebook {
         answer
     }
 
-    /// The folder of the pages, once they are built.
+    /// Returns the folder of the pages, once they are built.
     fn pages(&self) -> Option<PathBuf> {
         self.pages.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -145,13 +145,13 @@ impl Notebook {
         Some((status, file, content))
     }
 
-    /// The version of the page that this path leads to now.
+    /// Returns the version of the page that this path leads to now.
     fn version_of(&self, path: &str) -> String {
         self.read(path).map(|(.., content)| self.version(&content)).unwrap_or_default()
     }
 
-    /// Changes with the page, with the files that all pages use, and with every start, so that no open page is out of
-    /// date.
+    /// Returns a version that changes with the page, with the files that all pages use, and with every start, so that
+    /// no open page is out of date.
     fn version(&self, page: &[u8]) -> String {
         let mut hasher = DefaultHasher::new();
         hasher.write(page);

@@ -12,11 +12,11 @@ use crate::project::{File, list_files};
 use super::pages::Builder;
 use super::server::Notebook;
 
-/// How often the files are looked at: a look costs some 15 ms of processor time.
+/// The interval between scans of the files. A scan costs about 15 ms of processor time.
 const LOOK: Duration = Duration::from_millis(500);
 
-/// Looks after the files for ever. A build that fails leaves the old pages in place. `built` is how the files were before
-/// the first build, since they may have changed in the meantime.
+/// Watches the files for ever. A failed build leaves the old pages in place. `built` is the files' state before the
+/// first build, since they may have changed in the meantime.
 pub(super) fn rebuild_on_change(
     root: &Path,
     mut built: Seen,
@@ -57,7 +57,8 @@ pub(super) fn rebuild_on_change(
     }
 }
 
-/// Tells whether files have changed. It looks at them only now and then, however often it is asked.
+/// Returns a function that reports whether files have changed. It scans at most once per interval, however often it is
+/// called.
 fn has_changed_since<'a>(root: &'a Path, built: &'a Seen) -> impl Fn() -> bool + 'a {
     let looked = Cell::new(Instant::now());
     move || {
@@ -70,25 +71,26 @@ fn has_changed_since<'a>(root: &'a Path, built: &'a Seen) -> impl Fn() -> bool +
     }
 }
 
-/// Shows these pages before the others are built, which may need something of them.
+/// Builds and shows these pages before the other pages, which may depend on them.
 fn show_first(root: &Path, builder: &Builder, pages: &[String]) {
     if pages.is_empty() {
         return;
     }
-    // Where this fails, building all pages does, too, and says why.
+    // If this fails, the full build fails too and reports the error.
     if builder.build_only(pages, first_page(root).as_deref()).is_ok() {
         println!("New: {}. The search index and the other pages follow.", pages.join(", "));
     }
 }
 
-/// The first page in SUMMARY.md, which mdBook also writes to index.html.
+/// Returns the first page in SUMMARY.md, which mdBook also writes to index.html.
 fn first_page(root: &Path) -> Option<String> {
     let summary = fs::read_to_string(root.join("src/SUMMARY.md")).ok()?;
     let (_, rest) = summary.split_once("](")?;
     Some(rest.split_once(')')?.0.trim_start_matches("./").to_owned())
 }
 
-/// The pages that were edited or embed a file that was, as in `ch01/page.md`; nothing if other files changed, too.
+/// Returns the pages that were edited or embed a file that was, as in `ch01/page.md`; nothing if other files changed,
+/// too.
 fn edited(root: &Path, before: &Seen, now: &Seen) -> Option<Vec<String>> {
     let mut changed = before.changed(now)?;
     let source = root.join("src");
@@ -121,7 +123,7 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    /// The files that have changed; nothing if some have come or gone.
+    /// Returns the changed files, or `None` if files were added or removed.
     fn changed(&self, now: &Self) -> Option<Vec<PathBuf>> {
         let mut changed = Vec::new();
         for (before, now) in [(&self.notes, &now.notes), (&self.code, &now.code)] {
@@ -135,7 +137,7 @@ impl Seen {
     }
 }
 
-/// How the files are now.
+/// Scans the current state of the files.
 pub(super) fn look(root: &Path) -> Seen {
     let mut seen = Seen { notes: Vec::new(), code: Vec::new() };
     list_files(&root.join("book.toml"), &mut seen.notes);

@@ -5,7 +5,7 @@ use std::fs;
 use super::mutants::Mutant;
 use crate::project::Project;
 
-/// How many lines around a change are shown.
+/// The number of context lines around a change.
 const AROUND: usize = 2;
 
 /// The change that makes an algorithm into a mutant.
@@ -20,7 +20,7 @@ pub(crate) struct Patch {
 }
 
 impl Patch {
-    /// Reads the algorithm; nothing if the mutant does not fit it.
+    /// Reads the mutant's algorithm. Returns `None` if the patch does not apply.
     pub(crate) fn read(
         project: &Project,
         mutant: &'static Mutant,
@@ -33,7 +33,7 @@ impl Patch {
     }
 }
 
-/// The numbers of the lines that are changed if `new` stands where `old` stands in `text`, and the diff.
+/// Returns the changed lines' numbers and the diff for replacing `old` with `new` in `text`.
 fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
     let at = text.find(old)?;
     let end = at + old.len();
@@ -48,9 +48,9 @@ fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
     Some((numbers(&steps, first), diff(&all, first, old.len(), &steps)))
 }
 
-/// Leads from the old lines to the new ones: ' ' keeps a line, '-' removes it, '+' adds it. As many are kept as can be.
+/// Returns a minimal edit from the old lines to the new ones: ' ' keeps a line, '-' removes it, '+' adds it.
 fn steps<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(char, &'a str)> {
-    // How many lines the rests of both can share, from each place on.
+    // The length of the longest common subsequence for each pair of suffixes.
     let mut shared = vec![vec![0; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
         for j in (0..new.len()).rev() {
@@ -76,7 +76,7 @@ fn steps<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(char, &'a str)> {
     steps
 }
 
-/// The lines that the steps remove; if they remove none, the one before which they add.
+/// Returns the lines that the steps remove; if they remove none, the one before which they add.
 fn numbers(steps: &[(char, &str)], first: usize) -> Vec<usize> {
     let (mut number, mut removed, mut added) = (first, Vec::new(), None);
     for (step, _) in steps {
@@ -90,7 +90,7 @@ fn numbers(steps: &[(char, &str)], first: usize) -> Vec<usize> {
     if removed.is_empty() { added.into_iter().collect() } else { removed }
 }
 
-/// The steps, which change `length` lines from `first` on, with some lines around them and the head of their function.
+/// Formats the steps, which change `length` lines from `first` on, with context lines and their function's signature.
 fn diff(all: &[&str], first: usize, length: usize, steps: &[(char, &str)]) -> String {
     let is_head = |line: &&str| {
         let mut words = line.split_whitespace();

@@ -1,4 +1,4 @@
-//! "Why is this line here?": beside embedded code, each line that a mutant has otherwise leads to the run of that mutant.
+//! "Why is this line here?": each line of embedded code that a mutant changes links to that mutant's run.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -39,7 +39,7 @@ impl Lines {
                 let code = whole.get(fence.line..end).unwrap_or_default();
                 for (number, line) in code.iter().enumerate() {
                     lines.files.entry(line.file.clone()).or_insert_with(|| name.to_owned());
-                    // A brace alone says nothing.
+                    // A line with only punctuation gets no mark.
                     let says_something = line.text.contains(char::is_alphanumeric);
                     let mutants = changed.get(&(line.file.clone(), line.number));
                     for &mutant in mutants.into_iter().flatten().filter(|_| says_something) {
@@ -54,13 +54,13 @@ impl Lines {
         lines
     }
 
-    /// Where the notes have the line that the mutant has otherwise, or at least other lines of its file.
+    /// Returns a link to the line that the mutant changes, or else to a page with other lines of its file.
     pub(crate) fn place_of(&self, mutant: &Mutant) -> Option<String> {
         let line = self.pages.get(mutant.name).map(|page| format!("{page}#why-{}", mutant.name));
         line.or_else(|| self.files.get(&format!("code/src/algorithms/{}", mutant.module)).cloned())
     }
 
-    /// The page, in which mdBook has put the code by now, with a mark beside each line that mutants have otherwise.
+    /// Adds a mark beside each line that mutants change. The page's includes must already be expanded.
     pub(crate) fn explained(
         &self,
         page: &str,
@@ -88,14 +88,15 @@ impl Lines {
     }
 }
 
-/// The number of the line, or if that is a comment, of the code below it.
+/// Returns the number of the line, or if that is a comment, of the code below it.
 fn after_comment(code: &[Line], number: usize) -> usize {
     let is_comment = |line: &Line| line.text.trim_start().starts_with("//");
     let below = code[number..].iter().position(|line| !is_comment(line));
     number + below.unwrap_or(0)
 }
 
-/// The numbers of the changes that concern each line of each file, those first that change the fewest other lines.
+/// Returns the numbers of the changes that concern each line of each file, those first that change the fewest other
+/// lines.
 fn by_line(changes: &[Patch]) -> BTreeMap<(String, usize), Vec<usize>> {
     let mut numbers: Vec<_> = (0..changes.len()).collect();
     numbers.sort_by_key(|&number| changes[number].lines.len());
@@ -112,8 +113,8 @@ fn by_line(changes: &[Patch]) -> BTreeMap<(String, usize), Vec<usize>> {
     changed
 }
 
-/// The marks of one block: each a question that unfolds, with what happens otherwise. A mutant that changes several lines is
-/// explained only beside the first of them.
+/// Renders the marks of one block, each a question that unfolds to show the line's mutants. A mutant that changes
+/// several lines is explained only beside the first.
 fn list(
     marks: &Marks,
     changes: &[Patch],
@@ -145,7 +146,7 @@ fn list(
     html + "</ul>\n</div>\n"
 }
 
-/// Whether the block holds code of the notebook, and no snippet to run.
+/// Returns whether the block holds code of the notebook, and no snippet to run.
 fn is_for_reading(fence: &Fence) -> bool {
     fence.says("rust") && fence.says("ignore")
 }

@@ -21,7 +21,7 @@ answer. In the answer, − marks the lines of the notebook, and + the lines of t
 If you click on a picture, it opens on a page of its own, and explains everything that you point at.
 ";
 
-/// Texts from the picture of a run, from which the riddle is told.
+/// The texts in a run's picture from which its riddle is made.
 struct Picture {
     /// The algorithm.
     scenario: String,
@@ -65,7 +65,7 @@ impl Picture {
 }
 
 impl Zoo {
-    /// The riddles of one page, algorithm by algorithm.
+    /// Returns the riddles of one page, algorithm by algorithm.
     pub(super) fn riddles(&self, project: &Project, page: &str) -> Result<String, String> {
         let mut scenarios: Vec<(String, String)> = Vec::new();
         let mut counts = BTreeMap::new();
@@ -109,7 +109,7 @@ impl Zoo {
     }
 }
 
-/// The text with a capital letter.
+/// Capitalises the first letter.
 pub(super) fn capitalised(text: &str) -> String {
     let (first, rest) = text.split_at(text.chars().next().map_or(0, char::len_utf8));
     first.to_uppercase() + rest
