@@ -22,7 +22,7 @@ pub(crate) struct Heard {
     record: usize,
     /// The event with its time, as in `571 ms: A gets: deliver x, 5`.
     event: String,
-    /// What the node does then; `None` for a fault.
+    /// The node's reaction; `None` for a fault.
     does: Option<String>,
 }
 
@@ -99,7 +99,7 @@ pub(crate) fn event(events: &[Heard], record: usize) -> Option<String> {
     events.iter().rev().find(|event| event.record <= record).map(|it| it.event.clone())
 }
 
-/// Formats the events for a terminal. Of many, only those near the decisive records are shown.
+/// Formats the events for a terminal. If there are many, only those near the decisive records are shown.
 pub(crate) fn for_terminal(events: &[Heard], decisive: &[usize]) -> String {
     let distance =
         |&place: &usize| decisive.iter().map(|record| record.abs_diff(events[place].record)).min();

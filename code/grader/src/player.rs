@@ -1,4 +1,4 @@
-//! Whoever runs the nodes: processes for a builder's code (`pool.rs`), this one for what can be trusted.
+//! Executors of tasks. A builder's code runs in worker processes (`pool.rs`); trusted code runs in this process.
 
 use crate::limits;
 use crate::task::{Answer, Task, carry_out};
@@ -7,18 +7,18 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-/// Somebody who carries out tasks.
+/// An executor of tasks.
 pub trait Player {
-    /// The answers to these tasks, in order, up to the first that is `enough`. What comes after that may be
-    /// begun, but does not count.
+    /// Returns the answers to the tasks in order, up to the first that satisfies `enough`. Later tasks may be started,
+    /// but their answers are discarded.
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer>;
 }
 
-/// Plays here.
+/// A player that runs tasks in this process.
 pub struct Here<'a> {
-    /// What can be trusted.
+    /// The scenario, whose code must be trusted.
     pub scenario: &'a Scenario,
-    /// In so many threads.
+    /// The number of threads.
     pub threads: usize,
 }
 
@@ -29,7 +29,7 @@ impl Player for Here<'_> {
     }
 }
 
-/// Plays here, and ends this process where one run takes more than a builder's code may.
+/// A player that runs tasks in this process, and ends the process if a run exceeds the limits for a builder's code.
 pub struct Limited<'a>(pub &'a Scenario);
 
 impl Player for Limited<'_> {
@@ -47,8 +47,8 @@ impl Player for Limited<'_> {
     }
 }
 
-/// All workers take tasks, until an answer is `enough`. They take them in order, so all tasks before that one are
-/// answered, however many workers there are.
+/// Distributes tasks among the workers until an answer satisfies `enough`. Tasks are taken in order, so all earlier
+/// tasks are answered, however many workers there are.
 pub(crate) fn share<W: Send>(
     workers: &mut [W],
     answer: impl Fn(&mut W, &Task) -> Answer + Sync,

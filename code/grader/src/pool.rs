@@ -1,5 +1,6 @@
-//! Processes that run the builder's code: this program, started again. They get tasks as lines of JSON and
-//! answer in the same way. One that dies has said what it was doing, and another takes its place.
+//! Worker processes that run the builder's code. Each is another instance of this program, and exchanges tasks and
+//! answers as lines of JSON. Workers report their progress, so the last step of one that dies is known. A new worker
+//! replaces it.
 
 use crate::player::{Player, share};
 use crate::task::{Answer, Task, carry_out};
@@ -14,18 +15,17 @@ use std::time::Duration;
 
 /// The argument with which a program becomes a worker.
 const WORKER: &str = "--work-for-the-grader";
-/// Stands before each answer, so that nobody takes what the builder's code prints for one.
+/// The prefix of each answer, which distinguishes it from the output of the builder's code.
 const MARK: &str = "\u{1}grader ";
-/// How long an answer may take on the clock of the wall: a worker that waits for something does not
-/// compute.
+/// The wall-clock limit for an answer, needed because a blocked worker uses no processor time.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// Whether this process was started to run nodes for another.
+/// Returns whether this process was started as a worker.
 pub(crate) fn is_worker() -> bool {
     env::args_os().nth(1).is_some_and(|argument| argument == WORKER)
 }
 
-/// Does what it is told until nobody tells it any more.
+/// Carries out tasks from standard input until the input ends.
 pub(crate) fn work(scenario: &Scenario) -> ExitCode {
     limits::limit_memory();
     watch::keep_panics_quiet();
@@ -50,19 +50,19 @@ pub(crate) fn work(scenario: &Scenario) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-/// As many workers as there are cores.
+/// A pool with one worker for each core.
 pub(crate) struct Pool {
     workers: Vec<Worker>,
 }
 
 impl Pool {
-    /// They start when there is something to do.
+    /// Creates the pool. Workers start on first use.
     pub(crate) fn new() -> Self {
         let cores = thread::available_parallelism().map_or(1, usize::from);
         Pool { workers: (0..cores).map(|_| Worker::default()).collect() }
     }
 
-    /// The answer to one task, and what was said on the way.
+    /// Returns the answer to one task, and the progress reports before it.
     pub(crate) fn ask(&mut self, task: &Task) -> (Answer, Vec<Answer>) {
         let mut said = Vec::new();
         let answer = self.workers[0].ask(task, &mut |answer| said.push(answer));
@@ -85,7 +85,7 @@ struct Process {
     child: Child,
     tasks: ChildStdin,
     answers: Receiver<Answer>,
-    /// What it complained about last.
+    /// The start of the process's standard error, sent when that stream closes.
     errors: Receiver<String>,
 }
 
@@ -101,7 +101,7 @@ impl Worker {
             Ok(line) => line,
             Err(error) => return Answer::Unfit(error.to_string()),
         };
-        // If it is gone, that shows when it does not answer.
+        // A dead process is detected below, when it fails to answer.
         let _ = writeln!(process.tasks, "{line}");
         let mut trying = None;
         loop {
@@ -145,7 +145,7 @@ impl Process {
         let (complained, complaints) = channel();
         thread::spawn(move || {
             let mut text = Vec::new();
-            // Read to the end, or it would have to wait; but no more than a little of it is wanted.
+            // Keeps only the start, but drains the pipe so that the worker never blocks on it.
             let _ = errors.by_ref().take(1 << 16).read_to_end(&mut text);
             let _ = std::io::copy(&mut errors, &mut std::io::sink());
             let _ = complained.send(String::from_utf8_lossy(&text).into_owned());
@@ -153,7 +153,7 @@ impl Process {
         Ok(Process { child, tasks, answers, errors: complaints })
     }
 
-    /// Sees to its end, and says in words how it came about.
+    /// Waits for the process to end, killing it after a timeout, and describes why it ended.
     fn end(mut self, error: RecvTimeoutError) -> String {
         if error == RecvTimeoutError::Timeout {
             let _ = self.child.kill();

@@ -1,5 +1,4 @@
-//! What is asked of whoever runs the nodes, and what comes back. All of it is plain data, so that it can
-//! be somebody else's process.
+//! Tasks for a player, and their answers. Both are plain data, so that they can be sent between processes.
 
 use crate::budget::{Cost, cost};
 use crate::shown::{Show, Shown};
@@ -11,80 +10,80 @@ use distsys::sim::Move;
 use serde::{Deserialize, Serialize};
 use templates::Template;
 
-/// What can be asked.
+/// A request to a player.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Task {
-    /// Which guarantees does the run break? If `twice`, also: is it the same again?
+    /// Finds the guarantees that the run breaks. With `twice`, also checks that it is deterministic.
     Play {
         /// The run.
         run: Run,
         /// Whether it is played a second time, and compared.
         twice: bool,
     },
-    /// Does any small change of this run break one of these guarantees? Fewest changes first.
+    /// Searches small variations of the run, fewest changes first, for one that breaks a given guarantee.
     Vary {
         /// The run.
         run: Run,
-        /// How many runs are tried at most.
+        /// The maximum number of runs to try.
         most: usize,
-        /// The guarantees.
+        /// The guarantees to check.
         judged: Vec<String>,
     },
-    /// What is the smallest run that breaks this guarantee, while the worked solution keeps it?
+    /// Searches for the smallest run that breaks the guarantee while the worked solution keeps it.
     Shrink {
         /// The name of the template.
         template: String,
-        /// A run that breaks it.
+        /// A run that breaks the guarantee.
         run: Run,
         /// The guarantee.
         guarantee: String,
     },
-    /// What happens in this run, up to where it breaks the guarantee?
+    /// Describes the run up to the point where it breaks the guarantee.
     Show {
         /// The name of the template.
         template: String,
         /// The run.
         run: Run,
-        /// The guarantee; if it is none of the scenario's, all is shown.
+        /// The guarantee. If the scenario has no such guarantee, the whole run is shown.
         guarantee: String,
-        /// Stops after so many events, if the run cannot be finished.
+        /// The number of events after which to stop, if the run cannot be finished.
         events: Option<usize>,
         /// Whether colours are wanted.
         colour: bool,
     },
-    /// Which events come one after the other? The last one that is told is the one that has no end.
+    /// Reports each event before it happens, so that the last report names the event that never finishes.
     Walk(Run),
-    /// What do the nodes send when nothing goes wrong, and when does one lead?
+    /// Measures the nodes' traffic without faults, and the time until there is a leader.
     Measure,
 }
 
-/// What comes back.
+/// A player's result or progress report.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Answer {
     /// The run breaks these guarantees.
     Broken(Vec<String>),
-    /// The first run found that breaks some of the guarantees, and which; `None` if so many kept them.
+    /// The first failing run, if any, with the guarantees that it breaks; and the number of runs tried.
     Found(Option<(Run, Vec<String>)>, usize),
     /// The smallest run.
     Smallest(Run),
-    /// What happened.
+    /// The description of the run.
     Shown(Box<Shown>),
     /// The run is over.
     Over,
-    /// What the nodes cost.
+    /// The measured cost.
     Cost(Cost),
-    /// The task makes no sense.
+    /// The task is invalid, for this reason.
     Unfit(String),
-    /// On the way: this run is being tried.
+    /// Progress report: this run is being tried.
     Trying(Run),
-    /// On the way: this event is about to happen.
+    /// Progress report: this event is about to happen.
     Next(String),
-    /// Whoever did it is gone, and why; with the run that it tried, if that was not the one asked for.
+    /// The worker died: the reason, and the run that it was trying, if that was not the requested run.
     Died(String, Option<Run>),
 }
 
 impl Task {
-    /// How many seconds it may take. Of many runs, each has a limit of its own.
+    /// Returns the time limit in seconds. When variations are tried, each run has its own limit.
     pub(crate) fn seconds(&self, scenario: &Scenario) -> u64 {
         match self {
             Task::Shrink { .. } | Task::Measure => limits::SECONDS_TO_SHRINK,
@@ -97,13 +96,13 @@ impl Task {
 }
 
 impl Answer {
-    /// Whether more is to come.
+    /// Returns whether this is a progress report rather than the final answer.
     pub(crate) fn is_on_the_way(&self) -> bool {
         matches!(self, Answer::Trying(_) | Answer::Next(_))
     }
 }
 
-/// Does what is asked. What there is to say on the way goes to `tell`.
+/// Carries out a task, and passes progress reports to `tell`.
 pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(Answer)) -> Answer {
     let done = match task {
         Task::Play { run, twice } => play(scenario, &run, twice),
@@ -155,7 +154,7 @@ fn shrink(
     run: &Run,
     guarantee: &str,
 ) -> Result<Answer, String> {
-    // Whether a node panics is no matter of luck.
+    // A panic or nondeterminism is a bug in any run, so no comparison with the worked solution is needed.
     let small = match is_about_the_code(guarantee) {
         true => search::shrink(scenario, run, guarantee),
         false => {
@@ -177,7 +176,7 @@ fn walk(scenario: &Scenario, run: &Run, tell: &mut dyn FnMut(Answer)) -> Result<
     Ok(Answer::Over)
 }
 
-/// Names that only the grader gives.
+/// Returns whether the guarantee is one that the grader adds: no panics, or determinism.
 pub(crate) fn is_about_the_code(guarantee: &str) -> bool {
     [NO_PANIC.name, SAME_AGAIN.name].contains(&guarantee)
 }

@@ -1,4 +1,4 @@
-//! Writes what builders fill in, from the worked algorithms.
+//! Generates the templates that builders fill in from the worked algorithms.
 #![expect(clippy::disallowed_methods, reason = "a build script is told its folders in variables")]
 
 use std::env;

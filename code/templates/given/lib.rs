@@ -1,6 +1,6 @@
-//! What builders fill in, as `cargo book new` gives it to them.
+//! The templates that builders fill in, as `cargo book new` creates them.
 
-// Half of what is given there is not used yet, which is the point of it.
+// Much of a template's code is unused until the builder fills it in.
 #![allow(
     missing_docs,
     unreachable_pub,

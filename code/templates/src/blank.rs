@@ -1,12 +1,12 @@
 //! Takes the bodies out of functions.
 //!
-//! It goes by lines and indentation, which rustfmt sees to.
+//! The parsing relies on the line breaks and indentation that rustfmt produces.
 
-/// The code without its module documentation, its anchors, and the bodies of these functions. In
-/// place of a body stands what is wanted of it. Those in `first` are written first: until then, a
-/// question to any other one is answered with no, so that it stops nobody.
+/// Returns the code without its module documentation and anchors, and with the bodies of these functions replaced by
+/// instructions. The builder writes the functions in `first` first; any other function that returns `bool` returns
+/// `false` meanwhile, so that it does not stop the run.
 ///
-/// In error if one of the functions is not there exactly once.
+/// Fails unless each function is defined exactly once.
 pub fn blank(source: &str, bodies: &[(&str, &str)], first: &[&str]) -> Result<String, String> {
     let is_shown = |line: &&str| {
         let line = line.trim_start();
@@ -52,7 +52,7 @@ fn add(text: &mut String, lines: &[&str]) {
     }
 }
 
-/// Whether a function of that name begins in this line.
+/// Returns whether a function of that name begins in this line.
 fn defines(line: &str, name: &str) -> bool {
     let line = line.trim_start();
     let line = line.strip_prefix("pub(super) ").or(line.strip_prefix("pub ")).unwrap_or(line);
@@ -64,7 +64,7 @@ fn indent(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
-/// The lines between the braces of the function that begins at this line.
+/// Returns the lines between the braces of the function that begins at this line.
 fn body(lines: &[&str], at: usize) -> Result<std::ops::Range<usize>, String> {
     let deep = indent(lines[at]);
     let brace = |from: usize, ends: fn(&str) -> bool| {
@@ -79,15 +79,15 @@ fn body(lines: &[&str], at: usize) -> Result<std::ops::Range<usize>, String> {
     found.ok_or_else(|| format!("where does this end: {}", lines[at].trim()))
 }
 
-/// What a function with this signature returns until it is written, if it returns something. That it is missing is only
-/// noticed when it is called.
+/// Returns the placeholder result for a function with this signature, if it has a return type. The placeholder
+/// compiles, so the missing body only matters when the function is called.
 fn result(signature: &[&str], is_first: bool) -> Option<&'static str> {
     let deep = indent(signature[0]);
     let returns = signature.iter().find(|line| indent(line) == deep && line.contains("->"))?;
     Some(if returns.ends_with("-> bool {") && !is_first { "false" } else { "todo!()" })
 }
 
-/// What stands in a body that is to be written. In a long file, builders search for `TODO`.
+/// Returns the placeholder body, marked with `TODO` so that builders can find it in a long file.
 fn instead(deep: usize, wanted: &str, result: Option<&str>) -> String {
     let margin = " ".repeat(deep + 4);
     let mut text = String::new();

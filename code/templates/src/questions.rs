@@ -1,6 +1,6 @@
-//! What to ask oneself when a guarantee is broken, and where most such mistakes are.
+//! Hints for broken guarantees: a question for the builder, and the functions most likely at fault.
 
-/// The question for a broken guarantee, and the functions in which most such mistakes are, over all templates.
+/// Returns the question for a broken guarantee, and the functions most likely at fault, across all templates.
 pub fn question(
     template: &str,
     guarantee: &str,
@@ -11,7 +11,7 @@ pub fn question(
 }
 
 struct Question {
-    /// By their names; with `of` and the name of a template, for that one only.
+    /// The guarantees' names. A name followed by `of` and a template applies only to that template.
     guarantees: &'static [&'static str],
     ask: &'static str,
     functions: &'static [&'static str],

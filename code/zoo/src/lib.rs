@@ -1,9 +1,8 @@
 //! Broken variants of the algorithms: one realistic bug each, and the property that must reject it.
 //!
-//! A mutant is a patch ([`Mutant`]): a text that stands once in an algorithm, and what stands there
-//! instead. The build script makes the patched modules; a patch that fits nowhere or twice is left out, and
-//! [says so](Mutant::misfit). The mutants of a module share one copy of it, whose functions ask which of them is
-//! [`acting`].
+//! A mutant is a patch ([`Mutant`]): a text that occurs once in an algorithm, and its replacement. The build script
+//! generates the patched modules; a patch that does not match exactly once is left out and [reported](Mutant::misfit).
+//! The mutants of a module share one copy of it, whose functions check which mutant is [`acting`].
 
 extern crate self as zoo;
 
@@ -22,20 +21,20 @@ thread_local! {
     static ACTING: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The number of the mutant whose code runs now in this thread.
+/// Returns the number of the mutant whose code runs now in this thread.
 pub(crate) fn acting() -> u32 {
     ACTING.get()
 }
 
-/// The mutant of that number, as a part of the code that it shares with others.
+/// Returns the handle that activates this mutant in the code that it shares with other mutants.
 pub(crate) fn part(number: u32) -> ActiveMutant {
     ActiveMutant { number, play: |number| ACTING.set(number) }
 }
 
-/// The patched modules: one for each mutant that is [`NAMED`], under its name, and those that others share.
+/// The patched modules: one for each [`NAMED`] mutant, under its name, and those that the other mutants share.
 #[allow(missing_docs, unused, clippy::all, clippy::pedantic)]
 pub mod broken {
-    // A mutant breaks what its original asserts, and must go on: the properties are to say what is wrong.
+    // A mutant may violate the original's assertions, but must keep running so that the properties report the bug.
     macro_rules! debug_assert {
         ($($assertion:tt)*) => {};
     }
@@ -44,26 +43,26 @@ pub mod broken {
     use distsys::scenarios::*;
     include!(concat!(env!("OUT_DIR"), "/zoo.rs"));
 
-    /// The scenario made of the mutant of that name.
+    /// Returns the scenario of the named mutant.
     pub(super) fn scenario(name: &'static str) -> Option<distsys::scenarios::Scenario> {
         open(name)
     }
 
-    /// Why the mutant of that name does not fit its algorithm.
+    /// Returns the reason why the named mutant's patch does not apply, if any.
     pub(super) fn why_not(name: &str) -> Option<&'static str> {
         misfit(name)
     }
 }
 
-/// Makes the scenario of the mutant of that name, if it can: the functions of [`broken`] for each topic.
+/// A function that builds the named mutant's scenario, if it can. [`broken`] has one for each topic.
 pub type Maker = fn(&'static str) -> Option<Scenario>;
 
-/// All mutants.
+/// Returns all mutants.
 pub fn mutants() -> impl Iterator<Item = &'static Mutant> {
     TOPICS.iter().flat_map(|topic| topic.mutants)
 }
 
-/// The topic of that name, by itself: a program that needs one need not hold the texts of all.
+/// Returns a copy of the named topic, so that a program need not contain the texts of all topics.
 pub const fn topic(name: &str) -> Topic {
     let mut number = 0;
     while !same(TOPICS[number].name, name) {
@@ -82,19 +81,19 @@ const fn same(a: &str, b: &str) -> bool {
     equal == a.len() && equal == b.len()
 }
 
-/// What came of trying systematic changes.
+/// The result of a search through systematic changes.
 #[derive(Clone, Debug)]
 pub struct Hunt {
     /// The first run that breaks the property.
     pub found: Option<Variation>,
-    /// How many runs were tried.
+    /// The number of runs tried.
     pub tried: usize,
-    /// Whether some were not tried.
+    /// Whether the search left some runs untried.
     pub cut_off: bool,
 }
 
 impl Mutant {
-    /// The mutant of that name. The error lists the names.
+    /// Returns the mutant of that name. The error lists the names.
     pub fn named(name: &str) -> Result<&'static Mutant, String> {
         mutants().find(|mutant| mutant.name == name).ok_or_else(|| {
             let names: Vec<_> = mutants().map(|mutant| mutant.name).collect();
@@ -102,7 +101,7 @@ impl Mutant {
         })
     }
 
-    /// The scenario in which the mutant stands in the original's place.
+    /// Returns the scenario with the mutant in place of the original algorithm.
     pub fn scenario(&self) -> Result<Scenario, String> {
         if let Some(why) = self.misfit() {
             return Err(why.to_owned());
@@ -110,18 +109,18 @@ impl Mutant {
         broken::scenario(self.name).ok_or_else(|| format!("the mutant {} was not built", self.name))
     }
 
-    /// Why the mutant does not fit its algorithm, if somebody has changed the text that it changes.
+    /// Returns the reason why the patch no longer applies, if the algorithm's text has changed.
     pub fn misfit(&self) -> Option<&'static str> {
         broken::why_not(self.name)
     }
 
-    /// The first run, among those of [`Scenario::hunts`] with the first `seeds` seeds each, in which the mutant
+    /// Returns the first run, among those of [`Scenario::hunts`] with the first `seeds` seeds each, in which the mutant
     /// breaks the property that it must break.
     pub fn hunt(&self, seeds: u64) -> Result<Option<(Run, Report)>, String> {
         self.hunt_from(0, seeds)
     }
 
-    /// As [`hunt`](Mutant::hunt), with so many seeds from this one on.
+    /// Searches like [`hunt`](Mutant::hunt), with `seeds` seeds starting at `first`.
     pub fn hunt_from(&self, first: u64, seeds: u64) -> Result<Option<(Run, Report)>, String> {
         let scenario = self.scenario()?;
         for seed in first..first + seeds {
@@ -135,8 +134,8 @@ impl Mutant {
         Ok(None)
     }
 
-    /// The smallest run found in which the mutant breaks its property, starting from this one, and
-    /// from crashes at every possible point of a short run.
+    /// Returns the smallest run found in which the mutant breaks its property, starting from this one, and from crashes
+    /// at every possible point of a short run.
     pub fn smallest(&self, run: &Run) -> Result<(Run, Report), String> {
         let scenario = self.scenario()?;
         let mut best = smallest(&scenario, run, self.breaks)?;
@@ -149,8 +148,8 @@ impl Mutant {
         Ok(best)
     }
 
-    /// The first run that breaks the property among the systematic changes of the
-    /// [scenes](Scenario::scenes) of the scenario, fewest changes first, at most `most` of each scene.
+    /// Returns the first run that breaks the property among the systematic changes of the [scenes](Scenario::scenes) of
+    /// the scenario, fewest changes first, at most `most` of each scene.
     pub fn hunt_by_changes(&self, changes: u32, most: usize) -> Result<Hunt, String> {
         let scenario = self.scenario()?;
         let scenes = scenario.scenes();
@@ -178,9 +177,9 @@ impl Mutant {
         Ok(Hunt { found: None, tried, cut_off })
     }
 
-    /// The first run with one crash, at any point of a short run, that breaks the property: of one
-    /// message, or of two, or of two of which the second overtakes the first. None where nobody
-    /// can say how many messages there are.
+    /// Tries one crash at every point of a short run, and returns the first run that breaks the property. The short
+    /// runs have one message, two, or two that are reordered. Returns `None` unless the scenario has crash-recovery
+    /// nodes and a `messages` parameter.
     fn hunt_by_crashes(&self, scenario: &Scenario) -> Result<Option<Run>, String> {
         let has_messages = scenario.parameters.iter().any(|it| it.name == "messages");
         if scenario.model.nodes != Nodes::CrashRecovery || !has_messages {
@@ -207,18 +206,18 @@ impl Mutant {
     }
 }
 
-/// The broken variants of that scenario, each with what is wrong.
+/// Returns the mutants of a scenario, each with a description of its bug.
 pub fn mutants_of(scenario: &str) -> Vec<(&'static str, Scenario)> {
     built(TOPICS, scenario)
 }
 
-/// The old name of [`mutants_of`], which projects of their own use.
+/// The old name of [`mutants_of`], kept for builders' projects.
 #[deprecated(note = "renamed to `mutants_of`")]
 pub fn twins_of(scenario: &str) -> Vec<(&'static str, Scenario)> {
     mutants_of(scenario)
 }
 
-/// Correct solutions: the original, and changes of it that break nothing.
+/// Returns correct solutions: the original and its harmless variants.
 pub fn correct(scenario: &str) -> Vec<(&'static str, Scenario)> {
     let original = distsys::scenarios::scenarios().into_iter().find(|it| it.name == scenario);
     let original = original.map(|original| ("the worked solution", original));

@@ -1,5 +1,5 @@
-//! What builders fill in can be run for real as it is: all its types can be written down. The compiler sees to that, so
-//! there is nothing to run here.
+//! Checks that the templates can run on a real network unchanged: all their types are serialisable. The compiler does
+//! the checking.
 
 #![allow(missing_docs, clippy::all, clippy::pedantic, reason = "the text is made")]
 
