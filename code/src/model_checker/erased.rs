@@ -86,12 +86,18 @@ where
     Situation<N>: Send + Sync,
 {
     fn starts(&self) -> Vec<Point> {
-        self.init_states().into_iter().map(Point::new).collect()
+        let mut points = Vec::new();
+        for start in Explored::starts(self) {
+            points.push(Point::new(start.situation));
+        }
+        points
     }
     fn steps(&self, now: &Point) -> Vec<Transition> {
-        let next = Explored::steps(self, now.situation::<N>()).into_iter();
-        let steps = next.enumerate();
-        steps.map(|(position, (_, next))| Transition { position, next: Point::new(next) }).collect()
+        let mut steps = Vec::new();
+        for (_, next) in Explored::steps(self, now.situation::<N>()) {
+            steps.push(Transition { position: steps.len(), next: Point::new(next) });
+        }
+        steps
     }
     fn holds(&self, property: usize, now: &Point) -> bool {
         (self.properties[property].condition)(self, now.situation())

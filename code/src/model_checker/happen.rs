@@ -53,6 +53,31 @@ impl<N: Explorable> Explored<N> {
         now: &mut Situation<N>,
         node: NodeId,
         input: &Input<N>,
+        outcome: Outcome<N>,
+        crash: Option<u32>,
+    ) {
+        // Most packets that arrive again change nothing, so the host need not be copied and hashed.
+        if let Input::Receive(envelope) = input
+            && crash.is_none()
+            && outcome.only_sends(now.hosts[node].state.as_ref())
+        {
+            self.take_out(now, envelope);
+            for effect in outcome.effects {
+                if let Effect::Request(sent) = effect {
+                    self.send(now, node, sent);
+                }
+            }
+            return;
+        }
+        self.change_host(now, node, input, outcome, crash);
+    }
+
+    /// Like [`happen`](Self::happen), but always makes a new host.
+    fn change_host(
+        &self,
+        now: &mut Situation<N>,
+        node: NodeId,
+        input: &Input<N>,
         mut outcome: Outcome<N>,
         crash: Option<u32>,
     ) {
@@ -107,7 +132,7 @@ impl<N: Explorable> Explored<N> {
             Arc::make_mut(&mut now.packets).insert(envelope);
             now.sent = now.sent.map(|sent| sent + 1);
         }
-        for envelope in forged.into_iter().flatten() {
+        for envelope in forged.unwrap_or_default() {
             if now.packets.count(&envelope) == 0 {
                 Arc::make_mut(&mut now.packets).insert(envelope);
             }
@@ -211,6 +236,12 @@ impl<N: Layer> Outcome<N> {
         step(&mut state, event, &mut env, &mut effects);
         Outcome { state, effects, env }
     }
+    /// Returns whether the node still has the state `before`, and all its effects are packets.
+    fn only_sends(&self, before: Option<&N>) -> bool {
+        !self.env.endless
+            && self.effects.iter().all(|effect| matches!(effect, Effect::Request(_)))
+            && before == Some(&self.state)
+    }
     /// Removes and returns the effects that are carried out before the crash, if there is one.
     fn carried_out(&mut self, crash: Option<u32>) -> VecDeque<Effect<N>> {
         let start = crash.and_then(|steps| self.starts_of_steps().get(steps as usize).copied());
@@ -225,17 +256,19 @@ impl<N: Layer> Outcome<N> {
         let mut steps = self.env.steps.iter().copied();
         // Number of stores that still belong to the current step.
         let mut left = 0;
-        let starts = self.effects.iter().enumerate().filter(|(_, effect)| {
-            if !matches!(effect, Effect::Store(_)) {
-                return true;
+        let mut starts = Vec::new();
+        for place in 0..self.effects.len() {
+            let is_store = matches!(self.effects[place], Effect::Store(_));
+            if !is_store || left == 0 {
+                starts.push(place);
             }
-            let is_first = left == 0;
-            if is_first {
-                left = steps.next().unwrap_or(usize::MAX);
+            if is_store {
+                if left == 0 {
+                    left = steps.next().unwrap_or(usize::MAX);
+                }
+                left -= 1;
             }
-            left -= 1;
-            is_first
-        });
-        starts.map(|(place, _)| place).collect()
+        }
+        starts
     }
 }

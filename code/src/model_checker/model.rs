@@ -1,5 +1,8 @@
 //! The model for Stateright: initial situations, possible actions, and the situations to which they
 //! lead.
+//!
+//! This code is compiled for every type of node, in tests without optimisation. Loops compile and run faster there than
+//! chains of iterators.
 
 use crate::happen::Outcome;
 use crate::{
@@ -73,18 +76,24 @@ impl<N: Explorable> Explored<N> {
     }
 
     /// Passes on everything that can happen next, regardless of the bounds.
-    fn each_way(&self, now: &Situation<N>, found: &mut dyn FnMut(Way<N>)) {
+    pub(super) fn each_way(&self, now: &Situation<N>, found: &mut dyn FnMut(Way<N>)) {
         let up = |node: NodeId| now.hosts[node].state.is_some();
-        let crashing = now.hosts.nodes().filter(|&node| up(node) && self.may_crash(now, node));
-        // These come first: of two equally short runs, the one with the simpler crash is easier to
+        // Crashes come first: of two equally short runs, the one with the simpler crash is easier to
         // read.
-        crashing.for_each(|node| found((Action::Crash(node), None)));
+        for node in NodeId::all(self.nodes.len() as u32) {
+            if up(node) && self.may_crash(now, node) {
+                found((Action::Crash(node), None));
+            }
+        }
         for (node, input) in self.inputs(now) {
             self.ways(now, node, &input, found);
         }
         if self.packets == Packets::Reliable {
-            let lost = now.packets.values().filter(|envelope| !up(envelope.to)).cloned();
-            lost.for_each(|envelope| found((Action::Lose(envelope), None)));
+            for envelope in now.packets.values() {
+                if !up(envelope.to) {
+                    found((Action::Lose(envelope.clone()), None));
+                }
+            }
         }
         if self.may_tick(now) {
             found((Action::Tick, None));
@@ -116,14 +125,13 @@ impl<N: Explorable> Explored<N> {
         };
         let mut starts = vec![Start { run: Vec::new(), situation }];
         for node in NodeId::all(self.nodes.len() as u32) {
-            let started = |start: &Start<N>| {
-                let mut ways = Vec::new();
-                let found = &mut |(way, _)| ways.push(way);
-                self.ways(&start.situation, node, &Input::Start, found);
-                ways.retain(|way| !matches!(way, Action::Event { crash: Some(_), .. }));
-                ways.into_iter().map(|way| start.and(self, way)).collect::<Vec<_>>()
-            };
-            starts = starts.iter().flat_map(started).collect();
+            for start in std::mem::take(&mut starts) {
+                self.ways(&start.situation, node, &Input::Start, &mut |(way, _)| {
+                    if !matches!(way, Action::Event { crash: Some(_), .. }) {
+                        starts.push(start.and(self, way));
+                    }
+                });
+            }
         }
         starts
     }
@@ -136,22 +144,27 @@ impl<N: Explorable> Explored<N> {
         }
         for (node, host) in now.hosts.iter() {
             if host.state.is_none() {
-                inputs.extend(self.recovery.then_some((node, Input::Recover)));
+                if self.recovery {
+                    inputs.push((node, Input::Recover));
+                }
                 continue;
             }
-            let mut requests = (0..).zip(&self.requests).filter(|(_, (at, _))| *at == node);
-            let request = requests.nth(host.requests as usize).map(|(i, _)| Input::Request(i));
-            inputs.extend(request.map(|request| (node, request)));
-            if now.timeouts != Some(0) {
-                let due = host.timers.iter().filter(|(_, due)| **due <= now.at);
-                inputs.extend(due.map(|(timer, _)| (node, Input::Timeout(timer.clone()))));
-            } else if !host.timers.is_empty() {
-                self.cut_by(Bound::Timeouts);
+            if let Some(request) = request_number(&self.requests, node, host.requests) {
+                inputs.push((node, Input::Request(request)));
+            }
+            for (timer, due) in &host.timers {
+                if now.timeouts == Some(0) {
+                    self.cut_by(Bound::Timeouts);
+                } else if *due <= now.at {
+                    inputs.push((node, Input::Timeout(timer.clone())));
+                }
             }
         }
-        let up = |to: NodeId| now.hosts[to].state.is_some();
-        let received = now.packets.values().filter(|envelope| up(envelope.to));
-        inputs.extend(received.map(|envelope| (envelope.to, Input::Receive(envelope.clone()))));
+        for envelope in now.packets.values() {
+            if now.hosts[envelope.to].state.is_some() {
+                inputs.push((envelope.to, Input::Receive(envelope.clone())));
+            }
+        }
         inputs
     }
 
@@ -176,16 +189,18 @@ impl<N: Explorable> Explored<N> {
             let outcome = self.outcome(now, node, input, Choices::enumerated(prefix));
             let crashes =
                 if self.may_crash(now, node) { self.crashes_in(&outcome) } else { Vec::new() };
-            let choices = outcome.env.choices.clone();
-            let mut outcome = Some(outcome);
-            let mut crashes = std::iter::once(None).chain(crashes.into_iter().map(Some)).peekable();
-            while let Some(crash) = crashes.next() {
-                let outcome =
-                    if crashes.peek().is_some() { outcome.clone() } else { outcome.take() };
-                let (input, answers) = (input.clone(), choices.answers().to_vec());
-                found((Action::Event { node, input, answers, crash }, outcome));
+            answers = outcome.env.choices.successor();
+            let event = |crash| {
+                let answers = outcome.env.choices.answers().to_vec();
+                Action::Event { node, input: input.clone(), answers, crash }
+            };
+            // The last action takes the outcome itself, which is costly to copy.
+            let mut action = event(None);
+            for crash in crashes {
+                found((action, Some(outcome.clone())));
+                action = event(Some(crash));
             }
-            answers = choices.successor();
+            found((action, Some(outcome)));
         }
     }
 
@@ -196,8 +211,13 @@ impl<N: Explorable> Explored<N> {
         let lossy = self.packets == Packets::FairLoss;
         let send = |i: usize| matches!(outcome.effects[i], Effect::Request(_));
         let between = |i: usize| lossy && i > 0 && send(i - 1) && send(i);
-        let starts = (0..).zip(outcome.starts_of_steps());
-        starts.filter(|(_, start)| !between(*start)).map(|(step, _)| step).collect()
+        let mut steps = Vec::new();
+        for (step, start) in (0..).zip(outcome.starts_of_steps()) {
+            if !between(start) {
+                steps.push(step);
+            }
+        }
+        steps
     }
 
     /// Returns whether the action is skipped because the node ignores the packet, so that nothing
@@ -209,4 +229,9 @@ impl<N: Explorable> Explored<N> {
             && next.seen == now.seen
             && next.packets.total() < now.packets.total()
     }
+}
+
+/// Returns the position of the node's next request, after it has made this many.
+fn request_number<R>(requests: &[(NodeId, R)], node: NodeId, made: u32) -> Option<u32> {
+    (0..requests.len() as u32).filter(|&i| requests[i as usize].0 == node).nth(made as usize)
 }

@@ -97,19 +97,9 @@ where
         self.ends.resize_with(REMEMBERED, Default::default);
         self.cut.clear();
         let by_steps = self.bounds.steps.is_some();
-        let work = self.bounds.work;
+        let (order, threads) = if by_steps { (Order::BreadthFirst, 1) } else { (order, threads) };
         let explored = Arc::new(self);
-        let checker = Erased::new(&explored).checker().threads(if by_steps { 1 } else { threads });
-        let checker = match work {
-            Some(work) => checker.target_state_count(usize::try_from(work).unwrap_or(usize::MAX)),
-            None => checker,
-        };
-        let checker = checker.finish_when(HasDiscoveries::All);
-        if order == Order::BreadthFirst || by_steps {
-            explored.report(&checker.spawn_bfs().join())
-        } else {
-            explored.report(&checker.spawn_dfs().join())
-        }
+        explored.report(Erased::new(&explored).search(order, threads, explored.bounds.work))
     }
 
     /// Returns the shortest run that breaks a property or, for a property that should hold
@@ -125,18 +115,16 @@ where
 }
 
 impl<N: Explorable> Explored<N> {
-    fn report(&self, checker: &impl Checker<Erased>) -> Report<N> {
-        let found = checker.discoveries();
+    fn report(&self, searched: Searched) -> Report<N> {
+        let Searched { mut found, situations, steps, depth } = searched;
         let decided = found.len() == self.properties.len();
-        let steps = checker.state_count() as u64;
         if !decided && self.bounds.work.is_some_and(|most| steps >= most) {
             self.cut_by(Bound::Work);
         }
         let (cut, starts) = (self.cuts(), self.starts());
         let (mut broken, mut shown, mut unseen) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
         for property in &self.properties {
-            let run =
-                found.get(property.name).map(|path| self.run(&starts, path.clone().into_vec()));
+            let run = found.remove(property.name).map(|path| self.run(&starts, path));
             match (&property.expectation, run) {
                 (Expectation::Always, Some(run)) => drop(broken.insert(property.name, run)),
                 (Expectation::Sometimes, Some(run)) => drop(shown.insert(property.name, run)),
@@ -145,9 +133,9 @@ impl<N: Explorable> Explored<N> {
             }
         }
         Report {
-            situations: checker.unique_state_count() as u64,
+            situations,
             steps,
-            depth: checker.max_depth() as u64 - 1,
+            depth,
             broken,
             shown,
             unseen,
@@ -158,12 +146,51 @@ impl<N: Explorable> Explored<N> {
     }
 
     /// Returns the actions of a path that the search found, from the very beginning.
-    fn run(&self, starts: &[Start<N>], path: Vec<(Point, Option<Transition>)>) -> Vec<Action<N>> {
+    fn run(&self, starts: &[Start<N>], path: Path) -> Vec<Action<N>> {
         let mut run = run_to(starts, path[0].0.situation());
         for (point, step) in path {
-            let steps = self.steps(point.situation());
-            run.extend(step.and_then(|step| steps.into_iter().nth(step.position)).map(|it| it.0));
+            if let Some(step) = step {
+                run.push(self.steps(point.situation()).swap_remove(step.position).0);
+            }
         }
         run
+    }
+}
+
+/// The situations of a run, each with the step that leaves it.
+type Path = Vec<(Point, Option<Transition>)>;
+
+/// Result of a search, without the type of the nodes.
+struct Searched {
+    /// The run that decides each property.
+    found: BTreeMap<&'static str, Path>,
+    situations: u64,
+    steps: u64,
+    depth: u64,
+}
+
+impl Searched {
+    fn by(checker: &impl Checker<Erased>) -> Self {
+        let found = checker.discoveries().into_iter();
+        Searched {
+            found: found.map(|(name, path)| (name, path.into_vec())).collect(),
+            situations: checker.unique_state_count() as u64,
+            steps: checker.state_count() as u64,
+            depth: checker.max_depth() as u64 - 1,
+        }
+    }
+}
+
+impl Erased {
+    /// Runs Stateright for at most `work` steps. Not generic, so that it is compiled here, with optimisation.
+    fn search(self, order: Order, threads: usize, work: Option<u64>) -> Searched {
+        let mut checker = self.checker().threads(threads).finish_when(HasDiscoveries::All);
+        if let Some(work) = work {
+            checker = checker.target_state_count(usize::try_from(work).unwrap_or(usize::MAX));
+        }
+        match order {
+            Order::BreadthFirst => Searched::by(&checker.spawn_bfs().join()),
+            Order::DepthFirst => Searched::by(&checker.spawn_dfs().join()),
+        }
     }
 }

@@ -121,11 +121,11 @@ impl<N: Explorable> Explored<N> {
     pub fn act_alike(&self, now: &Situation<N>) -> bool {
         let Some(symmetry) = &self.symmetry else { return true };
         let next = |now: &Situation<N>, names: &Vec<NodeId>| {
-            let mut actions = Vec::new();
-            self.possible(now, &mut actions);
-            let next = actions.iter().map(|action| self.after(now, action));
-            let mut next: Vec<_> =
-                next.map(|next| hash(&symmetry.renamed(&next, names.clone()))).collect();
+            let mut next = Vec::new();
+            self.each_way(now, &mut |(action, outcome)| {
+                let after = self.after_outcome(now, &action, outcome);
+                next.push(hash(&symmetry.renamed(&after, names.clone())));
+            });
             next.sort_unstable();
             next
         };
