@@ -31,6 +31,7 @@ pub(crate) struct Host<N: Node> {
     facts: Vec<Fact>,
     /// The state that has these facts, if there are any.
     state_of_facts: Option<N>,
+    /// Oldest first. A long run can have thousands, so searches for running timers begin at the end.
     timers: Vec<Timer<N>>,
 }
 
@@ -79,7 +80,7 @@ impl<N: Node> Host<N> {
 
     /// Stops the timer. Returns whether it was running.
     pub(crate) fn stop_timer(&mut self, name: &N::Timer) -> bool {
-        let timer = self.timers.iter_mut().find(|timer| timer.name == *name);
+        let timer = self.timers.iter_mut().rfind(|timer| timer.name == *name);
         timer.is_some_and(|timer| std::mem::take(&mut timer.running))
     }
 
@@ -87,7 +88,7 @@ impl<N: Node> Host<N> {
     pub(crate) fn is_running(&self, name: &N::Timer, ordinal: u64) -> bool {
         let is_it =
             |timer: &Timer<N>| timer.running && timer.ordinal == ordinal && timer.name == *name;
-        self.timers.iter().any(is_it)
+        self.timers.iter().rev().any(is_it)
     }
 
     /// Returns the facts about the node if they have changed since the last call.

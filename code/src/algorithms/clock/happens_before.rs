@@ -85,10 +85,14 @@ pub fn happens_before(events: &[Event]) -> Relation {
     let mut before = directly_before(events);
     // Rule 3: if a -> c and c -> b, then a -> b.
     // It is enough to try each c once, in any order (Warshall).
-    for c in 0..before.size() {
-        before = Relation::new(before.size(), |a, b| {
-            before.holds(a, b) || (before.holds(a, c) && before.holds(c, b))
-        });
+    for c in 0..events.len() {
+        for a in 0..events.len() {
+            if before.holds(a, c) {
+                for b in 0..events.len() {
+                    before.0[a][b] |= before.holds(c, b);
+                }
+            }
+        }
     }
     before
 }

@@ -147,7 +147,7 @@ impl Plans {
             tally.strategies += 1;
             let (mut together, mut apart, mut neither) = (0, 0, 0);
             for run in self.runs.iter().filter(|run| strategy & run.sent == run.sent) {
-                match run.attack.map(|bit| strategy & bit != 0) {
+                match [strategy & run.attack[0] != 0, strategy & run.attack[1] != 0] {
                     [true, true] => together += 1,
                     [false, false] => neither += 1,
                     _ => apart += 1,
