@@ -59,8 +59,8 @@ impl Zoo {
         original: Module,
     ) -> Result<(), String> {
         let apart = mutant.name.replace('-', "_");
-        let place = match place_of(mutant, original.text_of(mutant.module)) {
-            Ok(place) => place,
+        let (place, new) = match place_of(mutant, original.text_of(mutant.module)) {
+            Ok(place) => without_same_lines(mutant, place),
             Err(why) => {
                 self.misfits += &format!("{:?} => {why:?},\n", mutant.name);
                 if NAMED.contains(&mutant.name) {
@@ -73,7 +73,7 @@ impl Zoo {
         let body = body_around(original.text_of(mutant.module), &place);
         if body.is_none() || NAMED.contains(&mutant.name) {
             self.modules += &original
-                .with(mutant.module, place.clone(), mutant.new)
+                .with(mutant.module, place.clone(), new)
                 .write(&self.out.join(&apart), &apart)?;
         }
         let module = match body {
@@ -82,7 +82,7 @@ impl Zoo {
                 let name = original.name.clone();
                 let module =
                     self.shared.entry(name.clone()).or_insert_with(|| Shared::of(original));
-                module.add(mutant, number, &body, &place);
+                module.add(&Mutant { new, ..*mutant }, number, &body, &place);
                 format!("shared::{name}")
             }
         };
@@ -180,6 +180,14 @@ fn place_of(mutant: &Mutant, text: &str) -> Result<Range<usize>, String> {
             all.len()
         )),
     }
+}
+
+/// Narrows a patch to the place after its unchanged first lines, and returns the new text for this place. Such a line
+/// may be the head of a function, and a patch that touched it would need a module of its own.
+fn without_same_lines(mutant: &Mutant, place: Range<usize>) -> (Range<usize>, &'static str) {
+    let lines = mutant.old.split_inclusive('\n').zip(mutant.new.split_inclusive('\n'));
+    let same: usize = lines.take_while(|(old, new)| old == new).map(|(old, _)| old.len()).sum();
+    (place.start + same..place.end, &mutant.new[same..])
 }
 
 /// The expression that makes a scenario of the mutant, whose name is `name` in it: the stack of the original,

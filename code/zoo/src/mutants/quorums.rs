@@ -96,7 +96,8 @@ const MUTANTS: &[Mutant] = mutants! {
         "quorum-asks-once" breaks "registers::termination": "a client does not repeat its requests, so it waits for ever if packets are lost",
             - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         self.ask(op, ctx);"
-            + "    fn on_timeout(&mut self, _: OpId, _: &mut Context<Self>) {";
+            + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
+";
         "quorum-waits-for-all" breaks "registers::termination": "an operation waits for all replicas, so a single crash blocks it",
             - "let enough = majority(replicas.len());"
             + "let enough = replicas.len();";

@@ -93,19 +93,23 @@ const MUTANTS: &[Mutant] = mutants! {
         }
 ";
         "abd-answers-mixed" breaks "registers::linearizable": "a client counts the acknowledgement of any operation for the operation that is open",
-            - "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {"
+            - "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
+"
             + "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let is_writing = |(_, phase): &(&OpId, &Phase<V>)| matches!(phase, Phase::Writing(..));
-        let op = self.phases.iter().filter(is_writing).next_back().map_or(op, |(open, _)| *open);";
+        let op = self.phases.iter().filter(is_writing).next_back().map_or(op, |(open, _)| *open);
+";
         "abd-retry-renumbers" breaks "registers::linearizable": "a set gets a new number each time that the client sends it again",
-            - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {"
+            - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
+"
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         let stamp = self.last_set + 1;
         if let Some(Phase::Writing(_, pair, _, RegisterResult::Done)) = self.phases.get_mut(&op) {
             pair.stamp = stamp;
             self.last_set = stamp;
             ctx.store(RegisterWrite::Numbered(stamp));
-        }";
+        }
+";
     }
     in "quorum/abd_multi_writer.rs" of "abd-multi-writer" {
         "multi-writer-no-question" breaks "registers::linearizable": "a set uses the writer's own counter, and does not ask which timestamps exist",

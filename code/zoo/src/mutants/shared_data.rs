@@ -147,7 +147,8 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "crdt/fugue.rs" of "sequence" {
         "sequence-in-order-of-arrival" breaks "shared_text::one_order": "characters that were typed after the same character stand in the order in which they arrive",
-            - "    pub fn apply(&mut self, change: TreeChange) {"
+            - "    pub fn apply(&mut self, change: TreeChange) {
+"
             + "    pub fn apply(&mut self, change: TreeChange) {
         // Names that grow with each arrival put a later one behind.
         let change = match change {
@@ -159,7 +160,8 @@ const MUTANTS: &[Mutant] = mutants! {
                 TreeChange::Insert { id, parent, side, value }
             }
             other => other,
-        };";
+        };
+";
         "sequence-no-tombstones" breaks "shared_text::nothing_lost": "a deleted character leaves nothing behind, so the characters that hang on it lose their place",
             - "self.elements.entry(Some(id)).and_modify(|element| element.value = None);"
             + "self.elements.insert(Some(id), Element::default());";
