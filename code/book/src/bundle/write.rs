@@ -111,7 +111,7 @@ impl Writer<'_, '_> {
                 Kind::Use(_) => {}
                 Kind::Module => {
                     let visibility = if item.is_public { "pub " } else { "" };
-                    let _ = write!(self.text, "\n{visibility}mod {}{{", item.name);
+                    let _ = write!(self.text, "\n{visibility}mod {}{{", short_name(item));
                     self.write_parts(id);
                     self.text.push('}');
                 }
@@ -218,8 +218,13 @@ fn absolute(tree: &Tree<'_>, module: Id, word: &str) -> Option<String> {
     };
     Some(match room {
         ROOT => "crate::distsys".to_owned(),
-        _ => format!("crate::distsys::{}", tree.items[room].name),
+        _ => format!("crate::distsys::{}", short_name(&tree.items[room])),
     })
+}
+
+/// Returns the name of a module in the bundle. Most modules import the collections, and no snippet names them.
+fn short_name<'a>(module: &Item<'a>) -> &'a str {
+    if module.home == ROOT && module.name == COLLECTIONS.0 { "c" } else { module.name }
 }
 
 /// Writes tokens, with as little white space as possible.
@@ -283,6 +288,7 @@ fn write_attribute(tokens: &[Token<'_>], text: &mut String) {
         return;
     }
     let names = tokens[4..tokens.len() - 2].split(|token| token.is(","));
+    let names = names.filter(|name| !name.is_empty());
     let names = names.map(|name| name.iter().map(|token| token.text).collect::<String>());
     let is_needed = |name: &String| !UNUSED.iter().any(|unused| name.ends_with(unused));
     let names: Vec<String> = names.filter(is_needed).collect();
