@@ -1,4 +1,4 @@
-// A stand-in for the Rust Playground on this machine, with its crates and its limits. It answers
+// A stand-in for the Rust Playground on this machine, with its limits and the crate that snippets need. It answers
 // `/evaluate.json` as the Playground does, refusals included.
 // @ts-check
 import { spawn, spawnSync } from "node:child_process";
@@ -18,7 +18,6 @@ version = "0.0.1"
 edition = "2024"
 [dependencies]
 rand = "0.10"
-serde = { version = "1", features = ["derive"] }
 [profile.dev]
 codegen-units = 1
 incremental = false

@@ -60,7 +60,7 @@ fn program(
     variables: &[(&str, OsString)],
 ) -> Result<PathBuf, String> {
     let arguments = ["-p", "exercises", "--bin", "exercise", "--no-default-features", "--features"];
-    compile(project, &[&arguments[..], &[features]].concat(), variables)
+    compile(project, &[&arguments[..], &[&format!("single,{features}")]].concat(), variables)
 }
 
 /// Compiles the program with all exercises, and returns its path.

@@ -325,10 +325,10 @@ fn every_snippet_is_small_enough_for_the_playground() {
     }
 }
 
-/// Compiles programs with the crates of the Playground. The first time, this needs the network.
+/// Compiles programs with `rand`, the only crate of the Playground that they need. The first time, this needs the network.
 fn check(project: &Project, snippets: &[Snippet]) {
     let manifest = "[package]\nname = \"playground\"\nversion = \"0.0.1\"\nedition = \"2024\"\n\
-         [dependencies]\nrand = \"0.10\"\nserde = { version = \"1\", features = [\"derive\"] }\n[workspace]\n";
+         [dependencies]\nrand = \"0.10\"\n[workspace]\n";
     let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap();
     let names: Vec<String> =
         (0..snippets.len()).map(|i| format!("src/bin/snippet{i}.rs")).collect();
