@@ -10,7 +10,7 @@ use distsys::search::Tally;
 use distsys::sim::marks::*;
 use distsys::sim::{Fault, FaultMenu, Partitions, Rate, Record, Text, What};
 use std::fmt::Write;
-use tests::{golden, mutants};
+use tests::{effort, golden};
 
 /// Fault menus, each with the situation that it must cause, if any.
 const ROWS: &[(&str, Option<&str>)] = &[
@@ -64,7 +64,7 @@ fn run(scenario: &Scenario, menu: &str) -> Run {
 fn the_bare_majority_that_is_left_has_work_to_do() {
     for scenario in scenarios() {
         for menu in ["none", "loss=20%", "crashes=6", "partitions=2 pauses=2"] {
-            for seed in 0..if mutants::thorough() { SEEDS } else { FEW } {
+            for seed in 0..effort::seeds(FEW, SEEDS) {
                 let run = run(&scenario, menu).with_seed(seed).with_heal(Heal::Majority);
                 let report = run.report(&scenario).unwrap();
                 let after = |record: &&Record<Text>| record.at > run.faults.until;
@@ -124,8 +124,8 @@ fn cell(tally: &Tally, mark: Option<&str>) -> String {
 fn every_fault_comes_about_and_no_guarantee_is_broken_within_the_model() {
     let scenarios = scenarios();
     // The whole table is computed once a week, and by `cargo book bless`.
-    let is_whole = mutants::thorough() || std::env::var_os("BLESS").is_some();
-    let seeds = if is_whole { SEEDS } else { FEW };
+    let is_whole = effort::thorough() || std::env::var_os("BLESS").is_some();
+    let seeds = if is_whole { SEEDS } else { effort::seeds(FEW, SEEDS) };
     let mut table = String::from("| menu | what it is for |");
     scenarios.iter().for_each(|scenario| write!(table, " {} |", scenario.title).unwrap());
     table += &format!("\n| --- | --- |{}\n", " --- |".repeat(scenarios.len()));
@@ -245,7 +245,7 @@ fn liveness_is_judged_within_a_bound_after_the_last_fault() {
 #[test]
 fn hostile_messages_make_no_algorithm_panic() {
     for scenario in scenarios() {
-        for seed in 0..150 {
+        for seed in 0..effort::share_of(150) {
             let mut menu: FaultMenu =
                 "tamper=40% spoof=30% replay=20% byzantine=1".parse().unwrap();
             menu.network.loss = Rate::percent(10);

@@ -8,6 +8,7 @@ use distsys::scenarios::{Run, scenarios};
 use distsys::sim::{Text, Trace};
 use std::fs;
 use std::path::PathBuf;
+use tests::effort;
 
 fn corpus(target: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../fuzz/corpus").join(target)
@@ -23,7 +24,7 @@ fn check(target: &str, check: fn(&[u8]), mutations: u64) {
     let mut draws = Draws(target.len() as u64);
     for input in &inputs {
         check(input);
-        for _ in 0..mutations {
+        for _ in 0..effort::share_of(mutations) {
             let mut mutant = input.clone();
             for _ in 0..1 + draws.below(4) {
                 mutate(&mut mutant, &inputs, &mut draws);

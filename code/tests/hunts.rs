@@ -1,8 +1,8 @@
 //! Checks for every algorithm: random runs with faults and small changes of calm runs keep its guarantees, and the
 //! faults that it must survive do occur.
 
+use crate::effort;
 use crate::golden;
-use crate::mutants::thorough;
 use distsys::draw::terminal;
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::{Systematic, smallest};
@@ -29,7 +29,7 @@ impl Trial {
     /// Runs every hunt of every scenario, and panics if a run breaks a guarantee. Returns a row of a table for each
     /// scenario: its title, and the numbers of runs, faults and different marks.
     pub fn with_faults(&self) -> String {
-        let seeds = if thorough() { self.seeds.1 } else { self.seeds.0 };
+        let seeds = effort::seeds(self.seeds.0, self.seeds.1);
         let rows = (self.scenarios)().into_iter().map(|scenario| {
             let mut seen = Seen::default();
             for hunt in scenario.hunts() {
@@ -46,7 +46,7 @@ impl Trial {
             let missing: Vec<_> = self.marks.iter().filter(missing).collect();
             assert!(missing.is_empty(), "{}: there was never {missing:?}", scenario.name);
             assert!(
-                seen.told.iter().all(|times| *times > 100),
+                seen.told.iter().all(|times| *times as u64 > effort::share_of(100)),
                 "{}: {:?}",
                 scenario.name,
                 seen.told
@@ -59,7 +59,7 @@ impl Trial {
 
     /// Makes small changes to every calm run of every scenario, and panics if one of them breaks a guarantee.
     pub fn with_small_changes(&self) {
-        let most = if thorough() { self.changes.1 } else { self.changes.0 };
+        let most = if effort::thorough() { self.changes.1 } else { self.changes.0 };
         let mut tried = 0;
         for scenario in (self.scenarios)() {
             for run in scenario.scenes() {

@@ -1,5 +1,6 @@
 //! Helpers for tests.
 
+pub mod effort;
 pub mod golden;
 pub mod hunts;
 pub mod mutants;

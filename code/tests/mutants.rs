@@ -1,5 +1,6 @@
 //! Checks for the mutants of every topic.
 
+use crate::effort;
 use crate::golden;
 use distsys::scenarios::{Report, Run, Scenario, scenarios, search};
 use distsys::search::smallest;
@@ -32,8 +33,8 @@ pub fn found(mutant: &Mutant) -> (Run, Report) {
 pub fn each_breaks_its_property(topic: &Topic) -> Vec<Report> {
     let is_written = std::env::var_os("BLESS").is_some();
     let seeds = LONG.iter().find(|(name, _)| *name == topic.name).map(|(_, seeds)| *seeds);
-    if is_written || (thorough() && seeds.is_none()) {
-        let known = if thorough() { BTreeMap::new() } else { known_rows(topic) };
+    if is_written || (effort::thorough() && seeds.is_none()) {
+        let known = if effort::thorough() { BTreeMap::new() } else { known_rows(topic) };
         let row = |mutant: &Mutant| {
             let old = known.get(mutant.name);
             match (old.and_then(|row| replayed(row, mutant)), seeds) {
@@ -54,11 +55,6 @@ pub fn each_breaks_its_property(topic: &Topic) -> Vec<Report> {
         report
     };
     topic.mutants.iter().zip(smallest_runs(topic)).map(run).collect()
-}
-
-/// Returns whether the long searches are requested.
-pub fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
 }
 
 /// Topics whose mutants take long to find, with the number of seeds for each hunt. The table says

@@ -2,9 +2,9 @@
 
 use distsys::scenarios::{self, Scenario};
 use distsys::sim::marks;
-use tests::golden;
 use tests::hunts::Trial;
-use tests::mutants::{thorough, topic};
+use tests::mutants::topic;
+use tests::{effort, golden};
 
 /// Defines the two tests of each topic.
 macro_rules! trials {
@@ -15,7 +15,7 @@ macro_rules! trials {
             #[test]
             fn keeps_its_guarantees_in_random_runs_with_faults() {
                 let rows = $trial.with_faults();
-                if !thorough() {
+                if effort::usual() {
                     golden::check(concat!("faced-", stringify!($topic), ".md"), &rows);
                 }
             }
@@ -59,6 +59,7 @@ trials! {
     };
     retries: Trial {
         scenarios: || stores(true),
+        seeds: (20, 100),
         marks: &[marks::LOST, marks::DUPLICATE, marks::OVERTAKEN, marks::CRASH, marks::RECOVERY],
         ..ALL
     };
@@ -87,7 +88,7 @@ trials! {
 #[test]
 fn transactions_on_raft_keep_their_guarantees_in_random_runs_with_faults() {
     let rows = Trial { scenarios: || databases(true), seeds: (1, 6), ..ALL }.with_faults();
-    if !thorough() {
+    if effort::usual() {
         golden::check("faced-transactions_on_raft.md", &rows);
     }
 }

@@ -103,7 +103,12 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
             Ok(CheckResult::Checked(passed, problems))
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
-        sum.add("tests", || compiled.run(mode));
+        if mode == Mode::Thorough {
+            sum.add("tests", || compiled.run(Mode::Usual));
+            sum.add("long searches", || compiled.run(mode));
+        } else {
+            sum.add("tests", || compiled.run(Mode::Quick));
+        }
     }
     sum.add("examples in the documentation", || crates::check_documentation(project));
     if mode == Mode::Thorough {

@@ -16,7 +16,7 @@ const CALM_SEEDS: u64 = 3;
 /// The amount of testing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effort {
-    /// A tenth of the usual runs, for tests of the grader itself.
+    /// A twentieth of the usual runs, for tests of the grader itself.
     Quick,
     /// The runs that a builder waits for.
     Usual,
@@ -28,7 +28,7 @@ impl Effort {
     /// Scales the usual number of runs or seeds.
     pub(crate) fn of(self, usual: u64) -> u64 {
         match self {
-            Effort::Quick => usual.div_ceil(10),
+            Effort::Quick => usual.div_ceil(20),
             Effort::Usual => usual,
             Effort::Thorough => 20 * usual,
         }

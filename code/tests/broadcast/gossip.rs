@@ -5,7 +5,7 @@ use distsys::draw::plot::{Axis, Plot};
 use distsys::node::NodeId;
 use distsys::service::Broadcast;
 use distsys::sim::{Network, Rate, World};
-use tests::golden;
+use tests::{effort, golden};
 
 /// Returns how many of the simulated runs miss a node, and the average number of nodes that a run
 /// reaches, in hundredths.
@@ -106,7 +106,7 @@ fn compared(n: u32, fan_out: u32, loss: u32, runs: u64) -> (String, i64, i64) {
 
 #[test]
 fn somebody_is_missed_as_often_as_the_theory_says() {
-    let runs = if std::env::var_os("DISTSYS_THOROUGH").is_some() { 2_000 } else { 200 };
+    let runs = effort::seeds(200, 2_000);
     let mut plot = Plot::new(
         "How often gossip misses a node",
         Axis::new("fan-out: how many others each node tells"),
@@ -131,7 +131,7 @@ fn somebody_is_missed_as_often_as_the_theory_says() {
     }
     dots.sort_unstable();
     plot = plot.dots("simulated", dots);
-    if runs == 200 {
+    if effort::usual() {
         golden::check("gossip.md", &table);
         let caption = "The lines are computed exactly, and each circle stands for 200 simulated runs. A slightly larger fan-out \
                        makes it much rarer that a node is missed. Lost packets act like a smaller fan-out.";

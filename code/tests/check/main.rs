@@ -18,7 +18,7 @@ use distsys::spec::{fifo_link, reliable_link};
 use distsys::stack::Stack;
 use stateright::Model as _;
 use std::fmt::Debug;
-use tests::mutants::thorough;
+use tests::effort;
 use tests::toys::endless::{Echo, Insistent};
 use toys::{Broken, Bug, Gossip, SendOnce};
 
@@ -174,12 +174,12 @@ fn durable_link_keeps_its_guarantees(boundary: Boundary, sizes: [u64; 5]) {
         size
     };
     // These two are in the table of the book.
-    let is_counted = boundary == Boundary::AtMostOnce && !thorough();
+    let is_counted = boundary == Boundary::AtMostOnce && !effort::thorough();
     let found = [
         if is_counted { sizes[0] } else { size(1, "xy", 1, 0) },
         if is_counted { sizes[1] } else { size(1, "xy", 0, 1) },
         // Both may crash. This is a third of all situations, so only a thorough test explores them.
-        if thorough() { size(1, "x", 1, 1) } else { sizes[2] },
+        if effort::thorough() { size(1, "x", 1, 1) } else { sizes[2] },
         size(1, "x", 0, 2),
         size(2, "x", 0, 1),
     ];
@@ -262,9 +262,9 @@ fn timers_run_out_at_most_as_often_as_allowed() {
 }
 
 /// Takes random runs of the checker, and repeats each step in the simulator.
-fn conform<N: Explorable + Debug>(system: &Explored<N>, steps: usize) {
+fn conform<N: Explorable + Debug>(system: &Explored<N>, steps: u64) {
     let (mut random, mut taken) = (Random(1), 0);
-    while taken < steps {
+    while taken < effort::share_of(steps) {
         let seed = random.below(1 << 20) as u64;
         let mut replay = Replay::start(system, seed).expect("both start alike");
         for _ in 0..40 {

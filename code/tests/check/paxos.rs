@@ -17,9 +17,8 @@ pub(crate) fn paxos() -> Explored<Paxos> {
 /// checkers find 1,194,428 (the bench `stateright` compares them).
 #[test]
 fn paxos_is_linearizable_in_as_many_states_as_stateright_finds() {
-    for order in [Order::BreadthFirst, Order::DepthFirst] {
-        let report = paxos().search_by(order, 1);
-        assert!(report.holds() && report.is_exhaustive(), "{report}");
-        assert_eq!(report.situations, 16_668);
-    }
+    // The table in `counts.rs` has the breadth-first search.
+    let report = paxos().search_by(Order::DepthFirst, 1);
+    assert!(report.holds() && report.is_exhaustive(), "{report}");
+    assert_eq!(report.situations, 16_668);
 }

@@ -45,9 +45,10 @@ fn an_election_has_one_leader_a_term_wherever_a_node_crashes() {
     let one = election(Bug::None, 1).search();
     assert!(one.holds() && !one.is_exhaustive(), "{one}");
     assert_eq!((one.situations, one.cut), (914, vec![Bound::Term]));
-    let two = alike(election(Bug::None, 2)).search_by(Order::DepthFirst, 2);
-    assert!(two.holds(), "{two}");
-    assert_eq!((two.situations, two.cut), (4_964, vec![Bound::Term]));
+    // The table in `counts.rs` has the search up to term 2.
+    let alike = alike(election(Bug::None, 1)).search_by(Order::DepthFirst, 2);
+    assert!(alike.holds(), "{alike}");
+    assert_eq!((alike.situations, alike.cut), (170, vec![Bound::Term]));
 }
 
 /// A forgotten vote matters once a leader was elected with it, so the search starts there. Both

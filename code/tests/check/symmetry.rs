@@ -15,7 +15,7 @@ use stateright::Model;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::hash::Hash;
-use tests::mutants;
+use tests::effort;
 use tests::toys::vote::{Bug, Vote};
 
 type Graph = BTreeSet<(NodeId, NodeId)>;
@@ -45,7 +45,7 @@ fn as_many_graphs_stand_for_all_as_there_are_graphs_but_for_names() {
     };
     // OEIS A000088.
     assert_eq!([1, 2, 3, 4, 5].map(undirected), [1, 2, 4, 11, 34]);
-    if mutants::thorough() {
+    if effort::thorough() {
         assert_eq!(undirected(6), 156);
     }
     let directed = |n| {

@@ -5,7 +5,7 @@ use distsys::check::{Rename, Renaming, symmetry};
 use distsys::node::{NodeId, PerNode};
 use stateright::{Checker, Model, Property};
 use std::collections::BTreeSet;
-use tests::mutants;
+use tests::effort;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Manager {
@@ -172,7 +172,7 @@ where
 #[test]
 fn two_phase_commit_with_seven_managers_has_exactly_920_classes_of_states() {
     assert_eq!(count(reduced(7).checker().spawn_dfs()), 920);
-    if !mutants::thorough() {
+    if !effort::thorough() {
         return;
     }
     assert_eq!(count(reduced(7).checker().spawn_bfs()), 920);

@@ -16,7 +16,7 @@ use distsys::sim::What;
 use distsys::spec::atomic_commit;
 use distsys::stack::Stack;
 use std::collections::BTreeMap;
-use tests::golden;
+use tests::{effort, golden};
 
 /// Returns a system in which A begins a transaction at all nodes except the first `without`, and
 /// requests to commit it.
@@ -82,7 +82,7 @@ fn two_phase_commit_agrees_wherever_its_nodes_crash() {
     };
     let sizes = [explore(system(&[])), explore(system(&[(B, 1)]))];
     assert_eq!(sizes, [571, 9_789]);
-    if std::env::var_os("DISTSYS_THOROUGH").is_some() {
+    if effort::thorough() {
         assert_eq!(explore(system(&[(B, 1), (C, 1)])), 315_184);
     }
 }
@@ -160,7 +160,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
     assert_eq!(report.situations, 10_253);
     // The page shows the number of situations of the thorough test.
     golden::check("commit-situations.txt", "668,909");
-    if std::env::var_os("DISTSYS_THOROUGH").is_some() {
+    if effort::thorough() {
         assert_eq!(explore(system(3, &doubts)), 668_909);
     }
 }
@@ -183,7 +183,7 @@ fn votes_that_are_dropped_before_the_prepare_are_found_missing() {
     let late = all().reach("two are ready", two_are_ready, Goals::First).unwrap();
     let split = late.shortest("agreement").expect("one commits, one aborts");
     assert_eq!((undecided.len(), split.len()), (4, 16), "{undecided:#?}\n{split:#?}");
-    if std::env::var_os("DISTSYS_THOROUGH").is_some() {
+    if effort::thorough() {
         assert_eq!(all().shortest("agreement").unwrap().len(), 15);
     }
     let caption = "C drops the votes of A and B, because they arrive before the question. So A commits T1 and C aborts \

@@ -10,6 +10,7 @@ use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
 use distsys::spec::{shared_map, shared_text};
 use distsys::stack::Stack;
 use distsys::transform::ServerOrder;
+use tests::effort;
 
 type Map = SharedMap<char, u32>;
 
@@ -116,7 +117,7 @@ fn edits() -> Vec<(NodeId, Edit)> {
 
 #[test]
 fn texts_and_sequences_converge_in_every_order() {
-    if std::env::var_os("DISTSYS_THOROUGH").is_none() {
+    if !effort::thorough() {
         return; // a hundred thousand situations each
     }
     let text = Text::new().over(Causal::new(2).over(unfailing(2)));

@@ -7,6 +7,7 @@ use distsys::node::names::{A, B};
 use distsys::service::Edit;
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use distsys::transform::{Operation, transform};
+use tests::effort;
 
 #[test]
 fn a_fraction_is_printed_in_decimals_while_it_has_few_digits() {
@@ -58,7 +59,7 @@ fn a_float_runs_out_after_52_characters_at_the_end_and_1074_at_the_beginning() {
 
 #[test]
 fn there_is_always_a_position_between_two() {
-    for seed in 0..if thorough() { 2_000 } else { 100 } {
+    for seed in 0..effort::seeds(100, 2_000) {
         let mut draw = draws(seed, Purpose::Workload, 0, 0);
         let mut all = vec![vec![(Fraction::ZERO, None)], vec![(Fraction::one(), None)]];
         for number in 0..60 {
@@ -104,10 +105,6 @@ fn the_examples_of_the_lecture_are_transformed_as_there() {
     let (one, other) = (Operation::Insert(2, 'D', B), Operation::Insert(0, 'A', A));
     assert_eq!(transform(one, other), Operation::Insert(3, 'D', B));
     assert_eq!(transform(other, one), other);
-}
-
-fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
 }
 
 /// Nodes that edit one text, and the changes that each has applied.
@@ -168,7 +165,7 @@ fn random_edit(draw: &mut Draws, length: u64) -> Edit {
 
 #[test]
 fn the_index_agrees_with_the_algorithm_whoever_types_and_in_whatever_order_they_hear_of_it() {
-    for seed in 0..if thorough() { 3_000 } else { 150 } {
+    for seed in 0..effort::seeds(150, 3_000) {
         let mut draw = draws(seed, Purpose::Workload, 0, 0);
         let mut typing = Typing::new(3);
         for _ in 0..120 {

@@ -1,7 +1,7 @@
 //! Output of every exercise, with all the traces in it.
 
 use crate::determinism::sha256;
-use tests::{golden, mutants, programs};
+use tests::{effort, golden, programs};
 
 /// Returns the hash of an exercise's output, or `None` if the exercise refuses the options.
 fn printed(exercise: &str, options: &[&str]) -> Option<String> {
@@ -14,19 +14,26 @@ fn printed(exercise: &str, options: &[&str]) -> Option<String> {
     Some(sha256(programs::text(&output)))
 }
 
+/// Exercises that take long, and whose whole output the tests of their topics compare.
+const COMPARED: [&str; 8] = ["ex08", "ex09", "ex10", "ex11", "ex12", "ex13", "ex14", "ex18"];
+
 #[test]
 fn hash_of_what_every_exercise_prints_is_the_pinned_one() {
     let mut table = String::new();
     for exercise in programs::exercises() {
         // An exercise without seeds and traces refuses these options.
         for options in [&[][..], &["--seed", "7", "--json"]] {
+            if options.is_empty() && effort::quick() && COMPARED.contains(&&exercise[..4]) {
+                continue;
+            }
             let Some(hash) = printed(&exercise, options) else { continue };
-            if mutants::thorough() {
+            if effort::thorough() {
                 let again = printed(&exercise, options);
                 assert_eq!(Some(&hash), again.as_ref(), "{exercise} {options:?}, once more");
             }
             table += &format!("{exercise} {} {hash}\n", options.join(" "));
         }
     }
-    golden::check("determinism-exercises.txt", &table);
+    let check = if effort::quick() { golden::check_lines } else { golden::check };
+    check("determinism-exercises.txt", &table);
 }

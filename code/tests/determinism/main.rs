@@ -11,7 +11,7 @@ mod versions;
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use sha2::{Digest, Sha256};
-use tests::{golden, mutants};
+use tests::{effort, golden, mutants};
 use zoo::TOPICS;
 
 /// Number of seeds in the golden file for each hunt. An ordinary test checks only the first.
@@ -53,7 +53,7 @@ fn table(seeds: u64) -> String {
 
 #[test]
 fn hash_of_every_run_is_the_pinned_one() {
-    if !mutants::thorough() && std::env::var_os("BLESS").is_none() {
+    if !effort::thorough() && std::env::var_os("BLESS").is_none() {
         return golden::check_lines("determinism.txt", &table(1));
     }
     let first = table(SEEDS);
@@ -71,7 +71,7 @@ fn printed_in_another_process() {
 #[test]
 fn hash_of_every_run_is_the_same_in_another_process() {
     // Another process wrote the golden file too, so this test only finds differences that are rare.
-    if !mutants::thorough() {
+    if !effort::thorough() {
         return;
     }
     // In another process, memory has other addresses and hash maps have other orders.

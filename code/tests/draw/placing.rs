@@ -9,7 +9,7 @@ use distsys::draw::{Style, terminal};
 use distsys::node::NodeId;
 use distsys::node::names::{A, B};
 use distsys::sim::trace::{Text, Trace, What};
-use tests::mutants;
+use tests::effort;
 
 /// Returns the corners of the text's rectangle, calculated only from the public fields of the label.
 fn corners(label: &Label) -> [(f64, f64); 4] {
@@ -125,7 +125,7 @@ fn what_is_never_delivered_has_a_band_to_the_foot_or_to_the_crash() {
 
 #[test]
 fn labels_never_overlap_in_random_runs() {
-    for seed in 0..if mutants::thorough() { 300 } else { 100 } {
+    for seed in 0..effort::seeds(100, 300) {
         assert_readable(&format!("seed {seed}"), &random(seed));
     }
 }

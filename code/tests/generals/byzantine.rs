@@ -11,7 +11,7 @@ use distsys::sim::random::{Draws, below};
 use distsys::sim::{Fault, Node, Script, Trace, What, World};
 use distsys::spec::{generals, view::view};
 use distsys::stack::Stack;
-use tests::golden;
+use tests::{effort, golden};
 
 type General = Stack<OralMessages, Direct<Report>>;
 
@@ -177,7 +177,7 @@ fn sample(n: u32, f: u32, seeds: u64) -> (u64, u64) {
 
 #[test]
 fn seven_generals_agree_whatever_two_traitors_say_as_far_as_samples_tell() {
-    let seeds = if std::env::var_os("DISTSYS_THOROUGH").is_some() { 50_000 } else { 1_000 };
+    let seeds = effort::seeds(1_000, 50_000);
     assert_eq!(sample(7, 2, seeds), (seeds, 0));
     // With one general fewer, the samples find failures.
     assert_eq!(sample(6, 2, 1_000), (1_000, 240));

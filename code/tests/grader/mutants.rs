@@ -1,7 +1,7 @@
 //! The mutants of the zoo, graded like any solution: the step that rejects each, and the kinds of
 //! runs that find it.
 
-use crate::start::{graded, thorough};
+use crate::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
 use grader::{Effort, Failure, Plan, Why, judged, watched};
@@ -12,7 +12,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use templates::{Runs, TEMPLATES, Template};
-use tests::{golden, mutants};
+use tests::{effort, golden, mutants};
 use zoo::{HARMLESS, Hunt, Mutant, TOPICS, mutants};
 
 const FOUND: &str = "grader-zoo.txt";
@@ -180,7 +180,7 @@ fn the_grader_rejects_every_mutant() {
     let mut known = known();
     if std::env::var_os("BLESS").is_some() {
         let stays = |template: &Template, mutant: &Mutant| {
-            !thorough()
+            !effort::thorough()
                 && known.get(mutant.name).is_some_and(|found| is_rejected(found, template, mutant))
         };
         let new: Vec<_> = all().filter(|(template, mutant)| !stays(template, mutant)).collect();
@@ -291,7 +291,7 @@ fn table(known: &BTreeMap<String, Found>) -> String {
 fn the_grader_accepts_harmless_changes() {
     for mutant in HARMLESS.iter().flat_map(|topic| topic.mutants) {
         let template = Template::of_scenario(mutant.scenario).unwrap();
-        let failure = graded(template, mutant.scenario().unwrap(), Effort::Quick);
+        let failure = graded(template, mutant.scenario().unwrap(), for_correct_solutions());
         assert_eq!(failure, None, "{}: {}", mutant.name, mutant.bug);
     }
 }

@@ -1,7 +1,7 @@
 //! Correct solutions that are built differently from those of the notebook. A grader that rejects
 //! one of them grades style.
 
-use crate::start::{graded, thorough};
+use crate::start::{for_correct_solutions, graded};
 use crate::worked::*;
 use distsys::crdt::{MultiValueMap, OperationMap};
 use distsys::quorum::AbdMultiWriter;
@@ -12,12 +12,11 @@ use distsys::scenarios::raft::replicated;
 use distsys::scenarios::registers::abd;
 use distsys::scenarios::shared_data::{convergent, exchanged, map};
 use distsys::scenarios::stores::last_writer;
-use grader::Effort;
 use templates::Template;
 
 /// Asserts that each scenario passes every step.
 fn accepts(others: Vec<(&str, Scenario)>) {
-    let effort = if thorough() { Effort::Usual } else { Effort::Quick };
+    let effort = for_correct_solutions();
     for (name, scenario) in others {
         let template = Template::of_scenario(scenario.name).expect("it has a template");
         assert_eq!(graded(template, scenario, effort), None, "{name}");

@@ -4,7 +4,7 @@ use distsys::scenarios::{Scenario, scenarios};
 use grader::{Effort, Failure, Here, judge, watched};
 use std::fmt::Write;
 use templates::{Runs, TEMPLATES, Template};
-use tests::golden;
+use tests::{effort, golden};
 use zoo::Mutant;
 
 fn worked(template: &Template) -> Scenario {
@@ -18,8 +18,9 @@ pub(crate) fn graded(template: &Template, scenario: Scenario, effort: Effort) ->
     judge(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be judged")
 }
 
-pub(crate) fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
+/// Returns the effort for solutions that pass, and so go through all runs.
+pub(crate) fn for_correct_solutions() -> Effort {
+    if effort::thorough() { Effort::Usual } else { Effort::Quick }
 }
 
 /// `cargo book new` copies these tables into the README of a project.
@@ -49,7 +50,7 @@ fn who_has_written_nothing_fails_the_first_step_and_is_told_why() {
 
 #[test]
 fn the_worked_solutions_pass_every_step() {
-    let effort = if thorough() { Effort::Usual } else { Effort::Quick };
+    let effort = for_correct_solutions();
     for template in TEMPLATES {
         assert_eq!(graded(template, worked(template), effort), None, "{}", template.name);
     }

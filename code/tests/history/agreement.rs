@@ -6,17 +6,14 @@ use distsys::history::linearizability::{Budget, Linearizability, OperationOf, Po
 use distsys::history::objects::*;
 use distsys::history::{Sequential, linearizable};
 use std::collections::BTreeSet;
-use tests::golden;
+use tests::{effort, golden};
 
 /// Returns the number of histories for each object.
 fn samples() -> u64 {
-    match std::env::var_os("DISTSYS_THOROUGH") {
-        Some(_) => 1_000_000,
-        None => SOME,
-    }
+    effort::seeds(SOME, 1_000_000)
 }
 
-/// Number of histories in a quick test.
+/// Number of histories in a usual test.
 const SOME: u64 = 10_000;
 
 /// Number of verdicts of each kind.

@@ -3,6 +3,7 @@
 use super::{after, labs, opened};
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use lab::{Action, State, answer, chapter_of};
+use tests::effort;
 
 #[test]
 fn an_address_gives_the_state_back() {
@@ -87,7 +88,7 @@ fn no_address_keeps_a_page_busy() {
 
 #[test]
 fn whatever_an_address_holds_the_page_is_answered() {
-    let tries = if std::env::var_os("DISTSYS_THOROUGH").is_some() { 20_000 } else { 40 };
+    let tries = if effort::thorough() { 20_000 } else { 40 };
     for (place, (chapter, lab)) in labs().enumerate() {
         let first = State::of(lab);
         let states = [

@@ -6,10 +6,11 @@ use distsys::node::NodeId;
 use distsys::node::names::{A, B, C};
 use distsys::spec::causality::{Event, Relation, directly_before, happens_before};
 use distsys::spec::executions::{drawings, executions, in_time, up_to_renaming};
+use tests::effort;
 
 /// Returns the sizes to try. The programs of exercises 8, 9 and 11 go as far, and print more.
 fn sizes() -> Vec<(u32, usize)> {
-    let most = if std::env::var_os("DISTSYS_THOROUGH").is_some() { 8 } else { 7 };
+    let most = if effort::thorough() { 8 } else { 7 };
     (1..=3).flat_map(|nodes| (nodes as usize..=most).map(move |events| (nodes, events))).collect()
 }
 

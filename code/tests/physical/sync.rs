@@ -11,6 +11,7 @@ use distsys::sim::clock::{EPOCH, LocalClock};
 use distsys::sim::{Fault, FaultMenu, Network, Trace, What, World};
 use distsys::spec::clock_sync;
 use distsys::stack::Stack;
+use tests::effort;
 
 type Node = Stack<Discipline, Ntp>;
 
@@ -114,7 +115,7 @@ fn the_clock_keeps_its_guarantees_where_nodes_come_and_go_and_clocks_are_set_by_
                 clock-offset=2s clock-drift=50ppm clock-steps=2 clock-step=3s until=3s";
     let faults: FaultMenu = menu.parse().unwrap();
     let run = Run::new(&scenario, 0).with("nodes", 4).with_faults(faults);
-    for seed in 0..100 {
+    for seed in 0..effort::share_of(100) {
         let report = run.with_seed(seed).report(&scenario).unwrap();
         assert!(report.promised && report.error.is_none());
         assert_eq!(report.broken(), None, "seed {seed}");

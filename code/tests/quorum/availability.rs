@@ -8,7 +8,7 @@ use distsys::quorum::majority;
 use distsys::service::{Invoke, OpId, RegisterOp};
 use distsys::sim::random::{Purpose, below, draws};
 use distsys::sim::{Fault, Network, World};
-use tests::golden;
+use tests::{effort, golden};
 
 /// Formats a probability with two digits, and with a power of ten if it is small.
 fn short(p: f64) -> String {
@@ -95,8 +95,7 @@ fn empty_plot() -> Plot {
 
 #[test]
 fn a_quorum_is_up_as_often_as_computed() {
-    let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let runs = if thorough { 2_000 } else { 200 };
+    let runs = effort::seeds(200, 2_000);
     let mut plot = empty_plot();
     // Each line has a number of replicas, and the sizes of the quorums for a set and for a get.
     let mut dots = Vec::new();
@@ -130,7 +129,7 @@ fn a_quorum_is_up_as_often_as_computed() {
     dots.sort_unstable();
     dots.dedup();
     plot = plot.dots("simulated", dots);
-    if !thorough {
+    if effort::usual() {
         let caption = "The lines are computed, and each circle stands for 200 simulated runs. A majority of five is \
                        up more often than a majority of three, as long as a replica is faulty less than half of the \
                        time.";

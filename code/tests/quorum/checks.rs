@@ -6,6 +6,7 @@ use distsys::quorum::Quorum;
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
 use distsys::sim::What;
 use distsys::spec::quorums::read_after_write;
+use tests::effort;
 
 /// Returns a system of two replicas in which A sets x and gets it. If `b_sets`, B sets x too.
 fn system(quorum: &Quorum<u64>, b_sets: bool) -> Explored<Quorum<u64>> {
@@ -43,7 +44,7 @@ fn quorums_that_meet_show_a_client_its_own_set() {
         sizes.push(report.situations);
     }
     assert_eq!(sizes, [280, 308, 376]);
-    if std::env::var_os("DISTSYS_THOROUGH").is_some() {
+    if effort::thorough() {
         let report = system(&quorums(2, 2), true).search_by(Order::BreadthFirst, 2);
         assert!(report.is_exhaustive() && report.holds(), "{report}");
         assert_eq!(report.situations, 46_888);

@@ -4,14 +4,11 @@ use distsys::node::{NodeId, SECONDS};
 use distsys::quorum::Quorum;
 use distsys::scenarios::{Run, quorums};
 use distsys::sim::Script;
-
-fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
-}
+use tests::effort;
 
 #[test]
 fn a_client_sees_its_own_sets_if_and_only_if_the_quorums_meet() {
-    let seeds = if thorough() { 25 } else { 3 };
+    let seeds = effort::seeds(3, 25);
     for n in 3..=4 {
         for (w, r) in (1..=n).flat_map(|w| (1..=n).map(move |r| (w, r))) {
             let quorums = (w as usize, r as usize);

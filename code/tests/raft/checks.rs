@@ -8,8 +8,7 @@ use distsys::node::names::A;
 use distsys::raft::course::Raft;
 use distsys::service::{Broadcast, FifoTotalOrderBroadcast};
 use distsys::spec::{reliable_broadcast, total_order};
-use tests::golden;
-use tests::mutants::thorough;
+use tests::{effort, golden};
 use zoo::broken::raft_vote_in_memory;
 
 /// Returns the facts and the log of each node that is up.
@@ -134,7 +133,7 @@ fn small_systems_keep_every_guarantee_whatever_is_lost_doubled_or_crashes() {
     ];
     assert_eq!(sizes, [3_623, 180, 3_412, 1_641]);
     golden::check("raft-situations.txt", &sizes.iter().sum::<u64>().to_string());
-    if thorough() {
+    if effort::thorough() {
         assert_eq!([explored(two(2, 0)), explored(three(1))], [43_044, 24_837]);
     }
 }
@@ -154,7 +153,7 @@ fn staged(steps: u32) -> Explored<Raft<char>> {
 
 #[test]
 fn from_where_a_message_is_delivered_nothing_goes_wrong_for_some_steps() {
-    let (steps, situations) = if thorough() { (6, STAGED_6) } else { (4, STAGED_4) };
+    let (steps, situations) = if effort::thorough() { (6, STAGED_6) } else { (4, STAGED_4) };
     let report = search(staged(steps));
     assert!(report.holds(), "{report}");
     assert_eq!(report.stages, ["a leader", "a delivery"]);

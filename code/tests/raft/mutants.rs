@@ -1,13 +1,13 @@
 //! Harmless changes of Raft, and mistakes that only some runs reveal.
 
 use distsys::scenarios::{Run, search};
-use tests::mutants::thorough;
+use tests::effort;
 use zoo::{HARMLESS, Mutant};
 
 /// A test that rejects one of these is too strict. The runs must stay random: see the zoo.
 #[test]
 fn harmless_changes_keep_every_guarantee() {
-    let seeds = if thorough() { 30 } else { 1 };
+    let seeds = if effort::thorough() { 30 } else { 1 };
     let mutants = HARMLESS.iter().flat_map(|topic| topic.mutants);
     for mutant in mutants.filter(|mutant| mutant.scenario == "raft") {
         let scenario = mutant.scenario().unwrap();

@@ -4,13 +4,13 @@
 use distsys::raft::{self, course};
 use distsys::scenarios::raft::replicated;
 use distsys::scenarios::{Run, Scenario};
-use tests::mutants::thorough;
+use tests::effort;
 
 /// Stored runs and seeds of `raft` come from the type with options, and must give the same traces
 /// with the other. The comparison includes the texts of packets, timers, writes and facts.
 #[test]
 fn without_options_both_have_the_same_effects_in_the_same_order() {
-    let seeds = if thorough() { 60 } else { 4 };
+    let seeds = effort::seeds(4, 60);
     let course = replicated("raft", course::Raft::new);
     let with_options = replicated("raft", raft::Raft::new);
     let records = |scenario: &Scenario, run: &Run| run.report(scenario).unwrap().trace.records;

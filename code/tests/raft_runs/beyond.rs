@@ -9,13 +9,9 @@ use distsys::scenarios::{Report, Scenario, raft};
 use distsys::sim::{Fault, What};
 use std::collections::BTreeSet;
 use std::fmt::Write;
-use tests::golden;
+use tests::{effort, golden};
 
 type Run = runs::Run<Raft<Word>>;
-
-pub(crate) fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
-}
 
 fn pipelined<M>() -> Options<M> {
     Options { window: 2, batch: 2, ..Options::default() }
@@ -48,7 +44,7 @@ const REQUIRED: [&str; 3] = ["Snapshot(", "Standing(", "Members("];
 
 #[test]
 fn options_keep_every_guarantee_in_every_hunt_and_with_either_end() {
-    let seeds = if thorough() { 6 } else { 1 };
+    let seeds = if effort::thorough() { 6 } else { 1 };
     let (mut runs, mut seen) = (0, BTreeSet::new());
     for scenario in scenarios() {
         for hunt in scenario.hunts() {

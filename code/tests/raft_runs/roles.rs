@@ -5,7 +5,7 @@ use distsys::scenarios::raft;
 use distsys::sim::What;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use tests::golden;
+use tests::{effort, golden};
 
 /// All possible changes of role, with their causes.
 const CHANGES: &[(&str, &str, &str)] = &[
@@ -21,7 +21,7 @@ fn roles_change_in_four_ways() {
     let mut seen: BTreeMap<(String, String), u32> = BTreeMap::new();
     let mut runs = 0;
     for run in scenario.hunts() {
-        for seed in 0..10 {
+        for seed in 0..effort::share_of(10) {
             let report = run.with_seed(seed).report(&scenario).unwrap();
             runs += 1;
             let mut last = BTreeMap::new();
@@ -53,7 +53,9 @@ fn roles_change_in_four_ways() {
         let count = seen[&(from.to_string(), to.to_string())];
         writeln!(table, "| {from} | {to} | {when} | {count} |").unwrap();
     }
-    golden::check("raft-roles.md", &table);
+    if effort::usual() {
+        golden::check("raft-roles.md", &table);
+    }
 }
 
 fn role(facts: &[Fact]) -> Option<String> {

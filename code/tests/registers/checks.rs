@@ -17,7 +17,7 @@ use distsys::scenarios::registers::style;
 use distsys::service::*;
 use distsys::sim::{Record, Trace, What};
 use distsys::spec::registers;
-use tests::golden;
+use tests::{effort, golden};
 
 const SET: RegisterOp<u8> = RegisterOp::Set('x', 1);
 const GET: RegisterOp<u8> = RegisterOp::Get('x');
@@ -128,7 +128,7 @@ fn plain_quorums_are_not_linearizable_and_the_checker_finds_r7_5() {
     let new = system().reach("1 is returned", one_is_returned, Goals::First).unwrap();
     let run = new.shortest("linearizable").expect("a new value, and then an old one");
     assert_eq!(run.len(), 12);
-    if std::env::var_os("DISTSYS_THOROUGH").is_some() {
+    if effort::thorough() {
         let run = system().shortest("linearizable").unwrap();
         assert_eq!(run.len(), 12, "without a hint it is no shorter");
     }

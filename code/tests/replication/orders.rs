@@ -10,7 +10,7 @@ use distsys::scenarios::replicated;
 use distsys::service::{Broadcast, CausalBroadcast, Deliver, FifoTotalOrderBroadcast};
 use distsys::spec::Kind;
 use std::marker::PhantomData;
-use tests::mutants::thorough;
+use tests::effort;
 
 #[test]
 fn a_state_machine_stands_on_raft_as_well() {
@@ -18,7 +18,7 @@ fn a_state_machine_stands_on_raft_as_well() {
         StateMachine::new(replicated::START).over(Raft::new(p.nodes()))
     });
     for hunt in scenario.hunts() {
-        for seed in 0..if thorough() { 100 } else { 5 } {
+        for seed in 0..effort::seeds(5, 100) {
             let report = hunt.with_seed(seed).report(&scenario).unwrap();
             // A leader that has only entries of old terms commits nothing before the next
             // broadcast, so liveness properties may fail.

@@ -7,7 +7,7 @@ use distsys::search::{Systematic, Variation};
 use distsys::sim::{EventId, Fault, Script, What};
 use std::collections::BTreeSet;
 use tests::toys::puppet::{Do, Puppet};
-use tests::{golden, mutants};
+use tests::{effort, golden, mutants};
 use zoo::Mutant;
 
 const NODES: &[Parameter] =
@@ -128,12 +128,19 @@ fn whoever_stops_early_says_so() {
     assert!(!whole.cut_off());
 }
 
+/// Mutants whose rows take nine tenths of the runs. The tests of the zoo reject them in any case.
+const LONG: [&str; 3] =
+    ["durable-early-confirmed", "retransmit-restarts-in-memory", "retransmit-any-ack"];
+
 #[test]
 fn which_mutants_die_by_one_change_and_which_by_two() {
     let header = "| Mutant | Changes | Runs tried | What was changed | At random |";
     let mut table = format!("{header}\n|---|---|---|---|---|\n");
     let mut found = [0; 4];
     for mutant in mutants::topic("links").mutants {
+        if effort::quick() && LONG.contains(&mutant.name) {
+            continue;
+        }
         let hunt = mutant.hunt_by_changes(2, usize::MAX).unwrap();
         let (run, _) = mutant.hunt(100).unwrap().unwrap();
         let (changes, what) = match &hunt.found {
@@ -148,6 +155,9 @@ fn which_mutants_die_by_one_change_and_which_by_two() {
         found[hunt.found.map_or(3, |first| first.changes.len())] += 1;
         let Mutant { name, .. } = mutant;
         table += &format!("| {name} | {changes} | {} | {what} | seed {} |\n", hunt.tried, run.seed);
+    }
+    if effort::quick() {
+        return golden::check_lines("systematic.txt", &table);
     }
     let [none, one, two, more] = found;
     let all = mutants::topic("links").mutants.len();
@@ -165,8 +175,7 @@ fn scene(run: &Run) -> String {
 
 #[test]
 fn the_originals_survive_every_change() {
-    let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let most = if thorough { 20_000 } else { 150 };
+    let most = if effort::thorough() { 20_000 } else { 150 };
     for scenario in links::scenarios() {
         for run in scenario.scenes() {
             for next in Systematic::of(&scenario, 2).at_most(most).of_run(&scenario, &run) {

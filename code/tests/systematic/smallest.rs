@@ -12,7 +12,7 @@ use distsys::sim::{EventId, Fate, Fault, FaultMenu, Network, PacketId, Rate, Scr
 use distsys::sim::{Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
 use tests::toys::puppet::{Do, Puppet};
-use tests::{golden, mutants};
+use tests::{effort, golden, mutants};
 use zoo::Mutant;
 
 fn scenario(mutant: &str) -> (Scenario, &'static str) {
@@ -208,7 +208,7 @@ fn decisions(script: &Script) -> Vec<(String, Script)> {
 fn nothing_can_be_left_out_of_the_smallest_run() {
     for mutant in mutants::topic("links").mutants {
         let scenario = mutant.scenario().unwrap();
-        for seed in [0, 7] {
+        for seed in (0..effort::share_of(2)).map(|start| 7 * start) {
             let (run, report) = mutant.hunt_from(seed, 100).unwrap().unwrap();
             let small = shrink(&scenario, &run, mutant.breaks).unwrap();
             assert!(!small.cut_off, "{}", mutant.name);

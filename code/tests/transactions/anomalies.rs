@@ -1,7 +1,7 @@
 //! Anomalies of weaker designs, as named by the checker, which uses no timestamps.
 
-use tests::golden;
 use tests::mutants;
+use tests::{effort, golden};
 
 const PROMISE: &str = "transactions::strictly_serializable";
 
@@ -15,7 +15,7 @@ fn the_checker_names_what_weaker_designs_allow() {
         let mut found = std::collections::BTreeMap::<String, u32>::new();
         runs = 0;
         for run in scenario.hunts() {
-            for seed in 0..if super::thorough() { 12 } else { 4 } {
+            for seed in 0..if effort::thorough() { 12 } else { 4 } {
                 let report = run.with_seed(seed).report(&scenario).unwrap();
                 runs += 1;
                 if let Some(violation) = report.breaks(PROMISE) {
@@ -34,7 +34,7 @@ fn the_checker_names_what_weaker_designs_allow() {
     for name in ["lost update (G-single)", "write skew (G2)", "read skew (G-single)"] {
         assert!(names.contains(name), "{name} is not among {names:?}\n{table}");
     }
-    if !super::thorough() {
+    if !effort::thorough() {
         golden::check("spanner-anomalies.md", table.trim_end());
         golden::check("spanner-anomalies-runs.txt", &runs.to_string());
     }

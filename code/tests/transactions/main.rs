@@ -8,8 +8,3 @@ mod checks;
 mod clocks;
 mod places;
 mod runs;
-
-/// Returns whether the long searches are requested.
-fn thorough() -> bool {
-    std::env::var_os("DISTSYS_THOROUGH").is_some()
-}

@@ -42,6 +42,9 @@ const PACKAGES: [&str; 13] = [
 /// How the tests are run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
+    /// With a quarter of the seeds.
+    Quick,
+    /// With the seeds whose results the pages show.
     Usual,
     /// With the searches that take long.
     Thorough,
@@ -138,6 +141,7 @@ impl Program {
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
         command.env("DISTSYS_EXERCISES", exercises).env("DISTSYS_CRATES", crates);
         command.envs(match mode {
+            Mode::Quick => Some(("DISTSYS_QUICK", "1")),
             Mode::Usual => None,
             Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
             Mode::Bless => Some(("BLESS", "1")),

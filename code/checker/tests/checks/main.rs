@@ -5,6 +5,9 @@
 mod cases;
 mod command;
 mod consistency;
+#[path = "../../../tests/effort.rs"]
+#[allow(unreachable_pub, reason = "the package `tests` exports it")]
+mod effort;
 mod formats;
 #[path = "../../../tests/golden_file.rs"]
 #[allow(dead_code, unreachable_pub, reason = "others need all of it")]

@@ -2,6 +2,7 @@
 
 use crate::consistency::brute::{Accesses, Guarantee, is_causal, is_sequential, keeps};
 use crate::consistency::{operations, registers};
+use crate::effort;
 use crate::golden;
 use histories::consistency::{
     Access, Ambiguous, ConsistencyVerdict, Sequence, What, causal, monotonic_reads,
@@ -78,19 +79,18 @@ fn repaired(mut accesses: Vec<Access<u8, u32>>, draws: &mut Draws) -> Vec<Access
 
 /// Compares the verdicts of a checker with those of brute force.
 fn agrees(name: &str, check: impl Fn(&Accesses) -> bool, brute: impl Fn(&Accesses) -> bool) {
-    let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let samples = if thorough { 1_000_000 } else { 20_000 };
+    let samples = effort::seeds(20_000, 1_000_000);
     let mut draws = Draws(1);
     let mut kept = 0;
     for _ in 0..samples {
         let accesses = sample(&mut draws);
         let expected = brute(&accesses);
         assert_eq!(check(&accesses), expected, "{accesses:#?}");
-        kept += u32::from(expected);
+        kept += u64::from(expected);
     }
     // Neither verdict is rare.
     assert!((samples / 10..samples * 19 / 20).contains(&kept), "{kept} of {samples} are kept");
-    if !thorough {
+    if effort::usual() {
         let text =
             format!("{name}: {samples} histories compared, the guarantee is kept in {kept}\n");
         golden::check(&format!("agreement-{}.txt", name.replace(' ', "-")), &text);
@@ -170,7 +170,7 @@ fn stronger_models_imply_weaker_ones() {
     // Number of histories that satisfy the weaker model but not the stronger one: no two models are
     // the same.
     let mut apart = [0; 4];
-    for _ in 0..20_000 {
+    for _ in 0..effort::share_of(20_000) {
         let accesses = sample(&mut draws);
         let (one_by_one, budget) = (operations(&accesses), Budget::default());
         let linear = linearizable(&registers(), &one_by_one, budget);
@@ -189,8 +189,8 @@ fn stronger_models_imply_weaker_ones() {
         ];
         for ((stronger, weaker), apart) in implied.into_iter().zip(&mut apart) {
             assert!(weaker || !stronger, "{accesses:#?}");
-            *apart += u32::from(weaker && !stronger);
+            *apart += u64::from(weaker && !stronger);
         }
     }
-    assert!(apart.iter().all(|&apart| apart > 20), "{apart:?}");
+    assert!(apart.iter().all(|&apart| apart > effort::share_of(20)), "{apart:?}");
 }

@@ -1,5 +1,6 @@
 //! The checker agrees with brute force on many small histories.
 
+use crate::effort;
 use crate::golden;
 use crate::txn::brute::{History, carry_out, holds};
 use histories::txn::{Action, Level, Outcome, STEPS, Serializability, Store, Transaction, check};
@@ -82,8 +83,7 @@ fn empty(draws: &mut Draws) -> Transaction<u8, u32> {
 /// Compares the verdicts with those of brute force, and executes every order that the checker
 /// returns.
 fn agrees(store: Store, level: Level) {
-    let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let samples = if thorough { 1_000_000 } else { 10_000 };
+    let samples = effort::seeds(10_000, 1_000_000);
     let mut draws = Draws(1);
     let mut fine = 0;
     for _ in 0..samples {
@@ -106,7 +106,7 @@ fn agrees(store: Store, level: Level) {
     }
     // Neither verdict is rare.
     assert!((samples / 5..samples * 4 / 5).contains(&fine), "{fine} of {samples} are fine");
-    if !thorough {
+    if effort::usual() {
         let name = format!("agreement-{store:?}-{level:?}").to_lowercase();
         let level =
             if level == Level::Serializable { "serializable" } else { "strictly serializable" };

@@ -1,0 +1,26 @@
+//! How many random runs the tests try.
+
+/// Returns whether the long searches are requested: `cargo book test --thorough`.
+pub fn thorough() -> bool {
+    std::env::var_os("DISTSYS_THOROUGH").is_some()
+}
+
+/// Returns whether the tests leave out repetitions, as they do in a plain `cargo book test`.
+pub fn quick() -> bool {
+    std::env::var_os("DISTSYS_QUICK").is_some()
+}
+
+/// Returns how many of these seeds to try: all, or a quarter in a quick test.
+pub fn share_of(seeds: u64) -> u64 {
+    if quick() { seeds.div_ceil(4) } else { seeds }
+}
+
+/// Returns the number of seeds to try: the [share of](share_of) `usual`, or `most` in a thorough test.
+pub fn seeds(usual: u64, most: u64) -> u64 {
+    if thorough() { most } else { share_of(usual) }
+}
+
+/// Returns whether the tests try the usual numbers of seeds, whose results the pages show.
+pub fn usual() -> bool {
+    !thorough() && !quick()
+}
