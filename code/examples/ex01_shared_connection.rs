@@ -78,7 +78,6 @@ fn readable(piece: &[u8]) -> String {
     piece.iter().map(show).collect()
 }
 
-// ANCHOR: answers
 /// A sends all requests at once, and notes when each response arrives.
 fn print_answers(matching: Matching, options: &Options) -> Result<(), String> {
     let link = Fifo::<Piece>::new(2).over(Retransmit::new(2));
@@ -103,7 +102,6 @@ fn print_answers(matching: Matching, options: &Options) -> Result<(), String> {
     }
     Ok(())
 }
-// ANCHOR_END: answers
 
 fn ms(time: Time) -> Time {
     time / MILLIS

@@ -60,7 +60,6 @@ fn number(parser: &mut Parser, name: &str, least: u64, most: u64) -> Result<u64,
     number.ok_or_else(|| format!("{name} takes {least} to {most}").into())
 }
 
-// ANCHOR: print
 fn print(delay: Time, splits: u64) {
     println!("Request and answer take {} ms together.", ms(delay as i64));
     println!("The client is {} ms behind the server.\n", ms(BEHIND as i64));
@@ -90,7 +89,6 @@ fn estimate(there: Time, back: Time) -> Option<Estimate> {
         _ => None,
     })
 }
-// ANCHOR_END: print
 
 /// Milliseconds, with as many digits behind the point as it needs.
 fn ms(span: i64) -> String {

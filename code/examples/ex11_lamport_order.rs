@@ -22,7 +22,6 @@ pub(crate) fn main() -> ExitCode {
     println!(
         "In the possible drawings, as proved, for the order by timestamp and then by name of the node:"
     );
-    // ANCHOR: claims
     claims.claim("a -> b gives L(a) < L(b)", |it| {
         let times = times(Lamport::new(), it);
         it.before.pairs().into_iter().all(|(a, b)| times[a] < times[b])
@@ -31,7 +30,6 @@ pub(crate) fn main() -> ExitCode {
     claims.claim("it is transitive", |it| order(Lamport::new(), it).is_transitive());
     claims.claim("it is total", |it| order(Lamport::new(), it).is_total());
     claims.claim("it contains happens-before", |it| order(Lamport::new(), it).contains(&it.before));
-    // ANCHOR_END: claims
     mutants(&mut claims);
     claims.end()
 }

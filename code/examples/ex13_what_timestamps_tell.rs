@@ -41,7 +41,6 @@ fn print_pair(numbers: &Practice<u64>, vectors: &Practice<VectorTime>, a: &str, 
     println!("    vectors           {va} and {vb}: {}\n", by_vectors(va, vb));
 }
 
-// ANCHOR: tell
 /// The conclusion from two Lamport timestamps of different events, without the names of the nodes.
 fn by_numbers(a: u64, b: u64) -> &'static str {
     match a.cmp(&b) {
@@ -59,7 +58,6 @@ fn by_vectors(a: &VectorTime, b: &VectorTime) -> &'static str {
         _ => "a || b",
     }
 }
-// ANCHOR_END: tell
 
 /// How much of all pairs each kind of timestamp decides.
 fn print_counts(numbers: &Practice<u64>, vectors: &Practice<VectorTime>) {

@@ -86,7 +86,6 @@ fn span(from: Time, to: Time) -> i64 {
     (to as i64 - from as i64) / MILLIS as i64
 }
 
-// ANCHOR: scheduling
 /// A process may run for 100 ms. While it runs, NTP sets the clock back by 80 ms.
 fn scheduling() -> Vec<Outcome> {
     task(
@@ -114,9 +113,7 @@ fn scheduling() -> Vec<Outcome> {
         ),
     ]
 }
-// ANCHOR_END: scheduling
 
-// ANCHOR: disk
 /// A disk answers after 30 ms. In between, NTP sets the clock forward by 5 s.
 fn disk() -> Vec<Outcome> {
     println!();
@@ -145,7 +142,6 @@ fn disk() -> Vec<Outcome> {
         ),
     ]
 }
-// ANCHOR_END: disk
 
 /// B builds a program, tells A, and then A changes the source. A's clock is 20 s behind.
 const EDITED: [(Time, NodeId, ClockRequest<()>); 3] = [
@@ -167,7 +163,6 @@ where
     stamps.first()?.partial_cmp(stamps.last()?)
 }
 
-// ANCHOR: files
 fn files() -> Vec<Outcome> {
     println!();
     task(
@@ -191,9 +186,7 @@ fn files() -> Vec<Outcome> {
         judge("monotonic", Some(built.cmp(&edited))),
     ]
 }
-// ANCHOR_END: files
 
-// ANCHOR: certificates
 /// A certificate is valid for an hour. It is shown again after two hours, for most of which the computer was off.
 fn certificates() -> Vec<Outcome> {
     println!();
@@ -225,9 +218,7 @@ fn certificates() -> Vec<Outcome> {
         ),
     ]
 }
-// ANCHOR_END: certificates
 
-// ANCHOR: updates
 /// B writes, tells A, and A writes over it; or both write, and neither knows of the other.
 fn updates() -> Vec<Outcome> {
     println!();
@@ -265,4 +256,3 @@ fn updates() -> Vec<Outcome> {
     outcomes.push(kept("time of day", first_and_last(&Wall::new(), &apart)));
     outcomes
 }
-// ANCHOR_END: updates

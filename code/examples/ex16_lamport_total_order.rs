@@ -37,7 +37,6 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     shared::show(&scenario, scenes, options, print_summary)
 }
 
-// ANCHOR: scenes
 fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
     let run = options.run(scenario);
     vec![
@@ -46,7 +45,6 @@ fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
         Scene { title: "Only A broadcasts", run: run.with("senders", 1) },
     ]
 }
-// ANCHOR_END: scenes
 
 /// Prints each node's deliveries, and the number of packets.
 fn print_summary(report: &Report) {

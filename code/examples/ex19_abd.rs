@@ -37,7 +37,6 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     shared::show(&scenario, scenes, options, print_operations)
 }
 
-// ANCHOR: scenes
 fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
     let run = options.run(scenario).with("operations", 2);
     let packet = |to| PacketId { from: A, to, ordinal: 1, copy: 0 };
@@ -48,7 +47,6 @@ fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
         Scene { title: "Two replicas receive the first set late", run: run.with_script(script) },
     ]
 }
-// ANCHOR_END: scenes
 
 /// The operations, as the clients see them.
 fn print_operations(report: &Report) {

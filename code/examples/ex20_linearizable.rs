@@ -13,7 +13,6 @@ use std::process::ExitCode;
 
 type Op = Operation<CasCall<u8>, CasReturn<u8>>;
 
-// ANCHOR: history
 /// The history of the exercise: client, operation and result, start and end (in hundredths).
 fn history() -> Vec<Op> {
     let get = |value| (CasCall::Read, CasReturn::Read(value));
@@ -34,7 +33,6 @@ fn history() -> Vec<Op> {
     .map(|(client, (call, result), from, to)| operation(client, call, result, from, to))
     .to_vec()
 }
-// ANCHOR_END: history
 
 fn operation(client: u32, call: CasCall<u8>, result: CasReturn<u8>, from: u64, to: u64) -> Op {
     let at = |position| Moment { position, at: position };

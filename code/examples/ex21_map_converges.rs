@@ -95,7 +95,6 @@ fn histories(updates: usize) -> Vec<[String; 3]> {
     all.into_iter().filter(|history| history.is_sorted_by_key(String::is_empty)).collect()
 }
 
-// ANCHOR: tried
 /// Whether the map converges in all histories; prints the first in which it does not.
 fn tried<L, M: Value>(name: &str, most: usize, new: fn() -> L) -> bool
 where
@@ -119,7 +118,6 @@ where
     println!("  holds in all {orders:>7} orders     {name}");
     true
 }
-// ANCHOR_END: tried
 
 /// Returns the messages that the nodes broadcast in this history, if each node delivers only its own updates.
 fn messages<L, M: Value>(history: &[String; 3], new: fn() -> L) -> Vec<(NodeId, M)>

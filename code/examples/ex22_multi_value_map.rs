@@ -35,7 +35,6 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     shared::show(&scenario, scenes, options, print_summary)
 }
 
-// ANCHOR: scenes
 fn scenes(scenario: &Scenario, options: &Options) -> Result<Vec<Scene>, String> {
     let run = options.run(scenario);
     let cut = "partitions=1 until=200ms".parse()?;
@@ -51,7 +50,6 @@ fn scenes(scenario: &Scenario, options: &Options) -> Result<Vec<Scene>, String> 
         },
     ])
 }
-// ANCHOR_END: scenes
 
 /// Prints the values at each node in the end.
 fn print_summary(report: &Report) {

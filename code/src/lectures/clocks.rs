@@ -32,7 +32,6 @@ pub const BEHIND: Time = 40 * MILLIS;
 /// Time that the server takes to reply.
 pub const WORK: Time = 5 * MILLIS;
 
-// ANCHOR: exchange
 /// A client asks a server for the time. The request takes the time `there`, and the response takes
 /// the time `back`.
 pub fn ntp_exchange(there: Time, back: Time) -> TraceOf<TimeEstimates> {
@@ -49,7 +48,6 @@ pub fn ntp_exchange(there: Time, back: Time) -> TraceOf<TimeEstimates> {
     let _ = world.run_until(there + WORK + back + MILLIS);
     world.trace()
 }
-// ANCHOR_END: exchange
 
 /// Returns the arrival times of the two messages.
 fn ways(there: Time, back: Time) -> Script {

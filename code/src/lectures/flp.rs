@@ -82,7 +82,6 @@ fn ended<N: Node>(hand: &Hand<N>, received: usize) -> Round {
     }
 }
 
-// ANCHOR: fair
 /// Returns whether this run is possible in an asynchronous system without faults, and has been fair
 /// so far: each packet was received exactly once, no node crashed or paused, and no packet was
 /// lost, forged or duplicated.
@@ -100,4 +99,3 @@ pub fn is_fair<N: Node>(trace: &Trace<N>) -> bool {
     });
     no_fault && under_way.is_empty()
 }
-// ANCHOR_END: fair

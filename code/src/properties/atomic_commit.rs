@@ -8,7 +8,6 @@ use contract::service::{CommitEvent, CommitRequest, Outcome};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeSet;
 
-// ANCHOR: agreement
 /// Agreement: a transaction has one outcome. No node commits a transaction that another node
 /// aborts, not even a node that crashes later.
 pub fn agreement<V>(trace: &Trace<V>) -> Verdict
@@ -26,9 +25,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: agreement
 
-// ANCHOR: validity
 /// Validity: a transaction commits only if its client has asked for it and all its participants
 /// have voted yes.
 pub fn validity<V>(trace: &Trace<V>) -> Verdict
@@ -51,9 +48,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: validity
 
-// ANCHOR: once
 /// Once: a transaction ends at most once at each participant, and no participant votes on it
 /// afterwards. (A node that recovers from a crash reports finished transactions again.)
 pub fn once<V>(trace: &Trace<V>) -> Verdict
@@ -74,9 +69,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: once
 
-// ANCHOR: durability
 /// Durability: a participant commits only if it has reported since its last crash that it is ready,
 /// which shows that its writes were not lost.
 pub fn durability<V>(trace: &Trace<V>) -> Verdict
@@ -97,9 +90,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: durability
 
-// ANCHOR: isolation
 /// Isolation, as far as commitment ensures it: while a node is ready to commit a transaction that
 /// has not ended, it is not ready for another one that writes the same key.
 pub fn isolation<V>(trace: &Trace<V>) -> Verdict
@@ -126,9 +117,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: isolation
 
-// ANCHOR: commits_when_calm
 /// Commits when calm: if no packet is lost or takes more than 50 ms, and no node crashes, a
 /// transaction for which all participants are ready is not aborted.
 ///
@@ -151,9 +140,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: commits_when_calm
 
-// ANCHOR: commits_when_free
 /// Commits when free: in a run in which nothing goes wrong (as above), a transaction is not aborted if no other one that
 /// writes the same keys was open at that time, and its work had arrived everywhere before its client asked to commit.
 ///
@@ -193,9 +180,7 @@ fn has_arrived<V: Terms>(trace: &Trace<V>, sent: Place, before: u64) -> bool {
     }
     in_flight.is_empty()
 }
-// ANCHOR_END: commits_when_free
 
-// ANCHOR: termination
 /// Termination: a participant that never crashes ends every transaction for which it is ready. In
 /// a run without faults, in which it must have learned the outcome, it also ends every
 /// transaction that any node has ended.
@@ -228,7 +213,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: termination
 
 /// [Termination](termination), for algorithms that need every node to recover: checked only in runs
 /// at whose end all nodes are up.

@@ -9,7 +9,6 @@ use simulator::event::PacketId;
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeMap;
 
-// ANCHOR: told
 /// Told: every event gets a timestamp, unless its node crashes at that moment.
 pub fn told<V, T: Value, M: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -26,9 +25,7 @@ where
         }
     }
 }
-// ANCHOR_END: told
 
-// ANCHOR: consistent
 /// Consistent with causality: a -> b implies T(a) < T(b).
 pub fn consistent<V, T: Value + PartialOrd, M: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -44,9 +41,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: consistent
 
-// ANCHOR: total_order
 /// Total order: no two events have the same pair of timestamp and node, and ordering
 /// events by these pairs agrees with happens-before.
 pub fn total_order<V, T: Value + Ord, M: Value>(trace: &Trace<V>) -> Verdict
@@ -66,7 +61,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: total_order
 
 // ANCHOR: characterises
 /// Characterises causality: V(a) < V(b) if and only if a -> b, and V(a) = V(b) if

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Maximum drift of a clock in the model, in parts per million.
 const MOST_DRIFT: u32 = 50;
 
-// ANCHOR: half
 /// Half the delay: a client's estimates of the server's clock and of its own skew are wrong by at
 /// most half of the time for which request and response were in flight, plus the drift of the
 /// clocks in that time.
@@ -52,9 +51,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: half
 
-// ANCHOR: bounded
 /// The error is bounded: the time of day is wrong by at most the error that the node reports, if a
 /// majority of the other nodes has right clocks.
 pub fn error_is_bounded<V>(trace: &Trace<V>) -> Verdict
@@ -88,9 +85,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: bounded
 
-// ANCHOR: rule
 /// The correction follows the rule: a skew below 125 ms is slewed, a skew from 1,000 s on is not
 /// corrected, and any other is stepped. The time of day jumps only in a step, and by exactly the
 /// skew.
@@ -140,9 +135,7 @@ fn by_the_rule(skew: i64) -> Correction {
         _ => Correction::Step,
     }
 }
-// ANCHOR_END: rule
 
-// ANCHOR: monotonic
 /// The monotonic clock keeps its rate: it never goes backwards, and between two readings it
 /// advances by the elapsed time, up to drift and slewing.
 pub fn monotonic_keeps_its_rate<V>(trace: &Trace<V>) -> Verdict
@@ -182,9 +175,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: monotonic
 
-// ANCHOR: corrected
 /// Corrected in the end: a node that was asked for the time corrects its clock before the run
 /// ends, if all nodes are up then and a majority of the other nodes has right clocks.
 ///
@@ -231,7 +222,6 @@ where
         }),
     }
 }
-// ANCHOR_END: corrected
 
 /// Returns the records with their indices.
 fn numbered<V: Terms>(trace: &Trace<V>) -> impl Iterator<Item = (u64, &Record<V>)> {

@@ -26,7 +26,6 @@ where
 }
 // ANCHOR_END: uniform_agreement
 
-// ANCHOR: validity
 /// Validity: a decided value was proposed before, in the same instance.
 pub fn validity<V, T: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -43,9 +42,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: validity
 
-// ANCHOR: integrity
 /// Integrity: a node decides at most once in each instance.
 pub fn integrity<V, T: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -60,9 +57,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: integrity
 
-// ANCHOR: termination
 /// Termination: if a correct node proposes in an instance, or any node decides there, every
 /// correct node eventually decides there. A node is correct if it never crashes.
 ///
@@ -83,7 +78,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: termination
 
 /// [Termination](termination), for algorithms on a broadcast that tolerates no crash: checked only
 /// in runs without one.

@@ -19,7 +19,6 @@ pub fn strong_accuracy<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -> Ve
 }
 // ANCHOR_END: strong_accuracy
 
-// ANCHOR: eventual_strong_accuracy
 /// Eventual strong accuracy: after some moment, no node is suspected before it crashes, and earlier
 /// false suspicions have been withdrawn.
 ///
@@ -36,12 +35,10 @@ pub fn eventual_strong_accuracy<V: Terms<Indication = Suspicion>>(trace: &Trace<
     }
     Ok(())
 }
-// ANCHOR_END: eventual_strong_accuracy
 
 /// Time without a new false suspicion after which the detector counts as accurate.
 pub const CALM: Time = 3 * SECONDS;
 
-// ANCHOR: strong_completeness
 /// Strong completeness: eventually, every node that has crashed is suspected by every node that has
 /// not.
 ///
@@ -68,7 +65,6 @@ pub fn strong_completeness<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -
     }
     Ok(())
 }
-// ANCHOR_END: strong_completeness
 
 /// Suspicions and restorations of a node alternate, beginning with a suspicion.
 pub fn turns<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -> Verdict {

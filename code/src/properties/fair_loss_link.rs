@@ -10,7 +10,6 @@ use simulator::trace::{Terms, Trace};
 /// Number of times a message must be sent to count as sent "again and again".
 pub const AGAIN_AND_AGAIN: usize = 30;
 
-// ANCHOR: fair_loss
 /// Fair loss: a message that is sent again and again, here [`AGAIN_AND_AGAIN`] times, is delivered,
 /// if neither its sender nor its receiver crashes.
 ///
@@ -40,4 +39,3 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: fair_loss

@@ -33,7 +33,6 @@ where
 }
 // ANCHOR_END: order
 
-// ANCHOR: at_most_once
 /// At most once, in order: no message is delivered twice, even if nodes crash. A
 /// message is skipped only if it was sent before a crash of the receiver.
 ///
@@ -62,9 +61,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: at_most_once
 
-// ANCHOR: at_least_once
 /// At least once, in order: no message is skipped, even if nodes crash. Messages
 /// are repeated only after a crash of the receiver, and in order again.
 ///
@@ -89,7 +86,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: at_least_once
 
 /// Delivery to a correct receiver: a message is eventually delivered if its receiver does not crash
 /// after it was sent, its sender is up at the end, and the sender did not crash within the request

@@ -26,7 +26,6 @@ pub fn agreement<V: Terms<Indication = Decide>>(trace: &Trace<V>) -> Verdict {
 }
 // ANCHOR_END: agreement
 
-// ANCHOR: obedience
 /// Obedience: if the commander is honest, all honest generals decide on the plan that it was
 /// asked for.
 pub fn obedience<V: Terms<Request = Plan, Indication = Decide>>(trace: &Trace<V>) -> Verdict {
@@ -49,7 +48,6 @@ pub fn obedience<V: Terms<Request = Plan, Indication = Decide>>(trace: &Trace<V>
         None => Ok(()),
     }
 }
-// ANCHOR_END: obedience
 
 /// Decision: every honest general eventually decides.
 ///

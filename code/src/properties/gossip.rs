@@ -10,7 +10,6 @@ use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-// ANCHOR: relay
 /// Relay: a node that delivers a message and does not crash has sent it to as many other nodes as
 /// the broadcaster did, and to none of them twice.
 ///
@@ -48,7 +47,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: relay
 
 /// Returns each distinct packet, with the first node that sent it.
 fn first_copies<V: Terms>(trace: &Trace<V>) -> Vec<(NodeId, &V::Packet)> {

@@ -6,7 +6,6 @@ use contract::service::likes::{Act, LikesEvent};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: at_most_once
 /// At most once: a server carries out no request twice.
 pub fn at_most_once<V>(trace: &Trace<V>) -> Verdict
 where
@@ -27,9 +26,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: at_most_once
 
-// ANCHOR: at_least_once
 /// At least once: if a client has announced a request, a server eventually carries it out, provided
 /// that all nodes are up at the end. Runs in which a node crashes in the middle of a step are
 /// ignored: it may have carried out the request, and stored that, before it could indicate it.
@@ -66,4 +63,3 @@ where
         _ => Ok(()),
     }
 }
-// ANCHOR_END: at_least_once

@@ -12,7 +12,6 @@ use std::collections::BTreeMap;
 /// A get or set.
 type Op<T> = Operation<RegisterOp<T>, RegisterResult<T>>;
 
-// ANCHOR: read_after_write
 /// Read-after-write: once a node's set has ended, its gets return that value or a later one. A
 /// value that the node had set or read *before* that set is not later, and neither is an empty
 /// register.
@@ -77,9 +76,7 @@ fn is_older<T: Value>(operations: &[Op<T>], set: &Op<T>, key: char, value: &T) -
     let mut setting = operations.iter().filter(sets).peekable();
     setting.peek().is_none() || knew && !setting.any(|it| it.invoked.position > began)
 }
-// ANCHOR_END: read_after_write
 
-// ANCHOR: repaired
 /// Read repair: after a get, all replicas eventually hold the same value, if the get began after
 /// the last set had ended and after the last packet loss and crash.
 ///
@@ -113,7 +110,6 @@ where
         }
     }
 }
-// ANCHOR_END: repaired
 
 fn operations<V, T: Value>(trace: &Trace<V>) -> Result<Vec<Op<T>>, Violation>
 where

@@ -32,7 +32,6 @@ pub fn election_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
 }
 // ANCHOR_END: election_safety
 
-// ANCHOR: log_matching
 /// Log matching: if two logs have entries with the same term at the same index, the logs are
 /// identical up to that index.
 pub fn log_matching<V: Terms>(trace: &Trace<V>) -> Verdict {
@@ -63,9 +62,7 @@ pub fn log_matching<V: Terms>(trace: &Trace<V>) -> Verdict {
         Ok(())
     })
 }
-// ANCHOR_END: log_matching
 
-// ANCHOR: leader_completeness
 /// Leader completeness: an entry that is committed in one term is in the log of the leader of every
 /// later term.
 pub fn leader_completeness<V: Terms>(trace: &Trace<V>) -> Verdict {
@@ -90,9 +87,7 @@ pub fn leader_completeness<V: Terms>(trace: &Trace<V>) -> Verdict {
         Ok(())
     })
 }
-// ANCHOR_END: leader_completeness
 
-// ANCHOR: state_machine_safety
 /// State machine safety: no two nodes ever consider different entries committed at the same index.
 pub fn state_machine_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
     at_every_change(trace, |moment| {
@@ -114,9 +109,7 @@ pub fn state_machine_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
         Ok(())
     })
 }
-// ANCHOR_END: state_machine_safety
 
-// ANCHOR: committed_stays
 /// Committed entries never change: an entry that a node considers committed stays in its
 /// log, and stays committed.
 pub fn committed_stays<V: Terms>(trace: &Trace<V>) -> Verdict {
@@ -137,9 +130,7 @@ pub fn committed_stays<V: Terms>(trace: &Trace<V>) -> Verdict {
         })
     })
 }
-// ANCHOR_END: committed_stays
 
-// ANCHOR: committed_is_kept
 /// Nothing acknowledged is lost: once an entry is committed, it stays in the logs of a majority,
 /// where the disks of nodes that are down count, too.
 pub fn committed_is_kept<V: Terms>(trace: &Trace<V>) -> Verdict {
@@ -165,9 +156,7 @@ pub fn committed_is_kept<V: Terms>(trace: &Trace<V>) -> Verdict {
         Ok(())
     })
 }
-// ANCHOR_END: committed_is_kept
 
-// ANCHOR: deliveries
 /// Deliveries: each node delivers every committed entry once, in the order of the log. After a
 /// crash, a node may skip entries that its disk records as delivered.
 pub fn deliveries<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -212,9 +201,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: deliveries
 
-// ANCHOR: fifo
 /// FIFO order: the messages of a node are committed in the order in which it broadcast them.
 /// None is left out, unless the node crashed within the request to broadcast it.
 pub fn fifo<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -260,7 +247,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: fifo
 
 /// Returns all entries that are ever committed, in order.
 fn committed<V: Terms>(trace: &Trace<V>) -> Vec<String> {

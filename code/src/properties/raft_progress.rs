@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// leader.
 const LONG: Time = 5 * SECONDS;
 
-// ANCHOR: progress
 /// Progress: if a majority is up at the end, one of these nodes leads. Its log contains every
 /// message that was broadcast by a node that never crashes. If the log ends with an entry of the
 /// leader's own term, all of it is committed at every node that is up.
@@ -62,9 +61,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: progress
 
-// ANCHOR: no_needless_election
 /// No needless election: a candidate that hears from the leader of its term becomes a follower. It
 /// does not copy the leader's log and remain a candidate, and it does not stand again because of a
 /// timer that it had set before. As long as there are no faults, no node stands for election once
@@ -109,7 +106,6 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
         Ok(())
     })
 }
-// ANCHOR_END: no_needless_election
 
 /// The part of a run before the first fault.
 #[derive(Default)]

@@ -14,7 +14,6 @@ use histories::history::{History, Operation};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeSet;
 
-// ANCHOR: linearizable
 /// Linearizability: each operation takes effect at one moment between its start and its end, as if
 /// there were one copy of each register. No operation returns twice, or without having been
 /// called.
@@ -41,9 +40,7 @@ where
         }
     }
 }
-// ANCHOR_END: linearizable
 
-// ANCHOR: termination
 /// Termination: an operation ends if the node that was asked stays up, and a majority of all nodes
 /// is up at the end.
 ///
@@ -71,7 +68,6 @@ where
         Err(Violation { explanation, records: vec![it.invoked.position] })
     })
 }
-// ANCHOR_END: termination
 
 /// [Termination](termination), for algorithms that tolerate no crash: checked only in runs without
 /// one.
@@ -85,7 +81,6 @@ where
     if crashes { Ok(()) } else { termination(trace) }
 }
 
-// ANCHOR: returns_at_once
 /// Availability, in a stronger form than in the CAP theorem: an operation returns at the very
 /// moment at which it is called, if its node is up.
 pub fn returns_at_once<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
@@ -107,9 +102,7 @@ where
         Err(Violation { explanation, records: vec![it.invoked.position] })
     })
 }
-// ANCHOR_END: returns_at_once
 
-// ANCHOR: convergence
 /// Convergence: operations that begin more than a second after the last change return equal results
 /// for equal calls, at all nodes.
 ///
@@ -140,7 +133,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: convergence
 
 /// [Convergence](convergence), for algorithms in which a writer that crashes may have reached only
 /// some replicas: checked only in runs without a crash.

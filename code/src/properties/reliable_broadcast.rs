@@ -7,7 +7,6 @@ use contract::node::NodeId;
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace};
 
-// ANCHOR: no_creation
 /// No creation: a delivered message was broadcast before, by the node from which it is said to
 /// come.
 pub fn no_creation<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -33,9 +32,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: no_creation
 
-// ANCHOR: no_duplication
 /// No duplication: no node delivers a message more often than it was broadcast.
 pub fn no_duplication<V, M: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -60,9 +57,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: no_duplication
 
-// ANCHOR: validity
 /// Validity: a node that does not crash eventually delivers every message that it
 /// broadcasts.
 ///
@@ -80,9 +75,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: validity
 
-// ANCHOR: agreement
 /// Agreement: if one correct node delivers a message, every correct node eventually
 /// delivers it. A node is correct if it never crashes.
 ///
@@ -95,9 +88,7 @@ where
     let view = Broadcasts::of(trace);
     agreement_with(&view, |node| view.is_correct(node))
 }
-// ANCHOR_END: agreement
 
-// ANCHOR: delivery
 /// Delivery: a message of a node that does not crash is eventually delivered by every node
 /// that does not crash. Best-effort broadcast guarantees no more.
 ///
@@ -114,7 +105,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: delivery
 
 /// Checks that every correct node delivers each message that was delivered by a node for which
 /// `counts` returns true.

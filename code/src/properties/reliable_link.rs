@@ -34,7 +34,6 @@ where
 }
 // ANCHOR_END: no_creation
 
-// ANCHOR: no_duplication
 /// No duplication: between two crashes of the receiver, a message is delivered at
 /// most as often as it was sent.
 pub fn no_duplication<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -60,9 +59,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: no_duplication
 
-// ANCHOR: delivery
 /// Delivery: a message is eventually delivered, if neither its sender nor its
 /// receiver crashes after it was sent.
 ///
@@ -76,7 +73,6 @@ where
         links.stays_up(from, sent.record) && links.stays_up(to, sent.record)
     })
 }
-// ANCHOR_END: delivery
 
 /// Checks that every message for which `required` holds is eventually delivered.
 pub(crate) fn delivered_if<V, M: Value>(

@@ -10,7 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Commits of a replica: each transaction, the data after it, and the record.
 type Commits<'a> = Vec<(u32, &'a Data, u64)>;
 
-// ANCHOR: follows_leader
 /// A follower follows the leader: it commits the transactions of the leader in the same order, and
 /// has the same data after each.
 ///
@@ -45,9 +44,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: follows_leader
 
-// ANCHOR: done_is_committed
 /// A client learns that its transaction is done only after a replica has committed it.
 pub fn done_is_committed<V>(trace: &Trace<V>) -> Verdict
 where
@@ -73,9 +70,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: done_is_committed
 
-// ANCHOR: all_commit
 /// If no node crashes, every transaction commits at every replica, and its client learns of it.
 /// The replicas are the nodes that request no transactions.
 ///
@@ -118,4 +113,3 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: all_commit

@@ -8,7 +8,6 @@ use contract::service::{LogCall, LogEvent, MemberChange, OpId};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: one_log
 /// One log: all nodes deliver the same message at each length, and no node skips a message. A node
 /// never returns to an earlier state, except after a crash, when it begins anew.
 pub fn one_log<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
@@ -65,9 +64,7 @@ where
     }
     Ok(log)
 }
-// ANCHOR_END: one_log
 
-// ANCHOR: fresh_reads
 /// Fresh reads: when a read is ready at a node, the node has delivered every entry that any node
 /// had delivered when the read was requested.
 pub fn fresh_reads<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
@@ -105,9 +102,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: fresh_reads
 
-// ANCHOR: termination
 /// Termination: if all nodes are up at the end, every request of a permanent member is carried out,
 /// unless the node has crashed since. Its messages are delivered, and its reads become ready. A
 /// node that it wants removed leaves, unless it is the last one, or some node wants it added.
@@ -179,14 +174,12 @@ fn is_done<M: Value, S: Value>(call: &LogCall<M, S>, indication: &LogEvent<M, S>
         _ => false,
     }
 }
-// ANCHOR_END: termination
 
 /// Returns whether a snapshot has replaced the entry.
 fn is_replaced(entry: &str) -> bool {
     entry.starts_with('…')
 }
 
-// ANCHOR: compaction
 /// Compaction: once a node has delivered the first entries and received a snapshot of the state
 /// after them, these entries are no longer in its log.
 pub fn compaction<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
@@ -223,9 +216,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: compaction
 
-// ANCHOR: short_log
 /// A short log: a node keeps only the last few committed entries.
 pub fn short_log<V: Terms>(trace: &Trace<V>) -> Verdict {
     const MOST: usize = 8;
@@ -239,7 +230,6 @@ pub fn short_log<V: Terms>(trace: &Trace<V>) -> Verdict {
         Err(Violation { explanation, records: vec![now.record] })
     })
 }
-// ANCHOR_END: short_log
 
 /// Returns the indications, and `None` for each crash, with the record and the node.
 fn events<V, M: Value, S: Value>(

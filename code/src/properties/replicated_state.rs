@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Update, and the node that requested it. No node may request the same update twice.
 type Asked<U> = (NodeId, U);
 
-// ANCHOR: same_updates_same_state
 /// Same updates, same state: replicas that have applied the same updates have equal states,
 /// whatever the order. If all replicas use one order, this means: same prefix, same state.
 ///
@@ -42,9 +41,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: same_updates_same_state
 
-// ANCHOR: one_order
 /// One order: for any two replicas, the sequence of updates that one has applied is a prefix of the
 /// other's.
 pub fn one_order<V, U: Value + Ord, S: Value>(trace: &Trace<V>) -> Verdict
@@ -76,9 +73,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: one_order
 
-// ANCHOR: applied_as_asked
 /// A replica applies only requested updates, and each of them once.
 pub fn applied_as_asked<V, U: Value + Ord, S: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -107,9 +102,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: applied_as_asked
 
-// ANCHOR: convergence
 /// Convergence: eventually all correct replicas have applied the same updates, and are therefore
 /// in the same state.
 ///
@@ -152,7 +145,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: convergence
 
 /// If no node crashes, eventually all nodes have applied [all updates](all_applied) of [all
 /// nodes](convergence).

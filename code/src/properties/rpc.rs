@@ -40,7 +40,6 @@ where
 }
 // ANCHOR_END: no_creation
 
-// ANCHOR: at_most_once
 /// At most once: at any moment, a call has been executed no more often than its client has made it,
 /// however often requests were repeated and nodes crashed.
 pub fn at_most_once<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
@@ -63,9 +62,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: at_most_once
 
-// ANCHOR: one_answer
 /// One answer: no call ends twice, and only calls that were made can end.
 pub fn one_answer<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -85,9 +82,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: one_answer
 
-// ANCHOR: termination
 /// Termination: a call ends, with a result or without one, if its client does not crash.
 ///
 /// A liveness property: check it only when faults have stopped and the run has ended.
@@ -98,7 +93,6 @@ where
     let calls = Calls::of(trace);
     ends_if(&calls, |call| calls.stays_up(call.place.node, call.place.record))
 }
-// ANCHOR_END: termination
 
 /// Termination for a client that never gives up: a call ends if its client does not crash, and the
 /// server is up in the end.
@@ -128,7 +122,6 @@ where
     })
 }
 
-// ANCHOR: result
 /// Result: a call ends with its result, unless the server crashed after the call.
 pub fn result<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
 where
@@ -148,7 +141,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: result
 
 /// Checks that each call ends for which `required` holds.
 fn ends_if<C: Value, T: Value>(

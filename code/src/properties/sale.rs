@@ -42,7 +42,6 @@ pub fn nobody_pays_twice<V: Terms<Indication = Done>>(trace: &Trace<V>) -> Verdi
     Ok(())
 }
 
-// ANCHOR: settlement
 /// Settlement: eventually, the goods of an order are either sent and paid for, or neither.
 ///
 /// A liveness property: check it only when faults have stopped and the run has ended. Only for runs
@@ -75,7 +74,6 @@ pub fn settlement<V: Terms<Request = Order, Indication = Done>>(trace: &Trace<V>
     }
     Ok(())
 }
-// ANCHOR_END: settlement
 
 /// Actions for each order.
 type Accounts = BTreeMap<Number, Account>;

@@ -67,7 +67,6 @@ impl<K: Value + Ord, T: Value> Maps<K, T> {
     }
 }
 
-// ANCHOR: convergence
 /// Convergence: eventually all nodes that are up hold the same values, including nodes that crashed
 /// and recovered.
 ///
@@ -93,7 +92,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: convergence
 
 /// [Convergence](convergence), checked only in runs without a crash.
 pub fn convergence_without_crash<V, K: Value + Ord, T: Value>(trace: &Trace<V>) -> Verdict
@@ -127,7 +125,6 @@ where
     Ok(())
 }
 
-// ANCHOR: overwritten
 /// Overwritten values do not return: if a node saw a value when it set the key again, no node holds
 /// that value at the end. A key that a node has set is not empty there at the end, unless it was
 /// removed.
@@ -161,7 +158,6 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: overwritten
 
 /// All concurrent values: if no node saw a value when it set the key again, all nodes hold that
 /// value at the end. Runs in which a node crashes in the middle of a step and recovers are ignored:

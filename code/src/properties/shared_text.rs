@@ -21,7 +21,6 @@ fn finally<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> BTreeMap<NodeId, &
     correct(trace).map(|node| (node, last.get(&node).copied().unwrap_or_default())).collect()
 }
 
-// ANCHOR: convergence
 /// Convergence: eventually all correct nodes show the same text.
 ///
 /// A liveness property: check it only when faults have stopped and the run has ended.
@@ -38,14 +37,12 @@ pub fn convergence<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
         }),
     }
 }
-// ANCHOR_END: convergence
 
 /// [Convergence](convergence), checked only in runs without a crash.
 pub fn convergence_without_crash<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
     if has_crash(trace) { Ok(()) } else { convergence(trace) }
 }
 
-// ANCHOR: own-edits
 /// Own edits: the first text that a node shows after its own edit is the previous text with that
 /// edit, and without any other change.
 pub fn own_edits<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>) -> Verdict {
@@ -97,9 +94,7 @@ fn edited(text: &[char], edit: &Edit) -> Option<Vec<char>> {
     }
     Some(text)
 }
-// ANCHOR_END: own-edits
 
-// ANCHOR: nothing-lost
 /// Nothing lost: at the end every correct node shows each character that a correct node inserted
 /// and no node deleted, and none that a correct node deleted.
 ///
@@ -140,7 +135,6 @@ pub fn nothing_lost<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<
     }
     Ok(())
 }
-// ANCHOR_END: nothing-lost
 
 /// [Nothing lost](nothing_lost), checked only in runs without a crash.
 pub fn nothing_lost_without_crash<V>(trace: &Trace<V>) -> Verdict
@@ -150,7 +144,6 @@ where
     if has_crash(trace) { Ok(()) } else { nothing_lost(trace) }
 }
 
-// ANCHOR: one-order
 /// One order: if any node ever showed one character before another, no node ever shows them the
 /// other way round.
 pub fn one_order<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
@@ -175,7 +168,6 @@ pub fn one_order<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
     }
     Ok(())
 }
-// ANCHOR_END: one-order
 
 /// Returns whether all texts agree with one order of all characters, so that no two characters ever
 /// change places. Fast for long texts, because it looks only at neighbours, and only where a text

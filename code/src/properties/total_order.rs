@@ -9,7 +9,6 @@ use contract::node::NodeId;
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace};
 
-// ANCHOR: same_order
 /// Same order: two nodes that both deliver two messages deliver them in the same
 /// order.
 pub fn same_order<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -40,9 +39,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: same_order
 
-// ANCHOR: prefix
 /// Prefix: for any two nodes, the sequence of messages that one has delivered is a prefix of the
 /// other's. They deliver in the same order, and neither leaves out a message.
 pub fn prefix<V, M: Value>(trace: &Trace<V>) -> Verdict
@@ -70,9 +67,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: prefix
 
-// ANCHOR: agreement
 /// Agreement: a message that any node delivers, even if it crashes later, is
 /// eventually delivered by every node that never crashes.
 ///
@@ -84,7 +79,6 @@ where
 {
     agreement_with(&Broadcasts::of(trace), |_| true)
 }
-// ANCHOR_END: agreement
 
 /// [Agreement](agreement), for algorithms that tolerate no crash: checked only in runs without one.
 pub fn agreement_without_crash<V, M: Value>(trace: &Trace<V>) -> Verdict

@@ -48,7 +48,6 @@ where
 }
 // ANCHOR_END: external_consistency
 
-// ANCHOR: stamped_while_open
 /// The timestamp of an update is a moment of true time between its request and its result.
 pub fn stamped_while_open<V>(trace: &Trace<V>) -> Verdict
 where
@@ -70,9 +69,7 @@ where
     }
     Ok(())
 }
-// ANCHOR_END: stamped_while_open
 
-// ANCHOR: in_timestamp_order
 /// Timestamps explain all reads: if the transactions had run one after the other in the order of
 /// their timestamps, each would have read the same values. A snapshot therefore shows all updates
 /// up to its timestamp, and none after it. A transaction reads exactly the keys that it asked for.
@@ -140,9 +137,7 @@ fn is_of_open(operations: &[Op], key: Key, got: Option<u64>) -> bool {
     };
     got.is_some() && open.any(|it| writes(it) == got)
 }
-// ANCHOR_END: in_timestamp_order
 
-// ANCHOR: strictly_serializable
 /// Strict serializability: there is an order of all transactions that explains their reads, and in
 /// which a transaction that ended before another began comes first. Timestamps do not matter. The
 /// violation names the anomaly.
@@ -162,9 +157,7 @@ where
         }
     }
 }
-// ANCHOR_END: strictly_serializable
 
-// ANCHOR: interval
 /// The interval that a clock reports contains the true time.
 pub fn interval_holds_true_time<V: Terms<Indication = Reading>>(trace: &Trace<V>) -> Verdict {
     for (index, record) in (0..).zip(&trace.records) {
@@ -185,7 +178,6 @@ pub fn interval_holds_true_time<V: Terms<Indication = Reading>>(trace: &Trace<V>
     }
     Ok(())
 }
-// ANCHOR_END: interval
 
 /// Returns the timestamp of a committed transaction.
 fn stamp(operation: &Op) -> Option<Time> {

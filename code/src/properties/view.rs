@@ -7,7 +7,6 @@ use simulator::trace::{Terms, Trace, What};
 /// Event or effect at a node, with its time.
 pub type Seen<V> = (Time, What<V>);
 
-// ANCHOR: view
 /// Returns all events and effects of the node, in order. A node cannot tell apart two runs in which
 /// its view is the same.
 ///
@@ -32,4 +31,3 @@ where
     });
     seen.map(|record| (record.at, record.what.clone())).collect()
 }
-// ANCHOR_END: view

@@ -74,7 +74,6 @@ pub enum Packet<M> {
     Forward { number: u64, msg: M },
 }
 
-// ANCHOR: state
 /// A node of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft<M> {
@@ -90,7 +89,6 @@ pub struct Raft<M> {
     /// … and the number that it has acknowledged.
     acked: PerNode<u64>,
 }
-// ANCHOR_END: state
 
 impl<M: Value> Raft<M> {
     /// Makes a node for a system of `n` nodes.

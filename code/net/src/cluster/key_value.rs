@@ -10,7 +10,6 @@ use histories::history::objects::{Append, MapCall};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-// ANCHOR: object
 /// Map from keys to values. A missing key reads as nil.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct KeyValue(BTreeMap<Datum, Datum>);
@@ -41,7 +40,6 @@ impl Object for KeyValue {
         Answer::Done
     }
 }
-// ANCHOR_END: object
 
 impl KeyValue {
     fn get(&self, key: &Datum) -> Datum {

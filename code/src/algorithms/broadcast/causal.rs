@@ -25,7 +25,6 @@ use crate::service::{Broadcast, CausalBroadcast, Deliver, ReliableBroadcast};
 /// The dependencies of a message: how many messages of each node must be delivered before it.
 pub type Deps = PerNode<SeqNo>;
 
-// ANCHOR: state
 /// Causal broadcast: buffers each message until its dependencies have been delivered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Causal<M> {
@@ -36,7 +35,6 @@ pub struct Causal<M> {
     /// Buffered messages: the broadcaster, the dependencies, and the message.
     buffer: Vec<(NodeId, Deps, M)>,
 }
-// ANCHOR_END: state
 
 impl<M> Causal<M> {
     /// For a system of `n` nodes.
@@ -46,10 +44,8 @@ impl<M> Causal<M> {
 }
 
 impl<M: Value> Layer for Causal<M> {
-    // ANCHOR: layer
     type Implements = CausalBroadcast<M>;
     type Uses = ReliableBroadcast<(M, Deps)>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

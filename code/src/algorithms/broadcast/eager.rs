@@ -24,7 +24,6 @@ use crate::service::{Broadcast, Deliver, ReliableBroadcast, ReliableLink};
 use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
-// ANCHOR: state
 /// Eager reliable broadcast: passes each new message on to all other nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Eager<M> {
@@ -35,7 +34,6 @@ pub struct Eager<M> {
     seen: BTreeSet<(NodeId, SeqNo)>,
     messages: PhantomData<M>,
 }
-// ANCHOR_END: state
 
 impl<M> Eager<M> {
     /// For a system of `n` nodes.
@@ -51,7 +49,6 @@ impl<M: Value> Layer for Eager<M> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The application broadcasts a message. It is handled like a message that arrives.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let named = Named { msg, sender: ctx.me, number: self.send_seq };
@@ -63,7 +60,6 @@ impl<M: Value> Layer for Eager<M> {
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

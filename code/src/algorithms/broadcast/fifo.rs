@@ -22,7 +22,6 @@ use crate::broadcast::SeqNo;
 use crate::layer::*;
 use crate::service::{Broadcast, Deliver, FifoBroadcast, ReliableBroadcast};
 
-// ANCHOR: state
 /// FIFO broadcast: numbers the messages, and buffers those that arrive early.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fifo<M> {
@@ -33,7 +32,6 @@ pub struct Fifo<M> {
     /// Buffered messages: the broadcaster, the number that it gave, and the message.
     buffer: Vec<(NodeId, SeqNo, M)>,
 }
-// ANCHOR_END: state
 
 impl<M> Fifo<M> {
     /// For a system of `n` nodes.
@@ -43,10 +41,8 @@ impl<M> Fifo<M> {
 }
 
 impl<M: Value> Layer for Fifo<M> {
-    // ANCHOR: layer
     type Implements = FifoBroadcast<M>;
     type Uses = ReliableBroadcast<(M, SeqNo)>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

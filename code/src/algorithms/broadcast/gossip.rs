@@ -24,7 +24,6 @@ use crate::service::{BestEffortBroadcast, Broadcast, Deliver, FairLossLink};
 use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
-// ANCHOR: state
 /// Gossip: passes each new message on to a few other nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Gossip<M> {
@@ -37,7 +36,6 @@ pub struct Gossip<M> {
     seen: BTreeSet<(NodeId, SeqNo)>,
     messages: PhantomData<M>,
 }
-// ANCHOR_END: state
 
 impl<M> Gossip<M> {
     /// Makes a node of a system of `n` nodes. Each node passes a message on to `fan_out` others.

@@ -66,10 +66,8 @@ impl<M> LamportOrder<M> {
 }
 
 impl<M: Value> Layer for LamportOrder<M> {
-    // ANCHOR: layer
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = FifoBroadcast<Stamped<M>>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

@@ -53,10 +53,8 @@ impl<M> Leader<M> {
 }
 
 impl<M: Value> Layer for Leader<M> {
-    // ANCHOR: layer
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = LinkAndBroadcast<M>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

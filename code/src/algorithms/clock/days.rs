@@ -35,7 +35,6 @@ impl Computer {
         Computer { polls: Some(polls), ..self }
     }
 
-    // ANCHOR: errors
     /// How far the clock is ahead, every `step` until `until`: true time and error,
     /// both in nanoseconds.
     pub fn errors(&self, until: Time, step: Time) -> Vec<(Time, i64)> {
@@ -59,7 +58,6 @@ impl Computer {
         }
         errors
     }
-    // ANCHOR_END: errors
 
     /// In tenths of a degree: it rises and falls in straight lines, for half a day
     /// each.

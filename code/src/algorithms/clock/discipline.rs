@@ -147,7 +147,6 @@ impl Discipline {
         Discipline { clock: Disciplined::new(0, 0), known: None }
     }
 
-    // ANCHOR: error
     /// Greatest error of the time of day: the error of the estimate, the drift since then, and the
     /// skew that is still to be slewed.
     fn error(&self, counter: Time) -> Option<Time> {
@@ -155,7 +154,6 @@ impl Discipline {
         let age = counter.saturating_sub(taken);
         Some(error + drift(age) + self.clock.to_slew(counter).unsigned_abs())
     }
-    // ANCHOR_END: error
 }
 
 impl Layer for Discipline {
@@ -179,7 +177,6 @@ impl Layer for Discipline {
         ctx.indicate(ClockReport::Clocks { time_of_day, monotonic, error: self.error(counter) });
     }
 
-    // ANCHOR: round
     /// A new estimate arrives, or a round of them ends.
     fn on_receive(&mut self, estimated: Estimated, ctx: &mut Context<Self>) {
         match estimated {
@@ -194,7 +191,6 @@ impl Layer for Discipline {
             }
         }
     }
-    // ANCHOR_END: round
 
     /// Begins anew: the node's own clock has gone on.
     fn on_recovery(mut fresh: Self, (): (), ctx: &mut Context<Self>) -> Self {

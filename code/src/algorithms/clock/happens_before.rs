@@ -14,11 +14,9 @@ pub struct Event {
 }
 // ANCHOR_END: event
 
-// ANCHOR: relation
 /// A relation between the events of an execution: for each two of them, whether it holds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Relation(Vec<Vec<bool>>);
-// ANCHOR_END: relation
 
 impl Relation {
     /// The relation that holds where `holds` says so, between `n` events.
@@ -39,7 +37,6 @@ impl Relation {
         all.filter(|&(a, b)| self.holds(a, b)).collect()
     }
 
-    // ANCHOR: orders
     /// Whether it never holds from an event to itself.
     pub fn is_irreflexive(&self) -> bool {
         (0..self.size()).all(|a| !self.holds(a, a))
@@ -61,7 +58,6 @@ impl Relation {
     pub fn contains(&self, other: &Relation) -> bool {
         other.pairs().into_iter().all(|(a, b)| self.holds(a, b))
     }
-    // ANCHOR_END: orders
 
     /// The first `a`, `b`, `c` such that it holds from `a` to `b` and from `b` to `c`, but not
     /// from `a` to `c`.

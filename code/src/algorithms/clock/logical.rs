@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::marker::PhantomData;
 
-// ANCHOR: service
 /// Requests to a node with a logical clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum ClockRequest<M> {
@@ -62,7 +61,6 @@ impl<T: Value, M: Value> Service for Timestamps<T, M> {
     type Request = ClockRequest<M>;
     type Indication = Stamped<T, M>;
 }
-// ANCHOR_END: service
 
 impl<T: fmt::Debug, M: fmt::Debug> fmt::Debug for Stamped<T, M> {
     /// Without nesting, so that pictures find the message in it.
@@ -162,7 +160,6 @@ impl<T, M> Unaware<T, M> {
     }
 }
 
-// ANCHOR: unaware
 impl<T: Value, M: Value> Layer for Unaware<T, M> {
     type Implements = FairLossLink<M>;
     type Uses = Timestamps<T, M>;
@@ -190,7 +187,6 @@ impl<T: Value, M: Value> Layer for Unaware<T, M> {
         fresh
     }
 }
-// ANCHOR_END: unaware
 
 /// The old name of [`ClockRequest`].
 #[doc(hidden)]

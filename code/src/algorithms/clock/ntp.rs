@@ -98,7 +98,6 @@ const POLL: Time = 64 * SECONDS;
 /// A quartz clock drifts by at most 50 parts per million; this is a little more.
 pub const DRIFT_PPM: u64 = 51;
 
-// ANCHOR: state
 /// NTP, at a client or at a server: a node that has no servers is one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ntp {
@@ -117,7 +116,6 @@ pub struct Ntp {
     /// t2.
     to_answer: BTreeMap<(NodeId, Time), Time>,
 }
-// ANCHOR_END: state
 
 impl Ntp {
     /// A node that asks these servers, each `requests` times a round; a server

@@ -63,7 +63,6 @@ impl Leap {
     }
 }
 
-// ANCHOR: along
 /// Interpolates between 0 and `most`, where `since` is the time since the leap second began.
 fn along(since: i64, before: Time, after: Time, most: i64) -> i64 {
     let (before, whole) = (i128::from(before), (i128::from(before) + i128::from(after)).max(1));
@@ -78,7 +77,6 @@ fn cosine(part: i64) -> i64 {
     let (low, high) = (COSINE[entry], COSINE[(entry + 1).min(COSINE.len() - 1)]);
     low + (high - low) * rest / STEP
 }
-// ANCHOR_END: along
 
 /// How many parts of half a turn are told apart, and how many lie between two
 /// entries.

@@ -35,7 +35,6 @@ pub struct Utc {
 /// Seconds in a day, but for those in which there is a leap second.
 pub const DAY: i64 = 86_400;
 
-// ANCHOR: unix
 impl Utc {
     /// The Unix time: seconds since the beginning of 1970, leap seconds not
     /// counted. So a leap second has the number of the second after it.
@@ -82,7 +81,6 @@ fn calendar_day(days: i64) -> (i64, u8, u8) {
     let month = (1..=12).rfind(|&month| day_number(year, month, 1) <= days).unwrap_or(1);
     (year, month, (days - day_number(year, month, 1) + 1) as u8)
 }
-// ANCHOR_END: unix
 
 impl fmt::Display for Utc {
     /// As ISO 8601 has it.

@@ -88,14 +88,12 @@ impl<M> Vector<M> {
     }
 }
 
-// ANCHOR: layer
 impl<M: Value> Layer for Vector<M> {
     type Implements = Timestamps<VectorTime, M>;
     type Uses = FairLossLink<(VectorTime, M)>;
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
-    // ANCHOR_END: layer
 
     // ANCHOR: request
     fn on_request(&mut self, step: ClockRequest<M>, ctx: &mut Context<Self>) {

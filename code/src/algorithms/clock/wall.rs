@@ -44,7 +44,6 @@ impl<M> Wall<M> {
     }
 }
 
-// ANCHOR: handlers
 impl<M: Value> Layer for Wall<M> {
     type Implements = Timestamps<Time, M>;
     type Uses = FairLossLink<(Time, M)>;
@@ -78,4 +77,3 @@ impl<M: Value> Layer for Wall<M> {
         fresh
     }
 }
-// ANCHOR_END: handlers

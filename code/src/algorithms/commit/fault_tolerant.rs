@@ -69,7 +69,6 @@ pub struct Vote {
 }
 // ANCHOR_END: ports
 
-// ANCHOR: state
 /// Two-phase commit in which every participant counts the votes, all in the same order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FaultTolerantCommit {
@@ -86,7 +85,6 @@ pub struct FaultTolerantCommit {
     /// The nodes that the failure detector suspects now.
     suspected: BTreeSet<NodeId>,
 }
-// ANCHOR_END: state
 
 impl FaultTolerantCommit {
     /// Makes a node, for any number of nodes.
@@ -172,7 +170,6 @@ impl Layer for FaultTolerantCommit {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::PartiallySynchronous);
 
-    // ANCHOR: handlers
     /// The client has the participants do the work, and then asks them to prepare.
     fn on_request(&mut self, request: CommitRequest, ctx: &mut Context<Self>) {
         match request {
@@ -209,7 +206,6 @@ impl Layer for FaultTolerantCommit {
             }
         }
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that recovers is a new node.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

@@ -36,7 +36,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: packet
 /// The messages between clients, the coordinator and the participants.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Packet {
@@ -53,7 +52,6 @@ pub enum Packet {
     /// Participant to coordinator: I have carried out the decision.
     Ack(Transaction),
 }
-// ANCHOR_END: packet
 
 // ANCHOR: state
 /// Two-phase commit. Any node may be a client and a participant.
@@ -228,7 +226,6 @@ impl Layer for TwoPhaseCommit {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
-    // ANCHOR: client
     /// The client has the participants do the work, and then asks the coordinator to commit.
     fn on_request(&mut self, request: CommitRequest, ctx: &mut Context<Self>) {
         match request {
@@ -245,9 +242,7 @@ impl Layer for TwoPhaseCommit {
             }
         }
     }
-    // ANCHOR_END: client
 
-    // ANCHOR: handlers
     /// A packet arrives.
     fn on_receive(
         &mut self,
@@ -275,9 +270,7 @@ impl Layer for TwoPhaseCommit {
             Timer::Acks(tx) => self.tell(tx, ctx),
         }
     }
-    // ANCHOR_END: handlers
 
-    // ANCHOR: recovery
     /// A participant reports again which transactions it is in doubt about, and which are over. A
     /// coordinator repeats its decisions, and aborts each transaction that it had not decided.
     fn on_recovery(fresh: Self, kept: CommitState, ctx: &mut Context<Self>) -> Self {
@@ -301,7 +294,6 @@ impl Layer for TwoPhaseCommit {
         // ANCHOR_END: unfinished
         node
     }
-    // ANCHOR_END: recovery
 }
 
 impl Stable for CommitState {

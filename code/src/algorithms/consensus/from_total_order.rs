@@ -43,10 +43,8 @@ impl<V> Default for FromTotalOrder<V> {
 }
 
 impl<V: Value> Layer for FromTotalOrder<V> {
-    // ANCHOR: layer
     type Implements = Consensus<V>;
     type Uses = TotalOrderBroadcast<(Instance, V)>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

@@ -28,7 +28,6 @@ use crate::service::{Broadcast, Consensus, Decide, FifoTotalOrderBroadcast, Inst
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 
-// ANCHOR: state
 /// A message that is proposed for a position.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Proposal<M> {
@@ -53,7 +52,6 @@ pub struct ToTotalOrder<M> {
     waiting: VecDeque<Proposal<M>>,
     number: u64,
 }
-// ANCHOR_END: state
 
 impl<M> ToTotalOrder<M> {
     /// Nothing is delivered yet.
@@ -75,10 +73,8 @@ impl<M> Default for ToTotalOrder<M> {
 }
 
 impl<M: Value> Layer for ToTotalOrder<M> {
-    // ANCHOR: layer
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = Consensus<Proposal<M>>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

@@ -22,7 +22,6 @@ impl Fraction {
         Fraction { digits: vec![1] }
     }
 
-    // ANCHOR: halfway
     /// (p1 + p2) / 2: add digit by digit from the right, and move all of them one place to the right.
     pub fn halfway(p1: &Fraction, p2: &Fraction) -> Self {
         let places = p1.digits.len().max(p2.digits.len());
@@ -40,7 +39,6 @@ impl Fraction {
         }
         Fraction { digits }
     }
-    // ANCHOR_END: halfway
 }
 
 impl fmt::Display for Fraction {

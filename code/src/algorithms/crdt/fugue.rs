@@ -26,7 +26,6 @@ use crate::layer::*;
 use crate::service::{CausalBroadcast, Deliver, Edit, SharedText, Shows};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: state
 /// The name of a character: the node that inserted it, and the number of this insertion.
 pub type Id = (NodeId, u64);
 
@@ -77,7 +76,6 @@ pub struct Fugue {
     /// How many characters this node has inserted.
     inserted: u64,
 }
-// ANCHOR_END: state
 
 impl Fugue {
     /// Makes an empty text.
@@ -92,15 +90,12 @@ impl Fugue {
 }
 
 impl Layer for Fugue {
-    // ANCHOR: layer
     type Implements = SharedText;
     type Uses = CausalBroadcast<TreeChange>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// Broadcasts an edit of this node's user.
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         if let Some(change) = self.change(edit, ctx.me) {
@@ -113,7 +108,6 @@ impl Layer for Fugue {
         self.apply(msg);
         ctx.indicate(Shows { text: self.text() });
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that recovers is a new node.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
@@ -173,7 +167,6 @@ impl Fugue {
     }
     // ANCHOR_END: apply
 
-    // ANCHOR: order
     /// Returns the names of all characters in order, by reading the tree from left to right.
     fn order(&self) -> Vec<Option<Id>> {
         let mut order = Vec::new();
@@ -191,7 +184,6 @@ impl Fugue {
         }
         order
     }
-    // ANCHOR_END: order
 }
 
 /// The old name of [`TreeChange`].

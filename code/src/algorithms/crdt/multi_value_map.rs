@@ -56,10 +56,8 @@ impl<K: Ord, V> MultiValueMap<K, V> {
 }
 
 impl<K: Value + Ord, V: Value> Layer for MultiValueMap<K, V> {
-    // ANCHOR: layer
     type Implements = SharedMap<K, V>;
     type Uses = CausalBroadcast<Set<K, V>>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

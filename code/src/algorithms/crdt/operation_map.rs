@@ -27,7 +27,6 @@ use crate::service::{Deliver, ReliableBroadcast};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-// ANCHOR: state
 /// An update: a key was set to a value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Set<K, V> {
@@ -44,7 +43,6 @@ pub struct OperationMap<K: Ord, V> {
     /// For each key, its value and the timestamp of that value.
     values: BTreeMap<K, (Timestamp, V)>,
 }
-// ANCHOR_END: state
 
 impl<K: Ord, V> OperationMap<K, V> {
     /// Makes an empty map.
@@ -60,10 +58,8 @@ impl<K: Ord, V> OperationMap<K, V> {
 }
 
 impl<K: Value + Ord, V: Value> Layer for OperationMap<K, V> {
-    // ANCHOR: layer
     type Implements = SharedMap<K, V>;
     type Uses = ReliableBroadcast<Set<K, V>>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

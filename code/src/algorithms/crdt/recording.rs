@@ -94,7 +94,6 @@ impl Recording {
         self.txns.iter().flat_map(|txn| &txn.patches)
     }
 
-    // ANCHOR: replay
     /// Makes every edit, one character after the other, as `me`; `tell` is told of each change that others would be told.
     pub fn replay(
         &self,
@@ -125,7 +124,6 @@ impl Recording {
         self.compare(&text.text())?;
         Ok(replayed)
     }
-    // ANCHOR_END: replay
 
     fn compare(&self, text: &str) -> Result<(), Misfit> {
         if text == self.end_content {

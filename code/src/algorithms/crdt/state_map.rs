@@ -28,7 +28,6 @@ use crate::service::shared_data::{Holds, MapRequest, SharedMap};
 use crate::service::{BestEffortBroadcast, Deliver};
 use std::collections::BTreeMap;
 
-// ANCHOR: state
 /// For each key, its value and the timestamp of that value.
 pub type Values<K, V> = BTreeMap<K, (Timestamp, V)>;
 
@@ -39,7 +38,6 @@ pub struct StateMap<K: Ord, V> {
     clock: u64,
     values: Values<K, V>,
 }
-// ANCHOR_END: state
 
 impl<K: Ord, V> StateMap<K, V> {
     /// Makes an empty map.
@@ -63,10 +61,8 @@ pub fn merge<K: Ord, V>(one: Values<K, V>, other: Values<K, V>) -> Values<K, V> 
 // ANCHOR_END: merge
 
 impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
-    // ANCHOR: layer
     type Implements = SharedMap<K, V>;
     type Uses = BestEffortBroadcast<Values<K, V>>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);

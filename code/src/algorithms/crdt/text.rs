@@ -27,7 +27,6 @@ use crate::layer::*;
 use crate::service::{CausalBroadcast, Deliver, Edit, SharedText, Shows};
 use std::collections::BTreeSet;
 
-// ANCHOR: state
 /// The node that inserted a character, and the number of this insertion. `None` for the first text.
 pub type Inserted = Option<(NodeId, u64)>;
 
@@ -54,7 +53,6 @@ pub struct Text {
 
 const BEGIN: char = '⊢';
 const END: char = '⊣';
-// ANCHOR_END: state
 
 impl Text {
     /// Makes an empty text.
@@ -89,10 +87,8 @@ impl Text {
 }
 
 impl Layer for Text {
-    // ANCHOR: layer
     type Implements = SharedText;
     type Uses = CausalBroadcast<TextChange>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
@@ -139,14 +135,12 @@ impl Layer for Text {
 }
 
 impl Text {
-    // ANCHOR: neighbours
     /// Returns the positions of the two characters (or marks) around the place `index`.
     fn neighbours(&self, index: u64) -> Option<[&Position; 2]> {
         let mut from_there = self.chars.iter().skip(usize::try_from(index).ok()?);
         let (before, after) = (from_there.next()?, from_there.next()?);
         Some([&before.0, &after.0])
     }
-    // ANCHOR_END: neighbours
 }
 
 // ANCHOR: between

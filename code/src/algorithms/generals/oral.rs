@@ -28,7 +28,6 @@ use crate::service::{Deliver, ReliableLink};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: state
 /// One general.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OralMessages {
@@ -46,7 +45,6 @@ pub struct OralMessages {
 /// The end of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RoundEnds(pub u32);
-// ANCHOR_END: state
 
 impl OralMessages {
     /// For `n` generals, of whom at most `traitors` are traitors. Messages that are sent at the
@@ -87,7 +85,6 @@ impl OralMessages {
     // ANCHOR_END: is_credible
 }
 
-// ANCHOR: majority
 /// Attack if more than half of the plans say so.
 pub fn majority(plans: impl IntoIterator<Item = Plan>) -> Plan {
     let (mut attack, mut all) = (0, 0);
@@ -97,7 +94,6 @@ pub fn majority(plans: impl IntoIterator<Item = Plan>) -> Plan {
     }
     if 2 * attack > all { Plan::Attack } else { Plan::Retreat }
 }
-// ANCHOR_END: majority
 
 impl Layer for OralMessages {
     type Implements = Command;

@@ -176,7 +176,6 @@ impl Layer for Trade {
         }
     }
 
-    // ANCHOR: timeout
     /// No answer for too long: ask again, or give the order up.
     fn on_timeout(&mut self, Ask(number): Ask, ctx: &mut Context<Self>) {
         let Trade::Shop(orders) = self else { return };
@@ -188,7 +187,6 @@ impl Layer for Trade {
         }
         ask(number, *phase, ctx);
     }
-    // ANCHOR_END: timeout
 
     /// Starts without state. In the crash-stop model, no node recovers.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

@@ -34,7 +34,6 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::marker::PhantomData;
 
-// ANCHOR: state
 /// Authenticated link: seals and numbers the messages, and drops forged and old ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Authenticated<M> {
@@ -60,7 +59,6 @@ struct Seen {
 
 /// How far a message may be overtaken: if by more, it is dropped.
 const WINDOW: u64 = 64;
-// ANCHOR_END: state
 
 impl<M> Authenticated<M> {
     /// For a system of `n` nodes that share this key.
@@ -94,7 +92,6 @@ impl Key {
 }
 
 impl Seen {
-    // ANCHOR: is_new
     /// Whether this number is new; remembers it from now on.
     fn is_new(&mut self, number: SeqNo) -> bool {
         let new = number.saturating_add(WINDOW) > self.highest && self.recent.insert(number);
@@ -102,7 +99,6 @@ impl Seen {
         self.recent = self.recent.split_off(&(self.highest + 1).saturating_sub(WINDOW));
         new
     }
-    // ANCHOR_END: is_new
 }
 
 impl<M: Value + Serialize> Layer for Authenticated<M> {

@@ -4,7 +4,6 @@ use crate::link::SeqNo;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-// ANCHOR: sealed
 /// A message with its number and its seal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Sealed<M> {
@@ -15,7 +14,6 @@ pub struct Sealed<M> {
     /// The message.
     pub msg: M,
 }
-// ANCHOR_END: sealed
 
 /// A message authentication code of 256 bits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -129,7 +129,6 @@ impl<V: Value> Abd<V> {
     }
     // ANCHOR_END: answer
 
-    // ANCHOR: ok
     // ANCHOR: on_ok
     /// A replica has acknowledged a value: the operation ends when a majority has it.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
@@ -149,7 +148,6 @@ impl<V: Value> Abd<V> {
         ctx.cancel_timer(op);
         ctx.indicate(Return { op, result });
     }
-    // ANCHOR_END: ok
 
     // ANCHOR: ask
     /// Sends the operation's question or value to all replicas that have not answered yet.
@@ -174,7 +172,6 @@ impl<V: Value> Abd<V> {
         majority(self.replicas.len())
     }
 
-    // ANCHOR: replica
     // ANCHOR: on_set
     /// At a replica: a client sets a register, or writes back the value that it has read.
     fn on_set(
@@ -190,7 +187,6 @@ impl<V: Value> Abd<V> {
         ctx.send(from, Packet::Ok(op));
     }
     // ANCHOR_END: on_set
-    // ANCHOR_END: replica
 }
 
 impl<V: Value> Layer for Abd<V> {
@@ -218,7 +214,6 @@ impl<V: Value> Layer for Abd<V> {
     }
     // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A packet arrives at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -237,7 +232,6 @@ impl<V: Value> Layer for Abd<V> {
     fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         self.ask(op, ctx);
     }
-    // ANCHOR_END: receive
 
     /// A node recovers with its registers and its counter. It forgets its open operations.
     fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {

@@ -28,7 +28,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: state
 /// A register by ABD for many writers: a set first asks a majority for the latest timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct AbdMultiWriter<V> {
@@ -66,7 +65,6 @@ pub enum RegisterWrite<V> {
     /// The replica takes over this value.
     Has(Key, Stamped<V>),
 }
-// ANCHOR_END: state
 
 impl<V: Value> AbdMultiWriter<V> {
     /// Makes a node for these replicas. A client asks again after `patience`.
@@ -107,7 +105,6 @@ impl<V: Value> AbdMultiWriter<V> {
     }
     // ANCHOR_END: answer
 
-    // ANCHOR: ok
     /// A replica has acknowledged a value: the operation ends when a majority has it.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let enough = self.majority();
@@ -125,9 +122,7 @@ impl<V: Value> AbdMultiWriter<V> {
         ctx.cancel_timer(op);
         ctx.indicate(Return { op, result });
     }
-    // ANCHOR_END: ok
 
-    // ANCHOR: ask
     /// Sends the operation's question or value to all replicas that have not answered yet.
     fn ask(&self, op: OpId, ctx: &mut Context<Self>) {
         let Some(phase) = self.phases.get(&op) else { return };
@@ -144,7 +139,6 @@ impl<V: Value> AbdMultiWriter<V> {
         }
         ctx.set_timer(op, self.patience..self.patience + 1);
     }
-    // ANCHOR_END: ask
 
     fn majority(&self) -> usize {
         majority(self.replicas.len())
@@ -159,7 +153,6 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
-    // ANCHOR: request
     /// The application sets a register or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let phase = match call {
@@ -169,9 +162,7 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
         self.phases.insert(op, phase);
         self.ask(op, ctx);
     }
-    // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A packet arrives at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -195,7 +186,6 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
     fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         self.ask(op, ctx);
     }
-    // ANCHOR_END: receive
 
     /// A node recovers with its registers and its counter. It forgets its open operations.
     fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {

@@ -18,10 +18,8 @@ pub fn at_least(k: u32, n: u32, p: f64) -> f64 {
 }
 // ANCHOR_END: at_least
 
-// ANCHOR: is_up
 /// Returns the probability that `quorum` replicas out of `n` are up, if each of them is faulty
 /// with probability `p`.
 pub fn is_up(quorum: u32, n: u32, p: f64) -> f64 {
     at_least(quorum, n, 1.0 - p)
 }
-// ANCHOR_END: is_up

@@ -32,7 +32,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: packet
 /// A Lamport timestamp: the number of a set, and the name of the client to break ties. The first
 /// number is 1.
 #[derive(
@@ -52,7 +51,6 @@ pub enum Packet<V> {
     /// A replica has stored that value, or has a newer one.
     Ok(OpId),
 }
-// ANCHOR_END: packet
 
 // ANCHOR: state
 /// Quorum reads and writes: an operation waits for some of the replicas, not for all of them. Any
@@ -223,10 +221,8 @@ impl<V: Value> Quorum<V> {
 }
 
 impl<V: Value> Layer for Quorum<V> {
-    // ANCHOR: layer
     type Implements = Registers<V>;
     type Uses = FairLossLink<Packet<V>>;
-    // ANCHOR_END: layer
     type Timer = OpId;
     type Stable = RegisterState<V>;
     const MODEL: Model =
@@ -249,7 +245,6 @@ impl<V: Value> Layer for Quorum<V> {
     }
     // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A packet arrives, at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -268,7 +263,6 @@ impl<V: Value> Layer for Quorum<V> {
     fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         self.ask(op, ctx);
     }
-    // ANCHOR_END: receive
 
     /// A replica keeps its registers, and a client its clock. Operations are forgotten.
     fn on_recovery(fresh: Self, stored: RegisterState<V>, _: &mut Context<Self>) -> Self {

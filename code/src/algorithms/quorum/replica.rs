@@ -5,7 +5,6 @@ use crate::service::Key;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-// ANCHOR: stamped
 /// The value of a register, with the timestamp of its set.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamped<V, T = Timestamp> {
@@ -14,7 +13,6 @@ pub struct Stamped<V, T = Timestamp> {
     /// The value; none if the register was never set.
     pub value: Option<V>,
 }
-// ANCHOR_END: stamped
 
 impl<V, T: Default> Default for Stamped<V, T> {
     fn default() -> Self {

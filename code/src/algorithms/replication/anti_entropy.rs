@@ -135,10 +135,8 @@ impl<K: Value + Ord, R: Register> AntiEntropy<K, R> {
 }
 
 impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
-    // ANCHOR: layer
     type Implements = SharedMap<K, Option<R::Written>>;
     type Uses = FairLossLink<Packet<K, R>>;
-    // ANCHOR_END: layer
     type Timer = Compare;
     type Stable = Records<K, R>;
     const MODEL: Model =

@@ -21,13 +21,11 @@ use crate::layer::*;
 use crate::service::*;
 use std::collections::BTreeMap;
 
-// ANCHOR: state
 /// Registers with compare-and-swap. All replicas carry out all operations in the same order.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CompareAndSwap<V> {
     local_state: BTreeMap<Key, V>,
 }
-// ANCHOR_END: state
 
 impl<V> CompareAndSwap<V> {
     /// Makes a node whose registers are empty.

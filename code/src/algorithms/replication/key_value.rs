@@ -20,7 +20,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: state
 /// The state that all replicas share after the same part of the log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Store<V> {
@@ -45,7 +44,6 @@ pub struct KeyValue<V> {
     /// The length of the log when it was compacted last.
     compacted: u64,
 }
-// ANCHOR_END: state
 
 impl<V> KeyValue<V> {
     /// Makes a replica with empty registers. It compacts the log each time after `every` entries.

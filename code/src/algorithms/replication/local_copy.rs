@@ -25,7 +25,6 @@ use std::collections::BTreeMap;
 /// A Lamport timestamp, with the name of the writer.
 pub type Timestamp = (u64, NodeId);
 
-// ANCHOR: state
 /// A store in which each node reads and writes its own copy.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LocalCopy<V> {
@@ -42,7 +41,6 @@ pub struct Update<V> {
     stamp: Timestamp,
     value: V,
 }
-// ANCHOR_END: state
 
 impl<V: Value> LocalCopy<V> {
     /// Makes a node of a system of `nodes` nodes.

@@ -22,13 +22,11 @@
 use crate::layer::*;
 use crate::service::*;
 
-// ANCHOR: state
 /// A replica of an object, which is on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicatedObject<O> {
     object: O,
 }
-// ANCHOR_END: state
 
 impl<O: Object> ReplicatedObject<O> {
     /// As the object is at first.

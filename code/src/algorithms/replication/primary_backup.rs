@@ -25,7 +25,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-// ANCHOR: packet
 /// A packet between clients, leader and followers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Packet {
@@ -36,9 +35,7 @@ pub enum Packet {
     /// Leader to follower: that transaction has committed, and has written these data.
     Commit(u32, Data),
 }
-// ANCHOR_END: packet
 
-// ANCHOR: state
 /// A database with a leader. Nodes that are neither leader nor follower are clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryBackup {
@@ -49,7 +46,6 @@ pub struct PrimaryBackup {
     /// The data that committed transactions have written.
     data: Data,
 }
-// ANCHOR_END: state
 
 impl PrimaryBackup {
     /// With this leader and these followers, the same at all nodes.
@@ -59,13 +55,11 @@ impl PrimaryBackup {
         PrimaryBackup { leader, followers, executing, data }
     }
 
-    // ANCHOR: commit
     /// A transaction commits at this replica, and its data become visible.
     fn commit(&mut self, name: u32, written: Data, ctx: &mut Context<Self>) {
         self.data.extend(written);
         ctx.indicate(DatabaseEvent::Committed(name, self.data.clone()));
     }
-    // ANCHOR_END: commit
 }
 
 impl Layer for PrimaryBackup {

@@ -24,7 +24,6 @@ use crate::service::{Deliver, FairLossLink};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: semantics
 /// The client's reaction if no acknowledgement arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Semantics {
@@ -35,7 +34,6 @@ pub enum Semantics {
     /// It does the same, and the server remembers which requests it has carried out.
     ExactlyOnce,
 }
-// ANCHOR_END: semantics
 
 /// The messages between clients and server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -48,7 +46,6 @@ pub enum Packet {
     Current(Post),
 }
 
-// ANCHOR: state
 /// A client of some servers, or a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Retry {
@@ -81,7 +78,6 @@ pub enum RetryWrite {
     /// The server has carried out the request.
     Did(NodeId, u64, Act),
 }
-// ANCHOR_END: state
 
 impl Retry {
     /// Makes a client of this server, or of several that are independent.
@@ -146,7 +142,6 @@ impl Layer for Retry {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
-    // ANCHOR: handlers
     /// The application has a request, which gets a number.
     fn on_request(&mut self, act: Act, ctx: &mut Context<Self>) {
         let number = self.kept.requests + 1;
@@ -174,7 +169,6 @@ impl Layer for Retry {
     fn on_timeout(&mut self, number: u64, ctx: &mut Context<Self>) {
         self.send(number, ctx);
     }
-    // ANCHOR_END: handlers
 
     /// Requests that were open before the crash are still open.
     fn on_recovery(fresh: Self, kept: RetryState, ctx: &mut Context<Self>) -> Self {

@@ -26,13 +26,11 @@
 use crate::layer::*;
 use crate::service::*;
 
-// ANCHOR: state
 /// A replica: a copy of the state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StateMachine<S> {
     state: S,
 }
-// ANCHOR_END: state
 
 impl<S> StateMachine<S> {
     /// In this state at first; the same at all nodes.

@@ -99,7 +99,6 @@ impl<V> Default for MultiValue<V> {
     }
 }
 
-// ANCHOR: physical
 /// Last writer wins by the time of day, which may be wrong: the greatest clock reading survives.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ByTimeOfDay<V> {
@@ -119,7 +118,6 @@ impl<V: Value + Ord> Register for ByTimeOfDay<V> {
         if self.stamp.0 == 0 { vec![] } else { vec![self.value.clone()] }
     }
 }
-// ANCHOR_END: physical
 
 impl<V> Default for ByTimeOfDay<V> {
     fn default() -> Self {

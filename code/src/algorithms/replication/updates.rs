@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-// ANCHOR: banking
 /// What happens to an account.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Banking {
@@ -11,7 +10,6 @@ pub enum Banking {
     /// The balance grows by this percentage.
     Interest(u64),
 }
-// ANCHOR_END: banking
 
 /// What happens to a board with notes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -26,7 +26,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-// ANCHOR: matching
 /// How a client matches a response with its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Matching {
@@ -35,9 +34,7 @@ pub enum Matching {
     /// Each response repeats the number of its request.
     ByNumber,
 }
-// ANCHOR_END: matching
 
-// ANCHOR: message
 /// A message on the connection.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Message<C, T> {
@@ -46,9 +43,7 @@ pub enum Message<C, T> {
     /// The result of a call.
     Response(Option<u64>, T),
 }
-// ANCHOR_END: message
 
-// ANCHOR: state
 /// Many requests on one connection.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Connection<P: Procedure> {
@@ -70,7 +65,6 @@ struct Job<P: Procedure> {
     args: P::Args,
     result: Option<P::Result>,
 }
-// ANCHOR_END: state
 
 impl<P: Procedure> Connection<P> {
     /// For a server with this procedure.
@@ -98,7 +92,6 @@ impl<P: Procedure> Connection<P> {
     }
     // ANCHOR_END: answer
 
-    // ANCHOR: response
     /// A response arrives at the client.
     fn on_response(
         &mut self,
@@ -115,7 +108,6 @@ impl<P: Procedure> Connection<P> {
             ctx.indicate(CallEvent::Return { op, result: Ok(result) });
         }
     }
-    // ANCHOR_END: response
 }
 
 impl<P: Procedure> Layer for Connection<P> {
@@ -125,7 +117,6 @@ impl<P: Procedure> Layer for Connection<P> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The application of the client makes a call.
     fn on_request(&mut self, Call { op, to, args }: Call<P::Args>, ctx: &mut Context<Self>) {
         self.last_request += 1;
@@ -162,7 +153,6 @@ impl<P: Procedure> Layer for Connection<P> {
             self.answer(client, ctx);
         }
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

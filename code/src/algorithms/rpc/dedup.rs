@@ -74,13 +74,11 @@ impl<C: Value, T: Value> Dedup<C, T> {
         self.table.results.len()
     }
 
-    // ANCHOR: store
     /// Makes the same change in memory and on stable storage.
     fn store(&mut self, step: DedupWrite<T>, ctx: &mut Context<Self>) {
         self.table.apply(step.clone());
         ctx.store(step);
     }
-    // ANCHOR_END: store
 
     // ANCHOR: called
     /// A request arrives, perhaps not for the first time.
@@ -119,7 +117,6 @@ impl<C: Value, T: Value> Layer for Dedup<C, T> {
     type Stable = Table<T>;
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The client makes a call, or the server has finished one.
     fn on_request(&mut self, request: Exchange<C, T>, ctx: &mut Context<Self>) {
         match request {
@@ -140,7 +137,6 @@ impl<C: Value, T: Value> Layer for Dedup<C, T> {
     fn on_recovery(fresh: Self, table: Table<T>, _: &mut Context<Self>) -> Self {
         Dedup { table, ..fresh }
     }
-    // ANCHOR_END: handlers
 }
 
 impl<T: Value> Table<T> {
@@ -157,7 +153,6 @@ impl<T> Default for Table<T> {
     }
 }
 
-// ANCHOR: apply
 impl<T: Value> Stable for Table<T> {
     type Change = DedupWrite<T>;
     fn apply(&mut self, step: DedupWrite<T>) {
@@ -175,7 +170,6 @@ impl<T: Value> Stable for Table<T> {
         }
     }
 }
-// ANCHOR_END: apply
 
 /// The old name of [`DedupWrite`].
 #[doc(hidden)]

@@ -89,7 +89,6 @@ pub type Piece = Vec<u8>;
 )]
 pub struct Flush(pub NodeId);
 
-// ANCHOR: state
 /// Messages over streams of bytes, one stream from each node to each other node. `F` is
 /// the format of the messages.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -101,7 +100,6 @@ pub struct Framed<M, F> {
     incoming: PerNode<Option<Decoder>>,
     messages: PhantomData<(M, F)>,
 }
-// ANCHOR_END: state
 
 impl<M, F> Framed<M, F> {
     /// For a system of `n` nodes, whose network cuts streams into pieces of at most `longest_piece`
@@ -123,7 +121,6 @@ impl<M: Value, F: Format<M, Wire = String>> Layer for Framed<M, F> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The layer above sends a message. Its frame is appended to the stream, unless the
     /// message is too long.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
@@ -162,7 +159,6 @@ impl<M: Value, F: Format<M, Wire = String>> Layer for Framed<M, F> {
         }
         self.incoming[from] = None;
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

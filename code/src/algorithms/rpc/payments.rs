@@ -57,7 +57,6 @@ impl PaymentRequest {
     }
 }
 
-// ANCHOR: service
 /// The payments service: remembers the payments that it has charged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Payments {
@@ -97,4 +96,3 @@ impl Procedure for Payments {
         self.process_payment(request)
     }
 }
-// ANCHOR_END: service

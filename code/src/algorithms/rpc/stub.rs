@@ -51,7 +51,6 @@ impl<T: Value> Format<T> for Typed {
     }
 }
 
-// ANCHOR: procedure
 /// A function that a server offers.
 pub trait Procedure: Value {
     /// Its arguments.
@@ -63,13 +62,11 @@ pub trait Procedure: Value {
     /// Does the work.
     fn execute(&mut self, args: &Self::Args) -> Self::Result;
 }
-// ANCHOR_END: procedure
 
 /// The timer of a job: the work with this number is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Work(pub u64);
 
-// ANCHOR: state
 /// The stubs of client and server: `P` is the procedure, `F` the format of the messages.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stub<P: Procedure, F> {
@@ -79,7 +76,6 @@ pub struct Stub<P: Procedure, F> {
     last_job: u64,
     format: PhantomData<F>,
 }
-// ANCHOR_END: state
 
 impl<P: Procedure, F> Stub<P, F> {
     /// For this procedure.

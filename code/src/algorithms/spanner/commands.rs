@@ -34,7 +34,6 @@ pub enum Command {
 }
 // ANCHOR_END: commands
 
-// ANCHOR: part
 /// The part of a transaction in one shard.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
@@ -56,4 +55,3 @@ pub enum State {
     /// The shard has voted yes, and the timestamp will be at least this.
     Prepared(Time),
 }
-// ANCHOR_END: part

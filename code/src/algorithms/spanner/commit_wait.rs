@@ -35,7 +35,6 @@ use crate::spanner::commands::Read;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-// ANCHOR: state
 /// Each node stores some of the keys, and carries out one update of them at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CommitWait {
@@ -82,7 +81,6 @@ pub enum Packet {
 /// The timer of the update that is committing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Waited;
-// ANCHOR_END: state
 
 impl CommitWait {
     /// Makes a node of a system of `nodes` nodes.
@@ -177,7 +175,6 @@ impl Layer for CommitWait {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The application asks for a transaction.
     fn on_request(&mut self, Invoke { op, call }: Invoke<Tx>, ctx: &mut Context<Self>) {
         match call {
@@ -201,7 +198,6 @@ impl Layer for CommitWait {
     fn on_timeout(&mut self, Waited: Waited, ctx: &mut Context<Self>) {
         self.commit(ctx);
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that recovers is a new node.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

@@ -38,7 +38,6 @@ use crate::spanner::commands::{Age, Command, Part, Read, State};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: replica
 /// The state of a shard, the same at all its replicas.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
@@ -55,7 +54,6 @@ fn conflict(one: &Part, other: &Part) -> bool {
     let both = one.writes.keys().any(|key| other.writes.contains_key(key));
     both || reads(one, other) || reads(other, one)
 }
-// ANCHOR_END: replica
 
 impl Replica {
     // ANCHOR: locks
@@ -115,7 +113,6 @@ impl Replica {
     // ANCHOR_END: commit
 }
 
-// ANCHOR: state
 /// A node. It has a replica of both shards, and coordinates the transactions of its clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SmallSpanner {
@@ -145,7 +142,6 @@ pub struct Update {
 /// The timer of an update that waits until its timestamp is past.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Waited(Age);
-// ANCHOR_END: state
 
 /// Returns the shard of a key.
 fn shard(key: Key) -> Shard {
@@ -274,7 +270,6 @@ impl Layer for SmallSpanner {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// The application asks for a transaction.
     fn on_request(&mut self, Invoke { op, call }: Invoke<Tx>, ctx: &mut Context<Self>) {
         match call {
@@ -319,7 +314,6 @@ impl Layer for SmallSpanner {
         let Some(update) = self.updates.get(&tx) else { return };
         Self::tell(&update.shards, &Command::End(tx, Some(update.at)), ctx);
     }
-    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that recovers is a new node.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

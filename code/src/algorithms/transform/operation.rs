@@ -3,7 +3,6 @@
 use crate::node::NodeId;
 use serde::{Deserialize, Serialize};
 
-// ANCHOR: operation
 /// An edit of a text. Places are counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Operation {
@@ -14,7 +13,6 @@ pub enum Operation {
     /// Change nothing, because another node has already deleted the character.
     Nothing,
 }
-// ANCHOR_END: operation
 
 impl Operation {
     /// Applies the edit to the text. An edit at a place that does not exist changes nothing.

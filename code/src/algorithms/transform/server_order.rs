@@ -25,7 +25,6 @@ use crate::service::{Deliver, Edit, FifoTotalOrderBroadcast, SharedText, Shows};
 use crate::transform::{Operation, transform};
 use std::collections::VecDeque;
 
-// ANCHOR: state
 /// An edit, with its place in the text that its author showed at that time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Edited {
@@ -47,7 +46,6 @@ pub struct ServerOrder {
     /// transformed to come after that edit.
     unseen: PerNode<VecDeque<Operation>>,
 }
-// ANCHOR_END: state
 
 impl ServerOrder {
     /// Makes an empty text for a system of `n` nodes.
@@ -62,15 +60,12 @@ impl ServerOrder {
 }
 
 impl Layer for ServerOrder {
-    // ANCHOR: layer
     type Implements = SharedText;
     type Uses = FifoTotalOrderBroadcast<Edited>;
-    // ANCHOR_END: layer
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: request
     /// A node applies its own edits at once.
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         let op = match edit {
@@ -87,7 +82,6 @@ impl Layer for ServerOrder {
         ctx.broadcast(Edited { op, news: self.news });
         self.news = 0;
     }
-    // ANCHOR_END: request
 
     // ANCHOR: receive
     /// The broadcast delivers the next edit, in the same order at all nodes.

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
-// ANCHOR: words
 /// Requests to a replicated log of messages `M`, for an application with states `S`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum LogCall<M, S> {
@@ -61,7 +60,6 @@ pub enum MemberChange {
     /// Remove the node from the members.
     Remove(NodeId),
 }
-// ANCHOR_END: words
 
 /// All members deliver the same messages in the same order. After a crash, a node receives all
 /// earlier indications again, or a state that replaces them.

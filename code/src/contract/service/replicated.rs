@@ -51,7 +51,6 @@ impl<S: Machine> AtLeast<ReplicatedState<S>> for ReplicatedState<S> {
     }
 }
 
-// ANCHOR: object
 /// A replicated state that survives crashes and on which clients operate. Each change is an
 /// operation with a result, which [`Stable::apply`] discards.
 pub trait Object: Stable {
@@ -61,7 +60,6 @@ pub trait Object: Stable {
     /// operation.
     fn call(&mut self, operation: &Self::Change) -> Self::Return;
 }
-// ANCHOR_END: object
 
 /// An object on which clients operate.
 #[derive(Clone, Copy, Debug)]

@@ -7,14 +7,12 @@ use figures::logs::Log;
 use simulator::{Fault, Node, What};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: logs
 /// The three logs of the exercise, as messages with their terms.
 pub const LOGS: [&[(&str, u64)]; 3] = [
     &[("m1", 1), ("m2", 1)],
     &[("m1", 1), ("m4", 2), ("m5", 2), ("m6", 2)],
     &[("m1", 1), ("m4", 2), ("m7", 3)],
 ];
-// ANCHOR_END: logs
 
 /// Nodes and messages that they broadcast.
 const MESSAGES: &[(NodeId, &str)] =
@@ -184,7 +182,6 @@ fn leads(run: &Run, node: NodeId) -> bool {
     run.facts(node).iter().any(contract::facts::Fact::is_leader)
 }
 
-// ANCHOR: elections
 /// Lets the node become a candidate in term 4 and receive the votes of all nodes. A leader first
 /// has to crash and recover.
 pub fn election(candidate: NodeId) -> Result<Run, String> {
@@ -202,9 +199,7 @@ pub fn election(candidate: NodeId) -> Result<Run, String> {
 pub fn is_elected(candidate: NodeId) -> Result<bool, String> {
     Ok(leads(&election(candidate)?, candidate))
 }
-// ANCHOR_END: elections
 
-// ANCHOR: repair
 /// Lets A elect B in term 4. Then B and C exchange packets until C's log is equal to B's. The
 /// message that C forwards to B is delayed.
 pub fn repair() -> Result<Run, String> {
@@ -228,4 +223,3 @@ pub fn forward(mut run: Run) -> Result<Run, String> {
     while run.pass(C, B)? || run.pass(B, C)? {}
     Ok(run)
 }
-// ANCHOR_END: repair

@@ -17,7 +17,6 @@ impl ByIndex {
     }
 }
 
-// ANCHOR: layer
 impl Layer for ByIndex {
     type Implements = SharedText;
     type Uses = ReliableBroadcast<Edit>;
@@ -45,4 +44,3 @@ impl Layer for ByIndex {
         fresh
     }
 }
-// ANCHOR_END: layer

@@ -4,7 +4,6 @@ use super::{ELECTION, LogResponse, Raft, RaftWrite, Role, Timer};
 use crate::layer::*;
 
 impl<M: Value> Raft<M> {
-    // ANCHOR: log_response
     /// Part 8: a follower has accepted entries, or refused them.
     pub(super) fn on_log_response(
         &mut self,
@@ -29,9 +28,7 @@ impl<M: Value> Raft<M> {
             ctx.set_timer(Timer::Election, ELECTION);
         }
     }
-    // ANCHOR_END: log_response
 
-    // ANCHOR: commit_log_entries
     /// Part 9: commits the entries that a quorum has, if the last of them is of the current term.
     pub(super) fn commit_log_entries(&mut self, ctx: &mut Context<Self>) {
         let mut acked: Vec<_> = self.nodes().map(|node| self.acked_length[node]).collect();
@@ -55,5 +52,4 @@ impl<M: Value> Raft<M> {
         self.commit_length = length;
         self.waiting.drain(..own.min(self.waiting.len()));
     }
-    // ANCHOR_END: commit_log_entries
 }

@@ -56,7 +56,6 @@ pub enum Wire<M, S> {
     Change(MemberChange),
 }
 
-// ANCHOR: state
 /// A node of Raft with reads, snapshots and changes of the members.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Extended<M, S> {
@@ -68,7 +67,6 @@ pub struct Extended<M, S> {
     /// The changes that the application has requested and that are not made yet, in order.
     pub(super) changes: VecDeque<MemberChange>,
 }
-// ANCHOR_END: state
 
 impl<M: Value, S: Value> Extended<M, S> {
     /// For a system of `n` nodes, all of them members, with all options.

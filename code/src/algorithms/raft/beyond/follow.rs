@@ -4,7 +4,6 @@ use super::{ELECTION, Entry, LogRequest, LogResponse, Packet, Raft, RaftWrite, R
 use crate::layer::*;
 
 impl<M: Value> Raft<M> {
-    // ANCHOR: log_request
     /// Part 6: a leader sends a part of its log.
     pub(super) fn on_log_request(
         &mut self,
@@ -38,9 +37,7 @@ impl<M: Value> Raft<M> {
             self.forward_waiting(ctx);
         }
     }
-    // ANCHOR_END: log_request
 
-    // ANCHOR: append_entries
     /// Part 7: takes over `suffix`, which follows the first `prefix_len` entries in the leader's
     /// log.
     fn append_entries(
@@ -78,5 +75,4 @@ impl<M: Value> Raft<M> {
         ctx.store(RaftWrite::Truncate(place as u64));
         self.log.truncate(place);
     }
-    // ANCHOR_END: append_entries
 }

@@ -44,7 +44,6 @@ use crate::layer::*;
 use crate::service::{Broadcast, Deliver, FairLossLink, FifoTotalOrderBroadcast};
 use std::collections::{BTreeSet, VecDeque};
 
-// ANCHOR: state
 /// A node of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft<M> {
@@ -75,9 +74,7 @@ pub struct Raft<M> {
     options: Options<M>,
     beyond: OptionState,
 }
-// ANCHOR_END: state
 
-// ANCHOR: init
 impl<M: Value> Raft<M> {
     /// Part 1: initialisation, for a system of `n` nodes.
     pub fn new(n: u32) -> Self {
@@ -96,9 +93,7 @@ impl<M: Value> Raft<M> {
             beyond: OptionState::default(),
         }
     }
-    // ANCHOR_END: init
 
-    // ANCHOR: election
     /// Part 1: the node suspects the leader, or its last election has taken too long.
     fn start_election(&mut self, ctx: &mut Context<Self>) {
         self.vote(self.current_term + 1, Some(ctx.me), ctx);
@@ -115,9 +110,7 @@ impl<M: Value> Raft<M> {
         }
         ctx.set_timer(Timer::Election, ELECTION);
     }
-    // ANCHOR_END: election
 
-    // ANCHOR: helpers
     /// Stores the term and the vote in it.
     fn vote(&mut self, term: Term, candidate: Option<NodeId>, ctx: &mut Context<Self>) {
         (self.current_term, self.voted_for) = (term, candidate);
@@ -159,23 +152,19 @@ impl<M: Value> Raft<M> {
     fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<M> {
         self.nodes().filter(move |&node| node != me)
     }
-    // ANCHOR_END: helpers
 }
 
 impl<M: Value> Layer for Raft<M> {
-    // ANCHOR: layer
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = FairLossLink<Packet<M>>;
     type Timer = Timer;
     type Stable = RaftState<M>;
-    // ANCHOR_END: layer
     const MODEL: Model = Model {
         links: Links::FairLoss,
         nodes: Nodes::CrashRecovery,
         timing: Timing::PartiallySynchronous,
     };
 
-    // ANCHOR: handlers
     /// Part 1: a node starts as a follower, and waits for a leader.
     fn on_start(&mut self, ctx: &mut Context<Self>) {
         ctx.set_timer(Timer::Election, ELECTION);
@@ -207,9 +196,7 @@ impl<M: Value> Layer for Raft<M> {
             Timer::Heartbeat => self.on_heartbeat(ctx),
         }
     }
-    // ANCHOR_END: handlers
 
-    // ANCHOR: recovery
     /// Part 1: after a crash, it starts with the variables that are on stable storage.
     fn on_recovery(fresh: Self, kept: RaftState<M>, ctx: &mut Context<Self>) -> Self {
         let RaftState { current_term, voted_for, log, commit_length, waiting } = kept;
@@ -217,7 +204,6 @@ impl<M: Value> Layer for Raft<M> {
         node.on_start(ctx);
         node
     }
-    // ANCHOR_END: recovery
 
     fn facts(&self) -> Vec<Fact> {
         let log = self.log.iter().map(|entry| format!("{:?}/{}", entry.msg, entry.term));

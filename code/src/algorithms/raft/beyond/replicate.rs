@@ -4,7 +4,6 @@ use super::{Entry, Forward, HEARTBEAT, LogRequest, Packet, Raft, RaftWrite, Role
 use crate::layer::*;
 
 impl<M: Value> Raft<M> {
-    // ANCHOR: broadcast
     /// Part 4: the application broadcasts a message. It waits here until it is delivered.
     pub(super) fn broadcast(&mut self, msg: M, ctx: &mut Context<Self>) {
         let number = match self.waiting.back() {
@@ -32,9 +31,7 @@ impl<M: Value> Raft<M> {
             self.forward(forward, ctx);
         }
     }
-    // ANCHOR_END: broadcast
 
-    // ANCHOR: forward
     /// Part 4: the leader appends a message of the node `from`, if it is the next one of that node.
     pub(super) fn on_forward(
         &mut self,
@@ -65,9 +62,7 @@ impl<M: Value> Raft<M> {
         ctx.store(RaftWrite::Append(entry.clone()));
         self.log.push(entry);
     }
-    // ANCHOR_END: forward
 
-    // ANCHOR: heartbeat
     /// Part 4: a heartbeat is due. Lost entries are sent again with it.
     pub(super) fn on_heartbeat(&mut self, ctx: &mut Context<Self>) {
         self.count_as_lost();
@@ -79,9 +74,7 @@ impl<M: Value> Raft<M> {
         self.forward_waiting(ctx);
         ctx.set_timer(Timer::Heartbeat, HEARTBEAT);
     }
-    // ANCHOR_END: heartbeat
 
-    // ANCHOR: replicate_log
     /// Part 5: sends the follower entries that it is not assumed to have.
     pub(super) fn replicate_log(&mut self, follower: NodeId, ctx: &mut Context<Self>) {
         let prefix_len = self.start_of_request(follower);
@@ -96,5 +89,4 @@ impl<M: Value> Raft<M> {
         self.note_sent(follower, end);
         ctx.send(follower, Packet::LogRequest(request));
     }
-    // ANCHOR_END: replicate_log
 }

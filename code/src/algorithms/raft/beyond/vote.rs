@@ -4,7 +4,6 @@ use super::{ELECTION, Packet, Raft, Role, Timer, VoteRequest, VoteResponse};
 use crate::layer::*;
 
 impl<M: Value> Raft<M> {
-    // ANCHOR: vote_request
     /// Part 2: a candidate asks for this node's vote.
     pub(super) fn on_vote_request(
         &mut self,
@@ -31,9 +30,7 @@ impl<M: Value> Raft<M> {
         let term = self.current_term;
         ctx.send(c_id, Packet::VoteResponse(VoteResponse { term, granted }));
     }
-    // ANCHOR_END: vote_request
 
-    // ANCHOR: vote_response
     /// Part 3: a node has voted for this one, or refused.
     pub(super) fn on_vote_response(
         &mut self,
@@ -69,5 +66,4 @@ impl<M: Value> Raft<M> {
         self.forward_waiting(ctx);
         self.append_no_op(ctx);
     }
-    // ANCHOR_END: vote_response
 }

@@ -21,7 +21,6 @@ pub struct Entry<M> {
 }
 // ANCHOR_END: entry
 
-// ANCHOR: packet
 /// The packets between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Packet<M> {
@@ -49,7 +48,6 @@ impl<M> Packet<M> {
         }
     }
 }
-// ANCHOR_END: packet
 
 // ANCHOR: messages
 /// A candidate's request for a vote.

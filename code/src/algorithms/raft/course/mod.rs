@@ -122,7 +122,6 @@ struct Progress {
 // ANCHOR_END: state
 
 impl<M: Value> Raft<M> {
-    // ANCHOR: init
     /// Part 1: initialisation, for a system of `n` nodes.
     pub fn new(n: u32) -> Self {
         Raft {
@@ -137,7 +136,6 @@ impl<M: Value> Raft<M> {
             progress: PerNode::new(n, Progress { sent_length: 0, acked_length: 0 }),
         }
     }
-    // ANCHOR_END: init
 
     // ANCHOR: helpers
     /// The length of the log.
@@ -166,12 +164,10 @@ impl<M: Value> Raft<M> {
 }
 
 impl<M: Value> Layer for Raft<M> {
-    // ANCHOR: layer
     type Implements = FifoTotalOrderBroadcast<M>;
     type Uses = FairLossLink<Packet<M>>;
     type Timer = Timer;
     type Stable = RaftState<M>;
-    // ANCHOR_END: layer
     const MODEL: Model = Model {
         links: Links::FairLoss,
         nodes: Nodes::CrashRecovery,

@@ -20,7 +20,6 @@ pub struct RaftState<M> {
     pub waiting: VecDeque<Forward<M>>,
 }
 
-// ANCHOR: steps
 /// A write to stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum RaftWrite<M> {
@@ -40,7 +39,6 @@ pub enum RaftWrite<M> {
         own: u64,
     },
 }
-// ANCHOR_END: steps
 
 impl<M> Default for RaftState<M> {
     fn default() -> Self {

@@ -61,14 +61,12 @@ impl<V: Value> OnRegister for RegisterOp<V> {
         let (RegisterOp::Get(key) | RegisterOp::Set(key, _)) = self;
         *key
     }
-    // ANCHOR: act
     fn act(&self, content: &Option<V>) -> (RegisterResult<V>, Option<V>) {
         match self {
             RegisterOp::Get(_) => (RegisterResult::Got(content.clone()), content.clone()),
             RegisterOp::Set(_, value) => (RegisterResult::Done, Some(value.clone())),
         }
     }
-    // ANCHOR_END: act
     fn effect(&self, _: Option<&RegisterResult<V>>) -> Effect {
         match self {
             RegisterOp::Get(_) => Effect::None,
