@@ -69,8 +69,43 @@ const MUTANTS: &[Mutant] = mutants! {
             ctx.store(RegisterWrite::Has(key, pair));
         }";
         "quorum-clock-in-memory" breaks "quorums::read_after_write": "the clock of the client never advances, so all its sets have the same timestamp, and only the first one counts",
-            - "self.clock += 1;"
-            + "self.clock = 1;";
+            - "self.clock += 1;
+                ctx.store(RegisterWrite::Clock(self.clock));
+                let stamp = Timestamp(self.clock, ctx.me.0);
+                Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
+            }
+        };
+        self.phases.insert(op, phase);
+        self.ask(op, ctx);
+    }
+    // ANCHOR_END: request
+
+    /// A packet arrives, at a replica or at a client.
+    fn on_receive(
+        &mut self,
+        Deliver { from, msg: packet }: Deliver<Packet<V>>,
+        ctx: &mut Context<Self>,
+    ) {
+"
+            + "self.clock = 1;
+                ctx.store(RegisterWrite::Clock(self.clock));
+                let stamp = Timestamp(self.clock, ctx.me.0);
+                Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
+            }
+        };
+        self.phases.insert(op, phase);
+        self.ask(op, ctx);
+    }
+    // ANCHOR_END: request
+
+    /// A packet arrives, at a replica or at a client.
+    fn on_receive(
+        &mut self,
+        Deliver { from, msg: packet }: Deliver<Packet<V>>,
+        ctx: &mut Context<Self>,
+    ) {
+        self.clock = 0;
+";
         "quorum-clock-not-read" breaks "quorums::read_after_write": "a get does not advance the clock of the client, so its next set can get a smaller timestamp than the value that it has read",
             - "            self.clock = newest.stamp.0;
             ctx.store(RegisterWrite::Clock(self.clock));"
