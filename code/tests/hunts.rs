@@ -79,7 +79,7 @@ impl Trial {
     }
 }
 
-/// What was seen in the runs of a scenario.
+/// Counts of the events in the runs of a scenario.
 #[derive(Default)]
 struct Seen {
     runs: u64,

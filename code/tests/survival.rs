@@ -93,7 +93,7 @@ fn transactions_on_raft_keep_their_guarantees_in_random_runs_with_faults() {
     }
 }
 
-/// What most topics have in common.
+/// The settings of most topics.
 const ALL: Trial =
     Trial { scenarios: Vec::new, seeds: (5, 30), changes: (50, 1_000), marks: &[], told: &[""] };
 

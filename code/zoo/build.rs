@@ -168,7 +168,7 @@ fn write(file: &Path, text: &str) -> Result<(), String> {
     fs::write(file, text).map_err(|e| format!("cannot write {}: {e}", file.display()))
 }
 
-/// Where the text is that the mutant changes: it must stand in the module exactly once.
+/// Returns the place of the text that the mutant changes, which must occur in the module exactly once.
 fn place_of(mutant: &Mutant, text: &str) -> Result<Range<usize>, String> {
     match *text.match_indices(mutant.old).collect::<Vec<_>>() {
         [(start, old)] => Ok(start..start + old.len()),

@@ -40,7 +40,7 @@ const LABS = [
 
 const click = (/** @type {Locator} */ box, /** @type {string} */ name) =>
     box.getByRole("button", { name, exact: true }).first().click();
-/** What is drawn of a run: its lines. Which of them are marked does not matter. What is out of sight is drawn a frame later. */
+/** Returns the lines of a drawn run, without their marks. Lines out of sight are drawn a frame later. */
 const picture = (/** @type {Locator} */ box) => box.evaluate(async (root) => {
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))));
     const lines = [...root.querySelectorAll("figure .run-box > svg path:not([class^=lab])")];
@@ -50,7 +50,7 @@ const picture = (/** @type {Locator} */ box) => box.evaluate(async (root) => {
 /** Unfolds what is behind "More". @param {Locator} box */
 const more = (box) => box.locator(".lab-more").evaluate((fold) => void (/** @type {HTMLDetailsElement} */ (fold).open = true));
 
-/** What a reader can do in every lab: the name of each ability, and how it is tried. @type {Record<string, (box: Locator) => Promise<void>>} */
+/** The abilities of every lab, each with its test. @type {Record<string, (box: Locator) => Promise<void>>} */
 const ABILITIES = {
     "play: another seed is another run; a step back shows a node's state": async (box) => {
         await more(box);

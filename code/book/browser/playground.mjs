@@ -56,7 +56,7 @@ export async function startPlayground(folder, lock) {
 
     const reference = (await evaluate(folder, REFERENCE)).seconds;
 
-    /** What each program took, in order. @type {Used[]} */
+    /** The time and memory of each program, in order. @type {Used[]} */
     const used = [];
     /** One program at a time. @type {Promise<unknown>} */
     let turn = Promise.resolve();

@@ -14,7 +14,7 @@ const MINUTE = 60_000;
 const DAY = 86_400_000;
 const START = Date.parse("2026-10-05T09:00:00");
 
-/** What a question shows: its text, the rows of its table, its run in words, and what can be chosen. @typedef {{ question: string, rows: string[][], run: string[], offered: string[] }} Shown */
+/** A question as shown: its text, the rows of its table, its run in words, and the choices. @typedef {{ question: string, rows: string[][], run: string[], offered: string[] }} Shown */
 
 /**
  * The questions that are made anew, each with its page, and with what a reader would answer who knows the algorithm. Where this
@@ -70,7 +70,7 @@ async function visit(page, path) {
     await page.goto(new URL(`${await page.evaluate("path_to_root")}${path}.html`, page.url()).href);
 }
 
-/** What the browser remembers. @param {Page} page */
+/** Returns the stored progress. @param {Page} page */
 const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("notebook-progress") ?? "null"));
 
 /** Reads a page from its first to its last heading. @param {Page} page */

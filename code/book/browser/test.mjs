@@ -43,7 +43,7 @@ async function serve() {
 
 const server = await serve();
 
-/** What the test that runs has opened: several run at once. @type {AsyncLocalStorage<import("playwright-core").BrowserContext[]>} */
+/** The contexts that the current test has opened: several tests run at once. @type {AsyncLocalStorage<import("playwright-core").BrowserContext[]>} */
 const opened = new AsyncLocalStorage();
 
 /**
@@ -130,7 +130,7 @@ async function test(name, body) {
     await Promise.all(contexts.map(leave));
 }
 
-/** Closes all pages of a test; what they were still loading is no concern of anybody. @param {import("playwright-core").BrowserContext} context */
+/** Closes all pages of a test, and ignores their unfinished requests. @param {import("playwright-core").BrowserContext} context */
 async function leave(context) {
     await Promise.all(context.pages().map((page) => page.unrouteAll({ behavior: "ignoreErrors" })));
     await context.close();
@@ -148,7 +148,7 @@ async function each(all, body) {
     await Promise.all([lane(), lane(), lane()]);
 }
 
-/** Whatever is serious about the accessibility of a part of the page. @param {Page} page @param {string} [part] */
+/** Returns the serious problems of accessibility in a part of the page. @param {Page} page @param {string} [part] */
 async function barriers(page, part) {
     await page.evaluate(axe.source);
     const { violations } = await page.evaluate((part) => /** @type {any} */ (window).axe.run(part ?? document), part);

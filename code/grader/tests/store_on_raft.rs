@@ -1,4 +1,4 @@
-//! What the grader tells a builder who writes a store on top of Raft.
+//! The grader's explanations for a builder who writes a store on top of Raft.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -62,7 +62,7 @@ impl std::fmt::Display for Endless {
     }
 }
 
-/// What a node needs to start.
+/// The settings with which a node starts.
 pub struct Start<N> {
     /// Name of the node.
     pub me: NodeId,

@@ -9,7 +9,7 @@ use simulator::event::PacketId;
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeMap;
 
-/// Told: every event gets a timestamp, unless its node crashes at that moment.
+/// Every event gets a timestamp, unless its node crashes at that moment.
 pub fn told<V, T: Value, M: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = ClockRequest<M>, Indication = Stamped<T, M>>,

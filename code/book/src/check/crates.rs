@@ -161,7 +161,7 @@ fn programs(artifacts: &[Value]) -> Vec<Program> {
     artifacts.iter().filter_map(program).collect()
 }
 
-/// What `run` gives for each of `programs`, on all cores.
+/// Calls `run` for each of `programs`, on all cores, and returns the results.
 pub(crate) fn side_by_side<P: Send, R: Send>(
     programs: Vec<P>,
     run: impl Fn(P) -> R + Sync,

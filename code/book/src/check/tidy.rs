@@ -13,7 +13,7 @@ use crate::project::Project;
 const LINES_A_FILE: usize = 350;
 const LINES_A_FUNCTION: usize = 40;
 
-/// Where below `code/src/algorithms` a layer is no algorithm, but stands in for one.
+/// Files below `code/src/algorithms` whose layers are helpers, not algorithms.
 const PLUMBING: [&str; 1] = ["clock/logical.rs"];
 
 /// Headings in the documentation of an algorithm, in this order.

@@ -1,4 +1,4 @@
-//! # Direct broadcast where nobody crashes
+//! # Direct broadcast where no node crashes
 //!
 //! **Implements** [`ReliableBroadcast`]. **Uses** [`BestEffortBroadcast`].
 //!
@@ -7,12 +7,12 @@
 //! **Guarantees**: validity (`reliable_broadcast::validity`), agreement
 //! (`reliable_broadcast::agreement`), no creation (`reliable_broadcast::no_creation`), no
 //! duplication (`reliable_broadcast::no_duplication`), just because the [direct
-//! broadcast](crate::broadcast::Direct) below gives them as long as nobody crashes.
+//! broadcast](crate::broadcast::Direct) below gives them as long as no node crashes.
 //!
 //! **How it works**: passes everything on. It is for pictures and small models, in
 //! which one wants to see the order above and no copies that nodes pass on.
 //!
-//! **Source**: the drawings of notes, section 4.2, in which nobody crashes.
+//! **Source**: the drawings of notes, section 4.2, in which no node crashes.
 //!
 //! **Departures**: none.
 

@@ -13,7 +13,7 @@
 //!
 //! **How it works**: a small skew is slewed: both clocks run a little faster or slower until it is
 //! gone. A larger one is stepped: the time of day is set at once; the monotonic clock is not. Beyond
-//! that nothing is done, since the mistake may be the server's: somebody must look.
+//! that, the clock is left to an operator, because the mistake may be the server's.
 //!
 //! **Source**: notes, section 3.2 (A06); Mills et al., RFC 5905.
 //!

@@ -9,8 +9,8 @@
 //! (`clock_sync::half_the_delay`).
 //!
 //! **How it works**: the client sends its time t1. The server notes when the request comes, t2, and
-//! when the answer leaves, t3. The client notes when the answer comes, t4. What is left of t4 - t1
-//! without t3 - t2 was the network's. The client supposes that half of it was the way back.
+//! when the answer leaves, t3. The client notes when the answer comes, t4. The network took
+//! (t4 - t1) - (t3 - t2). The client supposes that half of it was the way back.
 //!
 //! **Source**: notes, section 3.2 (A05); Mills et al., RFC 5905.
 //!

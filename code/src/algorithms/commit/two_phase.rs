@@ -283,7 +283,7 @@ impl Layer for TwoPhaseCommit {
             ctx.indicate(CommitEvent::WasOver(tx, outcome));
         }
         // ANCHOR: unfinished
-        // Each decision is stored before it is sent. What this loop has sent before is about other
+        // Each decision is stored before it is sent. Earlier packets of this loop are about other
         // transactions.
         for (tx, (_, outcome)) in node.kept.log.clone() {
             match outcome {

@@ -32,9 +32,9 @@ pub type Id = (NodeId, u64);
 /// The side of another character on which a character hangs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Side {
-    /// It stands before the other.
+    /// The character comes before its parent.
     Left,
-    /// It stands after the other.
+    /// The character comes after its parent.
     Right,
 }
 

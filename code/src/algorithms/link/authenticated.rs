@@ -11,9 +11,9 @@
 //!
 //! **How it works**: all nodes share a secret key. Each message gets a number, and a
 //! seal that depends on the key, the sender, the receiver, the number and the message.
-//! The receiver computes the seal again, and drops what does not fit; so nobody can
+//! The receiver computes the seal again, and drops the packet if it differs, so no adversary can
 //! change a message, or send one in another's name. It also drops every number that
-//! it has seen, so nobody can send a message again.
+//! it has seen, so no adversary can send a message again.
 //!
 //! **Source**: notes, section 2.3 (arbitrary link to fair-loss link, as TLS does). The
 //! seal is HMAC with SHA-256 (RFC 2104); the window of numbers is that of IPsec (RFC

@@ -3,7 +3,7 @@
 //! **Implements** [`ReliableLink`]. **Uses** [`FairLossLink`].
 //!
 //! **Model**: reliable links, asynchronous; whatever nodes do, since it has no state
-//! that could be lost and believes nobody.
+//! that could be lost and relies on no other node.
 //!
 //! **Guarantees**: no creation (`reliable_link::no_creation`), no duplication
 //! (`reliable_link::no_duplication`), delivery (`reliable_link::delivery`), just because the

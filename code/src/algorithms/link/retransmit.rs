@@ -3,8 +3,8 @@
 //! **Implements** [`ReliableLink`]. **Uses** [`FairLossLink`].
 //!
 //! **Model**: fair-loss links, asynchronous, crash-recovery. A crash costs the node
-//! the messages that it had not got acknowledged; whoever needs them after a crash
-//! keeps them on disk, in a layer above.
+//! its unacknowledged messages. A layer above that needs them after a crash must
+//! put them on stable storage.
 //!
 //! **Guarantees**: no creation (`reliable_link::no_creation`); no duplication
 //! (`reliable_link::no_duplication`), as long as the receiver does not crash; delivery

@@ -48,7 +48,7 @@ impl<O: Object> Layer for ReplicatedObject<O> {
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
     // ANCHOR: handlers
-    /// A client asks for an operation: it will be carried out where it stands in the order.
+    /// A client asks for an operation, which is carried out at its place in the total order.
     fn on_request(&mut self, Invoke { op, call }: Invoke<O::Change>, ctx: &mut Context<Self>) {
         ctx.broadcast(Some((op, call)));
     }

@@ -6,7 +6,7 @@
 //!
 //! **Guarantees**: a follower commits what the leader did
 //! (`replicated_database::follows_leader`), in the same order; a client hears of no transaction
-//! (`replicated_database::done_is_committed`) that the leader has not committed; and if nobody
+//! (`replicated_database::done_is_committed`) that the leader has not committed; and if no node
 //! crashes, all commit (`replicated_database::all_commit_without_crash`) everywhere.
 //!
 //! **How it works**: transactions execute at the leader, concurrently. When one is

@@ -15,7 +15,7 @@
 //! **Source**: notes, section 5.1 (A16).
 //!
 //! **Departures**: the notes have this in words only. Numbers of requests are never
-//! forgotten; [`Dedup`](crate::rpc::Dedup) needs one for each client. Whoever watches is
+//! forgotten; [`Dedup`](crate::rpc::Dedup) needs one for each client. A watching client is
 //! told of every change, by one packet that may be lost.
 
 use crate::layer::*;

@@ -12,7 +12,7 @@
 //! also one order (`replicated_state::one_order`), so that all replicas go through the same
 //! states.
 //!
-//! **How it works**: whoever wants an update broadcasts it. Every replica, the one that
+//! **How it works**: a node that wants an update broadcasts it. Every replica, the one that
 //! asked included, does it on delivery, and not before. All start in the same state and
 //! do the same updates in the same order. So, if updates are deterministic, they go
 //! through the same states.
@@ -20,7 +20,7 @@
 //! **Source**: notes, section 5.3 (A21), slide "State machine replication".
 //!
 //! **Departures**: the notes ask for FIFO-total order broadcast. For equal states total
-//! order is enough; the layer stands on either. A machine whose updates commute names a
+//! order is enough; the layer works with either. A machine whose updates commute names a
 //! weaker broadcast, as the last table of the section says.
 
 use crate::layer::*;

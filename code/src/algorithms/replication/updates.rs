@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What happens to an account.
+/// An update of an account.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Banking {
     /// This amount is paid in.
@@ -11,7 +11,7 @@ pub enum Banking {
     Interest(u64),
 }
 
-/// What happens to a board with notes.
+/// An update of a board with notes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Pinning {
     /// This note is put up.

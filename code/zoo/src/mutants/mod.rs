@@ -1,4 +1,4 @@
-// The tables of mutants: one line of one algorithm changed, as somebody has really got it wrong. `build.rs` reads them too.
+// The tables of mutants: algorithms with one realistic mistake each. `build.rs` reads them too.
 
 /// A list of mutants, grouped by the file that they change and the scenario that they are mutants of: each with its name, the
 /// property that it breaks, what is wrong, the text that it takes away and the text that it puts there.
@@ -42,7 +42,7 @@ mod unseen;
 pub struct Mutant {
     /// Its name, for `--zoo`.
     pub name: &'static str,
-    /// What is wrong, in a sentence.
+    /// The mistake, in a sentence.
     pub bug: &'static str,
     /// The file that is changed, below `code/src/algorithms`.
     pub module: &'static str,
@@ -52,7 +52,7 @@ pub struct Mutant {
     pub new: &'static str,
     /// The scenario that the mutant is a mutant of.
     pub scenario: &'static str,
-    /// The property of `spec` that it must break.
+    /// The property that it must break.
     pub breaks: &'static str,
 }
 
@@ -71,7 +71,7 @@ pub struct Place {
 /// The mutants of one topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// What it is called.
+    /// Its name.
     pub name: &'static str,
     /// Where its mutants can stand.
     pub places: &'static [Place],

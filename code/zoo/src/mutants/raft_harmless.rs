@@ -3,7 +3,7 @@
 use super::raft::PLACES;
 use super::{Mutant, Topic, raft_beyond};
 
-/// The topic. What its mutants "break" is nothing.
+/// The topic. Its mutants break nothing.
 pub(super) const TOPIC: Topic = Topic { name: "raft-harmless", places: PLACES, mutants: MUTANTS };
 /// Those of Raft beyond the course.
 pub(super) const BEYOND: Topic =

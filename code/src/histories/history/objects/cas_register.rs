@@ -36,7 +36,7 @@ pub enum CasReturn<V> {
 #[derive(Clone, Debug)]
 pub struct CasRegister<V> {
     initial: Vec<V>,
-    /// What a read and a write are called.
+    /// The names of a read and a write.
     names: [&'static str; 2],
 }
 
