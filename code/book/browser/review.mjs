@@ -242,6 +242,12 @@ export async function testReview({ open, test, each, barriers }) {
         assert.equal(await page.locator(".progress-mark").count(), 0);
         await page.getByLabel("I have solved exercise 4.").check();
         await page.evaluate(() => localStorage.setItem("lab-fifo-link", '["fifo-in-order"]'));
+        // The reader has also dragged an arrow. Browsers list keys in any order, and the worst one puts this key first.
+        await page.addInitScript(() => {
+            localStorage.setItem("lab-dragged", "yes");
+            const keys = Object.keys;
+            Object.keys = (/** @type {object} */ of) => (of === localStorage ? keys(of).sort() : keys(of));
+        });
         await page.locator("#the-algorithm").scrollIntoViewIfNeeded();
         await page.evaluate(() => document.getElementById("the-algorithm")?.scrollIntoView());
         await visit(page, "introduction");

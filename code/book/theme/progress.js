@@ -58,7 +58,8 @@ const notebookProgress = (() => {
         const met = {};
         try {
             for (const key of Object.keys(localStorage)) {
-                if (!key.startsWith("lab-")) continue;
+                // `lab-dragged` is a note of the pictures, and no list of challenges.
+                if (!key.startsWith("lab-") || key === "lab-dragged") continue;
                 const names = JSON.parse(localStorage.getItem(key) ?? "");
                 if (Array.isArray(names) && names.length > 0) met[key.slice("lab-".length)] = names.map(String);
             }
