@@ -40,11 +40,11 @@ fn bundle_of(snippet: &str) -> String {
 fn a_bundle_has_what_the_snippet_reaches_and_nothing_else() {
     let expected = "#[allow(warnings)]\nmod distsys {\n\
         pub mod algorithms{\npub mod link{pub struct Fifo(pub Node);\
-        use crate::__::contract::node::Node;}}\n\
+        use z::__::contract::node::Node;}}\n\
         pub mod contract{\npub mod node{#[derive(Clone)]pub struct Node(pub u32);\
         impl Node{pub fn next(&self)->Self{Self(self.0+STEP)}}\
         impl From<u32>for Node{fn from(n:u32)->Self{Node(n)}}const STEP:u32=1;}}\
-        pub use crate::__::algorithms::*;\n}\n#[allow(unused)]\nuse distsys as __;\n";
+        pub use z::__::algorithms::*;\n}\n#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n";
     assert_eq!(bundle_of("use distsys::link::Fifo;\nfn f(x: Fifo) { x.0.next(); }"), expected);
     assert_eq!(bundle_of("fn main() {}"), "");
 }

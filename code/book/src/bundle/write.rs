@@ -78,9 +78,9 @@ impl<'t, 'a> Texts<'t, 'a> {
         let fill = if is_filled { FILL } else { "" };
         let left_out = if writer.arms.is_empty() { "" } else { LEFT_OUT };
         // The long name occurs about a hundred times, and a snippet's size is limited.
-        let text = text.replace("crate::distsys::", "crate::__::");
+        let text = text.replace("crate::distsys::", "z::__::");
         format!(
-            "#[allow(warnings)]\nmod distsys {{{rules}{fill}{left_out}{text}\n}}\n#[allow(unused)]\nuse distsys as __;\n"
+            "#[allow(warnings)]\nmod distsys {{{rules}{fill}{left_out}{text}\n}}\n#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n"
         )
     }
 
