@@ -6,7 +6,7 @@
 
 use distsys::clock::{Estimate, Estimated};
 use distsys::node::{MILLIS, Time};
-use distsys::runs::clocks::{BEHIND, ntp_exchange};
+use distsys::lectures::clocks::{BEHIND, ntp_exchange};
 use distsys::sim::What;
 use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;

@@ -4,8 +4,8 @@
 use distsys::draw::svg;
 use distsys::node::NodeId;
 use distsys::node::names::{A, B, C};
-use distsys::runs::raft::shown::roles;
-use distsys::runs::raft::{Run, puzzle};
+use distsys::lectures::raft::shown::roles;
+use distsys::lectures::raft::{Run, puzzle};
 use distsys::sim::What;
 use distsys::scenarios::raft::style;
 use lexopt::Arg;

@@ -1,7 +1,7 @@
 //! Shows a run of the lectures: `cargo book run R4.3`.
 
 use distsys::draw::{shiviz, terminal, transcript};
-use distsys::runs::{CourseRun, Played};
+use distsys::lectures::{CourseRun, Played};
 use lexopt::{Arg, Parser, ValueExt};
 use std::io::IsTerminal;
 use std::path::PathBuf;

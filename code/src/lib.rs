@@ -16,12 +16,20 @@ pub use histories::{consistency, history};
 pub use histories::txn;
 
 #[cfg(feature = "lectures")]
-pub use lectures::{self, self as runs};
+pub use lectures;
 #[cfg(feature = "check")]
 pub use model_checker as check;
 pub use {
     figures as draw, properties as spec, properties, scenarios, search, simulator as sim, simulator,
 };
+
+/// Old name of [`lectures`]. Its runs of Raft have nodes of [`crate::raft::Raft`].
+#[cfg(feature = "lectures")]
+pub mod runs {
+    #[cfg(feature = "with_options")]
+    pub use lectures::with_options::raft;
+    pub use lectures::*;
+}
 
 /// Old name of [`scenarios`] and [`search`] together.
 pub mod subject {

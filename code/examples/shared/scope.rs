@@ -3,7 +3,7 @@
 #![allow(dead_code, reason = "no exercise needs all of it")]
 
 use distsys::node::NodeId;
-use distsys::runs::practice::letter;
+use distsys::lectures::practice::letter;
 use distsys::spec::causality::{Event, Relation, happens_before};
 use distsys::spec::executions::{drawings, in_time, up_to_renaming};
 use lexopt::{Arg, Parser, ValueExt};

@@ -5,7 +5,7 @@
 use distsys::clock::logical::Timestamps;
 use distsys::draw::svg;
 use distsys::layer::{Layer, Value};
-use distsys::runs::practice::{event_names, practice, practice_drawn, practice_style};
+use distsys::lectures::practice::{event_names, practice, practice_drawn, practice_style};
 use distsys::sim::Node;
 use distsys::spec::causality::{Relation, Stamps, happens_before};
 use lexopt::Arg;

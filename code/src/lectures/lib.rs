@@ -23,7 +23,10 @@ mod rpc;
 pub mod shared_data;
 pub mod transactions;
 mod unfailing;
+#[cfg(feature = "with_options")]
+pub mod with_options;
 
+use algorithms::raft::course::Raft;
 use contract::layer::Request;
 use contract::node::{MILLIS, NodeId};
 use figures::figure::{alone, framed};

@@ -3,10 +3,10 @@
 use distsys::broadcast::{Direct, Fifo, LamportOrder, NobodyCrashes};
 use distsys::draw::{Layers, Style};
 use distsys::layer::{Layer, MILLIS, NodeId};
+use distsys::lectures::arrivals;
+use distsys::lectures::broadcasts::{self as drawn, Word};
 use distsys::link;
 use distsys::node::names::{A, B, C};
-use distsys::runs::arrivals;
-use distsys::runs::broadcasts::{self as drawn, Word};
 use distsys::service::{Broadcast, Deliver};
 use distsys::sim::trace::Terms;
 use distsys::sim::{Network, Record, Trace, What, World};

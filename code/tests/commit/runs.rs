@@ -1,9 +1,9 @@
 //! The run R7.1: its times and its outcome.
 
 use distsys::commit::TwoPhaseCommit;
+use distsys::lectures::commit::two_phase;
 use distsys::node::MILLIS;
 use distsys::node::names::{A, B, C, D};
-use distsys::runs::commit::two_phase;
 use distsys::service::{CommitEvent, CommitRequest, Outcome, Transaction, Write};
 use distsys::sim::{Fault, What, World};
 use distsys::spec::atomic_commit;

@@ -1,7 +1,7 @@
 //! An election that an adversary never lets end, with nodes that only run Raft's elections.
 
 use distsys::layer::*;
-use distsys::runs::flp::{is_fair, keep_electing};
+use distsys::lectures::flp::{is_fair, keep_electing};
 use distsys::service::{Deliver, FairLossLink, ReliableBroadcast, SendTo};
 use distsys::sim::{Network, World};
 use std::collections::BTreeSet;

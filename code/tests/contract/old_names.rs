@@ -36,6 +36,15 @@ fn old_names_go_on_working() {
     assert_eq!(zoo::twins_of("fifo-link").len(), zoo::mutants_of("fifo-link").len());
 }
 
+#[test]
+fn the_runs_of_raft_have_the_nodes_that_they_had() {
+    let old: runs::by_hand::ByHand<raft::Raft<&str>> =
+        runs::raft::puzzle::past().expect("it can be played");
+    let new = distsys::lectures::raft::puzzle::past().expect("it can be played");
+    assert_eq!(old.trace().text(), new.trace().text());
+    let _: runs::raft::Run = old;
+}
+
 /// Variants cannot be imported through a type alias, so the old name of an enum must be a re-export.
 #[allow(unused_imports, reason = "the test is that they compile")]
 mod variants {

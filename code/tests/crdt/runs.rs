@@ -1,9 +1,9 @@
 //! The runs R8.1 to R8.4: the data that the nodes show, and the times.
 
 use distsys::layer::{MILLIS, Service};
+use distsys::lectures::shared_data as drawn;
 use distsys::node::NodeId;
 use distsys::node::names::{A, B};
-use distsys::runs::shared_data as drawn;
 use distsys::service::{Holds, SharedText};
 use distsys::sim::{TraceOf, What};
 use distsys::spec::{shared_map, shared_text};

@@ -3,8 +3,8 @@
 use distsys::generals::{Command, OralMessages, Plan, Report, rules};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, MILLIS, NodeId};
+use distsys::lectures::generals::{first_lies, second_lies};
 use distsys::link::Direct;
-use distsys::runs::generals::{first_lies, second_lies};
 use distsys::scenarios::generals::{ROUND, style};
 use distsys::sim::adversary::{Adversary, InFlight};
 use distsys::sim::random::{Draws, below};

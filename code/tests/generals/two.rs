@@ -6,7 +6,7 @@ use distsys::generals::two::STEP;
 use distsys::generals::{Decide, FIRST, General, Plan, SECOND};
 use distsys::layer::names::{A, B};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::runs::generals::{Saying, answer_lost, question_lost};
+use distsys::lectures::generals::{Saying, answer_lost, question_lost};
 use distsys::sim::{Fate, PacketId, Script, Trace, TraceOf, What, World};
 use distsys::spec::{generals, view::view};
 use tests::golden;

@@ -2,8 +2,8 @@
 
 use distsys::clock::{Lamport, Vector};
 use distsys::draw::Style;
+use distsys::lectures::practice::{drawn, practice_drawn, practice_style};
 use distsys::node::names::{A, B};
-use distsys::runs::practice::{drawn, practice_drawn, practice_style};
 use distsys::spec::causality::{Event, happens_before};
 use distsys::spec::executions::executions;
 use tests::golden;

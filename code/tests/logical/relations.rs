@@ -4,8 +4,8 @@ use distsys::clock::logical::Timestamps;
 use distsys::clock::{Lamport, Vector, VectorTime};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId, Service, Time, Value};
-use distsys::runs::causality::{NAMES, dated_moon, events, moon, names};
-use distsys::runs::cones::light;
+use distsys::lectures::causality::{NAMES, dated_moon, events, moon, names};
+use distsys::lectures::cones::light;
 use distsys::sim::{TraceOf, What};
 use distsys::spec::causality::{
     Relation, Stamps, characterises, consistent, happens_before, told, total_order,

@@ -3,10 +3,10 @@
 use distsys::clock::filter::{Sample, combine};
 use distsys::clock::sync::TimeEstimates;
 use distsys::clock::{Estimate, Estimated, Exchange};
+use distsys::lectures::CourseRun;
+use distsys::lectures::clocks::{BEHIND, WORK, exchange_style, ntp_exchange};
 use distsys::node::names::{A, B};
 use distsys::node::{MICROS, MILLIS, NodeId, SECONDS, Time};
-use distsys::runs::CourseRun;
-use distsys::runs::clocks::{BEHIND, WORK, exchange_style, ntp_exchange};
 use distsys::sim::{TraceOf, What};
 use tests::golden;
 

@@ -1,9 +1,9 @@
 //! The runs R5.7 to R5.9: their times and outcomes.
 
+use distsys::lectures::quorums::{any_one_will_do, read_repair, two_of_three};
 use distsys::node::MILLIS;
 use distsys::node::names::{A, B, C, D};
 use distsys::quorum::read_write::Packet;
-use distsys::runs::quorums::{any_one_will_do, read_repair, two_of_three};
 use distsys::service::{RegisterResult, Registers, Return};
 use distsys::sim::erased::Words;
 use distsys::sim::{TraceOf, What};

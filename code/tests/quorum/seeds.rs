@@ -59,10 +59,10 @@ fn a_late_set() -> [(NodeId, NodeId, u64, Option<u64>); 13] {
 fn quorums_are_not_linearizable() {
     // A get may return the value of a set that is in flight, and a later get of another client the
     // old value.
+    use distsys::lectures::arrivals;
     use distsys::node::MILLIS;
     use distsys::node::names::{A, B, C, D};
     use distsys::quorum::read_write::Timestamp;
-    use distsys::runs::arrivals;
     use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
     use distsys::sim::{What, World};
     let node = Quorum::new([A, B, C], SECONDS).holding('x', "v0", Timestamp::default());

@@ -1,10 +1,10 @@
 //! Raft's options beyond the course: each one alone and all together keep every guarantee, and have
 //! their intended effect.
 
+use distsys::lectures::raft::puzzle::logs;
+use distsys::lectures::raft::{self as runs, Word, elect, world_of};
 use distsys::node::names::{A, B, C};
 use distsys::raft::{Options, Raft};
-use distsys::runs::raft::puzzle::logs;
-use distsys::runs::raft::{self as runs, Word, elect, world_of};
 use distsys::scenarios::{Report, Scenario, raft};
 use distsys::sim::{Fault, What};
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! Exercise 18.
 
 use distsys::draw::Style;
+use distsys::lectures::raft::puzzle;
+use distsys::lectures::raft::shown::{only, roles};
 use distsys::node::names::{A, B, C};
-use distsys::runs::raft::puzzle;
-use distsys::runs::raft::shown::{only, roles};
 use distsys::scenarios::raft::style;
 use distsys::sim::What;
 use tests::golden;

@@ -3,11 +3,11 @@
 use distsys::draw::Style;
 use distsys::draw::story::Flight;
 use distsys::layer::MILLIS;
+use distsys::lectures::flp::{is_fair, keep_electing};
+use distsys::lectures::raft::elections::{in_words, partitioned_leader, two_rounds};
+use distsys::lectures::raft::shown::{later, roles};
+use distsys::lectures::raft::{puzzle, world};
 use distsys::node::names::{A, B, C};
-use distsys::runs::flp::{is_fair, keep_electing};
-use distsys::runs::raft::elections::{in_words, partitioned_leader, two_rounds};
-use distsys::runs::raft::shown::{later, roles};
-use distsys::runs::raft::{puzzle, world};
 use distsys::sim::What;
 use tests::golden;
 

@@ -2,9 +2,9 @@
 
 use distsys::draw::logs::{Log, figure};
 use distsys::layer::NodeId;
+use distsys::lectures::raft::puzzle::{logs, past, repair};
+use distsys::lectures::raft::{Run, elect, world};
 use distsys::node::names::{A, B, C, D, E};
-use distsys::runs::raft::puzzle::{logs, past, repair};
-use distsys::runs::raft::{Run, elect, world};
 use distsys::sim::Fault;
 use tests::golden;
 

@@ -1,8 +1,8 @@
 //! The runs of the lecture: their times and outcomes.
 
+use distsys::lectures::replicated::leader_database;
 use distsys::node::names::{A, B, C, D};
 use distsys::node::{MILLIS, NodeId};
-use distsys::runs::replicated::leader_database;
 use distsys::service::DatabaseEvent;
 use distsys::sim::What;
 use distsys::spec::replicated_database::follows_leader;

@@ -1,9 +1,9 @@
 //! Section 5.1: retries, tombstones, anti-entropy, and rules for concurrent writes.
 
+use distsys::lectures::remote_state;
 use distsys::node::names::{A, B, C, D};
 use distsys::replication::register::Register;
 use distsys::replication::{LastWriterWins, MultiValue};
-use distsys::runs::remote_state;
 use distsys::service::likes::{Likes, LikesEvent};
 use distsys::service::shared_data::{Holds, SharedMap};
 use distsys::sim::{TraceOf, What};

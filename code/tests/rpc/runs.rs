@@ -2,7 +2,7 @@
 
 use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C, D};
-use distsys::runs::CourseRun;
+use distsys::lectures::CourseRun;
 use distsys::sim::What;
 
 /// Returns the sender and receiver of each packet, and the times in ms at which it was sent and

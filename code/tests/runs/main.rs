@@ -5,7 +5,7 @@
 
 mod errata;
 
-use distsys::runs::runs;
+use distsys::lectures::runs;
 use std::collections::BTreeSet;
 use tests::golden;
 

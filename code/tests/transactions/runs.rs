@@ -2,8 +2,8 @@
 
 use distsys::history::History;
 use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::lectures::transactions as drawn;
 use distsys::node::Reading;
-use distsys::runs::transactions as drawn;
 use distsys::service::{Transactions, TxResult};
 use distsys::sim::clock::EPOCH;
 use distsys::sim::{TraceOf, What};

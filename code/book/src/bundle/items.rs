@@ -392,10 +392,10 @@ pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>>
     bracket.is("[").then_some(at..bracket.close + 1)
 }
 
-/// Features whose crates the Playground lacks. All other features are topics, and a snippet gets the part of them that
+/// Features that bundles lack, most because of their crates. All other features are topics, and a snippet gets the part of them that
 /// it reaches.
-const WITHOUT: [&str; 6] =
-    ["\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
+const WITHOUT: [&str; 7] =
+    ["\"with_options\"", "\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
 
 /// Returns whether the Playground leaves out the item with this attribute: it is for tests, for documentation, for one
 /// of these features, or for builds without one of the others.

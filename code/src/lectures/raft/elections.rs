@@ -1,9 +1,8 @@
 //! Leaders and their quorums, section 6.1.
 
 use super::shown::{later, roles};
-use super::{Run, Word, elect, world};
+use super::{Raft, Run, Word, elect, world};
 use crate::{CourseRun, Played, arrivals};
-use algorithms::raft::course::Raft;
 use contract::layer::{MILLIS, Time};
 use contract::node::names::{A, B, C};
 use figures::Style;

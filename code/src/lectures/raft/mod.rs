@@ -6,8 +6,8 @@ pub mod shown;
 
 pub(super) use elections::RUNS;
 
-use super::by_hand::ByHand;
-use algorithms::raft::course::Raft;
+use super::Raft;
+use crate::by_hand::ByHand;
 use contract::layer::Layer;
 use contract::node::NodeId;
 use contract::service::{Broadcast, FifoTotalOrderBroadcast};
@@ -16,7 +16,7 @@ use simulator::{Node, Script, World};
 /// Messages that are broadcast in these runs.
 pub type Word = &'static str;
 
-/// A run of Raft that is controlled step by step, with the course's implementation by default.
+/// A run of Raft that is controlled step by step.
 pub type Run<N = Raft<Word>> = ByHand<N>;
 
 /// Creates nodes of Raft on a calm network, with these pending requests.

@@ -1,0 +1,9 @@
+//! The runs of Raft once more, with nodes of [`Raft`], which has options.
+//!
+//! Programs for the first release find them as `distsys::runs::raft`, and name the type of these nodes.
+
+use algorithms::raft::Raft;
+
+#[path = "raft/mod.rs"]
+#[allow(clippy::duplicate_mod, unused, reason = "the same source, for another `super::Raft`")]
+pub mod raft;
