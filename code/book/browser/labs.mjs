@@ -633,12 +633,11 @@ export async function testLabs({ open, test, each, barriers }) {
         await click(box, "Let the rest happen");
         assert.match(await box.locator(".lab-status").innerText(), /guaranteed only once coordinator is up again/);
     };
-    await each(Object.entries(special), ([name, body]) => test(name, body));
-
-    await test("the first page: a run plays by itself, a reader loses packets, and a memory of requests helps", async () => {
+    // This test mostly waits for animations, so others run beside it.
+    const firstPage = test("the first page: a run plays by itself, a reader loses packets, and a memory of requests helps", async () => {
         const { page, troubles } = await open("introduction");
         const told = page.locator("#start output");
-        const end = () => told.filter({ hasText: /^[✓✗]/ }).waitFor({ timeout: 60_000 });
+        const end = () => told.filter({ hasText: /^[✓✗]/ }).waitFor({ timeout: 300_000 });
         await end();
         assert.match(await told.innerText(), /paid twice/);
         await page.getByRole("button", { name: "Play again" }).click();
@@ -662,6 +661,8 @@ export async function testLabs({ open, test, each, barriers }) {
         await page.waitForTimeout(500);
         assert.equal(await told.innerText(), "", "nothing plays by itself");
     });
+    await each(Object.entries(special), ([name, body]) => test(name, body));
+    await firstPage;
 
     await test("a page without a lab loads none, and one without code to edit no editor", async () => {
         const { page, troubles } = await open("glossary");

@@ -3,7 +3,7 @@
 //
 //     node own-nodes.mjs
 //
-// CHROMIUM names the browser.
+// CHROMIUM names the browser; HASTY the program, if the tests of the crates have compiled it.
 // @ts-check
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -24,11 +24,9 @@ const FAILURE = { step: 1, promise: "fifo_link::order", run: { version: 2, subje
 const browser = await launch("a builder's own nodes in the browser");
 const { default: axe } = await import("axe-core");
 
-/** Starts the program in an empty project with a failure, and waits for the address that it prints. @param {string} project */
-async function serve(project) {
-    await mkdir(join(project, "target/grade"), { recursive: true });
-    await writeFile(join(project, "target/grade/failure.json"), JSON.stringify(FAILURE));
-    // Cargo would say that the project is the package of `hasty`.
+/** Compiles the program, and returns its path. */
+async function compile() {
+    // `cargo run` would say that the project is the package of `hasty`.
     const build = spawn("cargo", ["build", "--quiet", "--message-format=json", "-p", "live", "--bin", "hasty"], {
         cwd: CODE,
         stdio: ["ignore", "pipe", "inherit"],
@@ -36,6 +34,14 @@ async function serve(project) {
     let program = "";
     for await (const line of createInterface({ input: build.stdout })) program = JSON.parse(line).executable ?? program;
     assert.ok(program, "the program `hasty` is compiled");
+    return program;
+}
+
+/** Starts the program in an empty project with a failure, and waits for the address that it prints. @param {string} project */
+async function serve(project) {
+    await mkdir(join(project, "target/grade"), { recursive: true });
+    await writeFile(join(project, "target/grade/failure.json"), JSON.stringify(FAILURE));
+    const program = process.env.HASTY ?? (await compile());
     const env = { ...process.env, CARGO_MANIFEST_DIR: project };
     const server = spawn(program, ["--no-open"], { env, stdio: ["ignore", "pipe", "inherit"] });
     process.on("exit", () => server.kill());
