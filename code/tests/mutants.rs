@@ -153,12 +153,22 @@ pub fn smallest_runs(topic: &Topic) -> Vec<Run> {
 
 /// Asserts that the original keeps the property in the smallest run of each mutant of the topic.
 pub fn the_originals_survive(topic: &Topic) {
+    these_survive(&scenarios(), topic);
+}
+
+/// Like [`the_originals_survive`], but only for the mutants of these scenarios.
+pub fn these_survive(originals: &[Scenario], topic: &Topic) {
     for (mutant, small) in topic.mutants.iter().zip(smallest_runs(topic)) {
+        let Some(original) = originals.iter().find(|it| it.name == mutant.scenario) else {
+            continue;
+        };
         let run = Run { subject: mutant.scenario.to_string(), ..small };
-        let report = run.report(&scenario(mutant.scenario)).expect("its runs can be run");
+        let report = run.report(original).expect("its runs can be run");
         assert!(
             report.breaks(mutant.breaks).is_none(),
-            "{}: it is the run that is wrong",
+            "{} breaks {} in the run that rejects {}",
+            mutant.scenario,
+            mutant.breaks,
             mutant.name
         );
     }

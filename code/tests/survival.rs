@@ -3,10 +3,10 @@
 use distsys::scenarios::{self, Scenario};
 use distsys::sim::marks;
 use tests::hunts::Trial;
-use tests::mutants::topic;
+use tests::mutants::{these_survive, topic};
 use tests::{effort, golden};
 
-/// Defines the two tests of each topic.
+/// Defines the three tests of each topic.
 macro_rules! trials {
     ($($topic:ident: $trial:expr;)*) => {
         $(mod $topic {
@@ -23,6 +23,12 @@ macro_rules! trials {
             #[test]
             fn keeps_its_guarantees_in_small_changes_of_calm_runs() {
                 $trial.with_small_changes();
+            }
+
+            #[test]
+            fn keeps_its_guarantees_in_the_runs_that_reject_its_mutants() {
+                let scenarios = ($trial.scenarios)();
+                zoo::TOPICS.iter().for_each(|topic| these_survive(&scenarios, topic));
             }
         })*
     };

@@ -6,3 +6,4 @@
 mod checks;
 mod exercises;
 mod runs;
+mod scripts;
