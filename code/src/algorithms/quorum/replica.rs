@@ -1,7 +1,7 @@
 //! The replica of all three registers: it has the newest value that has reached it.
 
 use super::read_write::Timestamp;
-use crate::service::Key;
+use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
