@@ -52,7 +52,7 @@ fn main() -> Result<(), String> {
         "A reader types these commands one after the other, in a fresh clone without any compiled crates. The \
          crates were downloaded before. If other programs run on the machine, the processor time says more than the \
          time on the clock.",
-        "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --record",
+        "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --tests --record",
         rows,
     )
     .finish("waiting")
