@@ -4,7 +4,8 @@ use crate::Scenario;
 
 /// Returns all scenarios of the notebook.
 pub fn scenarios() -> Vec<Scenario> {
-    let all = [
+    // The type is spelled out, because the list is empty if no topic is switched on.
+    let all: &[fn() -> Vec<Scenario>] = &[
         #[cfg(feature = "rpc")]
         crate::rpc::scenarios,
         #[cfg(feature = "links")]
