@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use std::process::{self, Command};
 
 use crate::compile::{compile, print};
-use crate::course::{EXERCISES, Exercise, RUNS, chapter_of};
+use crate::course::{EXERCISES, Exercise, RUNS};
+use crate::list;
 use crate::project::Project;
 use crate::seed::seed;
 
@@ -18,7 +19,7 @@ const ONLY: &str = "DISTSYS_ONLY_TWIN";
 /// Lists all exercises, or runs the one that the first argument names.
 pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), String> {
     let Some((number, options)) = arguments.split_first() else {
-        list();
+        list::exercises();
         return Ok(());
     };
     let number = number.to_string_lossy();
@@ -76,14 +77,6 @@ fn variant_in(options: &[OsString]) -> Option<OsString> {
     match option.split_once('=') {
         Some((_, name)) => Some(name.into()),
         None => Some(options.get(position + 1).cloned().unwrap_or_default()),
-    }
-}
-
-fn list() {
-    println!("{:>2}  {:>7}  {:<50} {:<12} Command", "", "Chapter", "Exercise", "Kind");
-    for Exercise { number, section, kind, title, .. } in EXERCISES {
-        let (chapter, kind) = (chapter_of(section).unwrap_or_default(), kind.name());
-        println!("{number:>2}  {chapter:>7}  {title:<50} {kind:<12} cargo book exercise {number}");
     }
 }
 

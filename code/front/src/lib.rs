@@ -6,6 +6,7 @@ pub mod compile;
 pub mod course;
 pub mod exercise;
 mod help;
+mod list;
 mod programs;
 pub mod project;
 mod seed;
