@@ -6,11 +6,13 @@ mod algorithms;
 mod chapters;
 mod exercises;
 mod runs;
+mod shipped;
 
 pub use algorithms::ALGORITHMS;
 pub use chapters::{BUILD, CHAPTERS, ENGINE, FOR_REAL, ZOO};
 pub use exercises::EXERCISES;
 pub use runs::RUNS;
+pub use shipped::is_of_the_course;
 
 /// A lecture.
 pub struct Chapter {

@@ -1,0 +1,83 @@
+//! The pages that come with the notebook. The house rules apply to them, and to no other page.
+
+/// Paths below `src/`.
+const PAGES: &[&str] = &[
+    "ch01-introduction/1.1-about-distributed-systems.md",
+    "ch01-introduction/1.2-computer-networking.md",
+    "ch01-introduction/1.3-remote-procedure-calls.md",
+    "ch02-models/2.1-two-generals.md",
+    "ch02-models/2.2-byzantine-generals.md",
+    "ch02-models/2.3-nodes-and-networks.md",
+    "ch02-models/2.4-fault-tolerance.md",
+    "ch02-models/2.4-fifo-links.md",
+    "ch03-time/3.1-physical-clocks.md",
+    "ch03-time/3.2-clock-synchronisation.md",
+    "ch03-time/3.3-causality.md",
+    "ch04-broadcast/4.1-logical-time.md",
+    "ch04-broadcast/4.2-delivery-order.md",
+    "ch04-broadcast/4.3-broadcast-algorithms.md",
+    "ch05-replication/5.1-manipulating-remote-state.md",
+    "ch05-replication/5.1-merkle-trees.md",
+    "ch05-replication/5.2-quorums.md",
+    "ch05-replication/5.3-replication-using-broadcast.md",
+    "ch06-consensus/6.1-introduction-to-consensus.md",
+    "ch06-consensus/6.2-beyond-the-course.md",
+    "ch06-consensus/6.2-figures-of-the-paper.md",
+    "ch06-consensus/6.2-five-bugs.md",
+    "ch06-consensus/6.2-raft-in-nine-parts.md",
+    "ch06-consensus/6.2-raft.md",
+    "ch07-replica-consistency/7.1-two-phase-commit.md",
+    "ch07-replica-consistency/7.2-linearizability.md",
+    "ch07-replica-consistency/7.3-eventual-consistency.md",
+    "ch08-case-studies/8.1-collaboration.md",
+    "ch08-case-studies/8.2-small-spanner.md",
+    "ch08-case-studies/8.2-spanner.md",
+    "engine/errata.md",
+    "engine/faults.md",
+    "engine/histories.md",
+    "engine/judging.md",
+    "engine/model-checking.md",
+    "engine/performance.md",
+    "engine/searching.md",
+    "engine/transactions.md",
+    "for-real/machines.md",
+    "for-real/maelstrom.md",
+    "for-real/real.md",
+    "glossary.md",
+    "introduction.md",
+    "review.md",
+    "write.md",
+    "your-own/eventual-consistency.md",
+    "your-own/raft.md",
+    "your-own/start.md",
+    "your-own/two-phase-commit.md",
+    "your-own/zoo.md",
+    "zoo/broadcasts.md",
+    "zoo/calls.md",
+    "zoo/clocks.md",
+    "zoo/elections.md",
+    "zoo/links.md",
+    "zoo/logs.md",
+    "zoo/replicas.md",
+    "zoo/shared-data.md",
+    "zoo/transactions.md",
+];
+
+/// Returns whether a page, such as `src/glossary.md`, comes with the notebook. Every other page is
+/// the owner's, whatever its name and folder.
+pub fn is_of_the_course(name_from_root: &str) -> bool {
+    name_from_root.strip_prefix("src/").is_some_and(|page| PAGES.contains(&page))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_that_is_named_like_a_lesson_is_still_the_owner_s() {
+        assert!(is_of_the_course("src/ch04-broadcast/4.1-logical-time.md"));
+        assert!(is_of_the_course("src/write.md"));
+        assert!(!is_of_the_course("src/ch04-broadcast/4.4-mine.md"));
+        assert!(!is_of_the_course("src/mine/glossary.md"));
+    }
+}
