@@ -1,0 +1,27 @@
+// ESLint's recommended rules for the scripts of the whole repository. `npm run lint` starts it at the root, from where
+// the paths below lead.
+
+import js from "@eslint/js";
+import globals from "globals";
+
+/** Scripts that are older than this configuration, generated, or from a third party. Add no handwritten script. */
+const EXEMPT = [
+    "code/book/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
+    "code/book/src/run.js",
+    "code/book/src/serve/page.js",
+    "code/book/theme/{a11y,moved,progress,runs,search}.js",
+    "code/live/page/{engine,page}.js",
+    "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,known,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
+    "src/lab/{broadcasts,cases,consensus,models,register,replicas,replication,spanner,start-runs,time}.js",
+    "src/lab/*-zoo.js",
+    "src/review/{file,fresh,fsrs,load,review,schedule}.js",
+];
+
+export default [
+    { ignores: ["book/", "**/target/", "src/bundles/", ...EXEMPT] },
+    js.configs.recommended,
+    // The scripts of a page see each other's names: declare those in `/* global … */` and `/* exported … */`.
+    { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+    // Tests run in Node, and pass functions to the browser.
+    { files: ["**/*.mjs"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+];
