@@ -51,7 +51,7 @@ pub(crate) struct Card {
 
 /// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
 pub(crate) fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
-    let pages = Page::all(project)?;
+    let pages = crate::solutions::pages(project, solutions)?;
     let questions = names::named(project, questions(&pages, solutions))?;
     let mut places = place::Places::new(&pages);
     let card = |(name, question): (Name, Question<'_>)| {

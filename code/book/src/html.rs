@@ -13,20 +13,6 @@ pub(crate) fn attributes(html: &str, names: &[&str]) -> Vec<String> {
     values
 }
 
-/// Removes the elements from `open` to `close`, which must not be nested. An unclosed element is kept, because showing
-/// a solution is better than losing half a page.
-pub(crate) fn without(text: &str, open: &str, close: &str) -> String {
-    let mut kept = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(start) = rest.find(open) {
-        let Some(length) = rest[start..].find(close) else { break };
-        kept.push_str(&rest[..start]);
-        rest = &rest[start + length + close.len()..];
-    }
-    kept.push_str(rest);
-    kept
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -35,12 +21,5 @@ mod tests {
     fn attributes_are_found_by_name() {
         let html = "<a class=\"x\" href=\"y.md\"><img\nsrc=\"z.png\" data-src=\"no\">";
         assert_eq!(attributes(html, &["href", "src"]), ["y.md", "z.png"]);
-    }
-
-    #[test]
-    fn elements_are_cut_out_and_the_rest_is_kept() {
-        let text = "a <details class=\"solution\">b</details> c <details>d</details>";
-        let cut = without(text, "<details class=\"solution\">", "</details>");
-        assert_eq!(cut, "a  c <details>d</details>");
     }
 }

@@ -27,6 +27,7 @@ mod run_buttons;
 mod serve;
 mod settings;
 mod snippets;
+mod solutions;
 mod tables;
 mod tree;
 mod zoo;

@@ -99,6 +99,9 @@ pub(crate) fn command(
     mdbook.envs(Settings::read(project)?.for_mdbook());
     // This tool is the preprocessor, too: the one that book.toml names would have to be compiled first.
     mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND", format!("{} preprocess", quoted(&tool)));
+    // A build without the preprocessor would publish hidden solutions.
+    mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__OPTIONAL", "false");
+    mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", r#"["html"]"#);
     Ok(mdbook)
 }
 

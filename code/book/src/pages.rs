@@ -20,6 +20,7 @@ mod recorded;
 mod run_buttons;
 mod settings;
 mod snippets;
+mod solutions;
 mod zoo;
 
 use front::{course, project};

@@ -12,12 +12,12 @@ use crate::bundle::{Library, Sources};
 use crate::cards;
 use crate::dedent::dedented;
 use crate::externs::Externs;
-use crate::html;
 use crate::page::Page;
 use crate::project::Project;
 use crate::run_buttons::{RunButtons, has_buttons};
 use crate::settings::Settings;
 use crate::snippets;
+use crate::solutions;
 use crate::zoo::Zoo;
 
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
@@ -30,6 +30,12 @@ pub(crate) fn run(project: &Project) -> Result<(), String> {
     let (context, mut book) = serde_json::from_str::<(Value, Value)>(&input).map_err(|error| {
         format!("`preprocess` is for mdBook, which sends a book as JSON: {error}")
     })?;
+    if !book["items"].is_array() {
+        let version = context["mdbook_version"].as_str().unwrap_or("of this version");
+        return Err(format!(
+            "mdBook {version} cannot build this notebook: install mdBook 0.5, or use `cargo book build`"
+        ));
+    }
     match context["renderer"].as_str() {
         Some("test") => test(project, &mut book)?,
         _ => prepare(project, &context["config"]["preprocessor"]["notebook"], &mut book)?,
@@ -72,7 +78,7 @@ fn test(project: &Project, book: &mut Value) -> Result<(), String> {
 /// Prepares the pages for their readers; `keys` are those of `[preprocessor.notebook]`.
 fn prepare(project: &Project, keys: &Value, book: &mut Value) -> Result<(), String> {
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
-    let zoo = Zoo::read(project, &Page::all(project)?)?;
+    let zoo = Zoo::read(project, &solutions::pages(project, !settings.hides_solutions)?)?;
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
     let mut any_has_buttons = false;
     each_chapter(&mut book["items"], &mut |chapter| {
@@ -81,8 +87,12 @@ fn prepare(project: &Project, keys: &Value, book: &mut Value) -> Result<(), Stri
             chapter["content"] = json!("");
             return Ok(());
         }
-        let content = chapter["content"].as_str().unwrap_or_default();
-        let content = prepared(&zoo.shown(project, &page, content)?, &settings);
+        let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
+        // This step comes first, so that no other step sees a hidden solution.
+        if settings.hides_solutions {
+            content = solutions::hidden(project, &page, &content)?;
+        }
+        let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())
@@ -128,29 +138,20 @@ fn is_wanted(page: &str, keys: &Value) -> bool {
     wanted.iter().any(|wanted| wanted == page)
 }
 
-/// Prepares a page for readers: dedents code, fills in the seed, and removes hidden solutions.
+/// Prepares a page for readers: dedents code and fills in the seed.
 fn prepared(content: &str, settings: &Settings) -> String {
     let seed = settings.seed.unwrap_or(1).to_string();
-    let content = dedented(content).replace("{{seed}}", &seed);
-    if settings.hides_solutions {
-        html::without(&content, "<details class=\"solution\">", "</details>")
-    } else {
-        content
-    }
+    dedented(content).replace("{{seed}}", &seed)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const PAGE: &str = "Seed {{seed}}. <details class=\"solution\">secret</details>";
-
     #[test]
-    fn solutions_are_hidden_only_where_the_teacher_hides_them() {
-        let shown = Settings { seed: Some(7), ..Settings::default() };
-        assert_eq!(prepared(PAGE, &shown), PAGE.replace("{{seed}}", "7"));
-        let hidden = Settings { hides_solutions: true, ..shown };
-        assert_eq!(prepared(PAGE, &hidden), "Seed 7. ");
+    fn the_seed_is_filled_in() {
+        let settings = Settings { seed: Some(7), ..Settings::default() };
+        assert_eq!(prepared("Seed {{seed}}.", &settings), "Seed 7.");
     }
 
     #[test]
