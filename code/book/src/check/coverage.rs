@@ -86,7 +86,7 @@ fn solution(number: u8, path: &str, pages: &[Page]) -> Vec<Problem> {
         let what = format!("exercise {number} is written, its page is not");
         return vec![Problem::new("the registry", what)];
     };
-    let heading = format!("\n### Exercise {number}\n");
+    let heading = format!("\n### Exercise {number}:");
     let (_, after) = page.text.split_once(&heading).unwrap_or_default();
     let block = after.split("\n### Exercise").next().unwrap_or_default();
     let command = format!("cargo book exercise {number}");
@@ -129,8 +129,8 @@ mod tests {
 
     #[test]
     fn an_exercise_has_a_command_a_hint_and_a_solution() {
-        let whole = "# A\n\n### Exercise 4\n\ncargo book exercise 4\n<details class=\"hint\">\n\
-                     <details class=\"solution\">\n### Exercise 5\n";
+        let whole = "# A\n\n### Exercise 4: A\n\ncargo book exercise 4\n<details class=\"hint\">\n\
+                     <details class=\"solution\">\n### Exercise 5: B\n";
         assert_eq!(solution(4, PATH, &page(whole).pages()), []);
         assert_eq!(solution(5, PATH, &page(whole).pages()).len(), 3);
     }
