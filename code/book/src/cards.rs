@@ -12,7 +12,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::course::{CHAPTERS, Exercise, Section};
+use crate::course::{CHAPTERS, Registered as Exercise, Section};
 use crate::page::Page;
 use crate::project::Project;
 

@@ -6,8 +6,8 @@ use std::fs;
 
 use crate::cards;
 use crate::course::{
-    ALGORITHMS, Algorithm, BUILD, CHAPTERS, Chapter, ENGINE, EXERCISES, Exercise, FOR_REAL,
-    FurtherPage, RUNS, Section, ZOO, chapter_of,
+    ALGORITHMS, Algorithm, BUILD, CHAPTERS, Chapter, ENGINE, EXERCISES, FOR_REAL, FurtherPage,
+    RUNS, Registered as Exercise, Section, ZOO, chapter_of,
 };
 use crate::glossary;
 use crate::performance;

@@ -5,14 +5,21 @@
 mod algorithms;
 mod chapters;
 mod exercises;
+pub mod markdown;
+mod registered;
 mod runs;
 mod shipped;
+mod summary;
 
 pub use algorithms::ALGORITHMS;
 pub use chapters::{BUILD, CHAPTERS, ENGINE, FOR_REAL, ZOO};
-pub use exercises::EXERCISES;
+pub use exercises::{Exercise, Exercises};
+pub use registered::EXERCISES;
 pub use runs::RUNS;
-pub use shipped::is_of_the_course;
+pub use shipped::{
+    EXERCISES_OF_THE_COURSE, LESSONS, is_lesson, is_of_the_course, section_of_lesson,
+};
+pub use summary::listed_pages;
 
 /// A lecture.
 pub struct Chapter {
@@ -88,7 +95,7 @@ impl Kind {
 }
 
 /// Exercise of the course.
-pub struct Exercise {
+pub struct Registered {
     pub number: u8,
     /// Section to which it belongs.
     pub section: &'static str,
@@ -98,7 +105,7 @@ pub struct Exercise {
     pub program: &'static str,
 }
 
-impl Exercise {
+impl Registered {
     pub fn find(number: u8) -> Option<&'static Self> {
         EXERCISES.iter().find(|exercise| exercise.number == number)
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{self, Command};
 
 use crate::compile::{compile, print};
-use crate::course::{EXERCISES, Exercise, RUNS};
+use crate::course::{Exercises, RUNS};
 use crate::list;
 use crate::project::Project;
 use crate::seed::seed;
@@ -19,15 +19,16 @@ const ONLY: &str = "DISTSYS_ONLY_TWIN";
 /// Lists all exercises, or runs the one that the first argument names.
 pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), String> {
     let Some((number, options)) = arguments.split_first() else {
-        list::exercises();
-        return Ok(());
+        return list::exercises(project);
     };
     let number = number.to_string_lossy();
-    let number: u8 = number
+    let exercises = Exercises::read(project)?;
+    let last = exercises.all.last().map_or(0, |last| last.number);
+    let number: u32 = number
         .parse()
-        .map_err(|_| format!("an exercise has a number from 1 to 22, not \"{number}\""))?;
-    Exercise::find(number).ok_or_else(|| {
-        format!("there is no exercise {number}: they run from 1 to {}", EXERCISES.len())
+        .map_err(|_| format!("an exercise has a number from 1 to {last}, not \"{number}\""))?;
+    exercises.find(number).ok_or_else(|| {
+        format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")
     })?;
     let options = with_seed(options, seed(project)?.as_deref());
     let own = format!("ex{number:02}");

@@ -1,12 +1,23 @@
 //! The list that `cargo book exercise` prints.
 
-use crate::course::{EXERCISES, Exercise, chapter_of};
+use crate::course::{Exercise, Exercises, section_of_lesson};
+use crate::project::Project;
 
-/// Prints a line for each exercise.
-pub(crate) fn exercises() {
-    println!("{:>2}  {:>7}  {:<50} {:<12} Command", "", "Chapter", "Exercise", "Kind");
-    for Exercise { number, section, kind, title, .. } in EXERCISES {
-        let (chapter, kind) = (chapter_of(section).unwrap_or_default(), kind.name());
-        println!("{number:>2}  {chapter:>7}  {title:<50} {kind:<12} cargo book exercise {number}");
+/// Prints a line for each exercise, with its command, or with its page if it has no program.
+pub(crate) fn exercises(project: &Project) -> Result<(), String> {
+    let exercises = Exercises::read(project)?;
+    for (Exercise { page, line, .. }, what) in &exercises.duplicates {
+        eprintln!("warning: src/{page}:{line}: {what}");
     }
+    println!("{:>2}  {:>7}  {:<50} {:<12} Command", "", "Chapter", "Exercise", "Kind");
+    for exercise in &exercises.all {
+        let Exercise { number, kind, title, page, .. } = exercise;
+        let chapter = section_of_lesson(page).map_or("", |id| &id[..1]);
+        let command = match exercise.program(project) {
+            Some(_) => format!("cargo book exercise {number}"),
+            None => format!("(no program; see src/{page})"),
+        };
+        println!("{number:>2}  {chapter:>7}  {title:<50} {kind:<12} {command}");
+    }
+    Ok(())
 }

@@ -22,8 +22,8 @@ fn a_mistake_is_named_and_help_is_offered() {
         (&["serve", "--prot", "1"], "invalid option '--prot'; try `cargo book help`"),
         (&["serve", "--port", "x"], "--port takes a number from 0 to 65535: "),
         (&["build", "all"], "unexpected argument \"all\"; try `cargo book help`"),
-        (&["exercise", "four"], "an exercise has a number from 1 to 22, not \"four\""),
-        (&["exercise", "23"], "there is no exercise 23: they run from 1 to 22"),
+        (&["exercise", "four"], "an exercise has a number from 1 to "),
+        (&["exercise", "9999"], "there is no exercise 9999: no page in SUMMARY.md has the"),
         (
             &["new", "rfat", "x"],
             "there is no template \"rfat\"; there are raft, two-phase-commit, ",
@@ -44,8 +44,10 @@ fn a_mistake_is_named_and_help_is_offered() {
 fn exercise_without_a_number_lists_all_of_them() {
     let output = book(&["exercise"]);
     let said = String::from_utf8_lossy(&output.stdout);
-    assert_eq!(said.lines().count(), 1 + 22);
-    assert!(said.contains("cargo book exercise 4"));
+    for number in 1..=22 {
+        assert!(said.contains(&format!("cargo book exercise {number}\n")), "{said}");
+    }
+    assert!(said.contains(" 4        2  A FIFO link for nodes that may crash"), "{said}");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::path::Path;
 use pulldown_cmark::{CowStr, Event, Tag, html::push_html};
 
 use super::{PAGE, Question};
-use crate::course::{Exercise, Section};
+use crate::course::{Registered as Exercise, Section};
 use crate::page::{Page, parser};
 use crate::project::clean;
 

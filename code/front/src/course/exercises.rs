@@ -1,82 +1,134 @@
-//! The twenty-two exercises, with titles of our own.
+//! Exercises, as the pages state them: `### Exercise 4: A FIFO link {#exercise-4 .code}`. Only the
+//! word and the number are required.
 
-use super::Kind::{Calculation, Code, Essay, Proof};
-use super::{Exercise, Kind};
+use std::fs;
+use std::path::PathBuf;
 
-const fn exercise(
-    number: u8,
-    section: &'static str,
-    kind: Kind,
-    title: &'static str,
-    program: &'static str,
-) -> Exercise {
-    Exercise { number, section, kind, title, program }
+use super::markdown::{Heading, headings, plain};
+use super::shipped::{EXERCISES_OF_THE_COURSE, is_lesson};
+use super::summary::listed_pages;
+use crate::project::Project;
+
+/// Exercise on a page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exercise {
+    pub number: u32,
+    /// Plain text. An exercise without a title is called "Exercise 23".
+    pub title: String,
+    /// The first class of its heading, such as "proof"; or empty.
+    pub kind: String,
+    /// Path below `src/`.
+    pub page: String,
+    /// Line of its heading.
+    pub line: usize,
 }
 
-/// The exercises, in the order of the course.
-pub const EXERCISES: &[Exercise] = &[
-    exercise(
-        1,
-        "1.2",
-        Essay,
-        "Sharing one TCP connection among requests",
-        "ex01_shared_connection",
-    ),
-    exercise(2, "1.3", Essay, "Remote call and local call compared", "ex02_remote_or_local"),
-    exercise(3, "2.3", Essay, "Dropping repeated requests at the server", "ex03_deduplication"),
-    exercise(4, "2.4", Code, "A FIFO link for nodes that may crash", "ex04_fifo_link"),
-    exercise(5, "2.4", Essay, "A FIFO link for nodes that crash and recover", "ex05_fifo_recovery"),
-    exercise(6, "3.1", Essay, "What a smeared leap second can break", "ex06_smearing"),
-    exercise(7, "3.2", Calculation, "How wrong the NTP estimate can be", "ex07_ntp_error"),
-    exercise(
-        8,
-        "3.3",
-        Proof,
-        "Happens-before is a strict partial order",
-        "ex08_strict_partial_order",
-    ),
-    exercise(
-        9,
-        "3.3",
-        Proof,
-        "Two events: before, after or concurrent",
-        "ex09_before_after_concurrent",
-    ),
-    exercise(10, "4.1", Calculation, "Lamport timestamps of a run", "ex10_lamport_timestamps"),
-    exercise(11, "4.1", Proof, "The Lamport order is causal", "ex11_lamport_order"),
-    exercise(12, "4.1", Calculation, "Vector timestamps of the same run", "ex12_vector_timestamps"),
-    exercise(
-        13,
-        "4.1",
-        Calculation,
-        "Which events the timestamps put in order",
-        "ex13_what_timestamps_tell",
-    ),
-    exercise(14, "4.1", Essay, "Choosing a clock for the task", "ex14_which_clock"),
-    exercise(15, "4.2", Proof, "Which broadcast implies which", "ex15_which_implies_which"),
-    exercise(
-        16,
-        "4.3",
-        Code,
-        "FIFO-total order broadcast by Lamport clocks",
-        "ex16_lamport_total_order",
-    ),
-    exercise(
-        17,
-        "5.1",
-        Essay,
-        "Physical timestamps in a replicated store",
-        "ex17_physical_timestamps",
-    ),
-    exercise(
-        18,
-        "6.2",
-        Calculation,
-        "Raft logs: a past, commits, elections, repair",
-        "ex18_raft_logs",
-    ),
-    exercise(19, "7.2", Code, "The ABD register", "ex19_abd"),
-    exercise(20, "7.2", Calculation, "Is this history linearizable?", "ex20_linearizable"),
-    exercise(21, "8.1", Proof, "The map CRDT converges", "ex21_map_converges"),
-    exercise(22, "8.1", Code, "A map CRDT that keeps concurrent values", "ex22_multi_value_map"),
-];
+impl Exercise {
+    /// Returns the exercise that a heading of this page begins, if it begins one.
+    pub fn under(heading: &Heading, page: &str) -> Option<Self> {
+        let text = plain(&heading.text);
+        let (word, rest) = text.split_once(char::is_whitespace)?;
+        let rest = rest.trim_start();
+        let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
+        let number = rest[..rest.len() - after.len()].parse().ok()?;
+        // "Exercise 4b" and "Exercise 4.1" are parts of an exercise.
+        let is_part = after.starts_with(char::is_alphanumeric)
+            || after.strip_prefix('.').is_some_and(|it| it.starts_with(char::is_numeric));
+        if !word.eq_ignore_ascii_case("exercise") || is_part {
+            return None;
+        }
+        let title = after.trim_start().trim_start_matches([':', '.', '-', '–', '—']).trim();
+        let title = if title.is_empty() { format!("Exercise {number}") } else { title.to_owned() };
+        let kind = heading.attributes.iter().find_map(|it| it.strip_prefix('.'));
+        let kind = kind.unwrap_or_default().to_owned();
+        Some(Self { number, title, kind, page: page.to_owned(), line: heading.line })
+    }
+
+    /// Returns its program, `code/examples/exNN_NAME.rs`, if it has one.
+    pub fn program(&self, project: &Project) -> Option<PathBuf> {
+        let start = format!("ex{:02}_", self.number);
+        let files = fs::read_dir(project.code().join("examples")).ok()?.flatten();
+        let named = files.filter(|file| file.file_name().to_string_lossy().starts_with(&start));
+        named.map(|file| file.path()).filter(|path| path.extension() == Some("rs".as_ref())).min()
+    }
+
+    /// Returns whether it comes with the notebook, so that the house rules apply to it.
+    pub fn is_of_the_course(&self) -> bool {
+        is_lesson(&self.page) && (1..=EXERCISES_OF_THE_COURSE).contains(&self.number)
+    }
+}
+
+/// The exercises of a notebook.
+#[derive(Debug, Default)]
+pub struct Exercises {
+    /// One exercise for each number, in ascending order.
+    pub all: Vec<Exercise>,
+    /// Exercises whose number is taken, each with a message that names the other one.
+    pub duplicates: Vec<(Exercise, String)>,
+}
+
+impl Exercises {
+    /// Reads the exercises on the pages that SUMMARY.md lists.
+    pub fn read(project: &Project) -> Result<Self, String> {
+        let mut found = Vec::new();
+        for page in listed_pages(project)? {
+            found.extend(
+                headings(&text_of(project, &page))
+                    .iter()
+                    .filter_map(|heading| Exercise::under(heading, &page)),
+            );
+        }
+        // Readers' progress is stored by number, so the course keeps its numbers.
+        found.sort_by_key(|exercise| (exercise.number, !exercise.is_of_the_course()));
+        let free = found.last().map_or(1, |last| last.number.saturating_add(1));
+        let mut exercises = Self::default();
+        for exercise in found {
+            match exercises.all.last().filter(|first| first.number == exercise.number) {
+                Some(Exercise { number, page, line, .. }) => {
+                    let what = format!(
+                        "there is already an exercise {number}, at src/{page}:{line}; the next free number is {free}"
+                    );
+                    exercises.duplicates.push((exercise, what));
+                }
+                None => exercises.all.push(exercise),
+            }
+        }
+        Ok(exercises)
+    }
+
+    /// Returns the exercise with this number.
+    pub fn find(&self, number: u32) -> Option<&Exercise> {
+        self.all.iter().find(|exercise| exercise.number == number)
+    }
+}
+
+/// Returns the text of a page below `src/`. A page that cannot be read counts as empty, because
+/// mdBook reports it, and it must not keep a reader from running an exercise.
+pub(super) fn text_of(project: &Project, page: &str) -> String {
+    String::from_utf8_lossy(&fs::read(project.src().join(page)).unwrap_or_default()).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_heading_needs_only_the_word_and_the_number() {
+        let read = |text: &str| {
+            let exercise = Exercise::under(&headings(text)[0], "a.md")?;
+            Some(format!("{}|{}|{}", exercise.number, exercise.title, exercise.kind))
+        };
+        for (heading, expected) in [
+            ("### Exercise 23", Some("23|Exercise 23|")),
+            ("## exercise  300 – A `ring` ", Some("300|A ring|")),
+            ("### **Exercise 23.** Rings", Some("23|Rings|")),
+            ("### Exercise 4: A: B {#exercise-4 .code}", Some("4|A: B|code")),
+            ("## Exercises 4 and 5", None),
+            ("### Exercise 4b", None),
+            ("### Exercise 4.1", None),
+            ("### Exercise caution", None),
+        ] {
+            assert_eq!(read(heading).as_deref(), expected, "{heading}");
+        }
+    }
+}

@@ -1,7 +1,10 @@
 //! The pages that come with the notebook. The house rules apply to them, and to no other page.
 
-/// Paths below `src/`.
-const PAGES: &[&str] = &[
+/// The number of the course's last exercise.
+pub const EXERCISES_OF_THE_COURSE: u32 = 22;
+
+/// The pages of the lectures, below `src/`, in the order of the course.
+pub const LESSONS: &[&str] = &[
     "ch01-introduction/1.1-about-distributed-systems.md",
     "ch01-introduction/1.2-computer-networking.md",
     "ch01-introduction/1.3-remote-procedure-calls.md",
@@ -21,17 +24,21 @@ const PAGES: &[&str] = &[
     "ch05-replication/5.2-quorums.md",
     "ch05-replication/5.3-replication-using-broadcast.md",
     "ch06-consensus/6.1-introduction-to-consensus.md",
-    "ch06-consensus/6.2-beyond-the-course.md",
-    "ch06-consensus/6.2-figures-of-the-paper.md",
-    "ch06-consensus/6.2-five-bugs.md",
-    "ch06-consensus/6.2-raft-in-nine-parts.md",
     "ch06-consensus/6.2-raft.md",
+    "ch06-consensus/6.2-raft-in-nine-parts.md",
+    "ch06-consensus/6.2-beyond-the-course.md",
+    "ch06-consensus/6.2-five-bugs.md",
+    "ch06-consensus/6.2-figures-of-the-paper.md",
     "ch07-replica-consistency/7.1-two-phase-commit.md",
     "ch07-replica-consistency/7.2-linearizability.md",
     "ch07-replica-consistency/7.3-eventual-consistency.md",
     "ch08-case-studies/8.1-collaboration.md",
-    "ch08-case-studies/8.2-small-spanner.md",
     "ch08-case-studies/8.2-spanner.md",
+    "ch08-case-studies/8.2-small-spanner.md",
+];
+
+/// The other pages, below `src/`.
+const OTHERS: &[&str] = &[
     "engine/errata.md",
     "engine/faults.md",
     "engine/histories.md",
@@ -66,7 +73,21 @@ const PAGES: &[&str] = &[
 /// Returns whether a page, such as `src/glossary.md`, comes with the notebook. Every other page is
 /// the owner's, whatever its name and folder.
 pub fn is_of_the_course(name_from_root: &str) -> bool {
-    name_from_root.strip_prefix("src/").is_some_and(|page| PAGES.contains(&page))
+    name_from_root
+        .strip_prefix("src/")
+        .is_some_and(|page| is_lesson(page) || OTHERS.contains(&page))
+}
+
+/// Returns whether a page below `src/` is one of the lectures.
+pub fn is_lesson(page: &str) -> bool {
+    LESSONS.contains(&page)
+}
+
+/// Returns the section of the lectures that a lesson covers, such as "2.4". It does not depend on
+/// where SUMMARY.md lists the lesson.
+pub fn section_of_lesson(page: &str) -> Option<&str> {
+    let (_, file) = page.split_once('/').filter(|_| is_lesson(page))?;
+    Some(file.split_once('-')?.0)
 }
 
 #[cfg(test)]

@@ -1,0 +1,166 @@
+//! As much of Markdown as the outline of the course needs: the lines outside code, and headings.
+//!
+//! This package has no dependencies, so it cannot use mdBook's parser. A test of the package `book`
+//! compares the two.
+
+/// Heading of a page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Heading {
+    /// Line of its text, counted from 1.
+    pub line: usize,
+    pub level: usize,
+    /// Its Markdown, without the attributes.
+    pub text: String,
+    /// The words between the braces at its end: `#exercise-4`, `.code`.
+    pub attributes: Vec<String>,
+}
+
+/// Returns the lines outside fenced code, with their numbers. Lines in comments are included.
+pub fn outside_code(text: &str) -> Vec<(usize, &str)> {
+    classified(text).into_iter().map(|(number, line, _)| (number, line)).collect()
+}
+
+/// Returns the lines outside fenced code and comments, with their numbers.
+pub(super) fn prose(text: &str) -> Vec<(usize, &str)> {
+    let shown = classified(text).into_iter().filter(|(.., is_raw)| !is_raw);
+    shown.map(|(number, line, _)| (number, line)).collect()
+}
+
+/// Starts and ends of the blocks in which Markdown is not parsed.
+const RAW: [(&str, &str); 4] =
+    [("<!--", "-->"), ("<script", "</script>"), ("<style", "</style>"), ("<pre", "</pre>")];
+
+/// Returns the lines outside fenced code: number, text, and whether the line is in a raw block.
+fn classified(text: &str) -> Vec<(usize, &str, bool)> {
+    let mut lines = Vec::new();
+    // The opening fence with its column, and the end of the open raw block.
+    let (mut fence, mut raw): (Option<(&str, usize)>, Option<&str>) = (None, None);
+    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
+        let content = line.trim_start();
+        if let Some((open, column)) = fence {
+            let rest = content.trim_start_matches(&open[..1]);
+            let is_nested = line.len() - content.len() > column + 3;
+            if content.starts_with(open) && rest.trim().is_empty() && !is_nested {
+                fence = None;
+            }
+            continue;
+        }
+        raw = raw.or_else(|| RAW.iter().find(|(open, _)| content.starts_with(open)).map(|it| it.1));
+        if let Some(end) = raw {
+            raw = raw.filter(|_| !line.contains(end));
+            lines.push((number, line, true));
+            continue;
+        }
+        fence = opening_fence(line);
+        if fence.is_none() {
+            lines.push((number, line, false));
+        }
+    }
+    lines
+}
+
+/// Returns the fence with which a line opens a block of code, and its column.
+fn opening_fence(line: &str) -> Option<(&str, usize)> {
+    let content = list_item(line).unwrap_or(line).trim_start();
+    let sign = content.chars().next().filter(|sign| matches!(sign, '`' | '~'))?;
+    let info = content.trim_start_matches(sign);
+    let fence = &content[..content.len() - info.len()];
+    let is_fence = fence.len() >= 3 && !(sign == '`' && info.contains('`'));
+    is_fence.then_some((fence, line.len() - content.len()))
+}
+
+/// Returns the text after the bullet or the number of a list item.
+pub(super) fn list_item(line: &str) -> Option<&str> {
+    let line = line.trim_start();
+    let after_digits = line.trim_start_matches(|c: char| c.is_ascii_digit());
+    let rest = if after_digits.len() < line.len() {
+        after_digits.strip_prefix(['.', ')'])
+    } else {
+        line.strip_prefix(['-', '*', '+'])
+    };
+    rest?.strip_prefix([' ', '\t'])
+}
+
+/// Returns the headings of a page, except those in quotations and lists.
+pub fn headings(text: &str) -> Vec<Heading> {
+    let lines = prose(text);
+    let heading = |(i, &(line, text)): (usize, &(usize, &str))| {
+        let content = text.trim_start_matches(' ');
+        if text.len() - content.len() > 3 || content.starts_with('\t') {
+            return None;
+        }
+        let next = lines.get(i + 1).filter(|next| next.0 == line + 1).map_or("", |next| next.1);
+        let (level, text) = with_hashes(content).or_else(|| underlined(content, next))?;
+        let braces = text.strip_suffix('}').and_then(|text| text.rsplit_once('{'));
+        let (text, attributes) = braces.unwrap_or((text, ""));
+        let attributes = attributes.split_whitespace().map(str::to_owned).collect();
+        let closed = text.trim_end().trim_end_matches('#');
+        let text = if closed.ends_with([' ', '\t']) { closed } else { text };
+        Some(Heading { line, level, text: text.trim().to_owned(), attributes })
+    };
+    lines.iter().enumerate().filter_map(heading).collect()
+}
+
+fn with_hashes(line: &str) -> Option<(usize, &str)> {
+    let text = line.trim_start_matches('#');
+    let level = line.len() - text.len();
+    ((1..=6).contains(&level) && text.starts_with([' ', '\t'])).then(|| (level, text.trim()))
+}
+
+fn underlined<'a>(line: &'a str, next: &str) -> Option<(usize, &'a str)> {
+    let is_line_of = |text: &str, sign| !text.is_empty() && text.chars().all(|c| c == sign);
+    let level = ['=', '-'].into_iter().position(|sign| is_line_of(next.trim(), sign))?;
+    let is_text = line.contains(char::is_alphanumeric) && !line.starts_with(['<', '>']);
+    (is_text && list_item(line).is_none()).then(|| (level + 1, line.trim()))
+}
+
+/// Returns inline Markdown as plain text: without backticks, asterisks in pairs, and escapes.
+pub fn plain(markdown: &str) -> String {
+    let has_pairs = markdown.matches('*').count().is_multiple_of(2);
+    let (mut text, mut in_code) = (String::new(), false);
+    let mut rest = markdown.chars().peekable();
+    while let Some(c) = rest.next() {
+        match c {
+            '`' => in_code = !in_code,
+            '*' if has_pairs && !in_code => {}
+            '\\' if !in_code => text.push(rest.next_if(char::is_ascii_punctuation).unwrap_or(c)),
+            _ => text.push(c),
+        }
+    }
+    text
+}
+
+/// Decodes the `%20` and similar escapes of an address.
+pub fn decoded(address: &str) -> String {
+    let mut parts = address.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        match part.get(..2).and_then(|code| u8::from_str_radix(code, 16).ok()) {
+            Some(byte) => bytes.extend([byte].iter().chain(&part.as_bytes()[2..])),
+            None => bytes.extend(b"%".iter().chain(part.as_bytes())),
+        }
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn headings_in_code_and_comments_do_not_count() {
+        let text = "\u{feff}# One #\r\n\n````md\n```\n# No\n```\n````\n<!--\n# No\n```\n-->\n\
+                    - ```\n  # No\n  ```\n\n    # No\n\nTwo {#b .c}\n---\n```x``` y\n##\tC#  \n";
+        let found = headings(text);
+        let texts: Vec<_> = found.iter().map(|it| (it.line, it.level, &*it.text)).collect();
+        assert_eq!(texts, [(1, 1, "One"), (18, 2, "Two"), (21, 2, "C#")]);
+        assert_eq!(found[1].attributes, ["#b", ".c"]);
+    }
+
+    #[test]
+    fn markup_and_escapes_are_removed() {
+        assert_eq!(plain("A *big* `a*b*` \\[x\\]"), "A big a*b* [x]");
+        assert_eq!(plain("A* search"), "A* search");
+        assert_eq!(decoded("my%20%C3%BC 100%.md"), "my ü 100%.md");
+    }
+}
