@@ -1,6 +1,6 @@
 // The programs of the exercises, in one: `exercise 4 --seed 7`.
 
-#[path = "../shared/mod.rs"]
+#[path = "../notebook/lib.rs"]
 mod shared;
 
 #[cfg(feature = "ex01")]

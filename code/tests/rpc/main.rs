@@ -5,7 +5,7 @@
 mod checks;
 mod exercises;
 mod framing;
-#[path = "../../examples/shared/json.rs"]
+#[path = "../../examples/notebook/json.rs"]
 mod json;
 mod payments;
 mod properties;
