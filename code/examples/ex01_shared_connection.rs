@@ -4,9 +4,8 @@
 //! Then a client sends five requests at once, and the first of them is slow. The program shows when
 //! each response arrives, if responses are matched by order, and if they are matched by number.
 
-use crate::shared;
-use crate::shared::Options;
-use crate::shared::json::Json;
+use notebook::Options;
+use notebook::json::Json;
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, Time};
 use distsys::link::{Fifo, Retransmit};
@@ -25,7 +24,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -34,7 +33,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
         return Err("exercise 1 takes --seed, --loss and --zoo only".to_string());
     }
     if let Some(scenes) = options.mutant_caught()? {
-        return shared::show(&options.scenario("")?, scenes, options, |_| ());
+        return notebook::show(&options.scenario("")?, scenes, options, |_| ());
     }
     print_pieces()?;
     for (title, matching) in [

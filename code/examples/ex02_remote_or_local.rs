@@ -4,7 +4,7 @@
 //! this call in seven situations: the request or the answer is lost, the server is slow, or it
 //! crashes. Then it compares byte for byte what the shop has seen.
 
-use crate::shared::json::Json;
+use notebook::json::Json;
 use distsys::draw::label;
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, Time};
@@ -35,7 +35,7 @@ pub(crate) fn main() -> ExitCode {
 
 /// How slow the server is; `None` if only help was wanted.
 fn options() -> Result<Option<Time>, String> {
-    let (mut parser, mut slow) = (crate::arguments(), 100);
+    let (mut parser, mut slow) = (notebook::arguments(), 100);
     let says = |error: lexopt::Error| error.to_string();
     while let Some(argument) = parser.next().map_err(says)? {
         match argument {

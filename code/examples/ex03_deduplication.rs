@@ -3,8 +3,7 @@
 //! First, calls with retries over a network that loses packets: how often is each call executed, with and without a
 //! table of executed calls? Then a crash of the server at every possible point. Last, a table that is too small.
 
-use crate::shared;
-use crate::shared::Options;
+use notebook::Options;
 use distsys::draw::label;
 use distsys::layer::MILLIS;
 use distsys::sim::{FaultMenu, Network, Text, Trace, What};
@@ -19,7 +18,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -32,7 +31,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
         );
     }
     if let Some(scenes) = options.mutant_caught()? {
-        return shared::show(&options.scenario("")?, scenes, options, |_| ());
+        return notebook::show(&options.scenario("")?, scenes, options, |_| ());
     }
     let mut bad = false;
     println!("1. Two clients call over a network that loses packets\n");

@@ -4,8 +4,7 @@
 //! order. Three scenes: one direction; both directions at once, where each has numbers of its own;
 //! and several rounds, in which the numbers go on.
 
-use crate::shared;
-use crate::shared::{Options, Scene};
+use notebook::{Options, Scene};
 use distsys::draw::label;
 use distsys::sim::{Text, Trace, What};
 use distsys::scenarios::{Report, Scenario};
@@ -19,7 +18,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -37,7 +36,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     // The summary looks for the numbers of the FIFO link; the reliable link alone has others.
     let is_fifo = scenario.promises.iter().any(|guarantee| guarantee.name == "fifo_link::order");
     let summarise: fn(&Report) = if is_fifo { print_summary } else { |_| () };
-    shared::show(&scenario, scenes, options, summarise)
+    notebook::show(&scenario, scenes, options, summarise)
 }
 
 // ANCHOR: scenes

@@ -5,8 +5,7 @@
 //! Soon it is back. What does B deliver? The program asks this of three links: exercise 4's, which
 //! knows nothing of recovery, and the two that exercise 5 leads to.
 
-use crate::shared;
-use crate::shared::{Options, Scene};
+use notebook::{Options, Scene};
 use distsys::draw::label::{label, message};
 use distsys::layer::{MILLIS, Time};
 use distsys::model::Nodes;
@@ -22,7 +21,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -36,7 +35,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
         return Err("exercise 5 tries every crash: --messages takes 1 to 10".to_string());
     }
     if let Some(scenes) = options.mutant_caught()? {
-        return shared::show(&options.scenario("")?, scenes, options, |_| ());
+        return notebook::show(&options.scenario("")?, scenes, options, |_| ());
     }
     let names = ["fifo-link", "fifo-link-at-most-once", "fifo-link-at-least-once"];
     let names = if options.mutant.is_some() { &names[..1] } else { &names[..] };
@@ -46,7 +45,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
         if let Some(bad) = every_crash(&scenario, options)? {
             let title = "The first of the runs that break a guarantee";
             let scene = Scene { title, run: bad };
-            let shown = shared::show(&scenario, vec![scene], options, |_| ())?;
+            let shown = notebook::show(&scenario, vec![scene], options, |_| ())?;
             if scenario.model.nodes == Nodes::CrashRecovery {
                 status = shown;
             }
@@ -70,7 +69,7 @@ fn every_crash(scenario: &Scenario, options: &Options) -> Result<Option<Run>, St
     let runs: Vec<_> = runs.map(|next| Ok(next?.run)).collect::<Result<_, String>>()?;
     for run in &runs {
         let report = run.report(scenario)?;
-        if bad.is_none() && shared::is_bad(&report) {
+        if bad.is_none() && notebook::is_bad(&report) {
             bad = Some(run.clone());
         }
         outcomes.entry(outcome(&report)).or_default().push(point(run));

@@ -56,7 +56,7 @@ pub(crate) fn main() -> ExitCode {
 /// Latency and time of sending; `None` if only help was wanted.
 fn options() -> Result<Option<(i64, Option<i64>)>, lexopt::Error> {
     let (mut latency, mut at) = (5, None);
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     while let Some(arg) = parser.next()? {
         match arg {
             Arg::Long("latency") => {

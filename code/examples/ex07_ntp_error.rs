@@ -41,7 +41,7 @@ pub(crate) fn main() -> ExitCode {
 /// The delay and the number of steps; `None` if only help was wanted.
 fn options() -> Result<Option<(Time, u64)>, lexopt::Error> {
     let (mut delay, mut splits) = (10, 10);
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     while let Some(arg) = parser.next()? {
         match arg {
             Arg::Long("delay") => delay = number(&mut parser, "--delay", 0, 100_000)?,

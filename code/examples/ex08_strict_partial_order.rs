@@ -3,7 +3,7 @@
 //! The proof is on the page. Here it is tried: all drawings of a few events are made, those in which
 //! a message arrives before it is sent among them, and it is counted where the claims hold.
 
-use crate::shared::scope::{Claims, Scope, plain};
+use notebook::scope::{Claims, Scope, plain};
 use distsys::spec::causality::{Relation, directly_before};
 use std::process::ExitCode;
 

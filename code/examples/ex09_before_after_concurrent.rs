@@ -4,7 +4,7 @@
 //! The proof is on the page. Here all executions of a few events are tried; and some statements that
 //! are easily mixed up with it are refuted.
 
-use crate::shared::scope::{Claims, Scope, Small, plain};
+use notebook::scope::{Claims, Scope, Small, plain};
 use distsys::spec::causality::{Relation, directly_before};
 use std::process::ExitCode;
 

@@ -1,11 +1,11 @@
 //! Exercise 12: the vector timestamps of the run of exercise 10.
 
-use crate::shared::stamps::Practice;
+use notebook::stamps::Practice;
 use distsys::clock::{Vector, VectorTime};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
-    let file = match crate::shared::stamps::options("Exercise 12: the vector timestamps of a run.")
+    let file = match notebook::stamps::options("Exercise 12: the vector timestamps of a run.")
     {
         Ok(file) => file,
         Err(status) => return status,

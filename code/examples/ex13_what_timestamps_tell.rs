@@ -1,6 +1,6 @@
 //! Exercise 13: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
 
-use crate::shared::stamps::Practice;
+use notebook::stamps::Practice;
 use distsys::clock::{Lamport, Vector, VectorTime};
 use std::cmp::Ordering;
 use std::process::ExitCode;
@@ -11,7 +11,7 @@ const PAIRS: [[&str; 2]; 3] =
 
 pub(crate) fn main() -> ExitCode {
     let about = "Exercise 13: what Lamport and vector timestamps tell about pairs of events.";
-    let file = match crate::shared::stamps::options(about) {
+    let file = match notebook::stamps::options(about) {
         Ok(file) => file,
         Err(status) => return status,
     };

@@ -42,7 +42,7 @@ pub(crate) fn main() -> ExitCode {
 
 fn options() -> Result<Option<Options>, String> {
     let mut options = Options { nodes: 3, messages: 3, svg: None };
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     let within = |number: u32, name: &str| match number {
         1..=4 => Ok(number),
         _ => Err(format!("{name} takes 1 to 4, not {number}")),

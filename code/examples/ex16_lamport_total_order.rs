@@ -3,8 +3,7 @@
 //! Three scenes: all nodes broadcast at once; they take turns; and only A broadcasts, so that its messages can be
 //! delivered only thanks to acknowledgements.
 
-use crate::shared;
-use crate::shared::{Options, Scene};
+use notebook::{Options, Scene};
 use distsys::draw::label;
 use distsys::sim::What;
 use distsys::scenarios::{Report, Scenario};
@@ -19,7 +18,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -34,7 +33,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     if !options.json {
         println!("{}\n", scenario.title);
     }
-    shared::show(&scenario, scenes, options, print_summary)
+    notebook::show(&scenario, scenes, options, print_summary)
 }
 
 fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {

@@ -56,7 +56,7 @@ struct Options {
 /// `None` if only help was wanted.
 fn options() -> Result<Option<Options>, lexopt::Error> {
     let mut options = Options { writes: 1_000, every: 10, seed: 1 };
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     while let Some(arg) = parser.next()? {
         match arg {
             Arg::Long("writes") => options.writes = number(&mut parser, "--writes", 1, 10_000)?,

@@ -3,8 +3,7 @@
 //! Two scenes: one node sets and the others get; and the same while two of three replicas hear of a set late, where a get
 //! has to write back.
 
-use crate::shared;
-use crate::shared::{Options, Scene};
+use notebook::{Options, Scene};
 use distsys::draw::label;
 use distsys::layer::MILLIS;
 use distsys::node::names::{A, B, C};
@@ -19,7 +18,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -34,7 +33,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     if !options.json {
         println!("{}\n", scenario.title);
     }
-    shared::show(&scenario, scenes, options, print_operations)
+    notebook::show(&scenario, scenes, options, print_operations)
 }
 
 fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {

@@ -97,7 +97,7 @@ Exit status: 0, or 2 if the options are wrong.";
 /// Reads the options: the file for the picture, if any. `Err` holds the mistake in them.
 fn options() -> Result<Option<PathBuf>, lexopt::Error> {
     let mut file = None;
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("svg") => file = Some(PathBuf::from(parser.value()?)),

@@ -32,7 +32,7 @@ pub(crate) fn main() -> ExitCode {
 fn updates() -> Result<Option<usize>, lexopt::Error> {
     use lexopt::prelude::*;
     let mut most = 5;
-    let mut parser = crate::arguments();
+    let mut parser = notebook::arguments();
     while let Some(argument) = parser.next()? {
         match argument {
             Long("updates") => match parser.value()?.parse()? {

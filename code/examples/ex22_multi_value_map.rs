@@ -2,8 +2,7 @@
 //!
 //! Three scenes: all set the keys at once; one after the other; and a network that is cut in two.
 
-use crate::shared;
-use crate::shared::{Options, Scene};
+use notebook::{Options, Scene};
 use distsys::draw::label;
 use distsys::sim::{Script, What};
 use distsys::scenarios::{Report, Scenario};
@@ -17,7 +16,7 @@ pub(crate) fn main() -> ExitCode {
         Ok(options) => options,
         Err(status) => return status,
     };
-    shared::end(exercise(&options))
+    notebook::end(exercise(&options))
 }
 
 fn exercise(options: &Options) -> Result<ExitCode, String> {
@@ -32,7 +31,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     if !options.json {
         println!("{}\n", scenario.title);
     }
-    shared::show(&scenario, scenes, options, print_summary)
+    notebook::show(&scenario, scenes, options, print_summary)
 }
 
 fn scenes(scenario: &Scenario, options: &Options) -> Result<Vec<Scene>, String> {

@@ -3,6 +3,9 @@
 //! Each part of the code is a package, and this crate combines them under one name. `ARCHITECTURE.md` gives an
 //! overview.
 
+#![forbid(unsafe_code)]
+#![warn(missing_docs)]
+
 #[doc(inline)]
 pub use algorithms::*;
 #[doc(inline)]

@@ -36,13 +36,15 @@ pub fn text(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("it prints text").replace("\r\n", "\n")
 }
 
-/// Returns the names of the programs of all exercises.
+/// Returns the names of the programs of the course's exercises. An owner's examples are not among them.
 pub fn exercises() -> Vec<String> {
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples");
     let files = std::fs::read_dir(examples).expect("the examples are there");
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
     let exercises = names.filter_map(|name| name.strip_suffix(".rs").map(str::to_string));
-    let mut exercises: Vec<_> = exercises.filter(|name| name.starts_with("ex")).collect();
+    let program = include_str!("../examples/program/exercises.rs");
+    let is_of_the_course = |name: &String| program.contains(&format!("mod {name};"));
+    let mut exercises: Vec<_> = exercises.filter(is_of_the_course).collect();
     exercises.sort();
     exercises
 }

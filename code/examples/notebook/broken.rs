@@ -3,7 +3,7 @@
 use super::Scene;
 use distsys::scenarios::Scenario;
 
-pub(crate) use zoo::Mutant;
+pub use zoo::Mutant;
 
 /// Prints the name of each broken variant, its mistake, and the guarantee that it breaks.
 pub(crate) fn list() {

@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 // ANCHOR: json
 /// Sends values as JSON text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Json;
+pub struct Json;
 
 impl<T: Serialize + DeserializeOwned> Format<T> for Json {
     type Wire = String;

@@ -6,7 +6,7 @@ use distsys::scenarios::Scenario;
 
 /// A broken variant, of which there is none.
 #[derive(Clone, Copy)]
-pub(crate) enum Mutant {}
+pub enum Mutant {}
 
 impl Mutant {
     pub(crate) fn named(_: &str) -> Result<&'static Mutant, String> {

@@ -1,7 +1,5 @@
 //! Shared by the programs that try all small executions: the size of the search, and its summary.
 
-#![allow(dead_code, reason = "no exercise needs all of it")]
-
 use distsys::node::NodeId;
 use distsys::lectures::practice::letter;
 use distsys::spec::causality::{Event, Relation, happens_before};
@@ -10,7 +8,7 @@ use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;
 
 /// How far a program goes.
-pub(crate) struct Scope {
+pub struct Scope {
     nodes: u32,
     events: usize,
 }
@@ -23,17 +21,20 @@ Options:
 Exit status: 0 if all claims hold and all mutants fail, 1 if not, 2 if the options are wrong.";
 
 /// A drawing, with the happens-before relation of its events.
-pub(crate) struct Small {
-    pub(crate) nodes: u32,
-    pub(crate) events: Vec<Event>,
-    pub(crate) before: Relation,
+pub struct Small {
+    /// The number of nodes.
+    pub nodes: u32,
+    /// The events of all nodes.
+    pub events: Vec<Event>,
+    /// The happens-before relation of the events.
+    pub before: Relation,
     /// Whether its events can happen one after another.
-    pub(crate) can_happen: bool,
+    pub can_happen: bool,
 }
 
 impl Scope {
     /// Reads the options of the program; `Err` holds the exit status.
-    pub(crate) fn read(about: &str) -> Result<Scope, ExitCode> {
+    pub fn read(about: &str) -> Result<Scope, ExitCode> {
         match Scope::parse(about) {
             Ok(Some(scope)) => Ok(scope),
             Ok(None) => Err(ExitCode::SUCCESS),
@@ -64,7 +65,7 @@ impl Scope {
     }
 
     /// All drawings, smaller ones first; prints how many there are.
-    pub(crate) fn drawings(&self) -> Vec<Small> {
+    pub fn drawings(&self) -> Vec<Small> {
         println!("All ways to draw events on lines and messages between them:\n");
         println!("  nodes  events  drawings  that can happen  up to renaming of nodes");
         let (mut all, mut classes) = (Vec::new(), 0);
@@ -102,12 +103,13 @@ impl Small {
         Small { nodes, events, before, can_happen }
     }
 
-    pub(crate) fn messages(&self) -> usize {
+    /// Returns the number of messages that are received.
+    pub fn messages(&self) -> usize {
         self.events.iter().filter(|event| event.received.is_some()).count()
     }
 
     /// The events of each node, and the messages, in two lines.
-    pub(crate) fn text(&self, note: impl Fn(usize) -> String) -> String {
+    pub fn text(&self, note: impl Fn(usize) -> String) -> String {
         let name = |e: usize| format!("{}{}", letter(e), note(e));
         let of = |node: NodeId| {
             let events = (0..self.events.len()).filter(|&e| self.events[e].node == node);
@@ -124,19 +126,21 @@ impl Small {
 }
 
 /// Counts and prints the claims that hold.
-pub(crate) struct Claims<'a> {
-    pub(crate) all: Vec<&'a Small>,
-    pub(crate) as_expected: bool,
+pub struct Claims<'a> {
+    /// The drawings that the claims are about.
+    pub all: Vec<&'a Small>,
+    /// Whether every claim has held so far, and every mutant has failed.
+    pub as_expected: bool,
 }
 
 impl<'a> Claims<'a> {
     /// About these.
-    pub(crate) fn new(all: impl IntoIterator<Item = &'a Small>) -> Self {
+    pub fn new(all: impl IntoIterator<Item = &'a Small>) -> Self {
         Claims { all: all.into_iter().collect(), as_expected: true }
     }
 
     /// Something that has been proved: it must hold in all of them.
-    pub(crate) fn claim(&mut self, says: &str, holds: impl Fn(&Small) -> bool) {
+    pub fn claim(&mut self, says: &str, holds: impl Fn(&Small) -> bool) {
         let fails = self.all.iter().filter(|it| !holds(it)).count();
         let all = self.all.len();
         match fails {
@@ -147,7 +151,7 @@ impl<'a> Claims<'a> {
     }
 
     /// Something that is not true: it must fail somewhere. Prints the smallest case.
-    pub(crate) fn mutant(
+    pub fn mutant(
         &mut self,
         says: &str,
         note: impl Fn(&Small, usize) -> String,
@@ -165,12 +169,12 @@ impl<'a> Claims<'a> {
     }
 
     /// The exit status.
-    pub(crate) fn end(&self) -> ExitCode {
+    pub fn end(&self) -> ExitCode {
         if self.as_expected { ExitCode::SUCCESS } else { ExitCode::from(1) }
     }
 }
 
 /// Nothing to add.
-pub(crate) fn plain(_: &Small, _: usize) -> String {
+pub fn plain(_: &Small, _: usize) -> String {
     String::new()
 }

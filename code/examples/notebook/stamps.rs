@@ -1,7 +1,5 @@
 //! Shared by the programs of exercises 10, 12 and 13: their run, its table, their options.
 
-#![allow(dead_code, reason = "no exercise needs all of it")]
-
 use distsys::clock::logical::Timestamps;
 use distsys::draw::svg;
 use distsys::layer::{Layer, Value};
@@ -19,7 +17,7 @@ Options:
 Exit status: 0, or 2 if the options are wrong.";
 
 /// Reads the options; `Err` holds the exit status.
-pub(crate) fn options(about: &str) -> Result<Option<PathBuf>, ExitCode> {
+pub fn options(about: &str) -> Result<Option<PathBuf>, ExitCode> {
     let parse = || -> Result<Option<Option<PathBuf>>, lexopt::Error> {
         let (mut parser, mut file) = (crate::arguments(), None);
         while let Some(argument) = parser.next()? {
@@ -45,17 +43,20 @@ pub(crate) fn options(about: &str) -> Result<Option<PathBuf>, ExitCode> {
 }
 
 /// The events of the run, as one of the clocks stamped them.
-pub(crate) struct Practice<T> {
-    pub(crate) names: Vec<String>,
-    pub(crate) stamps: Stamps<T>,
-    pub(crate) before: Relation,
+pub struct Practice<T> {
+    /// The names of the events, such as `send m1`.
+    pub names: Vec<String>,
+    /// Their timestamps.
+    pub stamps: Stamps<T>,
+    /// The happens-before relation of the events.
+    pub before: Relation,
     times: Vec<u64>,
     svg: String,
 }
 
 impl<T: Value> Practice<T> {
     /// Plays the run with this clock.
-    pub(crate) fn of<N>(clock: &N) -> Self
+    pub fn of<N>(clock: &N) -> Self
     where
         N: Node + Layer<Implements = Timestamps<T, &'static str>>,
     {
@@ -72,17 +73,17 @@ impl<T: Value> Practice<T> {
     }
 
     /// The timestamp of the event of this name.
-    pub(crate) fn time(&self, name: &str) -> Option<&T> {
+    pub fn time(&self, name: &str) -> Option<&T> {
         self.stamps.times[self.event(name)?].as_ref()
     }
 
     /// The event of this name.
-    pub(crate) fn event(&self, name: &str) -> Option<usize> {
+    pub fn event(&self, name: &str) -> Option<usize> {
         self.names.iter().position(|other| other == name)
     }
 
     /// The events in the order of time, with their timestamps.
-    pub(crate) fn print(&self, show: impl Fn(&T) -> String) {
+    pub fn print(&self, show: impl Fn(&T) -> String) {
         println!("  time     node  event       timestamp");
         for (event, time) in self.stamps.stamped() {
             let at = self.times[event] / 1_000_000;
@@ -99,7 +100,7 @@ impl<T: Value> Practice<T> {
     }
 
     /// Draws the run, if that is wanted.
-    pub(crate) fn draw(&self, file: Option<PathBuf>) -> ExitCode {
+    pub fn draw(&self, file: Option<PathBuf>) -> ExitCode {
         let Some(file) = file else { return ExitCode::SUCCESS };
         match std::fs::write(&file, &self.svg) {
             Ok(()) => ExitCode::SUCCESS,

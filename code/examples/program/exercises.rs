@@ -1,8 +1,5 @@
 // The programs of the exercises, in one: `exercise 4 --seed 7`.
 
-#[path = "../notebook/lib.rs"]
-mod shared;
-
 #[cfg(feature = "ex01")]
 #[path = "../ex01_shared_connection.rs"]
 mod ex01_shared_connection;
@@ -72,12 +69,9 @@ mod ex22_multi_value_map;
 
 use std::process::ExitCode;
 
-/// The exit status where an exercise needs more than was compiled: `cargo book exercise` compiles that and asks again.
-const NEEDS_MORE: u8 = 99;
-
 #[allow(clippy::too_many_lines, reason = "two lines an exercise")]
 fn main() -> ExitCode {
-    match std::env::args().nth(1).unwrap_or_default().as_str() {
+    match notebook::selection().as_str() {
         #[cfg(feature = "ex01")]
         "1" => ex01_shared_connection::main(),
         #[cfg(feature = "ex02")]
@@ -122,11 +116,6 @@ fn main() -> ExitCode {
         "21" => ex21_map_converges::main(),
         #[cfg(feature = "ex22")]
         "22" => ex22_multi_value_map::main(),
-        _ => ExitCode::from(NEEDS_MORE),
+        _ => ExitCode::from(notebook::NEEDS_MORE),
     }
-}
-
-/// The options after the number of the exercise.
-fn arguments() -> lexopt::Parser {
-    lexopt::Parser::from_args(std::env::args_os().skip(2))
 }

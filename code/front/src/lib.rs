@@ -4,6 +4,7 @@
 pub mod compile;
 #[allow(missing_docs, reason = "the fields are what they are called")]
 pub mod course;
+pub mod examples;
 pub mod exercise;
 mod help;
 mod list;

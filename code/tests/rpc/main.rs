@@ -5,8 +5,6 @@
 mod checks;
 mod exercises;
 mod framing;
-#[path = "../../examples/notebook/json.rs"]
-mod json;
 mod payments;
 mod properties;
 mod runs;

@@ -1,6 +1,6 @@
 //! The shop and the payments service: the data on the wire, and the effect of lost packets.
 
-use crate::rpc::json::Json;
+use notebook::json::Json;
 use distsys::draw::{Show, Style};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS};

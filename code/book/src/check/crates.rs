@@ -12,6 +12,7 @@ use crate::check::{CheckResult, SURVIVAL, Topic};
 use crate::externs::{Externs, artifacts};
 use crate::problem::Problem;
 use crate::project::Project;
+use front::examples;
 
 /// A program of tests, as cargo built it.
 #[derive(Debug, PartialEq, Eq)]
@@ -20,24 +21,6 @@ struct Program {
     /// The folder of its package, in which it expects to run.
     package: PathBuf,
 }
-
-/// The packages that have tests, or examples in their documentation. All are compiled in one go, and always the same
-/// ones: cargo chooses the features of a package for the whole command, so that each package is compiled only once.
-const PACKAGES: [&str; 13] = [
-    "book",
-    "builder",
-    "checker",
-    "contract",
-    "exercises",
-    "figures",
-    "front",
-    "given",
-    "grader",
-    "live",
-    "net",
-    "templates",
-    "tests",
-];
 
 /// How the tests are run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,11 +42,16 @@ pub(crate) struct Compiled {
 }
 
 /// Compiles the tests of a topic, or all, and the programs that they start. Shows cargo's progress.
+///
+/// The packages are always the workspace's default members: cargo chooses the features of a package for the whole
+/// command, so that each package is compiled only once.
 pub(crate) fn compile(project: &Project, topic: Option<Topic>) -> Result<Compiled, String> {
     let mut cargo = project.cargo("test");
-    cargo.args(PACKAGES.iter().flat_map(|package| ["-p", package]));
     match topic {
-        None => cargo.arg("--tests"),
+        None => {
+ let examples = examples::own(project);
+ cargo.arg("--tests").args(examples.iter().flat_map(|name| ["--example", name]))
+}
         // For the last one, cargo compiles the exercises.
         Some(topic) => {
             cargo.args(["--test", topic.program, "--test", SURVIVAL, "--test", "programs"])
@@ -116,7 +104,6 @@ impl Compiled {
 /// Runs the examples in the documentation of the algorithms, compiled as for their tests.
 pub(crate) fn check_documentation(project: &Project) -> Result<CheckResult, String> {
     let mut cargo = project.cargo("test");
-    cargo.args(PACKAGES.iter().flat_map(|package| ["-p", package]));
     cargo.arg("--doc");
     let (passed, problems) = judged(&cargo.stdin(Stdio::null()).output().map_err(not_started)?);
     Ok(CheckResult::Checked(passed, problems))

@@ -1,0 +1,157 @@
+//! Prints runs with their pictures and verdicts.
+
+use crate::Options;
+use distsys::draw::{Style, svg, terminal};
+use distsys::scenarios::{Report, Run, Scenario};
+use distsys::search::smallest;
+use std::io::IsTerminal;
+use std::process::ExitCode;
+
+/// One run that an exercise shows.
+pub struct Scene {
+    /// The heading above its picture.
+    pub title: &'static str,
+    /// The run.
+    pub run: Run,
+}
+
+/// Runs the scenes, shows each, and returns whether all guarantees were kept.
+///
+/// `summarise` prints the exercise's remarks on a run beside its picture.
+pub fn show(
+    scenario: &Scenario,
+    scenes: Vec<Scene>,
+    options: &Options,
+    summarise: impl Fn(&Report),
+) -> Result<ExitCode, String> {
+    let number = scenes.len();
+    let wanted = |(i, _): &(usize, Scene)| options.scene.is_none_or(|scene| scene == i + 1);
+    let mut shown = Vec::new();
+    for (i, scene) in scenes.into_iter().enumerate().filter(wanted) {
+        let report = scene.run.report(scenario)?;
+        if !options.json {
+            println!("{}. {}\n", i + 1, scene.title);
+            println!("{}", picture(&report, &scenario.style));
+            summarise(&report);
+            print_verdicts(&report);
+            println!();
+        }
+        shown.push((scene, report));
+    }
+    if shown.is_empty() {
+        return Err(format!("--scene takes 1 to {number}"));
+    }
+    if options.json {
+        print_json(&shown)?;
+    }
+    let broken = shown.iter().find(|(_, report)| is_bad(report));
+    if let Some((scene, report)) = broken
+        && !options.json
+        && options.mutant.is_none()
+    {
+        print_smallest(scenario, &scene.run, report)?;
+    }
+    if let Some(file) = &options.svg {
+        let (_, report) = broken.unwrap_or(&shown[0]);
+        std::fs::write(file, svg(&report.trace, &scenario.style))
+            .map_err(|error| format!("cannot write {}: {error}", file.display()))?;
+    }
+    Ok(if broken.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS })
+}
+
+/// Prints the smallest run found that breaks the same guarantee, for readers who have changed the algorithm.
+fn print_smallest(scenario: &Scenario, run: &Run, report: &Report) -> Result<(), String> {
+    let Some((guarantee, _)) = report.broken() else { return Ok(()) };
+    let (_, smallest) = smallest(scenario, run, guarantee.name)?;
+    if smallest.trace.records.len() < report.trace.records.len() {
+        println!("The smallest run found that breaks {}:\n", guarantee.name);
+        println!("{}", picture(&smallest, &scenario.style));
+        print_verdicts(&smallest);
+    }
+    Ok(())
+}
+
+/// Whether something went wrong that must not.
+pub fn is_bad(report: &Report) -> bool {
+    report.error.is_some() || report.broken().is_some()
+}
+
+/// The run as a diagram for the terminal; of a long one, the beginning.
+pub fn picture(report: &Report, style: &Style) -> String {
+    let mut trace = report.trace.clone();
+    let all = trace.records.len();
+    if all > LONG {
+        trace.records.truncate(SHOWN);
+    }
+    let mut text = terminal(&trace, colour_wanted(), style);
+    if all > LONG {
+        text += &format!("… and {} events more (--json has them all)\n", all - SHOWN);
+    }
+    text
+}
+
+/// Of a run with more records than this …
+const LONG: usize = 400;
+/// … but only this many are drawn.
+const SHOWN: usize = 60;
+
+/// Whether to use colours: not if the output goes to a file, or if the reader has turned them off (see no-color.org).
+pub fn colour_wanted() -> bool {
+    let asked_not_to = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
+    std::io::stdout().is_terminal() && !asked_not_to
+}
+
+/// Each guarantee, and whether it was kept.
+pub fn print_verdicts(report: &Report) {
+    for (guarantee, violation) in &report.verdicts {
+        match violation {
+            None => println!("kept    {:<32} {}", guarantee.name, guarantee.says),
+            Some(violation) => {
+                println!("BROKEN  {:<32} {}", guarantee.name, guarantee.says);
+                println!("        {}", violation.explanation);
+            }
+        }
+    }
+    let marks = report.marks();
+    let seen: Vec<_> = marks.iter().map(|(mark, times)| format!("{mark} {times} ×")).collect();
+    if !seen.is_empty() {
+        println!("seen    {}", seen.join(", "));
+    }
+    if let Some(error) = &report.error {
+        println!("ERROR   {error}");
+    }
+    if !report.promised {
+        println!(
+            "(The faults of this run are not in the model of the algorithm, so it guarantees nothing here.)"
+        );
+    }
+}
+
+fn print_json(shown: &[(Scene, Report)]) -> Result<(), String> {
+    let scenes: Vec<_> = shown
+        .iter()
+        .map(|(scene, report)| {
+            serde_json::json!({
+                "title": scene.title,
+                "run": scene.run,
+                "trace": report.trace,
+                "promised": report.promised,
+                "error": report.error,
+                "verdicts": report.verdicts.iter().map(|(guarantee, violation)| {
+                    serde_json::json!({ "promise": guarantee, "violation": violation })
+                }).collect::<Vec<_>>(),
+            })
+        })
+        .collect();
+    let text = serde_json::to_string_pretty(&scenes).map_err(|error| error.to_string())?;
+    println!("{text}");
+    Ok(())
+}
+
+/// Ends the program: an error that was not foreseen above is about the options.
+pub fn end(result: Result<ExitCode, String>) -> ExitCode {
+    result.unwrap_or_else(|error| {
+        eprintln!("error: {error}");
+        ExitCode::from(2)
+    })
+}
