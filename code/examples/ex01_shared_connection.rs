@@ -4,17 +4,17 @@
 //! Then a client sends five requests at once, and the first of them is slow. The program shows when
 //! each response arrives, if responses are matched by order, and if they are matched by number.
 
-use notebook::Options;
-use notebook::json::Json;
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, Time};
 use distsys::link::{Fifo, Retransmit};
 use distsys::rpc::connection::Message;
 use distsys::rpc::framing::Piece;
 use distsys::rpc::{Connection, Decoder, Framed, Matching, frame};
+use distsys::scenarios::rpc::Till;
 use distsys::service::{Call, CallEvent, OpId};
 use distsys::sim::{Network, Rate, What, World};
-use distsys::scenarios::rpc::Till;
+use notebook::Options;
+use notebook::json::Json;
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {

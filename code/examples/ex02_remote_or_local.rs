@@ -4,7 +4,6 @@
 //! this call in seven situations: the request or the answer is lost, the server is slow, or it
 //! crashes. Then it compares byte for byte what the shop has seen.
 
-use notebook::json::Json;
 use distsys::draw::label;
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, Time};
@@ -14,6 +13,7 @@ use distsys::service::{Call, CallEvent, OpId};
 use distsys::sim::{EventId, Fate, Fault, Network, PacketId, Script, Text, What, World};
 use distsys::spec::view::{Seen, view};
 use distsys::stack::Stack;
+use notebook::json::Json;
 use std::process::ExitCode;
 
 const HELP: &str = "\
@@ -143,7 +143,9 @@ fn short(what: &What<Text>) -> String {
         What::SetTimer { timer, .. } => format!("sets the timer {}", label(timer)),
         What::CancelTimer { timer } => format!("cancels the timer {}", label(timer)),
         What::Timeout { timer, .. } => format!("the timer runs out: {}", label(timer)),
-        What::Deliver { indication } => format!("gets the result {}", label(indication).trim_start_matches("return ")),
+        What::Deliver { indication } => {
+            format!("gets the result {}", label(indication).trim_start_matches("return "))
+        }
         other => format!("{other:?}"),
     }
 }

@@ -3,12 +3,12 @@
 //! First, calls with retries over a network that loses packets: how often is each call executed, with and without a
 //! table of executed calls? Then a crash of the server at every possible point. Last, a table that is too small.
 
-use notebook::Options;
 use distsys::draw::label;
 use distsys::layer::MILLIS;
-use distsys::sim::{FaultMenu, Network, Text, Trace, What};
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::Systematic;
+use distsys::sim::{FaultMenu, Network, Text, Trace, What};
+use notebook::Options;
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 

@@ -4,10 +4,10 @@
 //! order. Three scenes: one direction; both directions at once, where each has numbers of its own;
 //! and several rounds, in which the numbers go on.
 
-use notebook::{Options, Scene};
 use distsys::draw::label;
-use distsys::sim::{Text, Trace, What};
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::{Text, Trace, What};
+use notebook::{Options, Scene};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 

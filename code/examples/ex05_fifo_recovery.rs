@@ -5,13 +5,13 @@
 //! Soon it is back. What does B deliver? The program asks this of three links: exercise 4's, which
 //! knows nothing of recovery, and the two that exercise 5 leads to.
 
-use notebook::{Options, Scene};
 use distsys::draw::label::{label, message};
 use distsys::layer::{MILLIS, Time};
 use distsys::model::Nodes;
-use distsys::sim::{FaultMenu, Network, What};
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::Systematic;
+use distsys::sim::{FaultMenu, Network, What};
+use notebook::{Options, Scene};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 

@@ -97,7 +97,9 @@ fn half_a_second() {
 
 /// All clocks beside each other.
 fn hours() {
-    println!("\n\nHow many ms each clock has fallen behind, and the greatest difference between two clocks\n");
+    println!(
+        "\n\nHow many ms each clock has fallen behind, and the greatest difference between two clocks\n"
+    );
     println!("{:>34} {} {:>10}", "hours from the leap second", names(10), "apart");
     for hour in (-12..=12).step_by(3) {
         for (label, since) in moments(hour) {

@@ -5,8 +5,8 @@
 //! estimate.
 
 use distsys::clock::{Estimate, Estimated};
-use distsys::node::{MILLIS, Time};
 use distsys::lectures::clocks::{BEHIND, ntp_exchange};
+use distsys::node::{MILLIS, Time};
 use distsys::sim::What;
 use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;

@@ -3,8 +3,8 @@
 //! The proof is on the page. Here it is tried: all drawings of a few events are made, those in which
 //! a message arrives before it is sent among them, and it is counted where the claims hold.
 
-use notebook::scope::{Claims, Scope, plain};
 use distsys::spec::causality::{Relation, directly_before};
+use notebook::scope::{Claims, Scope, plain};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {

@@ -4,8 +4,8 @@
 //! The proof is on the page. Here all executions of a few events are tried; and some statements that
 //! are easily mixed up with it are refuted.
 
-use notebook::scope::{Claims, Scope, Small, plain};
 use distsys::spec::causality::{Relation, directly_before};
+use notebook::scope::{Claims, Scope, Small, plain};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {

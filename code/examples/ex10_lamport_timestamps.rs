@@ -1,12 +1,11 @@
 //! Exercise 10: the Lamport timestamps of a run of four nodes and nine messages.
 
-use notebook::stamps::Practice;
 use distsys::clock::Lamport;
+use notebook::stamps::Practice;
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
-    let file = match notebook::stamps::options("Exercise 10: the Lamport timestamps of a run.")
-    {
+    let file = match notebook::stamps::options("Exercise 10: the Lamport timestamps of a run.") {
         Ok(file) => file,
         Err(status) => return status,
     };

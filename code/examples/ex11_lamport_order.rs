@@ -3,12 +3,12 @@
 //! The proof is on the page. Here all executions of a few events are tried, with the very clocks of
 //! section 4.1; and it is shown that each part of the rule is needed.
 
-use notebook::scope::{Claims, Scope, Small};
 use distsys::clock::Lamport;
 use distsys::clock::logical::{Timestamps, stamp};
 use distsys::layer::Layer;
 use distsys::service::FairLossLink;
 use distsys::spec::causality::Relation;
+use notebook::scope::{Claims, Scope, Small};
 use std::process::ExitCode;
 use zoo::broken;
 

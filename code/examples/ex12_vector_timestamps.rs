@@ -1,12 +1,11 @@
 //! Exercise 12: the vector timestamps of the run of exercise 10.
 
-use notebook::stamps::Practice;
 use distsys::clock::{Vector, VectorTime};
+use notebook::stamps::Practice;
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
-    let file = match notebook::stamps::options("Exercise 12: the vector timestamps of a run.")
-    {
+    let file = match notebook::stamps::options("Exercise 12: the vector timestamps of a run.") {
         Ok(file) => file,
         Err(status) => return status,
     };

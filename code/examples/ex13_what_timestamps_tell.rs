@@ -1,7 +1,7 @@
 //! Exercise 13: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
 
-use notebook::stamps::Practice;
 use distsys::clock::{Lamport, Vector, VectorTime};
+use notebook::stamps::Practice;
 use std::cmp::Ordering;
 use std::process::ExitCode;
 

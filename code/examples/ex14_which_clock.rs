@@ -211,10 +211,7 @@ fn certificates() -> Vec<Outcome> {
         judge(
             "logical",
             false,
-            &format!(
-                "{} event old, which says nothing about hours",
-                counted[1] - counted[0]
-            ),
+            &format!("{} event old, which says nothing about hours", counted[1] - counted[0]),
         ),
     ]
 }
@@ -240,13 +237,17 @@ fn updates() -> Vec<Outcome> {
     );
     let apart = [EDITED[0].clone(), EDITED[2].clone()];
     let kept = |clock, first: Option<Ordering>| match first {
-        None => outcome(clock, true, "a conflict: both are kept, and the application can merge them"),
+        None => {
+            outcome(clock, true, "a conflict: both are kept, and the application can merge them")
+        }
         Some(Ordering::Equal) => outcome(
             clock,
             false,
             "equal timestamps: the names of the nodes decide, and one update is lost without notice",
         ),
-        Some(Ordering::Less) => outcome(clock, false, "x = 2: the update of B is lost without notice"),
+        Some(Ordering::Less) => {
+            outcome(clock, false, "x = 2: the update of B is lost without notice")
+        }
         Some(Ordering::Greater) => {
             outcome(clock, false, "x = 1: the update of A is lost without notice")
         }

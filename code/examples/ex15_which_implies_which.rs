@@ -142,7 +142,8 @@ fn look_through(options: &Options) -> (Apart, u64) {
                     }
                 }
             });
-            let complete = if which == Which::Complete { "  (all nodes deliver all messages)" } else { "" };
+            let complete =
+                if which == Which::Complete { "  (all nodes deliver all messages)" } else { "" };
             println!("{nodes:>5}  {messages:>8}  {number:>10}{complete}");
             looked_at += number;
         }
@@ -234,7 +235,9 @@ fn print_crashes(options: &Options) -> Result<(), String> {
     println!(
         "\nIf the last node may crash, there are {all} further executions. In {same} of them, the deliveries have"
     );
-    println!("FIFO order and the same order at all nodes, but not causal order. Of these, {prefix} have the prefix");
+    println!(
+        "FIFO order and the same order at all nodes, but not causal order. Of these, {prefix} have the prefix"
+    );
     println!("property.");
     match first {
         Some(execution) => {

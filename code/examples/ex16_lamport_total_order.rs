@@ -3,10 +3,10 @@
 //! Three scenes: all nodes broadcast at once; they take turns; and only A broadcasts, so that its messages can be
 //! delivered only thanks to acknowledgements.
 
-use notebook::{Options, Scene};
 use distsys::draw::label;
-use distsys::sim::What;
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::What;
+use notebook::{Options, Scene};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 

@@ -2,12 +2,12 @@
 //! elected, and how the logs become equal again.
 
 use distsys::draw::svg;
-use distsys::node::NodeId;
-use distsys::node::names::{A, B, C};
 use distsys::lectures::raft::shown::roles;
 use distsys::lectures::raft::{Run, puzzle};
-use distsys::sim::What;
+use distsys::node::NodeId;
+use distsys::node::names::{A, B, C};
 use distsys::scenarios::raft::style;
+use distsys::sim::What;
 use lexopt::Arg;
 use std::collections::BTreeSet;
 use std::path::PathBuf;

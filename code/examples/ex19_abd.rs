@@ -3,12 +3,12 @@
 //! Two scenes: one node sets and the others get; and the same while two of three replicas hear of a set late, where a get
 //! has to write back.
 
-use notebook::{Options, Scene};
 use distsys::draw::label;
 use distsys::layer::MILLIS;
 use distsys::node::names::{A, B, C};
-use distsys::sim::{Fate, PacketId, Script, What};
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::{Fate, PacketId, Script, What};
+use notebook::{Options, Scene};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {

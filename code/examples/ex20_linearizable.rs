@@ -136,7 +136,9 @@ fn exercise() -> Result<ExitCode, String> {
 
 /// Goes through the returns in order, and prints the possible situations after each.
 fn follow(object: &CasRegister<u8>, history: &[Op]) {
-    println!("At the end of each operation: all possible values of x, each with the open operations that have\ntaken effect already\n");
+    println!(
+        "At the end of each operation: all possible values of x, each with the open operations that have\ntaken effect already\n"
+    );
     let mut open = BTreeSet::new();
     let mut now: BTreeSet<Configuration> =
         object.initial().into_iter().map(|state| (state, BTreeSet::new())).collect();

@@ -2,10 +2,10 @@
 //!
 //! Three scenes: all set the keys at once; one after the other; and a network that is cut in two.
 
-use notebook::{Options, Scene};
 use distsys::draw::label;
-use distsys::sim::{Script, What};
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::{Script, What};
+use notebook::{Options, Scene};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 

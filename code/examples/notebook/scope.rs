@@ -1,7 +1,7 @@
 //! Shared by the programs that try all small executions: the size of the search, and its summary.
 
-use distsys::node::NodeId;
 use distsys::lectures::practice::letter;
+use distsys::node::NodeId;
 use distsys::spec::causality::{Event, Relation, happens_before};
 use distsys::spec::executions::{drawings, in_time, up_to_renaming};
 use lexopt::{Arg, Parser, ValueExt};

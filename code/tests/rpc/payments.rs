@@ -1,6 +1,5 @@
 //! The shop and the payments service: the data on the wire, and the effect of lost packets.
 
-use notebook::json::Json;
 use distsys::draw::{Show, Style};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS};
@@ -9,6 +8,7 @@ use distsys::rpc::payments::{Currency, PaymentRequest, PaymentStatus};
 use distsys::rpc::{Dedup, Format, Payments, Rpc, Stub};
 use distsys::service::{Call, CallEvent, Failure, OpId, RemoteCall};
 use distsys::sim::{EventId, Fate, Fault, Network, Node, PacketId, Script, Trace, What, World};
+use notebook::json::Json;
 use tests::golden;
 
 pub(super) type Shop = RemoteCall<PaymentRequest, PaymentStatus>;

@@ -49,9 +49,9 @@ pub(crate) fn compile(project: &Project, topic: Option<Topic>) -> Result<Compile
     let mut cargo = project.cargo("test");
     match topic {
         None => {
- let examples = examples::own(project);
- cargo.arg("--tests").args(examples.iter().flat_map(|name| ["--example", name]))
-}
+            let examples = examples::own(project);
+            cargo.arg("--tests").args(examples.iter().flat_map(|name| ["--example", name]))
+        }
         // For the last one, cargo compiles the exercises.
         Some(topic) => {
             cargo.args(["--test", topic.program, "--test", SURVIVAL, "--test", "programs"])
