@@ -1,5 +1,6 @@
 //! Reads the settings directly from book.toml, without mdBook.
 
+use std::fmt::Display;
 use std::fs;
 
 use crate::project::Project;
@@ -8,12 +9,22 @@ use crate::settings::Settings;
 impl Settings {
     /// Reads the environment and book.toml.
     pub(crate) fn read(project: &Project) -> Result<Self, String> {
-        let path = project.root().join("book.toml");
-        let text = fs::read_to_string(&path).map_err(|error| format!("book.toml: {error}"))?;
-        let book: toml::Table = text.parse().map_err(|error| format!("book.toml: {error}"))?;
+        let book = read(project)?;
         let keys = book.get("preprocessor").and_then(|table| table.get("notebook"));
         Self::with_keys(|name| keys.and_then(|keys| keys.get(name)).map(as_text))
     }
+}
+
+/// Returns the tables `[output.…]` by name.
+pub(crate) fn outputs(project: &Project) -> Result<toml::Table, String> {
+    Ok(read(project)?.get("output").and_then(toml::Value::as_table).cloned().unwrap_or_default())
+}
+
+fn read(project: &Project) -> Result<toml::Table, String> {
+    let named = |error: &dyn Display| format!("book.toml: {error}");
+    let text =
+        fs::read_to_string(project.root().join("book.toml")).map_err(|error| named(&error))?;
+    text.parse().map_err(|error| named(&error))
 }
 
 fn as_text(value: &toml::Value) -> String {

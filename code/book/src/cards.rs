@@ -173,6 +173,19 @@ mod tests {
     }
 
     #[test]
+    fn no_card_takes_its_question_quotation_or_picture_from_a_hidden_solution() {
+        let solution = "<details class=\"solution\">\n\nWhat has roots? A SECRET tree has roots.\n\n\
+            {{#include ../../code/tests/golden/SECRET.html}}\n\n\
+            <details class=\"check\">\n<summary>SECRET?</summary>\n\nYes.\n\n</details>\n\n</details>\n\n## Stones";
+        let lesson = LESSON.replace("## Stones", &format!("## More\n\n{solution}"));
+        let fixture = Fixture::new(&[(PATH, &lesson)]);
+        let cards = |shown| all(fixture.project(), shown).unwrap();
+        let secrets = |shown| format!("{:?}", cards(shown).last()).matches("SECRET").count();
+        assert_eq!((cards(true).len(), secrets(true)), (2, 2));
+        assert_eq!((cards(false).len(), secrets(false)), (1, 0));
+    }
+
+    #[test]
     fn the_file_is_a_script_with_json() {
         let fixture = Fixture::new(&[(PATH, LESSON)]);
         write(fixture.project(), true).unwrap();

@@ -7,11 +7,12 @@ use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::Duration;
 
-use crate::externs;
 use crate::preprocess::ONLY;
 use crate::project::Project;
 use crate::serve::Build;
 use crate::settings::Settings;
+use crate::solutions::{self, refusals::REMOVES_FILES};
+use crate::{book_toml, externs};
 
 /// The prefix of supported versions.
 const SERIES: &str = "0.5.";
@@ -44,7 +45,16 @@ pub(crate) fn find(project: &Project) -> Result<PathBuf, String> {
 /// Builds the notebook in `destination`.
 pub(crate) fn build(project: &Project, program: &Path, destination: &Path) -> Result<(), String> {
     let status = command(project, program, destination)?.status();
-    judge(status.map_err(|error| cannot_start(program, &error))?.success())
+    judge(status.map_err(|error| cannot_start(program, &error))?.success())?;
+    remove_withheld(project, destination)
+}
+
+/// Removes the files of hidden solutions, which mdBook has copied like all others.
+fn remove_withheld(project: &Project, site: &Path) -> Result<(), String> {
+    if !Settings::read(project)?.hides_solutions {
+        return Ok(());
+    }
+    solutions::zoo_and_withheld(project, false)?.1.remove_from(project, site)
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
@@ -56,11 +66,14 @@ pub(crate) fn build_for_server(
     let mut mdbook = command(project, program, build.folder)?;
     mdbook.envs([PLAIN_NAMES]);
     if let Some(pages) = build.only {
-        let key = format!("MDBOOK_PREPROCESSOR__NOTEBOOK__{}", ONLY.to_uppercase());
-        mdbook.env(key, serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
+        mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }
     let mut mdbook = mdbook.spawn().map_err(|error| cannot_start(program, &error))?;
-    wait(&mut mdbook, build.is_outdated)
+    let is_done = wait(&mut mdbook, build.is_outdated)?;
+    if is_done && build.only.is_none() {
+        remove_withheld(project, build.folder)?;
+    }
+    Ok(is_done)
 }
 
 /// Waits for the end of a build, or ends it once it is out of date.
@@ -96,13 +109,36 @@ pub(crate) fn command(
         .map_err(|error| format!("cannot find the program that is running: {error}"))?;
     let mut mdbook = Command::new(program);
     mdbook.arg("build").arg(project.root()).arg("--dest-dir").arg(destination);
+    keep_only_html(project, &mut mdbook)?;
     mdbook.envs(Settings::read(project)?.for_mdbook());
     // This tool is the preprocessor, too: the one that book.toml names would have to be compiled first.
-    mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND", format!("{} preprocess", quoted(&tool)));
+    mdbook.env(variable("command"), format!("{} preprocess", quoted(&tool)));
     // A build without the preprocessor would publish hidden solutions.
-    mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__OPTIONAL", "false");
-    mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", r#"["html"]"#);
+    mdbook.env(variable("optional"), "false").env(variable("renderers"), r#"["html"]"#);
+    mdbook.env(variable(REMOVES_FILES), "true");
     Ok(mdbook)
+}
+
+/// Switches off all outputs but the site. With several outputs, mdBook would put the site into a subfolder.
+fn keep_only_html(project: &Project, mdbook: &mut Command) -> Result<(), String> {
+    let mut outputs = book_toml::outputs(project)?;
+    let html = outputs.remove("html").unwrap_or_else(|| toml::Table::new().into());
+    if !outputs.is_empty() {
+        // mdBook applies its variables in the order of their names, so those for single keys still count.
+        mdbook.env("MDBOOK_OUTPUT", serde_json::json!({ "html": html }).to_string());
+    }
+    for (name, _) in env::vars_os() {
+        let output = name.to_str().and_then(|name| name.strip_prefix("MDBOOK_OUTPUT__"));
+        if output.is_some_and(|output| output.split("__").next() != Some("HTML")) {
+            mdbook.env_remove(name);
+        }
+    }
+    Ok(())
+}
+
+/// Returns the variable that overrides a key of `[preprocessor.notebook]`.
+fn variable(key: &str) -> String {
+    format!("MDBOOK_PREPROCESSOR__NOTEBOOK__{}", key.to_uppercase().replace('-', "_"))
 }
 
 /// Quotes a path for a command, which mdBook splits as a shell does.
@@ -124,6 +160,38 @@ fn version_fits(said: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::Fixture;
+
+    /// Returns a notebook with one page and this book.toml, and the program that builds it.
+    fn notebook(book_toml: &str) -> (Fixture, PathBuf) {
+        let files = [("src/SUMMARY.md", "- [A](a.md)\n"), ("src/a.md", "# A\n")];
+        let fixture = Fixture::new(&[&files[..], &[("book.toml", book_toml)]].concat());
+        (fixture, find(&Project::find().unwrap()).unwrap())
+    }
+
+    #[test]
+    fn a_second_output_leaves_the_site_in_its_place_with_its_settings() {
+        let (fixture, program) = notebook(
+            "[output.html]\ndefault-theme = \"coal\"\n[output.markdown]\n[output.not-installed]\n",
+        );
+        let site = fixture.project().root().join("site");
+        let mut mdbook = command(fixture.project(), &program, &site).unwrap();
+        // This program is a test, and cannot serve as the preprocessor.
+        let output = mdbook.env(variable("renderers"), "[]").envs([PLAIN_NAMES]).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let page = std::fs::read_to_string(site.join("a.html")).unwrap();
+        assert!(page.contains("class=\"coal") && site.join("book.js").is_file(), "{page}");
+    }
+
+    #[test]
+    fn a_preprocessor_that_cannot_start_stops_the_build_whatever_book_toml_says() {
+        let (fixture, program) =
+            notebook("[preprocessor.notebook]\noptional = true\nrenderers = [\"test\"]\n");
+        let root = fixture.project().root();
+        let mut mdbook = command(fixture.project(), &program, &root.join("site")).unwrap();
+        let output = mdbook.env(variable("command"), quoted(&root.join("gone"))).output().unwrap();
+        assert!(!output.status.success() && !root.join("site/a.html").exists());
+    }
 
     #[test]
     fn only_the_series_the_notebook_is_written_for_fits() {

@@ -18,7 +18,6 @@ use crate::run_buttons::{RunButtons, has_buttons};
 use crate::settings::Settings;
 use crate::snippets;
 use crate::solutions;
-use crate::zoo::Zoo;
 
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
 pub(crate) const ONLY: &str = "only";
@@ -38,7 +37,7 @@ pub(crate) fn run(project: &Project) -> Result<(), String> {
     }
     match context["renderer"].as_str() {
         Some("test") => test(project, &mut book)?,
-        _ => prepare(project, &context["config"]["preprocessor"]["notebook"], &mut book)?,
+        _ => prepare(project, &context["config"], &mut book)?,
     }
     io::stdout().write_all(book.to_string().as_bytes()).map_err(|error| format!("output: {error}"))
 }
@@ -75,10 +74,14 @@ fn test(project: &Project, book: &mut Value) -> Result<(), String> {
     if failed == 0 { Ok(()) } else { Err("a snippet fails: see above".into()) }
 }
 
-/// Prepares the pages for their readers; `keys` are those of `[preprocessor.notebook]`.
-fn prepare(project: &Project, keys: &Value, book: &mut Value) -> Result<(), String> {
+/// Prepares the pages for their readers; `config` is book.toml.
+fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), String> {
+    let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
-    let zoo = Zoo::read(project, &solutions::pages(project, !settings.hides_solutions)?)?;
+    let (zoo, withheld) = solutions::zoo_and_withheld(project, !settings.hides_solutions)?;
+    if settings.hides_solutions {
+        solutions::refusals::check(project, config, &withheld)?;
+    }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
     let mut any_has_buttons = false;
     each_chapter(&mut book["items"], &mut |chapter| {
@@ -90,7 +93,7 @@ fn prepare(project: &Project, keys: &Value, book: &mut Value) -> Result<(), Stri
         let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
         // This step comes first, so that no other step sees a hidden solution.
         if settings.hides_solutions {
-            content = solutions::hidden(project, &page, &content)?;
+            content = withheld.without_terms(&page, solutions::hidden(&page, &content)?);
         }
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         any_has_buttons |= has_buttons(&content);
@@ -98,7 +101,8 @@ fn prepare(project: &Project, keys: &Value, book: &mut Value) -> Result<(), Stri
         Ok(())
     })?;
     let all = keys[ONLY].is_null();
-    if any_has_buttons {
+    // Even without buttons, the bundles of an earlier build must go: they may be those of solutions.
+    if any_has_buttons || all {
         add_buttons(project, book, all)?;
     }
     if all { cards::write(project, !settings.hides_solutions) } else { Ok(()) }

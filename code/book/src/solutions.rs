@@ -5,48 +5,86 @@
 
 mod cut;
 mod folds;
+pub(crate) mod refusals;
 mod tags;
 #[cfg(test)]
 mod tests;
+mod withheld;
 
-use crate::include;
+use crate::include::{self, Line};
 use crate::page::Page;
 use crate::problem::Problem;
-use crate::project::Project;
+use crate::project::{Project, clean};
+use crate::zoo::Zoo;
 use folds::Unbalanced;
+pub(crate) use withheld::Withheld;
 
-/// Reads all pages as they are published: with their solutions only if these are `shown`.
+/// The depth to which mdBook follows includes in included files.
+const NESTED_INCLUDES: usize = 10;
+
+/// Reads the pages as they are published: with their solutions only if these are `shown`.
 pub(crate) fn pages(project: &Project, shown: bool) -> Result<Vec<Page>, String> {
-    let mut pages = Page::all(project)?;
-    for page in pages.iter_mut().filter(|_| !shown) {
+    if shown {
+        return Page::all(project);
+    }
+    let mut pages = listed(project)?;
+    for page in &mut pages {
         let public = cut::without_solutions(&page.text);
-        page.text = public.map_err(|tag| problem(&page.name, &page.text, &tag).to_string())?;
+        page.text = public.map_err(|tag| in_text(&page.name, &page.text, &tag))?;
     }
     Ok(pages)
 }
 
+/// Returns the zoo as it is published, and the things that are withheld unless the solutions are `shown`.
+pub(crate) fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld), String> {
+    let mut withheld = if shown { Withheld::default() } else { Withheld::read(project)? };
+    let pages = pages(project, shown)?;
+    let mut zoo = Zoo::read(project, &pages)?;
+    zoo.withhold(project, &pages, &mut withheld)?;
+    Ok((zoo, withheld))
+}
+
 /// Returns the `content` that mdBook has for a page below `src/`, includes expanded, without its solutions.
-pub(crate) fn hidden(project: &Project, page: &str, content: &str) -> Result<String, String> {
-    cut::without_solutions(content).map_err(|tag| {
-        let in_content = problem(&format!("src/{page}"), content, &tag);
-        in_source(project, page).unwrap_or(in_content).to_string()
-    })
+pub(crate) fn hidden(page: &str, content: &str) -> Result<String, String> {
+    cut::without_solutions(content).map_err(|tag| in_text(&format!("src/{page}"), content, &tag))
 }
 
-fn problem(file: &str, text: &str, tag: &Unbalanced) -> Problem {
-    Problem::at(file, text[..tag.at].matches('\n').count() + 1, tag.what)
+/// Reads the pages that SUMMARY.md lists. Any other Markdown file may be the text of a solution that includes it.
+fn listed(project: &Project) -> Result<Vec<Page>, String> {
+    let mut pages = Page::all(project)?;
+    if let Ok(summary) = Page::read(project, &project.src().join("SUMMARY.md")) {
+        let path = |target: &str| clean(&project.src().join(target.replace("%20", " ")));
+        let paths: Vec<_> = summary.links().iter().map(|link| path(&link.target)).collect();
+        pages.retain(|page| paths.contains(&clean(&page.path)));
+    }
+    Ok(pages)
 }
 
-/// Finds the unbalanced tag of a page in the file that contains it, which may be an included one.
-fn in_source(project: &Project, page: &str) -> Option<Problem> {
-    let page = Page::read(project, &project.src().join(page)).ok()?;
-    let (lines, _) = include::expand(project, &page);
-    let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-    let tag = folds::find(&text).err()?;
-    let line = lines.get(text[..tag.at].matches('\n').count())?;
-    let what = match &page.name {
-        name if *name == line.file => tag.what.to_owned(),
-        name => format!("{} (included by {name})", tag.what),
+/// Returns the lines of a page with its includes, and with those in included files down to this depth.
+fn expanded(project: &Project, page: &Page, depth: usize) -> Vec<Line> {
+    let nested = |line: Line| {
+        if depth == 0 || line.file == page.name || !include::is_include(&line.text) {
+            return vec![line];
+        }
+        let path = project.root().join(&line.file);
+        expanded(project, &Page { name: line.file, path, text: line.text }, depth - 1)
     };
-    Some(Problem::at(&line.file, line.number, what))
+    include::expand(project, page).0.into_iter().flat_map(nested).collect()
+}
+
+fn in_text(file: &str, text: &str, tag: &Unbalanced) -> String {
+    Problem::at(file, text[..tag.at].matches('\n').count() + 1, tag.what).to_string()
+}
+
+/// Reports an unbalanced tag among the expanded lines of a page in the file that contains it.
+fn in_source(page: &Page, lines: &[Line], tag: &Unbalanced) -> String {
+    let mut end = 0;
+    let line = lines.iter().find(|line| {
+        end += line.text.len() + 1;
+        tag.at < end
+    });
+    let (file, number) = line.map_or((&page.name, 1), |line| (&line.file, line.number));
+    let by =
+        if *file == page.name { String::new() } else { format!(" (included by {})", page.name) };
+    Problem::at(file, number, format!("{}{by}", tag.what)).to_string()
 }

@@ -3,6 +3,7 @@
 
 pub(crate) mod change;
 pub(crate) mod lines;
+mod pictures;
 pub(crate) mod riddles;
 
 /// The tables are plain data: the package `zoo` itself would take a minute to compile.
@@ -23,6 +24,7 @@ use mutants::TOPICS;
 use crate::course::ZOO;
 use crate::page::Page;
 use crate::project::Project;
+use crate::solutions::Withheld;
 use lines::Lines;
 
 /// The parts of the zoo that pages use.
@@ -54,6 +56,28 @@ impl Zoo {
         }
         let lines = Lines::of(project, pages, &changes);
         Ok(Self { changes, misfits, lines })
+    }
+
+    /// Leaves out the mutants whose riddles would show the code or the picture of a hidden solution, and puts the
+    /// pictures of all others where mdBook finds them.
+    pub(crate) fn withhold(
+        &mut self,
+        project: &Project,
+        pages: &[Page],
+        withheld: &mut Withheld,
+    ) -> Result<(), String> {
+        let gives_away = |Patch { mutant, lines, .. }: &mut Patch| {
+            let file = format!("code/src/algorithms/{}", mutant.module);
+            withheld.has_file(&file)
+                || lines.iter().any(|&line| withheld.has_line(&file, line))
+                || withheld.has_file(&format!("code/tests/golden/zoo-{}.html", mutant.name))
+        };
+        let left_out: Vec<_> = self.changes.extract_if(.., gives_away).collect();
+        if !left_out.is_empty() {
+            self.lines = Lines::of(project, pages, &self.changes);
+        }
+        left_out.iter().for_each(|it| withheld.add_file(pictures::of(project, it.mutant.name).0));
+        pictures::copy(project, &self.changes)
     }
 
     /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links

@@ -34,7 +34,7 @@ fn a_page_is_prepared_for_its_readers() {
     let first = book["items"][0]["Chapter"]["content"].as_str().expect("a page");
     assert!(first.starts_with("```rust\nprintln!(\"{}\", 23);\n```\n"), "{first}");
     assert!(first.contains("<script>"), "its Run button needs a script");
-    assert_eq!(book["items"][1]["Chapter"]["content"], "\n", "the solution is hidden");
+    assert_eq!(book["items"][1]["Chapter"]["content"], "<div hidden></div>\n");
     assert_eq!(book["items"][2], "Separator");
 }
 
@@ -43,4 +43,14 @@ fn whatever_is_not_a_book_is_refused() {
     let output = preprocess("no JSON");
     assert!(!output.status.success() && output.stdout.is_empty());
     assert!(String::from_utf8_lossy(&output.stderr).contains("sends a book as JSON"));
+}
+
+#[test]
+fn an_old_mdbook_is_stopped_with_one_sentence() {
+    let context = json!({ "renderer": "html", "mdbook_version": "0.4.52" });
+    let book = json!({ "sections": [], "__non_exhaustive": null });
+    let output = preprocess(&json!([context, book]).to_string());
+    assert!(!output.status.success() && output.stdout.is_empty());
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(said.starts_with("error: mdBook 0.4.52 cannot") && said.lines().count() == 1, "{said}");
 }

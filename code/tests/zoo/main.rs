@@ -16,6 +16,9 @@ use zoo::{Mutant, TOPICS, Topic};
 
 /// Folder of the figures, relative to that of the golden files.
 const RUNS: &str = "../../../src/zoo/runs";
+/// Folder of the figures that give a solution away, which must not be below `src/`. A figure that
+/// is moved there stays there.
+const OF_SOLUTIONS: &str = "zoo-of-solutions";
 
 /// The runs come from the golden files of the topics.
 #[test]
@@ -29,8 +32,11 @@ fn the_smallest_run_of_each_mutant_is_drawn() {
 
 #[test]
 fn each_picture_is_of_a_mutant() {
-    let pictures = std::fs::read_dir(golden::path(RUNS)).expect("the pictures are there");
-    assert_eq!(pictures.count(), TOPICS.iter().map(|topic| topic.mutants.len()).sum::<usize>());
+    let count = |folder| std::fs::read_dir(golden::path(folder)).expect("it is there").count();
+    assert_eq!(
+        count(RUNS) + count(OF_SOLUTIONS),
+        TOPICS.iter().map(|topic| topic.mutants.len()).sum::<usize>()
+    );
 }
 
 fn each_is_drawn(topic: &Topic) {
@@ -42,7 +48,8 @@ fn each_is_drawn(topic: &Topic) {
         let what_came =
             original.style.as_drawn(&violation.explanation.replace('`', "").replace("\\\"", ""));
         let riddle = riddle(mutant, &original, &part, &what_came);
-        golden::check(&format!("{RUNS}/{}.svg", mutant.name), &riddle);
+        let [usual, moved] = [RUNS, OF_SOLUTIONS].map(|it| format!("{it}/{}.svg", mutant.name));
+        golden::check(if golden::path(&moved).exists() { &moved } else { &usual }, &riddle);
         let name = format!("zoo-{}", mutant.name);
         if golden::is_shown(&format!("{name}.html")) {
             let [bug, what_came] = [mutant.bug, &what_came].map(capitalised);

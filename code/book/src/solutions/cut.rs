@@ -20,13 +20,48 @@ struct Definition {
     is_public: bool,
 }
 
+/// The parts of a page that decide whether a place is secret.
+pub(super) struct Parts {
+    folds: Vec<Range<usize>>,
+    definitions: Vec<Definition>,
+}
+
+impl Parts {
+    /// Finds the definitions of a page, and marks those that can be reached from outside its folds.
+    pub(super) fn of(text: &str, folds: Vec<Range<usize>>) -> Self {
+        let (definitions, uses) = if folds.is_empty() { Default::default() } else { labels(text) };
+        let mut parts = Self { folds, definitions };
+        loop {
+            let is_used =
+                |label| uses.iter().any(|(used, at)| used == label && !parts.is_secret(*at));
+            match parts.definitions.iter().position(|it| !it.is_public && is_used(&it.label)) {
+                Some(next) => parts.definitions[next].is_public = true,
+                None => return parts,
+            }
+        }
+    }
+
+    /// Returns whether the byte at this offset goes with the solutions.
+    pub(super) fn is_secret(&self, at: usize) -> bool {
+        let folds = self.folds.iter().map(|fold| (fold, true));
+        let all = folds.chain(self.definitions.iter().map(|it| (&it.bytes, !it.is_public)));
+        let innermost = all.filter(|(it, _)| it.contains(&at)).max_by_key(|(it, _)| it.start);
+        innermost.is_some_and(|(_, is_secret)| is_secret)
+    }
+
+    /// Returns whether any of these bytes goes with the solutions.
+    pub(super) fn any_secret(&self, bytes: Range<usize>) -> bool {
+        self.is_secret(bytes.start) || self.folds.iter().any(|fold| bytes.contains(&fold.start))
+    }
+}
+
 /// Returns the page without its solutions.
 pub(super) fn without_solutions(text: &str) -> Result<String, Unbalanced> {
     let folds = folds::find(text)?;
     if folds.is_empty() {
         return Ok(text.to_owned());
     }
-    let definitions = definitions(text, &folds);
+    let Parts { folds, definitions } = Parts::of(text, folds);
     let mut cuts: Vec<_> = folds.iter().map(|fold| (fold.clone(), GAP)).collect();
     cuts.extend(definitions.iter().filter(|it| !it.is_public).map(|it| (it.bytes.clone(), "\n")));
     cuts.sort_by_key(|(cut, _)| cut.start);
@@ -49,24 +84,6 @@ fn outside(text: &str, part: Range<usize>, cuts: &[(Range<usize>, &str)]) -> Str
         at = at.max(cut.end);
     }
     kept + text.get(at..part.end).unwrap_or_default()
-}
-
-/// Returns the definitions of a page, and marks those that can be reached from outside the folds.
-fn definitions(text: &str, folds: &[Range<usize>]) -> Vec<Definition> {
-    let (mut definitions, uses) = labels(text);
-    loop {
-        let is_public = |at: &usize| {
-            let folds = folds.iter().map(|fold| (fold, false));
-            let all = folds.chain(definitions.iter().map(|it| (&it.bytes, it.is_public)));
-            let innermost = all.filter(|(it, _)| it.contains(at)).max_by_key(|(it, _)| it.start);
-            innermost.is_none_or(|(_, is_public)| is_public)
-        };
-        let is_used = |it: &Definition| uses.iter().any(|by| by.0 == it.label && is_public(&by.1));
-        match definitions.iter().position(|it| !it.is_public && is_used(it)) {
-            Some(next) => definitions[next].is_public = true,
-            None => return definitions,
-        }
-    }
 }
 
 /// Returns the definitions of a page, and the label and offset of each use.

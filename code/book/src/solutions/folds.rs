@@ -17,14 +17,19 @@ pub(super) const UNOPENED: &str = "this </details> closes nothing, so a solution
 
 /// Returns the bytes of each outermost solution, in the order of the page.
 pub(super) fn find(text: &str) -> Result<Vec<Range<usize>>, Unbalanced> {
+    among(&tags::in_markdown(text))
+}
+
+/// Finds the solutions of a page whose tags are already known.
+pub(super) fn among(tokens: &[(Token, Range<usize>)]) -> Result<Vec<Range<usize>>, Unbalanced> {
     let mut folds = Vec::new();
     let mut depth = 0_usize;
     // The start of the solution that is open, and the number of folds around it.
     let mut open: Option<(usize, usize)> = None;
-    for (token, range) in tags::in_markdown(text) {
-        match &token {
+    for (token, range) in tokens {
+        match token {
             Token::Start { name, .. } if name == "details" => {
-                if open.is_none() && opens_solution(&token) {
+                if open.is_none() && opens_solution(token) {
                     open = Some((range.start, depth));
                 }
                 depth += 1;
@@ -41,7 +46,7 @@ pub(super) fn find(text: &str) -> Result<Vec<Range<usize>>, Unbalanced> {
                 if open.is_none()
                     && tags::in_html(comment).iter().any(|(token, _)| opens_solution(token)) =>
             {
-                folds.push(range);
+                folds.push(range.clone());
             }
             _ => {}
         }

@@ -1,6 +1,7 @@
 //! Solutions as people write them. `SECRET` marks text that must go, and `public` text that must stay.
 
 use pulldown_cmark::html::push_html;
+use serde_json::json;
 
 use super::cut::{GAP, without_solutions};
 use super::*;
@@ -80,7 +81,7 @@ fn an_unbalanced_fold_is_refused_with_its_file_and_line() {
     let unclosed = format!("a\n\n{OPEN}\n\n<details>\n\nb\n\n</details>\n");
     let page = "{{#include long.txt}}\n\n{{#include part.txt}}\n";
     let files = [("src/a.md", page), ("src/long.txt", "1\n2\n3\n4\n"), ("src/part.txt", &unclosed)];
-    let error = hidden(Fixture::new(&files).project(), "a.md", &unclosed).unwrap_err();
+    let error = Withheld::read(Fixture::new(&files).project()).unwrap_err();
     assert_eq!(error, format!("src/part.txt:3: {} (included by src/a.md)", folds::UNCLOSED));
 
     let early = format!("{OPEN}\n\n</details>\n\nSECRET\n\n</details>\n");
@@ -88,6 +89,56 @@ fn an_unbalanced_fold_is_refused_with_its_file_and_line() {
     let error = pages(fixture.project(), false).unwrap_err();
     assert_eq!(error, format!("src/b.md:7: {}", folds::UNOPENED));
     assert!(pages(fixture.project(), true).is_ok(), "with solutions shown, nothing can leak");
+}
+
+/// A page whose solution uses files in every way, beside files that the lesson uses as well.
+const WITH_FILES: [(&str, &str); 12] = [
+    ("src/SUMMARY.md", "- [A](./own/a.md)\n"),
+    (
+        "src/own/a.md",
+        "![](both.png)\n\n{{#include both.txt:1}}\n\n{{#include fold.html}}\n\n<details class=\"solution\">\n\n\
+         {{#include answer.md}}\n\n![](both.png) <IMG SRC='../raw.png?v=2'>[^a]\n\n{{#include both.txt:2}}\n\n\
+         <dfn id=\"term-b\">b</dfn>\n\n</details>\n\n[^a]: [notes][n]\n\n[n]: notes.pdf\n",
+    ),
+    ("src/own/answer.md", "![](gr%C3%B6%C3%9Fe%201.png)\n\n{{#include output.txt}}\n"),
+    ("src/own/fold.html", "<details class=\"solution\">SECRET</details>\n"),
+    ("src/own/both.txt", "public\nSECRET\n"),
+    ("src/own/output.txt", "SECRET\n"),
+    ("src/own/größe 1.png", ""),
+    ("src/own/notes.pdf", ""),
+    ("src/raw.png", ""),
+    ("src/own/both.png", ""),
+    ("src/own/unused.png", ""),
+    ("src/own/draft.md", "<details class=\"solution\">\n\n![](notes.pdf)\n"),
+];
+
+#[test]
+fn files_and_terms_that_only_solutions_use_are_withheld() {
+    let fixture = Fixture::new(&WITH_FILES);
+    let withheld = Withheld::read(fixture.project()).unwrap();
+    let files = Vec::from_iter(withheld.files(fixture.project())).join(", ");
+    let own = "own/both.txt, own/fold.html, own/größe 1.png, own/notes.pdf, own/output.txt";
+    assert_eq!(files, format!("{own}, raw.png"));
+    let rows = "| a | [1](own/a.md#term-a) |\n| b | [1](own/a.md#term-b) |\n";
+    assert_eq!(
+        withheld.without_terms("glossary.md", rows.into()),
+        "| a | [1](own/a.md#term-a) |\n"
+    );
+}
+
+#[test]
+fn a_build_stops_where_mdbook_itself_would_publish_a_solution() {
+    let fixture = Fixture::new(&WITH_FILES);
+    let withheld = Withheld::read(fixture.project()).unwrap();
+    let check = |renderers: &[&str], removes: bool| {
+        let keys = json!({ "renderers": renderers, refusals::REMOVES_FILES: removes });
+        let outputs = json!({ "html": {}, "markdown": {} });
+        let config = json!({ "output": outputs, "preprocessor": { "notebook": keys } });
+        refusals::check(fixture.project(), &config, &withheld)
+    };
+    assert!(check(&["html"], true).unwrap_err().starts_with("book.toml: [output.markdown]"));
+    assert!(check(&["html", "markdown"], false).unwrap_err().starts_with("src/own/both.txt "));
+    assert_eq!(check(&["html", "markdown"], true), Ok(()));
 }
 
 /// A seeded writer of pages.

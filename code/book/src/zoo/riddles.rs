@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use super::Zoo;
 use super::change::Patch;
+use super::{Zoo, pictures};
 use crate::html;
 use crate::project::Project;
 
@@ -35,10 +35,9 @@ struct Picture {
 }
 
 impl Picture {
-    fn read(project: &Project, mutant: &str) -> Result<Self, String> {
-        let name = format!("src/zoo/runs/{mutant}.svg");
+    fn read(project: &Project, name: &str) -> Result<Self, String> {
         let svg =
-            fs::read_to_string(project.root().join(&name)).map_err(|e| format!("{name}: {e}"))?;
+            fs::read_to_string(project.root().join(name)).map_err(|e| format!("{name}: {e}"))?;
         Self::of(&svg)
             .ok_or_else(|| format!("{name} does not say what it shows: run `cargo book bless`"))
     }
@@ -70,10 +69,11 @@ impl Zoo {
         let mut scenarios: Vec<(String, String)> = Vec::new();
         let mut counts = BTreeMap::new();
         for change in self.changes.iter().filter(|change| change.page == page) {
-            let picture = Picture::read(project, change.mutant.name)?;
+            let (file, address) = pictures::of(project, change.mutant.name);
+            let picture = Picture::read(project, &file)?;
             let count = counts.entry(picture.scenario.clone()).or_insert(0);
             *count += 1;
-            let riddle = self.riddle(change, &picture, *count);
+            let riddle = self.riddle(change, &picture, &address, *count);
             match scenarios.iter_mut().find(|(scenario, _)| *scenario == picture.scenario) {
                 Some((_, riddles)) => *riddles += &riddle,
                 None => scenarios.push((picture.scenario, riddle)),
@@ -89,6 +89,7 @@ impl Zoo {
         &self,
         Patch { mutant, diff, .. }: &Patch,
         picture: &Picture,
+        address: &str,
         number: usize,
     ) -> String {
         let Picture { scenario, guarantee, outcome, description, width, height } = picture;
@@ -96,8 +97,8 @@ impl Zoo {
         let mut text = format!(
             "\n### Mutant {number} {{#{name}}}\n\n\
              <p><strong>{scenario}</strong><br>Guaranteed: {guarantee}.<br>Here: {outcome}</p>\n\
-             <figure class=\"run\"><div class=\"run-box\"><a href=\"runs/{name}.svg\">\
-             <img src=\"runs/{name}.svg\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" alt=\"{description}\">\
+             <figure class=\"run\"><div class=\"run-box\"><a href=\"{address}\">\
+             <img src=\"{address}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" alt=\"{description}\">\
              </a></div></figure>\n\n\
              <details>\n<summary>Which line is wrong?</summary>\n\n{}.\n\n```diff\n{diff}```\n",
             capitalised(mutant.bug)
