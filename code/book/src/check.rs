@@ -7,6 +7,7 @@ mod lessons;
 mod links;
 mod misfits;
 mod oldest;
+pub(crate) mod published;
 mod registry;
 mod rendered;
 mod tidy;
@@ -86,6 +87,7 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     sum.add("tidy", || tidy::check(project, &pages));
     sum.add("oldest Rust", || oldest::check(project));
     sum.add("mdbook build", || rendered::check(project, &pages));
+    hidden_solutions(project, sum, mode == Mode::Thorough);
     let mut compiled = None;
     sum.add("compiling the tests", || {
         compiled = Some(compile(project, None)?);
@@ -116,6 +118,21 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
     summary.end()
+}
+
+/// Checks a copy with hidden solutions, PDFs included, and nothing else.
+pub(crate) fn run_published(project: &Project) -> Result<(), String> {
+    let mut summary = Summary::default();
+    hidden_solutions(project, &mut summary, true);
+    summary.end()
+}
+
+fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
+    let obstacle = with_pdfs.then(published::without_pdfs).flatten();
+    summary.add("hidden solutions", || published::check(project, with_pdfs && obstacle.is_none()));
+    if let Some(why) = obstacle {
+        summary.add("hidden solutions in the PDFs", || Ok(CheckResult::Skipped(why)));
+    }
 }
 
 /// Runs the compiled tests, and no other check.

@@ -36,11 +36,14 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use check::{Mode, Topic};
+use check::{Mode, Topic, published};
 use front::project::Project;
 use front::{course, project};
 use lexopt::{Arg, Parser, ValueExt as _};
 use templates::Template;
+
+/// The folder of the built notebook, below that of all build results.
+const SITE: &str = "book";
 
 fn main() -> ExitCode {
     match run() {
@@ -66,8 +69,10 @@ fn run() -> Result<(), String> {
         "preprocess" => preprocess(arguments),
         "serve" => serve(arguments),
         serve::EVALUATE => serve::evaluate_in_this_process(),
-        "build" => only(arguments).and_then(|()| build()),
-        "pdf" => pdf(arguments),
+        "build" => only(arguments).and_then(|()| build(SITE)),
+        "pdf" => pdf(arguments, SITE),
+        published::BUILD => build(published::FOLDER),
+        published::PDF => pdf(arguments, published::FOLDER),
         "cards" => deck(arguments),
         "test" => test(arguments),
         "setting" => setting(arguments),
@@ -140,24 +145,29 @@ fn port_of(arguments: &mut Parser) -> Result<u16, String> {
     value.map_err(|error| format!("--port takes a number from 0 to 65535: {error}"))
 }
 
-fn build() -> Result<(), String> {
+fn build(folder: &str) -> Result<(), String> {
     let project = Project::find()?;
-    let destination = pages(&project)?;
+    let destination = pages(&project, folder)?;
     offers::complete(&project, &destination, &[])?;
     println!("The notebook is in {}.", destination.display());
     Ok(())
 }
 
 /// Builds the pages, and returns their folder.
-fn pages(project: &Project) -> Result<PathBuf, String> {
+fn pages(project: &Project, folder: &str) -> Result<PathBuf, String> {
     let mdbook = mdbook::find(project)?;
-    let destination = project.target().join("book");
+    let destination = project.target().join(folder);
     mdbook::build(project, &mdbook, &destination)?;
+    for output in book_toml::outputs(project)?.keys().filter(|output| *output != "html") {
+        eprintln!(
+            "`cargo book` builds only the site; `mdbook build` also makes [output.{output}]."
+        );
+    }
     Ok(destination)
 }
 
 /// Builds the notebook with PDFs: of the chapters that the arguments name, or of all.
-fn pdf(mut arguments: Parser) -> Result<(), String> {
+fn pdf(mut arguments: Parser, folder: &str) -> Result<(), String> {
     let mut chapters = Vec::new();
     while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
         match argument {
@@ -171,7 +181,7 @@ fn pdf(mut arguments: Parser) -> Result<(), String> {
     // Checked first, so that a missing browser is reported before the pages are built.
     let browser = paper::Chromium::find()?;
     let project = Project::find()?;
-    let destination = pages(&project)?;
+    let destination = pages(&project, folder)?;
     for pdf in paper::make(&browser, &destination, &chapters)? {
         println!("{}", pdf.display());
     }
@@ -208,6 +218,9 @@ fn test(mut arguments: Parser) -> Result<(), String> {
     let (mut mode, mut topic) = (Mode::Usual, None);
     while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
         match argument {
+            Arg::Long("solutions") if topic.is_none() => {
+                return only(arguments).and_then(|()| check::run_published(&Project::find()?));
+            }
             Arg::Long("thorough") => mode = Mode::Thorough,
             Arg::Value(name) if topic.is_none() => {
                 topic = Some(Topic::named(&name.to_string_lossy())?);

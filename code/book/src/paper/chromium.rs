@@ -10,11 +10,12 @@ use std::process::Command;
 const VARIABLE: &str = "CHROMIUM";
 
 /// Program names of Chromium and related browsers, and full paths for systems that do not have them on the PATH.
-const NAMES: [&str; 8] = [
+const NAMES: [&str; 9] = [
     "chromium",
     "chromium-browser",
     "google-chrome",
     "google-chrome-stable",
+    "chromium-headless-shell",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     r"C:\Program Files\Google\Chrome\Application\chrome.exe",
