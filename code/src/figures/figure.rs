@@ -1,7 +1,8 @@
 //! Figures for the notebook: a picture that scrolls, a caption, and a folded transcript.
 
+use super::drawing::{COLOURS, CSS, escape, identifier};
 use super::plot::CSS as LINES;
-use super::svg::{COLOURS, CSS, escape, identifier, inline};
+use super::svg::inline;
 use super::transcript::transcript;
 use super::{Style, Text, Trace};
 

@@ -1,8 +1,8 @@
 //! Draws services as boxes, with arrows from each service to the next weaker ones, which it implies.
 
+use super::drawing::{escape, identifier};
 use super::figure::framed;
 use super::layout::measure::text_width;
-use super::svg::{escape, identifier};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Services with all services that each can replace, in the format of [`hierarchy`](contract::service::hierarchy).

@@ -28,7 +28,7 @@ pub mod history;
 pub mod label;
 #[cfg(feature = "runs")]
 mod layers;
-#[cfg(feature = "runs")]
+#[cfg(any(feature = "runs", feature = "sketch"))]
 pub mod layout;
 #[cfg(feature = "pages")]
 pub mod logs;
@@ -36,6 +36,8 @@ pub mod logs;
 mod never;
 #[cfg(feature = "pages")]
 pub mod pair;
+#[cfg(any(feature = "runs", feature = "sketch"))]
+mod pen;
 #[cfg(feature = "pages")]
 pub mod plot;
 #[cfg(feature = "runs")]

@@ -2,10 +2,10 @@
 //!
 //! The logs come from the observable facts about the nodes at one moment of a run.
 
+use super::drawing::{escape, identifier};
 use super::figure::framed;
 use super::label;
 use super::layout::measure::text_width;
-use super::svg::{escape, identifier};
 use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LOG, ROLE, TERM};
 
 /// The log of a node, and other facts about the node.

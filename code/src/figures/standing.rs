@@ -1,24 +1,11 @@
 //! Standing of a node, which its lifeline shows: leader, candidate or in doubt.
 
 use super::{Style, Text, Trace};
+pub use crate::layout::Standing;
 use contract::facts::{Fact, FactValue, ROLE, TERM};
 use contract::node::NodeId;
 use simulator::trace::What;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Standing of a node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
-    /// None of the others.
-    #[default]
-    Plain,
-    /// The node is a candidate.
-    Candidate,
-    /// The node is a leader.
-    Leader,
-    /// The node must wait for a decision of other nodes.
-    InDoubt,
-}
 
 /// A change of a node's standing.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,18 +9,18 @@ const STRIP: i32 = 64;
 const LOOKED_AT: usize = 60;
 
 /// Labels, arrows and bars, indexed by height.
-pub(super) struct Board {
-    pub(super) labels: Vec<Label>,
-    pub(super) arrows: Vec<Arrow>,
+pub(crate) struct Board {
+    pub(crate) labels: Vec<Label>,
+    pub(crate) arrows: Vec<Arrow>,
     /// Cuts of links.
-    pub(super) bars: Vec<Span>,
+    pub(crate) bars: Vec<Span>,
     label_strips: Strips,
     arrow_strips: Strips,
 }
 
 impl Board {
     /// Creates a board with these arrows and bars and without labels.
-    pub(super) fn new(arrows: Vec<Arrow>, bars: Vec<Span>) -> Self {
+    pub(crate) fn new(arrows: Vec<Arrow>, bars: Vec<Span>) -> Self {
         let (labels, label_strips, mut arrow_strips) =
             (Vec::new(), Strips::default(), Strips::default());
         for (i, arrow) in arrows.iter().enumerate() {
@@ -31,7 +31,7 @@ impl Board {
 
     /// Returns the best free place for the label of this record, with its [`crossings`](Self::crossings): the place
     /// with the fewest crossings, and among those the first.
-    pub(super) fn best(
+    pub(crate) fn best(
         &self,
         index: usize,
         places: impl IntoIterator<Item = Place>,
@@ -68,13 +68,13 @@ impl Board {
         near.map(crossed).sum::<usize>() + 2 * bars.count()
     }
 
-    pub(super) fn is_free(&self, place: &Place) -> bool {
+    pub(crate) fn is_free(&self, place: &Place) -> bool {
         let (_, _, top, bottom) = place.room.bounds();
         let mut near = self.label_strips.near(top, bottom);
         !near.any(|i| self.labels[i].place.room.overlaps(&place.room))
     }
 
-    pub(super) fn add(&mut self, label: Label) {
+    pub(crate) fn add(&mut self, label: Label) {
         let (_, _, top, bottom) = label.place.room.bounds();
         self.label_strips.add(top, bottom, self.labels.len());
         self.labels.push(label);
@@ -83,13 +83,13 @@ impl Board {
 
 impl Place {
     /// Returns a horizontal place for a text of this width around `centre`.
-    pub(super) fn level(centre: Point, width: i32) -> Self {
+    pub(crate) fn level(centre: Point, width: i32) -> Self {
         let room = Room::around(centre, width + 2, LINE - 2, Direction::LEVEL);
         Place { centre, anchor: Anchor::Middle, along: Direction::LEVEL, room }
     }
 
     /// Returns a horizontal place that begins at `at`, or ends there if `side` is -1.
-    pub(super) fn beside(at: Point, text: &str, side: i32) -> Self {
+    pub(crate) fn beside(at: Point, text: &str, side: i32) -> Self {
         let width = text_width(text);
         let centre = Point::at(at.x + side * (width / 2 + 1), at.y);
         let anchor = if side < 0 { Anchor::End } else { Anchor::Start };

@@ -1,34 +1,32 @@
 //! Layout of a space-time diagram: a list of shapes with integer coordinates. Time flows down, and nodes are columns.
 
+#[cfg(feature = "runs")]
 mod arrows;
-mod board;
+pub(crate) mod board;
+#[cfg(feature = "runs")]
 mod clocks;
+#[cfg(feature = "runs")]
 mod finish;
 pub mod measure;
+#[cfg(feature = "runs")]
 mod place;
+#[cfg(feature = "runs")]
 mod rows;
+#[cfg(feature = "runs")]
+mod run;
+pub(crate) mod settle;
+#[cfg(feature = "runs")]
 mod shapes;
+pub(crate) mod spots;
+#[cfg(feature = "runs")]
 mod texts;
 
 use self::measure::{Direction, Point, Room};
-use self::place::Placer;
-use self::shapes::Frame;
-use super::standing::Standing;
-use super::story::Story;
-use super::{Style, Text, Trace};
-use contract::node::Time;
+#[cfg(feature = "runs")]
 pub(super) use rows::is_drawn;
-use std::collections::BTreeMap;
 
 /// Greatest number of nodes that are drawn. Events at other nodes are not shown.
 pub const COLUMNS: u32 = 64;
-
-/// Greatest number of attempts to make room for labels before those that do not fit are left out.
-const ROUNDS: usize = 24;
-/// Greatest width to which a picture is widened in order to keep labels off arrows, which is that of a page.
-const PAGE: i32 = 740;
-/// Greatest number of attempts to move labels off arrows.
-const POLISH: usize = 10;
 
 /// A complete layout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,6 +87,20 @@ pub enum SpanKind {
     Standing(Standing),
     /// The interval that contains the time, according to the node's clock.
     Interval,
+}
+
+/// Standing of a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Standing {
+    /// None of the others.
+    #[default]
+    Plain,
+    /// The node is a candidate.
+    Candidate,
+    /// The node is a leader.
+    Leader,
+    /// The node must wait for a decision of other nodes.
+    InDoubt,
 }
 
 /// Arrow of a packet.
@@ -213,60 +225,4 @@ pub enum Look {
     Note,
     /// A crash, an error or a cut.
     Fault,
-}
-
-impl Layout {
-    /// Computes the layout of a run.
-    pub fn of(trace: &Trace<Text>, style: &Style) -> Self {
-        Self::of_story(&Story::drawn(trace, style), style)
-    }
-
-    pub(super) fn of_story(story: &Story, style: &Style) -> Self {
-        let moments = rows::moments(story, style);
-        let mut extra = vec![0; moments.len()];
-        let mut frame = Frame::of(story, style, &moments);
-        let mut failures: BTreeMap<usize, u32> = BTreeMap::new();
-        let mut best: Option<Layout> = None;
-        let (mut round, mut polish) = (0, 0);
-        loop {
-            let rows = frame.rows(&moments, &extra);
-            let placer = Placer::place_all(&frame, &rows, &moments, &failures);
-            let (homeless, crossed) = (placer.homeless.clone(), placer.crossed.clone());
-            let layout = placer.finish(&moments);
-            let best = match &mut best {
-                Some(best) if best.faults() <= layout.faults() => best,
-                best => best.insert(layout),
-            };
-            round += 1;
-            polish += usize::from(homeless.is_empty());
-            if best.faults() == (0, 0) || polish > POLISH || round == ROUNDS {
-                return best.clone();
-            }
-            for &index in &homeless {
-                *failures.entry(index).or_default() += 1;
-            }
-            if homeless.is_empty() {
-                frame.lower(&mut extra, &crossed, round);
-                frame.widen(if polish > 2 { 18 } else { 0 }, PAGE);
-            } else {
-                frame.lower(&mut extra, &homeless, round);
-                frame.widen(if round.is_multiple_of(4) { 30 } else { 0 }, i32::MAX);
-            }
-        }
-    }
-
-    /// Returns the heights of all events with their times, from top to bottom.
-    pub fn heights(&self, trace: &Trace<Text>) -> Vec<(i32, Time)> {
-        let ends = self.arrows.iter().filter_map(|arrow| Some((arrow.end?, arrow.to.y)));
-        let begins = self.arrows.iter().map(|arrow| (arrow.index, arrow.from.y));
-        let marks = self.marks.iter().map(|mark| (mark.index, mark.at.y));
-        let points = ends.chain(begins).chain(marks);
-        let times = points.map(|(index, y)| (y, trace.records[index].at));
-        times.collect::<BTreeMap<_, _>>().into_iter().collect()
-    }
-
-    /// Returns the number of labels left out and the number that cover arrows. Smaller is better.
-    fn faults(&self) -> (usize, usize) {
-        (self.left_out, self.crossed)
-    }
 }

@@ -3,18 +3,16 @@
 use super::arrows::arrow;
 use super::board::Board;
 use super::finish::cuts;
-use super::measure::{Direction, LINE, Point, Room, text_width};
+use super::measure::{Point, text_width};
 use super::rows::{Moment, Rows};
-use super::shapes::{Frame, SIDE};
+use super::shapes::Frame;
+use super::spots::{SIDE, along, beside_loop};
 use super::texts::{break_text, gaps_of, links, links_text};
-use super::{Anchor, Arrow, Label, Look, Place};
+use super::{Label, Look, Place};
 use crate::story::Flight;
 use contract::node::NodeId;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-
-/// Positions of a label between two columns, in hundredths from the left, in order of preference.
-const PLACES: [i32; 15] = [50, 44, 56, 38, 62, 32, 68, 26, 74, 20, 80, 14, 86, 8, 92];
 
 /// Places labels one at a time.
 pub(super) struct Placer<'a> {
@@ -138,7 +136,12 @@ impl<'a> Placer<'a> {
             let Some(text) = self.frame.arrow_text(arrow.index) else { continue };
             let look = if arrow.quiet || arrow.copy { Look::Quiet } else { Look::Packet };
             if arrow.loops == 0 {
-                self.put(arrow.index, text, look, along(self.frame, arrow, text_width(text)));
+                self.put(
+                    arrow.index,
+                    text,
+                    look,
+                    along(&self.frame.columns, arrow, text_width(text)),
+                );
             } else {
                 self.put(arrow.index, text, look, beside_loop(arrow, text));
             }
@@ -161,48 +164,4 @@ impl<'a> Placer<'a> {
             None => self.homeless.push(index),
         }
     }
-}
-
-/// Returns all places along an arrow for a label of this width: between two columns, above or below the line.
-fn along(frame: &Frame, arrow: Arrow, width: i32) -> impl Iterator<Item = Place> {
-    let Arrow { from, to, .. } = arrow;
-    let along = Direction::between(from, to).reading();
-    let between =
-        gaps(frame, arrow).into_iter().map(|gap| (frame.columns[gap], frame.columns[gap + 1]));
-    let spots = between.flat_map(|gap| PLACES.map(|place| (gap, place)));
-    let offsets = [-(LINE / 2 + 2), LINE / 2 + 3];
-    spots.flat_map(move |spot| offsets.map(|offset| (spot, offset))).filter_map(
-        move |(((left, right), place), offset)| {
-            // Labels of short arrows are centred on the arrow if possible.
-            let middle = i32::midpoint(left.max(from.x.min(to.x)), right.min(from.x.max(to.x)));
-            let x = middle + (right - left) * (place - 50) / 100;
-            let y = from.y + (x - from.x) * (to.y - from.y) / (to.x - from.x);
-            let centre = Point::at(x - offset * along.y / 1000, y + offset * along.x / 1000);
-            let room = Room::around(centre, width + 4, LINE - 2, along);
-            let (low, high, ..) = room.bounds();
-            let fits = low >= left + 6 && high <= right - 6;
-            fits.then_some(Place { centre, anchor: Anchor::Middle, along, room })
-        },
-    )
-}
-
-/// Returns all places beside an arrow that loops back to its node.
-fn beside_loop(arrow: Arrow, text: &str) -> impl Iterator<Item = Place> {
-    PLACES.into_iter().map(move |place| {
-        let y = arrow.from.y + (arrow.to.y - arrow.from.y) * place / 100;
-        Place::beside(Point::at(arrow.from.x + arrow.loops * (SIDE + 6), y), text, arrow.loops)
-    })
-}
-
-/// Returns the gaps between columns that an arrow crosses, beginning at the sender. Each gap has the number of the
-/// column to its left.
-fn gaps(frame: &Frame, arrow: Arrow) -> Vec<usize> {
-    let (low, high) = (arrow.from.x.min(arrow.to.x), arrow.from.x.max(arrow.to.x));
-    let pairs = frame.columns.windows(2).enumerate();
-    let passed = pairs.filter(|(_, pair)| pair[0] < high && low < pair[1]).map(|(gap, _)| gap);
-    let mut gaps: Vec<usize> = passed.collect();
-    if arrow.to.x < arrow.from.x {
-        gaps.reverse();
-    }
-    gaps
 }

@@ -5,16 +5,12 @@ use super::super::label::cut;
 use super::super::story::{End, Flight, Story, Times};
 use super::measure::{LINE, text_width};
 use super::rows::{Moment, Rows, left_out, rows};
+use super::spots::{ARROW, SIDE};
 use super::texts::{break_text, gaps_of, links, side_text};
 use super::{COLUMNS, Look};
 use contract::node::NodeId;
 use simulator::trace::Loss;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Distance from a lifeline to the text beside it.
-pub(super) const SIDE: i32 = 22;
-/// Length of an arrow that remains visible beside its label.
-const ARROW: i32 = 52;
 
 /// Parts of the layout that stay the same or only get wider while labels are placed.
 pub(super) struct Frame<'a> {

@@ -3,9 +3,9 @@
 //! All numbers are integers, so that the same values give the same picture on every machine. Values
 //! with decimals are given in tenths, hundredths and so on: see [`Axis::with_decimals`].
 
+use super::drawing::{COLOURS, CSS as RUNS, escape, identifier};
 use super::figure::framed;
 use super::layout::measure::text_width;
-use super::svg::{COLOURS, CSS as RUNS, escape, identifier};
 
 /// Styles of plots, in addition to those of runs. `runs.css` has the same rules for pages.
 pub const CSS: &str = include_str!("looks.css");

@@ -2,8 +2,7 @@
 
 use super::Writer;
 use crate::layout::measure::{Direction, Point};
-use crate::layout::{Arrow, Mark, MarkKind, Span, SpanKind, Tip};
-use crate::standing::Standing;
+use crate::layout::{Arrow, Mark, MarkKind, Span, SpanKind, Standing, Tip};
 use std::fmt;
 
 impl Writer<'_> {

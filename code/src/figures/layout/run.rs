@@ -1,0 +1,58 @@
+//! Layout of a recorded run.
+
+use super::Layout;
+use super::place::Placer;
+use super::rows::{self, Moment};
+use super::settle::{Attempt, Draft, settle};
+use super::shapes::Frame;
+use crate::story::Story;
+use crate::{Style, Text, Trace};
+use contract::node::Time;
+use std::collections::BTreeMap;
+
+impl Layout {
+    /// Computes the layout of a run.
+    pub fn of(trace: &Trace<Text>, style: &Style) -> Self {
+        Self::of_story(&Story::drawn(trace, style), style)
+    }
+
+    pub(crate) fn of_story(story: &Story, style: &Style) -> Self {
+        let moments = rows::moments(story, style);
+        let (frame, extra) = (Frame::of(story, style, &moments), vec![0; moments.len()]);
+        settle(&mut RunDraft { frame, moments, extra })
+    }
+
+    /// Returns the heights of all events with their times, from top to bottom.
+    pub fn heights(&self, trace: &Trace<Text>) -> Vec<(i32, Time)> {
+        let ends = self.arrows.iter().filter_map(|arrow| Some((arrow.end?, arrow.to.y)));
+        let begins = self.arrows.iter().map(|arrow| (arrow.index, arrow.from.y));
+        let marks = self.marks.iter().map(|mark| (mark.index, mark.at.y));
+        let points = ends.chain(begins).chain(marks);
+        let times = points.map(|(index, y)| (y, trace.records[index].at));
+        times.collect::<BTreeMap<_, _>>().into_iter().collect()
+    }
+}
+
+struct RunDraft<'a> {
+    frame: Frame<'a>,
+    moments: Vec<Moment>,
+    /// Additional space above each moment.
+    extra: Vec<i32>,
+}
+
+impl Draft for RunDraft<'_> {
+    fn attempt(&self, failures: &BTreeMap<usize, u32>) -> Attempt {
+        let rows = self.frame.rows(&self.moments, &self.extra);
+        let placer = Placer::place_all(&self.frame, &rows, &self.moments, failures);
+        let (homeless, crossed) = (placer.homeless.clone(), placer.crossed.clone());
+        Attempt { layout: placer.finish(&self.moments), homeless, crossed }
+    }
+
+    fn lower(&mut self, indexes: &[usize], round: usize) {
+        self.frame.lower(&mut self.extra, indexes, round);
+    }
+
+    fn widen(&mut self, more: i32, most: i32) {
+        self.frame.widen(more, most);
+    }
+}

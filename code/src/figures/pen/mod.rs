@@ -1,0 +1,116 @@
+//! Writes the layout of a space-time diagram as SVG.
+
+mod shapes;
+
+use self::shapes::decimal;
+use crate::drawing::{COLOURS, CSS, escape, identifier};
+use crate::layout::measure::{Direction, Point};
+use crate::layout::{Anchor, Label, Layout, Look};
+
+/// The texts of a picture that are not drawn.
+pub(crate) struct Words<'a> {
+    /// Title and description, for screen readers.
+    pub(crate) title: &'a str,
+    pub(crate) description: &'a str,
+    /// Returns the tooltip of the shapes with this index.
+    pub(crate) tooltip: &'a dyn Fn(usize) -> Option<String>,
+}
+
+/// Returns a layout as an SVG element whose ids start with `prefix`. If it stands `alone`, it contains its styles.
+pub(crate) fn draw(prefix: &str, layout: &Layout, words: &Words, alone: bool) -> String {
+    Writer { prefix: identifier(prefix), words, out: String::new() }.write(layout, alone)
+}
+
+struct Writer<'a> {
+    prefix: String,
+    words: &'a Words<'a>,
+    out: String,
+}
+
+impl Writer<'_> {
+    fn write(mut self, layout: &Layout, alone: bool) -> String {
+        self.open(layout.width, layout.height, alone);
+        for span in &layout.spans {
+            self.span(span);
+        }
+        for &y in &layout.breaks {
+            self.cut_short(&layout.columns, y);
+        }
+        for arrow in &layout.arrows {
+            self.arrow(arrow);
+        }
+        for mark in &layout.marks {
+            self.mark(mark);
+        }
+        for label in &layout.labels {
+            self.label(label);
+        }
+        self.out + "</svg>\n"
+    }
+
+    fn line(&mut self, text: &str) {
+        self.out += text;
+        self.out.push('\n');
+    }
+
+    fn open(&mut self, width: i32, height: i32, alone: bool) {
+        let id = self.prefix.clone();
+        let namespace = if alone { r#" xmlns="http://www.w3.org/2000/svg""# } else { "" };
+        let class = if alone { "run-svg run-alone" } else { "run-svg" };
+        self.line(&format!(
+            r#"<svg{namespace} class="{class}" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img" aria-labelledby="{id}-title {id}-desc">"#
+        ));
+        let (title, desc) = (escape(self.words.title), escape(self.words.description));
+        self.line(&format!(r#"<title id="{id}-title">{title}</title>"#));
+        self.line(&format!(r#"<desc id="{id}-desc">{desc}</desc>"#));
+        if alone {
+            self.line(&format!("<style>\n{COLOURS}{CSS}</style>"));
+            self.line(&format!(r#"<rect class="run-paper" width="{width}" height="{height}"/>"#));
+        }
+        self.line(&format!(
+            r#"<defs><pattern id="{id}-hatch" width="6" height="6" patternUnits="userSpaceOnUse"><path class="run-hatch" d="M-1 7L7 -1M-1 1L1 -1M5 7L7 5"/></pattern></defs>"#
+        ));
+    }
+
+    fn label(&mut self, label: &Label) {
+        let class = match label.look {
+            Look::Name => "run-name",
+            Look::Time => "run-time",
+            Look::Break => "run-time run-break",
+            Look::Packet => "run-packet",
+            Look::Quiet => "run-packet run-faint",
+            Look::Request => "run-asked",
+            Look::Deliver => "run-told",
+            Look::Note => "run-faint",
+            Look::Fault => "run-fault",
+        };
+        let (Point { x, y }, along) = (label.place.centre, label.place.along);
+        let (left, right, ..) = label.place.room.bounds();
+        let (x, anchor) = match label.place.anchor {
+            Anchor::Start => (left + 1, " run-start"),
+            Anchor::Middle => (x, ""),
+            Anchor::End => (right - 1, " run-end"),
+        };
+        let place = if along == Direction::LEVEL {
+            format!(r#"x="{x}" y="{}""#, y + 4)
+        } else {
+            let [cos, sin, back] = [along.x, along.y, -along.y].map(|part| decimal(part, 1000));
+            format!(r#"y="4" transform="matrix({cos} {sin} {back} {cos} {x} {y})""#)
+        };
+        let index = label.index.map_or(String::new(), |index| format!(r#" data-index="{index}""#));
+        let text = escape(&label.text);
+        let title = label.index.and_then(|index| self.tooltip(index)).unwrap_or_default();
+        self.line(&format!(r#"<text class="{class}{anchor}"{index} {place}>{title}{text}</text>"#));
+    }
+
+    fn tooltip(&self, index: usize) -> Option<String> {
+        let sentence = (self.words.tooltip)(index)?;
+        Some(format!("<title>{}</title>", escape(&sentence)))
+    }
+
+    fn explain(&mut self, index: usize) {
+        if let Some(tooltip) = self.tooltip(index) {
+            self.line(&tooltip);
+        }
+    }
+}
