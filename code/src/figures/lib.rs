@@ -46,6 +46,8 @@ mod repeats;
 mod shared_label;
 #[cfg(feature = "pages")]
 pub mod shiviz;
+#[cfg(feature = "sketch")]
+pub mod sketch;
 #[cfg(feature = "runs")]
 pub mod standing;
 #[cfg(feature = "runs")]

@@ -5,7 +5,7 @@ mod layout;
 mod svg;
 mod text;
 
-pub use svg::{CSS, figure, inline, svg};
+pub use svg::{CSS, figure, inline, sketch, svg};
 pub use text::text;
 
 use histories::history::Sequential;

@@ -26,7 +26,7 @@ const NARROWEST: i32 = 360;
 /// edge belongs to an operation without a response. A dashed bar with a cross is an operation that
 /// cannot be placed.
 pub fn svg(window: &Window) -> String {
-    picture("history", window, true)
+    picture("history", window, Medium::File)
 }
 
 /// Returns the window as a figure for a page: a picture that scrolls, a caption, and a folded text
@@ -44,21 +44,33 @@ pub fn figure(id: &str, caption: &str, window: &Window) -> String {
          <div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">\n\
          {}</div>\n<figcaption>{caption}</figcaption>\n\
          <details>\n<summary>The same as text</summary>\n<pre>{}</pre>\n</details>\n</figure>\n",
-        picture(&id, window, false),
+        picture(&id, window, Medium::Page),
         lines.join("\n")
     )
 }
 
 /// Returns only the picture for a page, without styles and blank lines.
 pub fn inline(id: &str, window: &Window) -> String {
-    picture(&identifier(id), window, false)
+    picture(&identifier(id), window, Medium::Page)
 }
 
-fn picture(id: &str, window: &Window, alone: bool) -> String {
-    let layout = Layout::of(window, &METRICS);
-    let names = layout.clients.iter().map(|client| text_width(&window.name(*client)) * 6 / 5);
-    let left = names.max().unwrap_or(0) + MARGIN + 8;
-    let width = (left + layout.width + 16).max(NARROWEST);
+/// Like [`inline`], for a history that is described by hand: the clients have exactly the names
+/// of the window, no verdict is written into the picture, and a bar without a point is not greyed.
+pub fn sketch(id: &str, window: &Window) -> String {
+    picture(&identifier(id), window, Medium::Sketch)
+}
+
+/// The place in which a picture is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Medium {
+    File,
+    Page,
+    /// A page that has the verdict as text.
+    Sketch,
+}
+
+/// Returns the verdict and the meaning of the dots, in lines of this width.
+fn explanation(window: &Window, width: i32) -> Vec<String> {
     let numbers = match window.bars.iter().any(|bar| matches!(bar.place, Place::Before(..))) {
         true => "The numbers are an order that explains the others.",
         false => "",
@@ -67,21 +79,36 @@ fn picture(id: &str, window: &Window, alone: bool) -> String {
         true => "A dot without a number took effect before them.",
         false => "",
     };
-    let words: Vec<String> = (window.summary.lines().chain(numbers.lines()).chain(earlier.lines()))
-        .flat_map(|line| wrap(line, width - 2 * MARGIN))
-        .collect();
+    (window.summary.lines().chain(numbers.lines()).chain(earlier.lines()))
+        .flat_map(|line| wrap(line, width))
+        .collect()
+}
+
+fn picture(id: &str, window: &Window, medium: Medium) -> String {
+    let layout = Layout::of(window, &METRICS);
+    let name = |client: u32| match window.names.get(&client) {
+        Some(name) if medium == Medium::Sketch => name.clone(),
+        _ => window.name(client),
+    };
+    let names = layout.clients.iter().map(|client| text_width(&name(*client)) * 6 / 5);
+    let left = names.max().unwrap_or(0) + MARGIN + 8;
+    let width = left + layout.width + 16;
+    let (width, words) = match medium {
+        Medium::Sketch => (width, Vec::new()),
+        _ => (width.max(NARROWEST), explanation(window, width.max(NARROWEST) - 2 * MARGIN)),
+    };
     let bottom = MARGIN + ROW * layout.clients.len() as i32;
     let height = bottom + LINE * words.len() as i32 + MARGIN;
-    let mut out = open(id, window, (width, height), alone);
+    let mut out = open(id, window, (width, height), medium == Medium::File);
     for (row, client) in (0..).zip(&layout.clients) {
         let (x, y, right) = (left - 10, MARGIN + ROW * row + BAR, left + layout.width);
-        let name = escape(&window.name(*client));
+        let name = escape(&name(*client));
         out += &format!("<path class=\"hist-line\" d=\"M{left} {y}H{right}\"/>\n");
         out +=
             &format!("<text class=\"run-name run-end\" x=\"{x}\" y=\"{}\">{name}</text>\n", y + 5);
     }
     for (bar, placed) in window.bars.iter().zip(&layout.bars) {
-        out += &draw(&escape(&window.name(bar.client)), bar, placed, left);
+        out += &draw(&escape(&name(bar.client)), bar, placed, left, medium);
     }
     for (line, y) in words.iter().zip((bottom + LINE..).step_by(LINE as usize)) {
         let line = plain(line);
@@ -118,19 +145,20 @@ fn open(id: &str, window: &Window, (width, height): (i32, i32), alone: bool) -> 
 }
 
 /// Draws a bar with its label, its ends, and the point at which the operation takes effect.
-fn draw(client: &str, bar: &Bar, placed: &Placed, left: i32) -> String {
+fn draw(client: &str, bar: &Bar, placed: &Placed, left: i32, medium: Medium) -> String {
     let y = MARGIN + ROW * placed.row as i32 + BAR;
     let (start, end) = (left + placed.start, left + placed.end);
     let (class, says) = match bar.place {
-        Place::Nowhere => (" hist-nowhere", "cannot be placed"),
-        Place::Before(..) => ("", "takes effect at the dot"),
-        Place::Earlier => ("", "took effect earlier"),
-        Place::Open => (" hist-open", "may or may not take effect"),
+        Place::Nowhere => (" hist-nowhere", ": cannot be placed"),
+        Place::Before(..) => ("", ": takes effect at the dot"),
+        Place::Earlier => ("", ": took effect earlier"),
+        Place::Open if medium == Medium::Sketch => ("", ""),
+        Place::Open => (" hist-open", ": may or may not take effect"),
     };
     let label = escape(&bar.label);
     let never = if bar.returned.is_none() { ", never returned" } else { "" };
     let mut out = format!("<g class=\"hist-bar{class}\">\n");
-    out += &format!("<title>{client}: {label}: {says}{never}</title>\n");
+    out += &format!("<title>{client}: {label}{says}{never}</title>\n");
     out += &format!("<path class=\"hist-span\" d=\"M{start} {y}H{end}\"/>\n");
     let (top, bottom) = (y - 6, y + 6);
     out += &format!("<path class=\"hist-end\" d=\"M{start} {top}V{bottom}\"/>\n");
