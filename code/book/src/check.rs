@@ -21,7 +21,7 @@ pub(crate) use topics::{SURVIVAL, Topic};
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
-use crate::{include, recorded, snippets, tables};
+use crate::{diagrams, include, recorded, snippets, tables};
 
 /// Result of one check.
 pub(crate) enum CheckResult {
@@ -82,6 +82,10 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
         tables::check(project).map(|(fresh, stale)| CheckResult::Checked(fresh, stale))
     });
     sum.add("includes", || Ok(includes(project, &pages)));
+    sum.add("diagrams", || {
+        let (passed, problems) = diagrams::check(project, &pages);
+        Ok(CheckResult::Checked(passed, problems))
+    });
     sum.add("links", || links::check(project, &pages));
     sum.add("length of the lessons", || Ok(lessons::check(project, &pages)));
     sum.add("tidy", || tidy::check(project, &pages));

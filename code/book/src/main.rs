@@ -6,6 +6,7 @@ mod cards;
 mod check;
 mod deck;
 mod dedent;
+mod diagrams;
 mod editor;
 mod externs;
 #[cfg(test)]

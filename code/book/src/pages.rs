@@ -8,6 +8,7 @@
 mod bundle;
 mod cards;
 mod dedent;
+mod diagrams;
 mod externs;
 #[cfg(test)]
 mod fixture;

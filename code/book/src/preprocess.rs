@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use crate::bundle::{Library, Sources};
 use crate::cards;
 use crate::dedent::dedented;
+use crate::diagrams;
 use crate::externs::Externs;
 use crate::page::Page;
 use crate::project::Project;
@@ -65,6 +66,7 @@ fn test(project: &Project, book: &mut Value) -> Result<(), String> {
         chapter["content"] = json!("");
         Ok(())
     })?;
+    diagrams::test(project, &pages)?;
     let outcome = snippets::test(project, &pages, || Externs::build(project))?;
     for problem in &outcome.problems {
         eprintln!("{problem}");
@@ -95,6 +97,8 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         if settings.hides_solutions {
             content = withheld.without_terms(&page, solutions::hidden(&page, &content)?);
         }
+        let (content, mistakes) = diagrams::drawn(project, &page, &content);
+        mistakes.iter().for_each(|mistake| eprintln!("warning: {mistake}"));
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);

@@ -6,6 +6,7 @@ use pulldown_cmark::{CowStr, Event, Tag, html::push_html};
 
 use super::{PAGE, Question};
 use crate::course::{Registered as Exercise, Section};
+use crate::diagrams;
 use crate::page::{Page, parser};
 use crate::project::clean;
 
@@ -67,7 +68,8 @@ fn one_line(text: &str) -> String {
 
 /// Renders Markdown of the page `from` as HTML, with links relative to the root of the notebook.
 pub(super) fn html(markdown: &str, from: &Page) -> String {
-    let events = parser(markdown).map(|event| match event {
+    let markdown = diagrams::drawn_in_part(markdown);
+    let events = parser(&markdown).map(|event| match event {
         Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
             let dest_url = CowStr::from(from_root(&dest_url, from));
             Event::Start(Tag::Link { link_type, dest_url, title, id })
