@@ -4,6 +4,7 @@
 //! The page *Review* shows them when they are due. It gets them as a script, since a page that was opened from a disk can
 //! load nothing else.
 
+mod folds;
 mod names;
 mod place;
 mod read;
@@ -12,18 +13,24 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::course::{CHAPTERS, Registered as Exercise, Section};
+use crate::course::{Course, Section};
 use crate::page::Page;
+use crate::problem::Problem;
 use crate::project::Project;
+use crate::solutions;
 
-use names::Name;
-pub(crate) use names::compare;
+pub(crate) use folds::in_the_usual_form;
+pub(crate) use names::{compare, is_of_the_course};
 use place::Place;
+use read::Questions;
+pub(crate) use read::address;
 
 /// The page that shows the cards and holds the questions on the exercises.
 pub(crate) const PAGE: &str = "src/review.md";
 /// The file with all cards, relative to the folder of the notes or of the built notebook.
 const FILE: &str = "bundles/cards.js";
+/// The start of that file.
+const START: &str = "globalThis.notebookCards = ";
 /// Version of the file's format.
 const VERSION: u8 = 1;
 
@@ -32,10 +39,12 @@ const VERSION: u8 = 1;
 pub(crate) struct Card {
     /// The id, which survives small edits of the question.
     pub(crate) id: String,
-    /// The section that it belongs to: `4.1`.
-    pub(crate) section: &'static str,
+    /// The page that explains it, below `src/`.
+    pub(crate) page: String,
+    /// The section that it belongs to: `4.1`. Empty if the section has no number.
+    pub(crate) section: String,
     /// The exercise that it is about, if it is about one.
-    pub(crate) exercise: Option<u8>,
+    pub(crate) exercise: Option<u32>,
     /// The question, as inline HTML.
     pub(crate) question: String,
     /// HTML, in paragraphs: the answer, why it is right, and often why another one is not. Links lead from the root of the
@@ -51,48 +60,52 @@ pub(crate) struct Card {
 
 /// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
 pub(crate) fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
-    let pages = crate::solutions::pages(project, solutions)?;
-    let questions = names::named(project, questions(&pages, solutions))?;
-    let mut places = place::Places::new(&pages);
-    let card = |(name, question): (Name, Question<'_>)| {
-        let place = places.find(&question, name.see.as_deref());
-        card(name.id, question, place)
-    };
-    Ok(questions.into_iter().map(card).collect())
+    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+    let questions = Questions::read(project, &course, &pages, solutions)?.all;
+    let names = names::of(project, &questions)?;
+    // A card quotes the paragraph that it links to, so that paragraph must be a published one.
+    let published = solutions::pages(project, solutions)?;
+    let mut places = place::Places::new(&published);
+    let cards = names.into_iter().zip(questions).map(|(name, question)| {
+        let place = places.find(&question, name.see());
+        card(name.id, &question, place)
+    });
+    Ok(cards.collect())
+}
+
+/// Returns the places where a question or an exercise cannot be read.
+pub(crate) fn unreadable(
+    project: &Project,
+    course: &Course,
+    pages: &[Page],
+) -> Result<Vec<Problem>, String> {
+    Ok(Questions::read(project, course, pages, true)?.unreadable)
 }
 
 /// A question as written on a page.
-#[derive(Clone)]
 struct Question<'a> {
-    section: &'static Section,
-    exercise: Option<&'static Exercise>,
+    section: &'a Section,
+    exercise: Option<u32>,
     /// The page that explains it, below `src/`.
-    page: &'static str,
+    page: &'a str,
     /// The page that contains the question.
     from: &'a Page,
+    /// The `id` of its `<details>`.
+    anchor: Option<String>,
+    /// Inline HTML.
     question: String,
-    answer: &'a str,
+    /// Markdown.
+    answer: String,
 }
 
-/// Returns the questions of each section: those of its pages, then those on its exercises.
-fn questions(pages: &[Page], solutions: bool) -> Vec<Question<'_>> {
-    let on_exercises = if solutions { read::on_exercises(pages) } else { Vec::new() };
-    let sections = CHAPTERS.iter().flat_map(|chapter| chapter.sections);
-    sections
-        .flat_map(|section| {
-            let own = on_exercises.iter().filter(move |on| on.section.id == section.id);
-            read::of_section(section, pages).into_iter().chain(own.cloned())
-        })
-        .collect()
-}
-
-fn card(id: String, question: Question<'_>, place: Place) -> Card {
+fn card(id: String, question: &Question<'_>, place: Place) -> Card {
     Card {
         id,
-        section: question.section.id,
-        exercise: question.exercise.map(|exercise| exercise.number),
-        answer: read::html(question.answer, question.from),
-        question: question.question,
+        page: question.page.to_owned(),
+        section: question.section.id.clone(),
+        exercise: question.exercise,
+        answer: read::html(&question.answer, question.from),
+        question: read::linked(&question.question, question.from),
         link: place.link,
         lab: place.lab,
         picture: place.picture,
@@ -102,22 +115,29 @@ fn card(id: String, question: Question<'_>, place: Place) -> Card {
 /// Writes the cards into `src/`, from where mdBook copies them beside the pages.
 pub(crate) fn write(project: &Project, solutions: bool) -> Result<(), String> {
     let path = project.src().join(FILE);
-    let text = script(&all(project, solutions)?);
+    let old = fs::read(&path).unwrap_or_default();
+    if !old.is_empty() && !old.starts_with(START.as_bytes()) {
+        return Err(format!(
+            "src/{FILE} is not the notebook's list of cards, and is not overwritten: give it another name"
+        ));
+    }
+    let text = script(&Course::read(project)?, &all(project, solutions)?);
     let written = fs::create_dir_all(path.with_file_name("")).and_then(|()| fs::write(&path, text));
     written.map_err(|error| format!("{}: {error}", path.display()))
 }
 
 /// Returns the script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
-fn script(cards: &[Card]) -> String {
-    let sections = CHAPTERS.iter().flat_map(|chapter| chapter.sections).map(|section| {
-        let pages = section.pages();
-        let pages = pages.iter().map(|page| read::address(page)).collect::<Vec<_>>();
+fn script(course: &Course, cards: &[Card]) -> String {
+    let has_cards = |section: &&Section| cards.iter().any(|card| card.page == section.page);
+    let sections = course.chapters.iter().flat_map(|chapter| &chapter.sections);
+    let sections = sections.chain(course.others.iter().filter(has_cards)).map(|section| {
+        let pages = section.pages().into_iter().map(address).collect::<Vec<_>>();
         json!({ "id": section.id, "title": section.title, "pages": pages })
     });
     let sections = sections.collect::<Vec<_>>();
     let cards = cards.iter().map(to_json).collect::<Vec<_>>();
     let all = json!({ "version": VERSION, "sections": sections, "cards": cards });
-    format!("globalThis.notebookCards = {all};\n")
+    format!("{START}{all};\n")
 }
 
 fn to_json(card: &Card) -> Value {
@@ -139,6 +159,7 @@ mod tests {
     use crate::fixture::Fixture;
 
     const PATH: &str = "src/ch01-introduction/1.1-about-distributed-systems.md";
+    const ID: &str = "own/1.1-about-distributed-systems/what-has-roots-ada60a";
     const LESSON: &str = "# 1.1 A\n\nFirst.\n\n## Trees {#wood}\n\nA tree has *green* leaves, and roots.\n\n\
         {{#include ../../code/tests/golden/lab-tree.html}}\n\n## Stones\n\nA stone has no leaves.\n\n## Check yourself\n\n\
         <details class=\"check\">\n<summary>What has\nroots?</summary>\n\nA [tree](../a.md#x) has.\n\n</details>\n";
@@ -149,8 +170,9 @@ mod tests {
         let fixture = Fixture::new(&[(PATH, LESSON)]);
         let address = "ch01-introduction/1.1-about-distributed-systems.html";
         let card = Card {
-            id: "1.1-what-has-roots".into(),
-            section: "1.1",
+            id: ID.into(),
+            page: PATH["src/".len()..].into(),
+            section: "1.1".into(),
             exercise: None,
             question: "What has roots?".into(),
             answer: "<p>A <a href=\"a.html#x\">tree</a> has.</p>".into(),
@@ -165,9 +187,12 @@ mod tests {
 
     #[test]
     fn questions_on_exercises_are_hidden_with_the_solutions() {
-        let fixture = Fixture::new(&[(PAGE, EXERCISE)]);
+        let fixture = Fixture::new(&[
+            (PAGE, EXERCISE),
+            ("src/ch02-models/2.4-fifo-links.md", "### Exercise 4\n"),
+        ]);
         let card = &all(fixture.project(), true).unwrap()[0];
-        assert_eq!((card.exercise, card.section, &*card.question), (Some(4), "2.4", "What?"));
+        assert_eq!((card.exercise, &*card.section, &*card.question), (Some(4), "2.4", "What?"));
         assert_eq!(card.link, "ch02-models/2.4-fifo-links.html#exercise-4");
         assert_eq!(all(fixture.project(), false), Ok(Vec::new()));
     }
@@ -192,7 +217,7 @@ mod tests {
         let text = fs::read_to_string(fixture.project().src().join(FILE)).unwrap();
         let json = text.strip_prefix("globalThis.notebookCards = ").unwrap();
         let value: Value = serde_json::from_str(json.trim_end().trim_end_matches(';')).unwrap();
-        assert_eq!(value["cards"][0]["id"], "1.1-what-has-roots");
+        assert_eq!(value["cards"][0]["id"], ID);
         assert_eq!(
             value["sections"][0]["pages"][0],
             "ch01-introduction/1.1-about-distributed-systems.html"
@@ -206,7 +231,7 @@ mod tests {
         let pages = Page::all(&project).unwrap();
         let cards = all(&project, true).unwrap();
         assert!(cards.len() > 100);
-        for card in cards {
+        for card in cards.into_iter().filter(|card| is_of_the_course(&card.id)) {
             let (address, place) = card.link.split_once('#').unwrap_or_default();
             let page = read::page_at(&address.replace(".html", ".md"), &pages);
             let id = place.split(":~:").next().unwrap_or_default();

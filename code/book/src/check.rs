@@ -78,7 +78,7 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     let sum = &mut summary;
     sum.add("registry", || registry::check(project, &pages));
     sum.add("coverage", || coverage::check(project, &pages));
-    sum.add("tables and SUMMARY.md", || {
+    sum.add("tables", || {
         tables::check(project).map(|(fresh, stale)| CheckResult::Checked(fresh, stale))
     });
     sum.add("includes", || Ok(includes(project, &pages)));

@@ -12,7 +12,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use serde_json::json;
 
 use crate::cards::{self, Card};
-use crate::course::{CHAPTERS, Section, chapter_of};
+use crate::course::Course;
 use crate::project::Project;
 use crate::settings::Settings;
 use crate::tree::{Node, parse, write};
@@ -22,6 +22,8 @@ use collection::Note;
 const NAME: &str = "Distributed Systems, runnable";
 /// The deck's file in the built notebook.
 pub(crate) const FILE: &str = "distributed-systems.apkg";
+/// The first file in the archive.
+const COLLECTION: &str = "collection.anki2";
 const LOOKS: &str = include_str!("../theme/runs.css");
 
 /// The deck's pictures: the name of each file in Anki, and its content.
@@ -31,24 +33,27 @@ type Pictures = BTreeMap<String, String>;
 pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String> {
     let settings = Settings::read(project)?;
     let cards = cards::all(project, !settings.hides_solutions)?;
+    let course = Course::read(project)?;
     let mut pictures = Pictures::new();
     let mut notes = Vec::new();
     for card in &cards {
         let mut show = |paths: &[String]| -> Result<String, String> {
-            paths.iter().map(|path| images(project, path, &mut pictures)).collect()
+            // A word such as R2D2 looks like the name of a run.
+            let paths = paths.iter().filter(|path| project.root().join(path).is_file());
+            paths.map(|path| images(project, path, &mut pictures)).collect()
         };
         let (asked, explains) = shown(card);
         let shown = [show(&asked)?, show(&explains)?];
-        notes.push(note(card, shown, settings.address.as_deref()));
+        notes.push(note(&course, card, shown, settings.address.as_deref()));
     }
-    let chapters: Vec<_> = CHAPTERS.iter().map(|chapter| (chapter.number, chapter.title)).collect();
+    let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
     let now = i64::try_from(now).unwrap_or_default();
     let collection = collection::collection(NAME, &chapters, &notes, now)?;
     let names: BTreeMap<_, _> =
         pictures.keys().enumerate().map(|(i, name)| (i.to_string(), name)).collect();
     let mut files = vec![
-        ("collection.anki2".to_owned(), collection),
+        (COLLECTION.to_owned(), collection),
         ("media".to_owned(), json!(names).to_string().into_bytes()),
     ];
     let count = pictures.len();
@@ -57,6 +62,19 @@ pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize),
     fs::write(file, zip::archive(&files))
         .map_err(|error| format!("{}: {error}", file.display()))?;
     Ok((cards.len(), count))
+}
+
+/// Fails if the file exists and is not an earlier deck of this notebook. It may be a reader's export from Anki.
+pub(crate) fn refuse_other(file: &Path) -> Result<(), String> {
+    let old = fs::read(file).unwrap_or_default();
+    let has_name = |database: Vec<u8>| database.windows(NAME.len()).any(|it| it == NAME.as_bytes());
+    if old.is_empty() || zip::first(&old, COLLECTION).is_some_and(has_name) {
+        return Ok(());
+    }
+    Err(format!(
+        "{} is not a deck that this command wrote, and is not overwritten: choose another name",
+        file.display()
+    ))
 }
 
 /// Returns the files of the pictures that the question refers to (`In figure 7, who votes for A?`), and of those that
@@ -80,15 +98,22 @@ fn shown(card: &Card) -> (Vec<String>, Vec<String>) {
 
 /// Returns a card as a note, with the pictures of its question and of its answer; `address` is where the notebook is
 /// published, if that is known.
-fn note(card: &Card, [asked, explains]: [String; 2], address: Option<&str>) -> Note {
+fn note(
+    course: &Course,
+    card: &Card,
+    [asked, explains]: [String; 2],
+    address: Option<&str>,
+) -> Note {
     let html = |html: &str| write(&linked(parse(html), address));
-    let title = Section::find(card.section).map_or("", |section| section.title);
-    let link = format!("<a href=\"{}\">{} {title}</a>", card.link, card.section);
+    let title = course.section_of(&card.page).map_or("", |section| &section.title);
+    let source = format!("{} {title}", card.section).replace('&', "&amp;").replace('<', "&lt;");
+    let link = format!("<a href=\"{}\">{}</a>", card.link, source.trim_start());
+    let section = if card.section.is_empty() { "other" } else { &card.section };
     let exercise = card.exercise.map(|number| format!(" exercise-{number}")).unwrap_or_default();
     Note {
         guid: format!("distributed-systems-runnable/{}", card.id),
-        chapter: chapter_of(card.section).unwrap_or_default(),
-        tags: format!("section-{}{exercise}", card.section),
+        chapter: course.chapter_of(&card.page).map_or(0, |chapter| chapter.number),
+        tags: format!("section-{section}{exercise}"),
         fields: [html(&card.question) + &asked, html(&card.answer), explains, html(&link)],
     }
 }

@@ -12,7 +12,8 @@ use crate::project::Project;
 pub(crate) struct Fixture(Project);
 
 impl Fixture {
-    /// Creates a notebook from these files, with paths relative to its root.
+    /// Creates a notebook from these files, with paths relative to its root. Unless SUMMARY.md is among them, it
+    /// lists all pages.
     pub(crate) fn new(files: &[(&str, &str)]) -> Self {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let number = COUNT.fetch_add(1, Ordering::Relaxed);
@@ -25,6 +26,12 @@ impl Fixture {
         // Every notebook has these.
         fs::create_dir_all(root.join("src")).unwrap();
         fs::create_dir_all(root.join("code/examples")).unwrap();
+        if !root.join("src/SUMMARY.md").exists() {
+            let pages = files.iter().filter_map(|(name, _)| name.strip_prefix("src/"));
+            let pages = pages.filter(|page| page.ends_with(".md"));
+            let summary: String = pages.map(|page| format!("- [{page}]({page})\n")).collect();
+            fs::write(root.join("src/SUMMARY.md"), summary).unwrap();
+        }
         Self(Project::at(&root))
     }
 

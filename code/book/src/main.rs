@@ -4,6 +4,7 @@ mod book_toml;
 mod bundle;
 mod cards;
 mod check;
+mod contents;
 mod deck;
 mod dedent;
 mod diagrams;
@@ -11,6 +12,7 @@ mod editor;
 mod externs;
 #[cfg(test)]
 mod fixture;
+mod generated;
 mod glossary;
 mod html;
 mod include;
@@ -18,6 +20,7 @@ mod labs;
 mod mdbook;
 mod mutants;
 mod offers;
+mod outline;
 mod page;
 mod paper;
 mod performance;
@@ -169,21 +172,22 @@ fn pages(project: &Project, folder: &str) -> Result<PathBuf, String> {
 
 /// Builds the notebook with PDFs: of the chapters that the arguments name, or of all.
 fn pdf(mut arguments: Parser, folder: &str) -> Result<(), String> {
+    let project = Project::find()?;
+    let course = course::Course::read(&project)?;
     let mut chapters = Vec::new();
     while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
         match argument {
-            Arg::Value(number) => chapters.push(chapter(&number.to_string_lossy())?),
+            Arg::Value(number) => chapters.push(chapter(&course, &number.to_string_lossy())?),
             other => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
         }
     }
     if chapters.is_empty() {
-        chapters = course::CHAPTERS.iter().collect();
+        chapters = course.chapters.iter().collect();
     }
     // Checked first, so that a missing browser is reported before the pages are built.
     let browser = paper::Chromium::find()?;
-    let project = Project::find()?;
     let destination = pages(&project, folder)?;
-    for pdf in paper::make(&browser, &destination, &chapters)? {
+    for pdf in paper::make(&browser, &destination, &course, &chapters)? {
         println!("{}", pdf.display());
     }
     offers::complete(&project, &destination, &chapters)
@@ -200,6 +204,7 @@ fn deck(mut arguments: Parser) -> Result<(), String> {
     if file.extension().is_none_or(|extension| extension != "apkg") {
         return Err(format!("{}: Anki imports only files that end in .apkg", file.display()));
     }
+    deck::refuse_other(&file)?;
     let (cards, pictures) = deck::write_to(&Project::find()?, &file)?;
     println!("{cards} cards and {pictures} pictures are in {}.", file.display());
     println!(
@@ -209,10 +214,11 @@ fn deck(mut arguments: Parser) -> Result<(), String> {
 }
 
 /// Returns the chapter with this number.
-fn chapter(number: &str) -> Result<&'static course::Chapter, String> {
-    let chapter = course::CHAPTERS.iter().find(|chapter| chapter.number.to_string() == number);
-    let last = course::CHAPTERS.len();
-    chapter.ok_or_else(|| format!("there is no chapter '{number}'; the chapters are 1 to {last}"))
+fn chapter<'a>(course: &'a course::Course, number: &str) -> Result<&'a course::Chapter, String> {
+    let numbers = || course.chapters.iter().map(|chapter| chapter.number.to_string());
+    let chapter = numbers().position(|known| known == number).map(|at| &course.chapters[at]);
+    let all = numbers().collect::<Vec<_>>().join(", ");
+    chapter.ok_or_else(|| format!("there is no chapter '{number}'; the chapters are {all}"))
 }
 
 fn test(mut arguments: Parser) -> Result<(), String> {

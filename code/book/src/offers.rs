@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::course::{Chapter, Section};
+use crate::course::{Chapter, Course};
 use crate::deck;
 use crate::editor;
 use crate::paper;
@@ -22,7 +22,7 @@ pub(crate) fn complete(
     chapters: &[&Chapter],
 ) -> Result<(), String> {
     deck::write_to(project, &book.join(deck::FILE))?;
-    paper::lighten(book)?;
+    paper::lighten(book, &Course::read(project)?)?;
     link(book, chapters)
 }
 
@@ -31,8 +31,9 @@ pub(crate) fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
     editor::leave_out(book)?;
     for chapter in chapters {
         let file = paper::file_of(chapter);
-        let link = format!(" ·\n<a href=\"../{file}\">chapter {} as PDF</a>", chapter.number);
-        for page in chapter.sections.iter().flat_map(Section::pages) {
+        for page in chapter.pages() {
+            let (root, number) = ("../".repeat(page.matches('/').count()), chapter.number);
+            let link = format!(" ·\n<a href=\"{root}{file}\">chapter {number} as PDF</a>");
             let page = book.join(page).with_extension("html");
             change(&page, |html| inserted(html, LINE, "</p>", &link))?;
         }
@@ -88,7 +89,9 @@ mod tests {
 
     #[test]
     fn only_the_pdfs_that_were_made_are_offered() {
-        let chapters: Vec<_> = crate::course::CHAPTERS.iter().skip(6).collect();
+        let course = Course::read(&Project::find().unwrap()).unwrap();
+        let chapter = |number| course.chapters.iter().find(|it| it.number == number).unwrap();
+        let chapters = [7, 8].map(chapter);
         assert_eq!(pdfs(&[]), "");
         let links = "<a href=\"pdf/ch07-replica-consistency.pdf\">7</a>, \
                      <a href=\"pdf/ch08-case-studies.pdf\">8</a>";

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 
+use crate::course::{Exercise, listed_pages, markdown};
 use crate::html;
 use crate::project::Project;
 
@@ -45,14 +46,25 @@ impl Page {
     pub(crate) fn read(project: &Project, path: &Path) -> Result<Self, String> {
         let name = project.name_of(path);
         let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
-        Ok(Self { name, path: path.to_path_buf(), text: text.replace("\r\n", "\n") })
+        Ok(Self {
+            name,
+            path: path.to_path_buf(),
+            text: text.trim_start_matches('\u{feff}').replace("\r\n", "\n"),
+        })
     }
 
-    /// Reads all pages below `src/` except SUMMARY.md, sorted by name.
+    /// Reads the pages that SUMMARY.md lists, sorted by name. Other files are drafts, which are neither built nor checked.
     pub(crate) fn all(project: &Project) -> Result<Vec<Self>, String> {
-        let pages = files_below(&project.src(), "md")?;
-        let pages = pages.iter().filter(|path| !path.ends_with("SUMMARY.md"));
-        pages.map(|path| Self::read(project, path)).collect()
+        let mut paths: Vec<_> =
+            listed_pages(project)?.iter().map(|page| project.src().join(page)).collect();
+        paths.sort();
+        paths.dedup();
+        paths.iter().map(|path| Self::read(project, path)).collect()
+    }
+
+    /// Returns the path below `src/`.
+    pub(crate) fn below_src(&self) -> &str {
+        self.name.strip_prefix("src/").unwrap_or(&self.name)
     }
 
     /// Returns the targets of all links and pictures, in Markdown and in HTML.
@@ -85,7 +97,12 @@ impl Page {
         for event in parser(&self.text) {
             ids.read(event);
         }
-        ids.found
+        // The preprocessor adds these where a heading has another id.
+        let exercises =
+            markdown::headings(&self.text).into_iter().filter_map(|it| Exercise::under(&it, ""));
+        let anchors = exercises.map(|exercise| format!("exercise-{}", exercise.number));
+        let anchors: Vec<_> = anchors.filter(|id| !ids.found.contains(id)).collect();
+        [ids.found, anchors].concat()
     }
 
     /// Returns the ids of the headings.

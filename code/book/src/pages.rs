@@ -7,13 +7,17 @@
 
 mod bundle;
 mod cards;
+mod contents;
 mod dedent;
 mod diagrams;
 mod externs;
 #[cfg(test)]
 mod fixture;
+mod generated;
+mod glossary;
 mod html;
 mod include;
+mod outline;
 mod page;
 mod preprocess;
 mod problem;

@@ -10,6 +10,7 @@ mod pictures;
 use std::fs;
 use std::path::Path;
 
+use crate::course::Course;
 use crate::tree::{self, Element, Node};
 pub(crate) use chromium::Chromium;
 use document::{Document, Links};
@@ -19,20 +20,20 @@ pub(crate) use pdf::{file_of, make};
 const PRINT: &str = "print.html";
 
 /// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
-pub(crate) fn lighten(book: &Path) -> Result<(), String> {
-    let (documents, links) = read(book)?;
+pub(crate) fn lighten(book: &Path, course: &Course) -> Result<(), String> {
+    let (documents, links) = read(book, course)?;
     write(&book.join(PRINT), &document::whole(documents, &links))
 }
 
 /// Returns the documents that the notebook consists of, from mdBook's page for printing.
-fn read(book: &Path) -> Result<(Vec<Document>, Links), String> {
+fn read(book: &Path, course: &Course) -> Result<(Vec<Document>, Links), String> {
     let path = book.join(PRINT);
     let html = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
     let nodes = tree::parse(&html);
     let links = Links::of(&html);
     let main = find(&nodes, &|element| element.name == "main");
     let main = main.ok_or_else(|| format!("{}: there is no <main>", path.display()))?;
-    Ok((document::documents(&pictures::fit(main.children.clone(), book)), links))
+    Ok((document::documents(&pictures::fit(main.children.clone(), book), course), links))
 }
 
 /// Returns the first element, from the outside in, for which `fits` is true.

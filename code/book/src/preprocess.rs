@@ -13,6 +13,7 @@ use crate::cards;
 use crate::dedent::dedented;
 use crate::diagrams;
 use crate::externs::Externs;
+use crate::outline::Outline;
 use crate::page::Page;
 use crate::project::Project;
 use crate::run_buttons::{RunButtons, has_buttons};
@@ -85,6 +86,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         solutions::refusals::check(project, config, &withheld)?;
     }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
+    let outline = Outline::read(project, !settings.hides_solutions)?;
     let mut any_has_buttons = false;
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
@@ -95,11 +97,12 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
         // This step comes first, so that no other step sees a hidden solution.
         if settings.hides_solutions {
-            content = withheld.without_terms(&page, solutions::hidden(&page, &content)?);
+            content = solutions::hidden(&page, &content)?;
         }
         let (content, mistakes) = diagrams::drawn(project, &page, &content);
         mistakes.iter().for_each(|mistake| eprintln!("warning: {mistake}"));
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
+        let content = withheld.without_terms(&page, outline.shown(&page, &content));
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())

@@ -6,7 +6,7 @@
 mod cut;
 mod folds;
 pub(crate) mod refusals;
-mod tags;
+pub(crate) mod tags;
 #[cfg(test)]
 mod tests;
 mod withheld;

@@ -1,251 +1,144 @@
-//! Generated text: the tables between markers in README.md, the introduction and the page on performance, the whole of
-//! SUMMARY.md, the glossary, and the files that builders fill in.
+//! The committed files with generated text: the tables in README.md, ARCHITECTURE.md, the introduction, the glossary and
+//! the page on performance, the names of the cards, and the steps of the builders' projects.
+//!
+//! The built notebook gets its tables from the preprocessor. The committed ones may therefore lag behind what an owner
+//! has added, moved or renamed.
 
-use std::fmt::Write as _;
 use std::fs;
+use std::io::ErrorKind;
 
-use crate::cards;
-use crate::course::{
-    ALGORITHMS, Algorithm, BUILD, CHAPTERS, Chapter, ENGINE, EXERCISES, FOR_REAL, FurtherPage,
-    RUNS, Registered as Exercise, Section, ZOO, chapter_of,
-};
-use crate::glossary;
-use crate::performance;
+use crate::course::{Course, EXERCISES_OF_THE_COURSE, LESSONS};
+use crate::generated::{self, Block};
+use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
+use crate::{cards, contents, performance};
 
 /// The files that hold tables, each with its relative path to `src/`.
-const FILES: [(&str, &str); 3] =
-    [("README.md", "src/"), ("src/introduction.md", ""), ("code/ARCHITECTURE.md", "../src/")];
-
-/// Writes a table, given the relative path to `src/`.
-type Table = fn(&str) -> String;
-
-/// The tables. Each is written wherever its markers are, in any of the files.
-const TABLES: [(&str, Table); 4] = [
-    ("algorithms", algorithms),
-    ("chapters", chapters),
-    ("sections", sections),
-    ("exercises", exercises),
+const FILES: [(&str, &str); 4] = [
+    ("README.md", "src/"),
+    ("src/introduction.md", ""),
+    ("src/glossary.md", ""),
+    ("code/ARCHITECTURE.md", "../src/"),
 ];
 
-/// The lectures on YouTube.
-const PLAYLIST: &str = "PLeKd45zvjcDFUEv_ohr_HdUFe97RItdiB";
+const OUTDATED: &str = "is out of date: run `cargo book bless --tables`";
 
-const BEGIN: &str = "<!-- generated: ";
-const END: &str = "<!-- end -->";
+/// A file with generated text.
+struct File {
+    name: String,
+    found: String,
+    /// The text that `bless` writes, in which blocks that were edited by hand are unchanged.
+    wanted: String,
+    /// The blocks that were edited by hand.
+    edited: Vec<Problem>,
+    /// The places where the file is wrong about the course itself.
+    outdated: Vec<Problem>,
+}
 
-/// Rewrites the files that are out of date, and returns their names.
+/// Rewrites the files that are out of date, and returns their names. Writes nothing if a table was edited by hand.
 pub(crate) fn bless(project: &Project) -> Result<Vec<String>, String> {
+    let files = compare(project)?;
+    let edited: Vec<_> =
+        files.iter().flat_map(|file| &file.edited).map(Problem::to_string).collect();
+    if !edited.is_empty() {
+        return Err(edited.join("\n"));
+    }
     let mut changed = Vec::new();
-    for (name, found, wanted) in compare(project)? {
-        if found != wanted {
-            fs::write(project.root().join(&name), wanted).map_err(|e| format!("{name}: {e}"))?;
-            changed.push(name);
+    for File { name, mut wanted, .. } in files.into_iter().filter(|it| it.found != it.wanted) {
+        let path = project.root().join(&name);
+        if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
+            wanted = wanted.replace('\n', "\r\n");
         }
+        fs::write(path, wanted).map_err(|error| format!("{name}: {error}"))?;
+        changed.push(name);
     }
     Ok(changed)
 }
 
-/// Returns the number of files that are up to date, and a problem for each of the others.
+/// Returns the number of files that are right about the course, and the problems of the others. Prints a note for a
+/// file that only lags behind.
 pub(crate) fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> {
-    let files = compare(project)?;
-    let stale: Vec<_> = files
-        .iter()
-        .filter(|(_, found, wanted)| found != wanted)
-        .map(|(name, found, wanted)| {
-            let line = 1 + found.lines().zip(wanted.lines()).take_while(|(a, b)| a == b).count();
-            Problem::at(
-                name,
-                line,
-                "differs from the registry or from the measurements: run `cargo book bless`",
-            )
-        })
-        .collect();
-    Ok((files.len() - stale.len(), stale))
+    let (mut passed, mut problems) = (0, Vec::new());
+    for File { name, found, wanted, edited, outdated } in compare(project)? {
+        if edited.is_empty() && outdated.is_empty() {
+            passed += 1;
+            if found != wanted {
+                println!(
+                    "note: {name} lags behind the pages; `cargo book bless --tables` updates it"
+                );
+            }
+        }
+        problems.extend(edited.into_iter().chain(outdated));
+    }
+    Ok((passed, problems))
 }
 
-/// Returns the name, current text and expected text of each file generated from the registry.
-fn compare(project: &Project) -> Result<Vec<(String, String, String)>, String> {
-    let read = |name: &str| {
-        let text = fs::read_to_string(project.root().join(name));
-        text.map(|text| text.replace("\r\n", "\n")).map_err(|error| format!("{name}: {error}"))
+fn compare(project: &Project) -> Result<Vec<File>, String> {
+    let read = |name: &str| match fs::read_to_string(project.root().join(name)) {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(format!("{name}: {error}")),
+        text => Ok(text.unwrap_or_default().replace("\r\n", "\n")),
     };
-    let mut files = vec![("src/SUMMARY.md".to_string(), read("src/SUMMARY.md")?, summary())];
+    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+    let mut files = Vec::new();
     for (name, base) in FILES {
+        let table = |block: &Block<'_>| contents::table(block.name, &course, &pages, base);
+        files.push(with_blocks(name, read(name)?, table));
+    }
+    let (name, found, measured) = performance::page(project)?;
+    let measured = generated::blocks(&measured);
+    files.push(with_blocks(name, found, |block| {
+        measured.iter().find(|new| new.name == block.name).map(|new| new.text.to_owned())
+    }));
+    let whole = |name: &str, wanted: String, is_strict: bool| -> Result<File, String> {
         let found = read(name)?;
-        let wanted = with_tables(name, &found, base)?;
-        files.push((name.to_string(), found, wanted));
-    }
-    for (name, found, wanted) in
-        [performance::page(project)?, glossary::page(project)?, cards::compare(project)?]
-    {
-        files.push((name.to_string(), found, wanted));
-    }
+        let outdated = (is_strict && found != wanted).then(|| Problem::new(name, OUTDATED));
+        let outdated = outdated.into_iter().collect();
+        Ok(File { name: name.to_owned(), found, wanted, edited: Vec::new(), outdated })
+    };
+    let (name, wanted, is_outdated) = cards::compare(project)?;
+    files.push(whole(name, wanted, is_outdated)?);
     for (name, wanted) in templates::for_pages() {
-        files.push((name.clone(), read(&name).unwrap_or_default(), wanted));
+        files.push(whole(&name, wanted, true)?);
     }
     Ok(files)
 }
 
-/// Returns `text` with each table written anew between its markers.
-fn with_tables(name: &str, text: &str, base: &str) -> Result<String, String> {
-    if !text.contains(BEGIN) {
-        return Err(format!("{name}: there is no `{BEGIN}… -->`, and so no place for a table"));
-    }
-    let mut text = text.to_owned();
-    for (table, write) in TABLES {
-        let marker = format!("{BEGIN}{table} -->");
-        let missing = || format!("{name}: `{marker}` has no `{END}`");
-        let Some(start) = text.find(&marker) else { continue };
-        let start = start + marker.len();
-        let length = text[start..].find(END).ok_or_else(missing)?;
-        text.replace_range(start..start + length, &format!("\n\n{}\n", write(base)));
-    }
-    Ok(text)
-}
-
-/// Returns the table of the eight chapters, with counts of their contents.
-fn chapters(base: &str) -> String {
-    let mut table = String::from(
-        "| No. | Chapter | Sections | Topics | Algorithms | Runs | Exercises |\n\
-         | --: | --- | --- | --- | --- | --- | --- |\n",
-    );
-    for Chapter { number, title, topics, sections } in CHAPTERS {
-        let own = |section: &str| chapter_of(section) == Some(*number);
-        let links: Vec<_> =
-            sections.iter().map(|section| link(section, section.id, base)).collect();
-        let algorithms = ALGORITHMS.iter().filter(|algorithm| own(algorithm.section)).count();
-        let runs = RUNS.iter().filter(|run| own(run.section)).count();
-        let exercises = EXERCISES.iter().filter(|exercise| own(exercise.section)).count();
-        let _ = writeln!(
-            table,
-            "| {number} | {title} | {} | {topics} | {algorithms} | {runs} | {exercises} |",
-            links.join(", ")
-        );
-    }
-    table
-}
-
-/// Returns `text`, as a link to the section.
-fn link(section: &Section, text: &str, base: &str) -> String {
-    format!("[{text}]({base}{})", section.page)
-}
-
-/// Returns the sections with their lectures and algorithms.
-fn sections(base: &str) -> String {
-    let mut table = String::from(
-        "| No. | Section | Lecture | Algorithms |\n\
-         | --: | --- | --- | --- |\n",
-    );
-    for section in CHAPTERS.iter().flat_map(|chapter| chapter.sections) {
-        let Section { id, title, video, more, .. } = section;
-        let own = ALGORITHMS.iter().filter(|algorithm| algorithm.section == *id);
-        let names: Vec<_> = own.map(|Algorithm { name, .. }| *name).collect();
-        let names = names.join("; ");
-        let video = format!("[video](https://www.youtube.com/watch?v={video}&list={PLAYLIST})");
-        let mut pages = link(section, title, base);
-        for FurtherPage { title, page, .. } in *more {
-            let _ = write!(pages, "; [{title}]({base}{page})");
+/// Compares each block of a file with the text that `new` returns for it.
+fn with_blocks(name: &str, found: String, new: impl Fn(&Block<'_>) -> Option<String>) -> File {
+    let (mut edited, mut outdated) = (Vec::new(), Vec::new());
+    let wanted = generated::replaced(&found, |block| {
+        let new = new(block)?;
+        if block.is_edited(&new) {
+            edited.push(Problem::at(name, block.line, generated::EDITED));
+            return None;
         }
-        let _ = writeln!(table, "| {id} | {pages} | {video} | {names} |");
-    }
-    table
-}
-
-/// Returns the table of algorithms with their pages, files and tests. Paths are relative to ARCHITECTURE.md, the only
-/// file with this table.
-fn algorithms(base: &str) -> String {
-    let mut table =
-        String::from("| Algorithm | Page | Source | Tests |\n| --- | --- | --- | --- |\n");
-    for algorithm in ALGORITHMS {
-        let Algorithm { name, section, code, tests, .. } = algorithm;
-        let page = algorithm.page().map(|page| format!("[{section}]({base}{page})"));
-        let file = |path: &&str| {
-            let name = path.rsplit('/').next().unwrap_or(path);
-            format!("[{name}](src/algorithms/{path})")
-        };
-        let source = code.iter().map(file).collect::<Vec<_>>().join(", ");
-        let page = page.unwrap_or_default();
-        let _ = writeln!(table, "| {name} | {page} | {source} | [{tests}](tests/{tests}) |");
-    }
-    table
-}
-
-/// Returns the index of the exercises.
-fn exercises(base: &str) -> String {
-    let mut table = String::from(
-        "| No. | Exercise | Kind | Section |\n\
-         | --: | --- | --- | --- |\n",
-    );
-    for exercise in EXERCISES {
-        let Exercise { number, section, kind, title, .. } = exercise;
-        let title = match exercise.page() {
-            Some(page) => format!("[{title}]({base}{page})"),
-            None => (*title).to_owned(),
-        };
-        let kind = kind.name();
-        let _ = writeln!(table, "| {number} | {title} | {kind} | {section} |");
-    }
-    table
-}
-
-/// Returns the table of contents.
-fn summary() -> String {
-    let mut summary = String::from(
-        "# Summary\n\n[About this notebook](introduction.md)\n[Review](review.md)\n\n",
-    );
-    for chapter in CHAPTERS {
-        let _ = writeln!(summary, "- [{}]()", chapter.title);
-        for section in chapter.sections {
-            let _ = writeln!(summary, "  - [{}]({})", section.title, section.page);
-            for FurtherPage { title, page, .. } in section.more {
-                let _ = writeln!(summary, "    - [{title}]({page})");
-            }
+        if is_wrong_about_the_course(block, &new) {
+            outdated.push(Problem::at(name, block.line, format!("this table {OUTDATED}")));
         }
-    }
-    for (part, pages) in [("Build your own", BUILD), ("For real", FOR_REAL)] {
-        let _ = writeln!(summary, "- [{part}]()");
-        for (title, page) in pages {
-            let _ = writeln!(summary, "  - [{title}]({page})");
-        }
-        for (title, page, _) in ZOO.iter().filter(|_| part == "Build your own") {
-            let _ = writeln!(summary, "    - [{title}]({page})");
-        }
-    }
-    summary += "\n---\n\n";
-    for (title, page) in ENGINE {
-        let _ = writeln!(summary, "[{title}]({page})");
-    }
-    summary += "[Glossary](glossary.md)\n";
-    summary
+        Some(generated::signed(&new))
+    });
+    File { name: name.to_owned(), found, wanted, edited, outdated }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_table_is_written_between_its_markers_and_nothing_else_is_touched() {
-        let text = "a\n<!-- generated: chapters -->\nold\n<!-- end -->\nb\n\
-                    <!-- generated: exercises --><!-- end -->\nc\n";
-        let written = with_tables("x.md", text, "src/").unwrap();
-        assert!(written.starts_with("a\n<!-- generated: chapters -->\n\n|"));
-        assert!(written.ends_with("\n<!-- end -->\nc\n") && !written.contains("old"));
-        assert_eq!(with_tables("x.md", &written, "src/").unwrap(), written, "writing again");
-    }
-
-    #[test]
-    fn a_file_without_its_markers_is_refused() {
-        assert!(with_tables("x.md", "nothing", "").unwrap_err().contains("no place for a table"));
-    }
-
-    #[test]
-    fn every_section_and_every_exercise_is_in_the_tables() {
-        assert_eq!(summary().matches("\n  - [").count(), 23 + BUILD.len() + FOR_REAL.len());
-        // Each table has two header lines.
-        assert_eq!(chapters("").lines().count(), 2 + 8);
-        assert_eq!(sections("").lines().count(), 2 + 23);
-        assert_eq!(exercises("").lines().count(), 2 + 22);
+/// Returns whether a block differs from its `new` text in a way that no addition, and no edit of SUMMARY.md, explains.
+fn is_wrong_about_the_course(block: &Block<'_>, new: &str) -> bool {
+    // The last cell is the section, which depends on SUMMARY.md.
+    let facts = |row: &str| {
+        let (facts, _) = row.trim_end().strip_suffix('|')?.rsplit_once('|')?;
+        Some(facts.split_whitespace().collect::<String>())
+    };
+    let is_of_the_course = |row: &&str| {
+        let number = row.split('|').nth(1).and_then(|cell| cell.trim().parse::<u32>().ok());
+        number.is_none_or(|number| number <= EXERCISES_OF_THE_COURSE)
+            && LESSONS.iter().any(|lesson| row.contains(lesson))
+    };
+    match block.name {
+        "chapters" | "sections" => false,
+        "exercises" | "glossary" => {
+            let rows: Vec<_> = new.lines().map(facts).collect();
+            block.text.lines().filter(is_of_the_course).any(|row| !rows.contains(&facts(row)))
+        }
+        _ => !block.says(new),
     }
 }

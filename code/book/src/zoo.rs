@@ -40,7 +40,7 @@ impl Zoo {
     pub(crate) fn read(project: &Project, pages: &[Page]) -> Result<Self, String> {
         let (mut changes, mut misfits) = (Vec::new(), Vec::new());
         for topic in TOPICS {
-            let (_, page, _) = ZOO
+            let (page, _) = ZOO
                 .iter()
                 .find(|(.., topics)| topics.contains(&topic.name))
                 .ok_or_else(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
@@ -80,6 +80,15 @@ impl Zoo {
         pictures::copy(project, &self.changes)
     }
 
+    /// Returns the ids that [`Zoo::shown`] adds to a page below `src/`.
+    pub(crate) fn ids(&self, page: &str) -> Vec<String> {
+        let riddles = self.changes.iter().filter(|change| change.page == page);
+        let places = self.changes.iter().filter_map(|change| self.lines.place_of(change.mutant));
+        let lines = places
+            .filter_map(|place| Some(place.strip_prefix(page)?.strip_prefix('#')?.to_owned()));
+        riddles.map(|change| change.mutant.name.to_owned()).chain(lines).collect()
+    }
+
     /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links
     /// beside embedded lines.
     pub(crate) fn shown(
@@ -88,7 +97,7 @@ impl Zoo {
         page: &str,
         text: &str,
     ) -> Result<String, String> {
-        if let Some((_, page, _)) = ZOO.iter().find(|(_, known, _)| *known == page) {
+        if let Some((page, _)) = ZOO.iter().find(|(known, _)| *known == page) {
             return Ok(format!("{text}\n{}", self.riddles(project, page)?));
         }
         let to_root = "../".repeat(Path::new(page).components().count() - 1);

@@ -1,100 +1,129 @@
 //! The names of the cards, under which browsers and other programs remember how well they are known.
 //!
-//! The names are stored with the questions, so that an edited question keeps its name. An entry may also name the
-//! heading that explains the question (`"see"`), if [`place`](super::place) finds the wrong one.
+//! A name is made from the page's file name and the words of the question, so it does not depend on other questions or on
+//! SUMMARY.md. `cargo book bless` stores the names with their questions, after which an edited question keeps its name
+//! too. An entry may also name the heading that explains the question (`"see"`), if [`place`](super::place) finds the
+//! wrong one.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 
 use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
 
+use super::Question;
 use super::place::stems;
-use super::{Question, questions};
+use super::read::Questions;
+use crate::course::{Course, section_of_lesson};
 use crate::page::Page;
 use crate::project::Project;
 
 /// The file of the names, from the root of the notebook.
 const FILE: &str = "code/book/cards.json";
+/// The start of every name that is made here. The names of the course's questions begin with their section instead.
+const OWN: &str = "own/";
 /// The number of words in a new name.
 const WORDS: usize = 5;
 /// An edited question counts as the same one if at least one in `ALIKE` of all words of both texts is in both.
 const ALIKE: usize = 2;
 
-/// A stored name with its question.
+/// A name with its entry in the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Name {
     pub(super) id: String,
-    question: String,
-    pub(super) see: Option<String>,
+    entry: Value,
 }
 
-/// Returns the file's name, its current text and its expected text.
-pub(crate) fn compare(project: &Project) -> Result<(&'static str, String, String), String> {
-    let found = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();
-    let pages = Page::all(project)?;
-    let named = named(project, questions(&pages, true))?;
-    let mut wanted = String::from("{\n");
-    for (i, (name, question)) in named.iter().enumerate() {
-        let comma = if i + 1 < named.len() { "," } else { "" };
-        let mut value = json!({ "question": question.question });
-        if let Some(see) = &name.see {
-            value["see"] = json!(see);
-        }
-        let _ = writeln!(wanted, "  {}: {value}{comma}", json!(name.id));
+impl Name {
+    fn question(&self) -> &str {
+        self.entry["question"].as_str().unwrap_or_default()
     }
-    Ok((FILE, found.replace("\r\n", "\n"), wanted + "}\n"))
+
+    /// Returns the id of the heading that explains the question, if the entry names one.
+    pub(super) fn see(&self) -> Option<&str> {
+        self.entry["see"].as_str()
+    }
+
+    /// Returns whether the name was made for this page, or for the section of this lesson.
+    fn is_of(&self, page: &str) -> bool {
+        let in_section = |section| self.id.starts_with(&format!("{section}-"));
+        self.id.starts_with(&prefix(page)) || section_of_lesson(page).is_some_and(in_section)
+    }
 }
 
-/// Returns the questions with their names.
-pub(super) fn named<'a>(
-    project: &Project,
-    questions: Vec<Question<'a>>,
-) -> Result<Vec<(Name, Question<'a>)>, String> {
-    let known = read(project)?;
-    let texts = questions.iter().map(|question| (question.section.id, &*question.question));
-    Ok(names(&known, &texts.collect::<Vec<_>>()).into_iter().zip(questions).collect())
+/// A question to be named: its page below `src/`, its text, and the `id` of its `<details>`.
+type Asked<'a> = (&'a str, &'a str, Option<&'a str>);
+
+/// Returns whether the card with this name comes with the notebook.
+pub(crate) fn is_of_the_course(id: &str) -> bool {
+    !id.starts_with(OWN)
+}
+
+/// Returns the file's name, its expected text, and whether it has an outdated text for a question of the course.
+pub(crate) fn compare(project: &Project) -> Result<(&'static str, String, bool), String> {
+    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+    let questions = Questions::read(project, &course, &pages, true)?.all;
+    let (mut names, mut is_outdated) = (of(project, &questions)?, false);
+    for (name, question) in names.iter_mut().zip(&questions) {
+        is_outdated |= is_of_the_course(&name.id) && name.question() != question.question;
+        name.entry["question"] = json!(question.question);
+    }
+    // An entry whose question is gone stays, because its page may be out of SUMMARY.md only for a while.
+    let gone = read(project)?.into_iter().filter(|old| names.iter().all(|name| name.id != old.id));
+    names.extend(gone.collect::<Vec<_>>());
+    let mut wanted = String::from("{\n");
+    for (i, Name { id, entry }) in names.iter().enumerate() {
+        let comma = if i + 1 < names.len() { "," } else { "" };
+        let _ = writeln!(wanted, "  {}: {entry}{comma}", json!(id));
+    }
+    Ok((FILE, wanted + "}\n", is_outdated))
+}
+
+/// Returns the name of each question.
+pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Name>, String> {
+    let asked = questions.iter().map(|it| (it.page, &*it.question, it.anchor.as_deref()));
+    Ok(names(&read(project)?, &asked.collect::<Vec<_>>()))
 }
 
 /// Reads the file. Without one, no question has a name yet.
 fn read(project: &Project) -> Result<Vec<Name>, String> {
-    let Ok(text) = fs::read_to_string(project.root().join(FILE)) else { return Ok(Vec::new()) };
-    let value: Value = serde_json::from_str(&text).map_err(|error| format!("{FILE}: {error}"))?;
-    let name = |(id, question): (&String, &Value)| {
-        let see = question["see"].as_str().map(str::to_owned);
-        Some(Name { id: id.clone(), question: question["question"].as_str()?.to_owned(), see })
+    let Ok(text) = fs::read(project.root().join(FILE)) else { return Ok(Vec::new()) };
+    let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&text);
+    let value: Value = serde_json::from_slice(text).map_err(|error| format!("{FILE}: {error}"))?;
+    let name = |(id, entry): (&String, &Value)| {
+        entry["question"].is_string().then(|| Name { id: id.clone(), entry: entry.clone() })
     };
     let names = value.as_object().and_then(|all| all.iter().map(name).collect());
     names.ok_or_else(|| format!("{FILE} holds something else than names with their questions"))
 }
 
-/// Names the questions, each given with its section. A question gets the name of an identical old question, or else of
-/// a similar one in the same section, or else a new name.
-fn names(known: &[Name], questions: &[(&str, &str)]) -> Vec<Name> {
+/// Names the questions. A question gets the stored name of its `id`, or else of the same text on its page, or else of the
+/// same text anywhere, or else of a similar text on its page, or else a new name.
+fn names(known: &[Name], questions: &[Asked<'_>]) -> Vec<Name> {
+    let rules: [fn(&Name, &Asked<'_>) -> bool; 4] = [
+        |name, asked| asked.2.is_some() && name.id == new_id(asked),
+        |name, (page, text, _)| name.is_of(page) && name.question() == *text,
+        |name, (_, text, _)| name.question() == *text,
+        |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
+    ];
     let mut free: Vec<&Name> = known.iter().collect();
-    let mut take = |fits: &dyn Fn(&Name) -> bool| {
-        let place = free.iter().position(|name| fits(name))?;
-        Some(free.remove(place).clone())
-    };
-    let same = questions.iter().map(|(_, text)| take(&|name| name.question == *text));
-    let same: Vec<Option<Name>> = same.collect();
-    let old = same.into_iter().zip(questions).map(|(same, (section, text))| {
-        same.or_else(|| take(&|name| is_of(name, section) && are_alike(&name.question, text)))
-    });
-    let old: Vec<Option<Name>> = old.collect();
-    let mut used: BTreeSet<String> = known.iter().map(|name| name.id.clone()).collect();
-    let name = |(old, (section, text)): (Option<Name>, &(&str, &str))| {
-        old.unwrap_or_else(|| {
-            let id = new_id(section, text, &used);
-            used.insert(id.clone());
-            Name { id, question: (*text).to_owned(), see: None }
+    let mut old: Vec<Option<&Name>> = vec![None; questions.len()];
+    for fits in rules {
+        for (name, asked) in old.iter_mut().zip(questions).filter(|(name, _)| name.is_none()) {
+            *name = free.iter().position(|name| fits(name, asked)).map(|at| free.remove(at));
+        }
+    }
+    let mut used: BTreeSet<String> = old.iter().flatten().map(|name| name.id.clone()).collect();
+    let name = |(old, asked): (Option<&Name>, &Asked<'_>)| {
+        old.cloned().unwrap_or_else(|| {
+            let id = new_id(asked);
+            let mut ids = std::iter::once(id.clone()).chain((2..).map(|n| format!("{id}-{n}")));
+            let id = ids.find(|id| used.insert(id.clone())).unwrap_or_default();
+            Name { id, entry: json!({ "question": asked.1 }) }
         })
     };
     old.into_iter().zip(questions).map(name).collect()
-}
-
-fn is_of(name: &Name, section: &str) -> bool {
-    name.id.strip_prefix(section).is_some_and(|rest| rest.starts_with('-'))
 }
 
 fn are_alike(a: &str, b: &str) -> bool {
@@ -102,14 +131,22 @@ fn are_alike(a: &str, b: &str) -> bool {
     a.intersection(&b).count() * ALIKE >= a.union(&b).count()
 }
 
-/// Creates a new name from the first words: `4.1-to-save-space-a-message`.
-fn new_id(section: &str, question: &str, used: &BTreeSet<String>) -> String {
-    let words =
-        question.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let words = words.take(WORDS).collect::<Vec<_>>().join("-").to_lowercase();
-    let id = format!("{section}-{words}");
-    let more = (2..).map(|n| format!("{id}-{n}"));
-    std::iter::once(id.clone()).chain(more).find(|id| !used.contains(id)).unwrap_or(id)
+/// Returns the start of the names that are made for a page. It leaves out the folder, so that the page may move.
+fn prefix(page: &str) -> String {
+    format!("{OWN}{}/", page.rsplit('/').next().unwrap_or(page).trim_end_matches(".md"))
+}
+
+/// Creates a name from the `id` of the question, or else from its words: `own/ring/why-does-the-ring-stop-4f0c2a`.
+fn new_id((page, question, anchor): &Asked<'_>) -> String {
+    if let Some(anchor) = anchor {
+        return prefix(page) + anchor;
+    }
+    let question = question.to_lowercase();
+    let words = question.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let words = words.collect::<Vec<_>>();
+    let hash = Sha256::digest(words.join(" "));
+    let first = words[..words.len().min(WORDS)].join("-");
+    format!("{}{first}-{:02x}{:02x}{:02x}", prefix(page), hash[0], hash[1], hash[2])
 }
 
 #[cfg(test)]
@@ -117,54 +154,60 @@ mod tests {
     use super::*;
     use crate::fixture::Fixture;
 
+    const LESSON: &str = "ch04-broadcast/4.1-logical-time.md";
     const OLD: &str = "Event a is at node A, with L(a) = 3. What do you know?";
 
-    fn known() -> Vec<Name> {
+    fn named(questions: &[(&str, &str)]) -> Vec<Name> {
         let name = |id: &str, question: &str| Name {
             id: id.into(),
-            question: question.into(),
-            see: Some("there".into()),
+            entry: json!({ "question": question, "see": "there" }),
         };
-        vec![name("4.1-event-a", OLD), name("4.1-other", "May a clock go backwards?")]
+        let known = [name("4.1-event-a", OLD), name("4.1-other", "May a clock go backwards?")];
+        names(&known, &questions.iter().map(|&(page, text)| (page, text, None)).collect::<Vec<_>>())
     }
 
     fn ids(questions: &[(&str, &str)]) -> Vec<String> {
-        names(&known(), questions).into_iter().map(|name| name.id).collect()
+        named(questions).into_iter().map(|name| name.id).collect()
     }
 
     #[test]
     fn an_edited_question_keeps_its_name() {
         let edited = "Event a is at node A, and L(a) = 3. What do you know about it?";
-        assert_eq!(ids(&[("4.1", edited)]), ["4.1-event-a"]);
+        assert_eq!(ids(&[(LESSON, edited)]), ["4.1-event-a"]);
         assert_eq!(
-            ids(&[("4.1", edited), ("4.1", OLD)])[1],
+            ids(&[(LESSON, edited), (LESSON, OLD)])[1],
             "4.1-event-a",
             "the same words go first"
         );
-        assert_eq!(names(&known(), &[("4.1", edited)])[0].see.as_deref(), Some("there"));
+        assert_eq!(named(&[(LESSON, edited)])[0].see(), Some("there"));
     }
 
     #[test]
-    fn a_new_question_gets_a_name_of_its_own() {
-        let new = "Event a: which clock tells most?";
-        assert_eq!(ids(&[("4.1", new)]), ["4.1-event-a-which-clock-tells"]);
-        assert_eq!(ids(&[("4.2", OLD)])[0], "4.1-event-a", "one that has moved with all its words");
-        let twice = ids(&[("1.1", "Why?"), ("1.1", "Why?")]);
-        assert_eq!(twice, ["1.1-why", "1.1-why-2"]);
+    fn a_moved_question_keeps_its_name_and_a_copy_does_not_take_it() {
+        assert_eq!(ids(&[("mine.md", OLD)]), ["4.1-event-a"]);
+        assert_eq!(ids(&[("4.1-mine.md", OLD), (LESSON, OLD)])[1], "4.1-event-a");
     }
 
     #[test]
-    fn the_file_is_up_to_date_once_it_is_written() {
-        let page = "src/ch01-introduction/1.1-about-distributed-systems.md";
-        let text =
-            "<details class=\"check\">\n<summary>Why \"so\"?</summary>\n\nSo.\n\n</details>\n";
-        let before = "{ \"1.1-x\": { \"question\": \"Why so?\", \"see\": \"y\" } }";
-        let (_, _, wanted) =
-            compare(Fixture::new(&[(page, text), (FILE, before)]).project()).unwrap();
-        assert_eq!(wanted, "{\n  \"1.1-x\": {\"question\":\"Why \\\"so\\\"?\",\"see\":\"y\"}\n}\n");
-        let (_, found, again) =
-            compare(Fixture::new(&[(page, text), (FILE, &wanted)]).project()).unwrap();
-        assert_eq!(found, again);
-        assert!(compare(Fixture::new(&[(FILE, "[1]")]).project()).is_err());
+    fn a_new_name_depends_on_no_other_question() {
+        let [a, b] =
+            ["What is the difference between a and b?", "What is the difference between c and d?"];
+        let alone = [ids(&[("mine.md", a)]), ids(&[("mine.md", b)])].concat();
+        assert_eq!(ids(&[("x/mine.md", b), ("x/mine.md", a)]), [&*alone[1], &alone[0]]);
+        let twice = ids(&[("mine.md", "Why?"), ("mine.md", "Why?")]);
+        assert_eq!(twice[1], format!("{}-2", twice[0]));
+        assert_eq!(names(&[], &[("mine.md", a, Some("fixed"))])[0].id, "own/mine/fixed");
+    }
+
+    #[test]
+    fn the_file_keeps_what_a_person_wrote_into_it() {
+        let page = "<details class=\"check\">\n<summary>Why is it so late?</summary>\n\nSo.\n\n</details>\n";
+        let old = r#"{"4.1-why": {"question": "Why is it so?", "note": "mine"}, "4.1-gone": {"question": "?", "see": "x"}}"#;
+        let fixture = Fixture::new(&[(&format!("src/{LESSON}"), page), (FILE, old)]);
+        let (_, wanted, is_outdated) = compare(fixture.project()).unwrap();
+        assert!(is_outdated && wanted.contains("so late?"), "{wanted}");
+        assert!(wanted.contains("\"mine\"") && wanted.contains("4.1-gone"), "{wanted}");
+        fs::write(fixture.project().root().join(FILE), &wanted).unwrap();
+        assert_eq!(compare(fixture.project()).unwrap(), (FILE, wanted, false));
     }
 }

@@ -38,7 +38,7 @@ struct Paragraph {
 /// The paragraphs of the pages, read when they are first asked for.
 pub(super) struct Places<'a> {
     pages: &'a [Page],
-    paragraphs: BTreeMap<&'static str, Vec<Paragraph>>,
+    paragraphs: BTreeMap<String, Vec<Paragraph>>,
 }
 
 impl<'a> Places<'a> {
@@ -49,12 +49,12 @@ impl<'a> Places<'a> {
     /// Returns the place that explains the question best, below the heading `see` if there is one.
     pub(super) fn find(&mut self, question: &Question<'_>, see: Option<&str>) -> Place {
         let page = page_at(question.page, self.pages);
-        let own = self.paragraphs.entry(question.page);
+        let own = self.paragraphs.entry(question.page.to_owned());
         let paragraphs = own.or_insert_with(|| page.map(paragraphs).unwrap_or_default());
         let best = best(question, paragraphs, see);
         let at = best.map_or(0, |best| best.at);
         let place = match (question.exercise, best) {
-            (Some(exercise), _) => format!("#exercise-{}", exercise.number),
+            (Some(number), _) => format!("#exercise-{number}"),
             (None, Some(Paragraph { ids, text, .. })) => {
                 format!("#{}:~:text={}", ids.last().map_or("", String::as_str), beginning(text))
             }
@@ -112,7 +112,7 @@ fn best<'a>(
     paragraphs: &'a [Paragraph],
     see: Option<&str>,
 ) -> Option<&'a Paragraph> {
-    let [asked, answered] = [&question.question, question.answer].map(counted);
+    let [asked, answered] = [&*question.question, &question.answer].map(counted);
     let length = |paragraph: &Paragraph| f64::from(paragraph.words.values().sum::<u32>());
     let count = |n: usize| f64::from(u32::try_from(n).unwrap_or(u32::MAX));
     let all = count(paragraphs.len());

@@ -1,7 +1,8 @@
-//! Checks that each algorithm and run of the registry is on its page and has its tests.
+//! Checks that each algorithm and run of the course is on its page and has its tests.
 
+use crate::cards::{self, Card};
 use crate::check::CheckResult;
-use crate::course::{ALGORITHMS, CHAPTERS, EXERCISES, RUNS, Section};
+use crate::course::{ALGORITHMS, Course, Exercise, LESSONS, RUNS, lessons_of};
 use crate::glossary;
 use crate::page::Page;
 use crate::problem::Problem;
@@ -10,15 +11,14 @@ use crate::project::Project;
 /// Looks for each section's questions, each algorithm's code and tests, each run's picture, and each
 /// exercise's question and solution.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
-    let (mut passed, mut problems) = (0, glossary::problems(pages));
+    let (course, cards) = (Course::read(project)?, cards::all(project, true)?);
+    let (mut passed, mut problems) = (0, glossary::problems(&course, pages));
     let mut look = |missing: Vec<Problem>| {
         passed += usize::from(missing.is_empty());
         problems.extend(missing);
     };
-    for path in CHAPTERS.iter().flat_map(|chapter| chapter.sections).flat_map(Section::pages) {
-        if let Some(page) = page_at(path, pages) {
-            look(questions(page));
-        }
+    for lesson in LESSONS {
+        look(questions(lesson, &cards));
     }
     for algorithm in ALGORITHMS {
         let file = |file: &&str| format!("code/src/algorithms/{file}");
@@ -32,14 +32,14 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
         look(missing);
     }
     for run in RUNS {
-        let of_section = Section::find(run.section).map(Section::pages).unwrap_or_default();
+        let of_section = lessons_of(run.section);
         for id in run.ids {
             let picture = format!("code/tests/golden/{id}.html");
             look(not_included(&of_section, id, &[picture], pages));
         }
     }
-    for exercise in EXERCISES {
-        look(solution(exercise.number, exercise.page().unwrap_or_default(), pages));
+    for exercise in course.exercises.all.iter().filter(|it| it.is_of_the_course()) {
+        look(solution(exercise, pages));
     }
     Ok(CheckResult::Checked(passed, problems))
 }
@@ -50,24 +50,25 @@ fn page_at<'a>(path: &str, pages: &'a [Page]) -> Option<&'a Page> {
     pages.iter().find(|page| page.name == name)
 }
 
-/// A page has three to five questions to check oneself by.
-fn questions(page: &Page) -> Vec<Problem> {
-    let (_, after) = page.text.split_once("\n## Check yourself\n").unwrap_or_default();
-    let block = after.split("\n## ").next().unwrap_or_default();
-    match block.matches("<details class=\"check\">").count() {
-        3..=5 => Vec::new(),
-        n => vec![Problem::new(
-            &page.name,
-            format!("has {n} questions under \"Check yourself\", not three to five"),
-        )],
+/// A lesson has three to five questions to check oneself by. Those that an owner adds are not limited.
+fn questions(lesson: &str, cards: &[Card]) -> Vec<Problem> {
+    let all = || cards.iter().filter(|card| card.page == lesson && card.exercise.is_none());
+    if all().count() >= 3 && all().filter(|card| cards::is_of_the_course(&card.id)).count() <= 5 {
+        return Vec::new();
     }
+    let what =
+        format!("has {} questions under \"Check yourself\", not three to five", all().count());
+    vec![Problem::new(&format!("src/{lesson}"), what)]
 }
 
 /// Whether one of the pages at `paths` includes one of these files, whatever is meant by them.
 fn not_included(paths: &[&str], what: &str, files: &[String], pages: &[Page]) -> Vec<Problem> {
     let found: Vec<&Page> = paths.iter().filter_map(|path| page_at(path, pages)).collect();
     let Some(page) = found.first() else {
-        return vec![Problem::new("the registry", format!("{what} is written, its page is not"))];
+        return vec![Problem::new(
+            "src/SUMMARY.md",
+            format!("does not list the lesson with {what}"),
+        )];
     };
     let is_included =
         |file: &String| found.iter().any(|page| page.text.contains(&format!("/{file}")));
@@ -81,13 +82,9 @@ fn not_included(paths: &[&str], what: &str, files: &[String], pages: &[Page]) ->
 }
 
 /// An exercise has its heading, the command that runs it, a hint and a solution.
-fn solution(number: u8, path: &str, pages: &[Page]) -> Vec<Problem> {
-    let Some(page) = page_at(path, pages) else {
-        let what = format!("exercise {number} is written, its page is not");
-        return vec![Problem::new("the registry", what)];
-    };
-    let heading = format!("\n### Exercise {number}:");
-    let (_, after) = page.text.split_once(&heading).unwrap_or_default();
+fn solution(Exercise { number, page, line, .. }: &Exercise, pages: &[Page]) -> Vec<Problem> {
+    let Some(page) = page_at(page, pages) else { return Vec::new() };
+    let after: String = page.text.split_inclusive('\n').skip(*line).collect();
     let block = after.split("\n### Exercise").next().unwrap_or_default();
     let command = format!("cargo book exercise {number}");
     let parts = [&*command, "<details class=\"hint\">", "<details class=\"solution\">"];
@@ -109,11 +106,20 @@ mod tests {
     }
 
     #[test]
-    fn a_page_has_three_to_five_questions() {
-        for (count, wrong) in [(0, 1), (2, 1), (3, 0), (5, 0), (6, 1)] {
-            let block = "<details class=\"check\">\n".repeat(count);
-            let fixture = page(&format!("# A\n\n## Check yourself\n\n{block}\n## More\n"));
-            assert_eq!(questions(&fixture.pages()[0]).len(), wrong, "{count} questions");
+    fn a_lesson_has_three_to_five_questions_and_any_number_of_an_owner_s() {
+        let question =
+            |i| format!("<details class=\"check\"><summary>Q{i}</summary>A</details>\n\n");
+        for (count, named, wrong) in
+            [(0, 0, 1), (2, 2, 1), (3, 3, 0), (5, 5, 0), (6, 6, 1), (7, 5, 0)]
+        {
+            let names: Vec<_> =
+                (0..named).map(|i| format!("\"1.1-{i}\": {{\"question\": \"Q{i}\"}}")).collect();
+            let fixture = Fixture::new(&[
+                (&format!("src/{}", LESSONS[0]), &(0..count).map(question).collect::<String>()),
+                ("code/book/cards.json", &format!("{{{}}}", names.join(","))),
+            ]);
+            let cards = cards::all(fixture.project(), true).unwrap();
+            assert_eq!(questions(LESSONS[0], &cards).len(), wrong, "{count} questions");
         }
     }
 
@@ -131,7 +137,9 @@ mod tests {
     fn an_exercise_has_a_command_a_hint_and_a_solution() {
         let whole = "# A\n\n### Exercise 4: A\n\ncargo book exercise 4\n<details class=\"hint\">\n\
                      <details class=\"solution\">\n### Exercise 5: B\n";
-        assert_eq!(solution(4, PATH, &page(whole).pages()), []);
-        assert_eq!(solution(5, PATH, &page(whole).pages()).len(), 3);
+        let fixture = page(whole);
+        let exercises = Course::read(fixture.project()).unwrap().exercises.all;
+        let lacks = |exercise| solution(exercise, &fixture.pages()).len();
+        assert_eq!(exercises.iter().map(lacks).collect::<Vec<_>>(), [0, 3]);
     }
 }

@@ -1,6 +1,7 @@
 //! Whether the pages of the lectures are short enough for one sitting.
 
 use crate::check::CheckResult;
+use crate::course::is_lesson;
 use crate::include::expand;
 use crate::page::Page;
 use crate::problem::Problem;
@@ -17,7 +18,7 @@ const REASON: &str = "<!-- longer than a lesson should be: ";
 
 /// Counts the code and the pictures that each page of a lecture shows before anything is unfolded.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> CheckResult {
-    let lessons = pages.iter().filter(|page| page.name.starts_with("src/ch"));
+    let lessons = pages.iter().filter(|page| is_lesson(page.below_src()));
     let (mut passed, mut problems) = (0, Vec::new());
     for lesson in lessons {
         let (lines, _) = expand(project, lesson);
@@ -72,11 +73,13 @@ mod tests {
     use super::*;
     use crate::fixture::Fixture;
 
-    const LONG: &str = "```rust\n{{#include ../code/long.rs}}\n```\n";
+    const LONG: &str = "```rust\n{{#include ../../code/long.rs}}\n```\n";
 
     fn problems(page: &str) -> usize {
         let code = "let x = 1;\n\n".repeat(CODE + 1);
-        let pages = [("src/ch01.md", page), ("src/other.md", LONG), ("code/long.rs", &*code)];
+        let lesson = "src/ch05-replication/5.2-quorums.md";
+        let pages =
+            [(lesson, page), ("src/ch05-replication/5.4-mine.md", LONG), ("code/long.rs", &*code)];
         let fixture = Fixture::new(&pages);
         match check(fixture.project(), &fixture.pages()) {
             CheckResult::Checked(passed, problems) if passed + problems.len() == 1 => {

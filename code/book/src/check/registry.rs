@@ -1,61 +1,60 @@
-//! Checks that everything that the registry lists exists.
-
-use std::path::Path;
+//! Checks that the course is complete, and that the outline of the notebook can be read.
 
 use crate::check::CheckResult;
-use crate::course::{ALGORITHMS, CHAPTERS, EXERCISES, Section};
-use crate::page::{Page, files_below};
+use crate::course::{ALGORITHMS, Course, EXERCISES_OF_THE_COURSE, is_lesson, is_of_the_course};
+use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::zoo::Zoo;
+use crate::{cards, outline};
 
-/// Looks for every page, algorithm and program that the registry names, and the other way round.
+/// Looks for the files of the algorithms, the exercises and their programs, and the videos. A question that cannot be
+/// read is a problem on a page of the course, and a warning on any other.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
-    let named = named();
-    let mut problems = missing(project, &named);
-    problems.extend(unnamed_programs(project, &named)?);
-    let linked = CHAPTERS.iter().flat_map(|chapter| chapter.sections);
-    problems.extend(linked.filter_map(|section| without_video(section, pages)));
+    let course = Course::read(project)?;
+    let files: Vec<_> = ALGORITHMS.iter().flat_map(|algorithm| algorithm.code).collect();
+    let names = files.iter().map(|file| format!("code/src/algorithms/{file}"));
+    let missing = names.filter(|name| !project.root().join(name).is_file());
+    let what = "code/front/src/course/algorithms.rs names it, but it is missing";
+    let mut problems: Vec<_> = missing.map(|name| Problem::new(&name, what)).collect();
+    problems.extend(missing_exercises(project, &course));
+    problems.extend(outline::duplicates(&course));
+    problems.extend(without_video(&course));
+    for problem in cards::unreadable(project, &course, pages)? {
+        if is_of_the_course(&problem.file) {
+            problems.push(problem);
+        } else {
+            println!("warning: {problem}");
+        }
+    }
     let misfits = Zoo::read(project, pages)?.misfits.into_iter();
     problems.extend(misfits.map(|misfit| Problem::new("code/zoo", misfit)));
-    Ok(CheckResult::Checked(named.len().saturating_sub(problems.len()), problems))
+    let checked = files.len() + course.exercises.all.len() + course.sections().count();
+    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
 }
 
-/// Every file that the registry names.
-fn named() -> Vec<String> {
-    let pages = CHAPTERS.iter().flat_map(|chapter| chapter.sections).flat_map(Section::pages);
-    let code = ALGORITHMS.iter().flat_map(|algorithm| algorithm.code);
-    let programs = EXERCISES.iter().map(|exercise| exercise.program);
-    pages
-        .map(|page| format!("src/{page}"))
-        .chain(code.map(|file| format!("code/src/algorithms/{file}")))
-        .chain(programs.map(|program| format!("code/examples/{program}.rs")))
+/// The exercises of the course that are on no lesson, or have no program.
+fn missing_exercises(project: &Project, course: &Course) -> Vec<Problem> {
+    let problem = |number| match course.exercises.find(number).filter(|it| it.is_of_the_course()) {
+        None => {
+            Some(Problem::new("src/SUMMARY.md", format!("lists no lesson with exercise {number}")))
+        }
+        Some(exercise) => exercise.program(project).is_none().then(|| {
+            let what = format!("its program code/examples/ex{number:02}_….rs is missing");
+            Problem::at(&format!("src/{}", exercise.page), exercise.line, what)
+        }),
+    };
+    (1..=EXERCISES_OF_THE_COURSE).filter_map(problem).collect()
+}
+
+/// The first lessons of sections that do not link their lecture.
+fn without_video(course: &Course) -> Vec<Problem> {
+    let is_first = |page: &str, id| crate::course::lessons_of(id).first() == Some(&page);
+    let first = course.sections().filter(|it| is_lesson(&it.page) && is_first(&it.page, &it.id));
+    let without = first.filter(|section| section.video.is_none());
+    without
+        .map(|it| Problem::new(&format!("src/{}", it.page), "does not link its lecture on YouTube"))
         .collect()
-}
-
-fn missing(project: &Project, named: &[String]) -> Vec<Problem> {
-    let missing = named.iter().filter(|name| !project.root().join(name).is_file());
-    let what = "the registry (code/book/src/course) names it, but it is missing";
-    missing.map(|name| Problem::new(name, what)).collect()
-}
-
-/// The programs of exercises that the registry does not know.
-fn unnamed_programs(project: &Project, named: &[String]) -> Result<Vec<Problem>, String> {
-    let files = files_below(&project.code().join("examples"), "rs")?;
-    let names = files.iter().map(|path| project.name_of(path));
-    let programs = names.filter(|name| name.starts_with("code/examples/ex"));
-    let unnamed = programs.filter(|name| !named.contains(name));
-    Ok(unnamed.map(|name| Problem::new(&name, "no exercise of the registry names it")).collect())
-}
-
-/// The page of `section`, if it does not link its lecture.
-fn without_video(section: &Section, pages: &[Page]) -> Option<Problem> {
-    let path = Path::new("src").join(section.page);
-    let page = pages.iter().find(|page| Path::new(&page.name) == path)?;
-    let links_video = page.links().iter().any(|link| link.target.contains(section.video));
-    let what =
-        format!("does not link its lecture: https://www.youtube.com/watch?v={}", section.video);
-    (!links_video).then(|| Problem::new(&page.name, what))
 }
 
 #[cfg(test)]
@@ -63,29 +62,22 @@ mod tests {
     use super::*;
     use crate::fixture::Fixture;
 
+    const LESSON: &str = "src/ch05-replication/5.2-quorums.md";
+
     #[test]
-    fn a_page_that_is_named_has_to_be_there() {
-        let fixture = Fixture::new(&[("src/a.md", "# A\n")]);
-        let named = ["src/a.md".to_owned(), "src/b.md".to_owned()];
-        let problems = missing(fixture.project(), &named);
-        assert_eq!(problems.len(), 1);
-        assert_eq!(problems[0].file, "src/b.md");
+    fn an_exercise_of_the_course_has_a_lesson_and_a_program() {
+        let lesson = (LESSON, "### Exercise 1\n### Exercise 2\n### Exercise 23\n");
+        let fixture = Fixture::new(&[lesson, ("code/examples/ex01_a.rs", "")]);
+        let course = Course::read(fixture.project()).unwrap();
+        let problems = missing_exercises(fixture.project(), &course);
+        assert_eq!((problems.len(), problems[0].line), (21, Some(2)));
     }
 
     #[test]
-    fn a_program_that_is_there_has_to_be_named() {
-        let fixture = Fixture::new(&[("code/examples/ex99_x.rs", ""), ("code/examples/a.rs", "")]);
-        let problems = unnamed_programs(fixture.project(), &[]).unwrap();
-        assert_eq!(problems.len(), 1);
-        assert_eq!(problems[0].file, "code/examples/ex99_x.rs");
-    }
-
-    #[test]
-    fn a_page_links_its_lecture() {
-        let section = Section { id: "9.9", title: "T", video: "abc", page: "a.md", more: &[] };
-        let with = Fixture::new(&[("src/a.md", "[video](https://youtu.be/abc)\n")]);
-        assert_eq!(without_video(&section, &with.pages()), None);
-        let without = Fixture::new(&[("src/a.md", "[video](https://youtu.be/xyz)\n")]);
-        assert!(without_video(&section, &without.pages()).is_some());
+    fn a_lesson_links_its_lecture() {
+        for (text, wrong) in [("[video](https://youtu.be/abc)\n", 0), ("No video.\n", 1)] {
+            let fixture = Fixture::new(&[(LESSON, text), ("src/mine.md", "")]);
+            assert_eq!(without_video(&Course::read(fixture.project()).unwrap()).len(), wrong);
+        }
     }
 }

@@ -5,11 +5,12 @@ use std::fs;
 use std::path::Path;
 
 use crate::check::CheckResult;
+use crate::course::is_of_the_course;
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::serve::Build;
-use crate::{html, mdbook};
+use crate::{cards, html, mdbook};
 
 /// Builds the notebook with mdBook, beside the one that readers look at.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
@@ -25,9 +26,9 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
         problems.push(Problem::new("book.toml", "mdbook could not build the notebook"));
         return Ok(CheckResult::Checked(0, problems));
     }
-    for page in pages {
-        let path = destination.join(page.path.strip_prefix(project.src()).unwrap_or(&page.path));
-        problems.extend(missing_ids(page, &path.with_extension("html")));
+    // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked all the same.
+    for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
+        problems.extend(missing_ids(page, &destination.join(cards::address(page.below_src()))));
     }
     problems.extend(different_alone(project, &program, pages, &destination)?);
     Ok(CheckResult::Checked(pages.len().saturating_sub(problems.len()), problems))
@@ -46,7 +47,7 @@ fn different_alone(
     let folder = project.target().join("checked-pages");
     let build = Build { folder: &folder, only: Some(&names), is_outdated: &|| false };
     mdbook::build_for_server(project, program, &build)?;
-    let read = |folder: &Path, name: &str| fs::read(folder.join(name).with_extension("html")).ok();
+    let read = |folder: &Path, name: &str| fs::read(folder.join(cards::address(name))).ok();
     let differ = names.iter().filter(|name| read(&folder, name) != read(whole, name));
     let what = "is another page when it is built without its neighbours";
     Ok(differ.map(|name| Problem::new(&format!("src/{name}"), what)).collect())

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::check::CheckResult;
-use crate::course::ALGORITHMS;
+use crate::course::{ALGORITHMS, is_of_the_course};
 use crate::include::is_include;
 use crate::page::{Page, files_below};
 use crate::problem::Problem;
@@ -41,7 +41,8 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
             problems.extend(missing_heading(&name, &text));
         }
     }
-    problems.extend(pages.iter().flat_map(untested_rust));
+    problems
+        .extend(pages.iter().filter(|page| is_of_the_course(&page.name)).flat_map(untested_rust));
     let checked = files.len() + pages.len();
     Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
 }

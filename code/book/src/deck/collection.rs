@@ -19,7 +19,7 @@ const STYLE: &str = ".card { font: 20px/1.45 sans-serif; max-width: 40em; margin
 pub(super) struct Note {
     /// The id by which Anki recognises a note that it has imported before.
     pub(super) guid: String,
-    pub(super) chapter: u8,
+    pub(super) chapter: u32,
     pub(super) tags: String,
     /// HTML, in the order of `FIELDS`.
     pub(super) fields: [String; 4],
@@ -29,7 +29,7 @@ pub(super) struct Note {
 /// updates notes that have an earlier one.
 pub(super) fn collection(
     name: &str,
-    chapters: &[(u8, &str)],
+    chapters: &[(u32, &str)],
     notes: &[Note],
     changed: i64,
 ) -> Result<Vec<u8>, String> {
@@ -114,11 +114,13 @@ fn id_of(guid: &str) -> i64 {
 }
 
 /// Returns the only row of the table `col`.
-fn settings(name: &str, chapters: &[(u8, &str)], changed: i64) -> Vec<Value> {
+fn settings(name: &str, chapters: &[(u32, &str)], changed: i64) -> Vec<Value> {
     let mut decks = json!({ "1": deck(1, "Default", changed) });
     decks[IDS.to_string()] = deck(IDS, name, changed);
     for &(number, title) in chapters {
         let id = IDS + i64::from(number);
+        // Anki reads two colons as the start of a subdeck.
+        let title = title.replace("::", ":");
         decks[id.to_string()] = deck(id, &format!("{name}::{number} {title}"), changed);
     }
     let models = json!({ IDS.to_string(): model(name, changed) });

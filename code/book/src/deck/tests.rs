@@ -41,7 +41,8 @@ fn a_question_about_a_picture_comes_with_it() {
     let asks = |question: &str| {
         shown(&Card {
             id: "x".into(),
-            section: "2.2",
+            page: "x.md".into(),
+            section: "2.2".into(),
             exercise: None,
             question: question.into(),
             answer: "Yes.".into(),

@@ -1,4 +1,4 @@
-//! Writes a ZIP archive.
+//! Writes a ZIP archive, and recognises one that it wrote.
 
 /// The version of the format, flags, the method (deflate), and the first of January 1980, 0:00.
 const COMMON: [u8; 10] = [20, 0, 0, 0, 8, 0, 0, 0, 0x21, 0];
@@ -27,6 +27,13 @@ pub(super) fn archive(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     archive.extend([length.to_le_bytes(), start.to_le_bytes()].concat());
     archive.extend([0, 0]);
     archive
+}
+
+/// Returns the content of the first file, if the archive begins as those of [`archive`] do and the file has this name.
+pub(super) fn first(archive: &[u8], name: &str) -> Option<Vec<u8>> {
+    let entry = archive.strip_prefix(b"PK\x03\x04")?.strip_prefix(&COMMON)?;
+    let packed = entry.get(16..)?.strip_prefix(name.as_bytes())?;
+    miniz_oxide::inflate::decompress_to_vec_with_limit(packed, 1 << 26).ok()
 }
 
 /// Converts a size to the format's 32 bits. A deck is far below the limit of 4 GiB.

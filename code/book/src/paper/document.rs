@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use front::course::CHAPTERS;
+use front::course::{Chapter, Course};
 
 use super::light::{Kind, LEGEND, Lightener, Note, element, is, page_of, text};
 use crate::tree::{Element, Node, text_of, write};
@@ -15,14 +15,19 @@ const STYLE: &str = include_str!("../../theme/paper.css");
 const HIGHLIGHT: &str = "for (const code of document.querySelectorAll('code.language-rust')) hljs.highlightBlock(code);";
 const PRINT: &str = "addEventListener('load', () => setTimeout(() => window.print(), 100));";
 
+/// The style of the element with which mdBook separates the pages.
+const BREAK: &str = "break-before: page; page-break-before: always;";
+
 /// The name of an element that holds the section of a link, until it gets its place in the sentence.
 const SECTION: &str = "section-of-link";
 
 /// A chapter, or pages that belong to none.
 #[derive(Debug)]
 pub(super) struct Document {
-    /// The chapter's number, where it is one of the course.
-    pub(super) number: Option<u8>,
+    /// The chapter's number, where it is one.
+    pub(super) number: Option<u32>,
+    /// Such as `4 Broadcast protocols and logical time`, as HTML that is also safe in a string of CSS.
+    title: String,
     pages: Vec<Node>,
     notes: Vec<Note>,
 }
@@ -52,13 +57,10 @@ impl Links {
 }
 
 impl Document {
-    /// Returns the title, such as `4 Broadcast protocols and logical time`.
-    pub(super) fn title(&self) -> String {
-        let chapter = CHAPTERS.iter().find(|chapter| Some(chapter.number) == self.number);
-        chapter.map_or_else(
-            || TITLE.to_owned(),
-            |chapter| format!("{} {}", chapter.number, chapter.title),
-        )
+    fn of(chapter: Option<&Chapter>) -> Self {
+        let title = chapter.map_or(TITLE.to_owned(), |it| format!("{} {}", it.number, it.title));
+        let title = title.replace('<', "‹").replace('>', "›").replace('"', "”").replace('\\', "/");
+        Self { number: chapter.map(|it| it.number), title, pages: Vec::new(), notes: Vec::new() }
     }
 
     /// Returns the pages followed by the appendix.
@@ -95,30 +97,52 @@ fn appendix(title: &str, notes: &[&Note]) -> Vec<Node> {
     nodes
 }
 
-/// Splits mdBook's print page into documents. Each page in it begins with an `<h1>`.
-pub(super) fn documents(main: &[Node]) -> Vec<Document> {
+/// Splits mdBook's print page into its pages, each with its chapter.
+fn pages<'a>(main: &'a [Node], course: &'a Course) -> Vec<(&'a [Node], Option<&'a Chapter>)> {
+    let is_break =
+        |node: &Node| matches!(node, Node::Element(it) if it.attribute("style").starts_with(BREAK));
+    let pages: Vec<_> = main.split(is_break).collect();
+    if pages.len() == course.pages.len() {
+        return pages
+            .into_iter()
+            .zip(course.pages.iter().map(|it| course.chapter_of(it)))
+            .collect();
+    }
+    eprintln!(
+        "warning: a page has a page break like mdBook's own, so only pages with numbered headings are in the PDFs"
+    );
+    let starts: Vec<_> = (0..main.len()).filter(|&at| is(&main[at], "h1")).collect();
+    let page = |(i, &start): (usize, &usize)| {
+        let number = text_of(&main[start..=start]).split_once('.').and_then(|it| it.0.parse().ok());
+        let chapter = course.chapters.iter().find(|chapter| Some(chapter.number) == number);
+        (&main[start..starts.get(i + 1).copied().unwrap_or(main.len())], chapter)
+    };
+    starts.iter().enumerate().map(page).collect()
+}
+
+/// Splits mdBook's print page into documents.
+pub(super) fn documents(main: &[Node], course: &Course) -> Vec<Document> {
     let mut documents: Vec<Document> = Vec::new();
     let mut lightener = Lightener::default();
-    let starts: Vec<_> = (0..main.len()).filter(|&at| is(&main[at], "h1")).collect();
-    for (i, &start) in starts.iter().enumerate() {
-        let page = &main[start..starts.get(i + 1).copied().unwrap_or(main.len())];
-        if is_for_the_screen(page) {
+    for (page, chapter) in pages(main, course) {
+        if chapter.is_none() && is_for_the_screen(page) {
             continue;
         }
-        let number =
-            text_of(&page[..1]).split_once('.').and_then(|(number, _)| number.parse().ok());
+        let number = chapter.map(|chapter| chapter.number);
         // Drops mdBook's empty page-break elements, because sections follow each other on the same sheet.
         let page =
             page.iter().filter(|node| !is(node, "div") || !text_of(&[(*node).clone()]).is_empty());
         let light = lightener.light(page.cloned().collect());
         let notes = std::mem::take(&mut lightener.notes);
-        match documents.last_mut().filter(|last| last.number == number) {
-            Some(last) => {
-                last.pages.extend(light);
-                last.notes.extend(notes);
-            }
-            None => documents.push(Document { number, pages: light, notes }),
-        }
+        // The pages of a chapter stay together, whatever is listed between them.
+        let known = documents.iter().rposition(|document| document.number == number);
+        let known = known.filter(|at| number.is_some() || at + 1 == documents.len());
+        let at = known.unwrap_or_else(|| {
+            documents.push(Document::of(chapter));
+            documents.len() - 1
+        });
+        documents[at].pages.extend(light);
+        documents[at].notes.extend(notes);
     }
     documents
 }
@@ -127,7 +151,8 @@ pub(super) fn documents(main: &[Node]) -> Vec<Document> {
 fn is_for_the_screen(page: &[Node]) -> bool {
     let is_riddle =
         |node: &Node| matches!(node, Node::Element(element) if element.has_class("riddles"));
-    text_of(&page[..1]) == "Review" || page.iter().any(is_riddle)
+    let title = page.iter().find(|node| is(node, "h1")).map(std::slice::from_ref);
+    title.is_some_and(|title| text_of(title) == "Review") || page.iter().any(is_riddle)
 }
 
 /// Returns the section that each id of the chapters is in: `4.1`.
@@ -137,7 +162,9 @@ pub(super) fn sections(documents: &[Document]) -> BTreeMap<String, String> {
         let mut ids = BTreeSet::new();
         collect_ids(nodes, &mut ids);
         let number = title.split(' ').next().unwrap_or_default();
-        sections.extend(ids.into_iter().map(|id| (id, number.to_owned())));
+        if number.starts_with(|c: char| c.is_ascii_digit()) {
+            sections.extend(ids.into_iter().map(|id| (id, number.to_owned())));
+        }
     };
     for document in documents.iter().filter(|document| document.number.is_some()) {
         let mut title = String::new();
@@ -185,7 +212,7 @@ pub(super) fn chapter(
     links: &Links,
     sections: &BTreeMap<String, String>,
 ) -> String {
-    let title = document.title();
+    let title = document.title.clone();
     let mut nodes = document.nodes();
     nodes.extend(legend);
     page(&title, nodes, &["h1", "h2"], links, sections, "")
@@ -346,6 +373,21 @@ mod tests {
         <div style=\"break-before: page\"></div><h1 id=\"b\">4.2 Two</h1>\
         <h1 id=\"zoo\">The bug zoo</h1><div class=\"riddles\">R</div><h1 id=\"g\">Glossary</h1>\
         <h1 id=\"review\">Review</h1><p>Cards</p>";
+
+    /// Splits a print page whose pages are listed like those of `MAIN`, or else are a lesson of chapter 4 and one of 5.
+    fn documents(main: &[Node]) -> Vec<Document> {
+        let [a, b] = ["ch04-broadcast/4.1-logical-time.md", "ch04-broadcast/4.2-delivery-order.md"];
+        let summary = if text_of(main).starts_with("About") {
+            format!(
+                "[A](introduction.md)\n- [Broadcast protocols]()\n  - [a]({a})\n  - [b]({b})\n\n[Z](zoo/links.md)\n[G](glossary.md)\n[R](review.md)\n"
+            )
+        } else {
+            format!("- [a]({a})\n- [c](ch05-replication/5.2-quorums.md)\n")
+        };
+        let fixture = crate::fixture::Fixture::new(&[("src/SUMMARY.md", &summary)]);
+        let html = write(main).replace("<h1", &format!("<div style=\"{BREAK}\"></div><h1"));
+        super::documents(&parse(&html)[1..], &Course::read(fixture.project()).unwrap())
+    }
 
     #[test]
     fn pages_become_chapters_and_the_zoo_stays_on_the_screen() {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use front::course::Chapter;
+use front::course::{Chapter, Course};
 
 use super::chromium::Chromium;
 use super::document;
@@ -16,10 +16,12 @@ const FOLDER: &str = "pdf";
 pub(crate) fn make(
     browser: &Chromium,
     book: &Path,
-    chapters: &[&'static Chapter],
+    course: &Course,
+    chapters: &[&Chapter],
 ) -> Result<Vec<PathBuf>, String> {
-    let (documents, links) = read(book)?;
-    let legend = documents.first().map(document::legend).unwrap_or_default();
+    let (documents, links) = read(book, course)?;
+    let legend =
+        documents.iter().map(document::legend).find(|it| !it.is_empty()).unwrap_or_default();
     let sections = document::sections(&documents);
     let folder = book.join(FOLDER);
     fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -50,6 +52,5 @@ fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<(), 
 
 /// Returns the path of a chapter's PDF in the built notebook: `pdf/ch04-broadcast.pdf`.
 pub(crate) fn file_of(chapter: &Chapter) -> String {
-    let folder = chapter.sections[0].page.split('/').next().unwrap_or_default();
-    format!("{FOLDER}/{folder}.pdf")
+    format!("{FOLDER}/{}.pdf", chapter.name)
 }

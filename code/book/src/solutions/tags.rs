@@ -11,14 +11,14 @@ use crate::page::parser;
 
 /// A piece of HTML markup. Names are in lower case.
 #[derive(Debug)]
-pub(super) enum Token {
+pub(crate) enum Token {
     Start { name: String, attributes: BTreeMap<String, String> },
     End { name: String },
     Comment(String),
 }
 
 /// Returns the tags and comments of a page, each with its bytes.
-pub(super) fn in_markdown(text: &str) -> Vec<(Token, Range<usize>)> {
+pub(crate) fn in_markdown(text: &str) -> Vec<(Token, Range<usize>)> {
     let mut tokens = Vec::new();
     // The marks of quotations and lists become blanks in `block`, so that its offsets are those of the page.
     let (mut block, mut start) = (String::new(), 0);

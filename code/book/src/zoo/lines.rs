@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use super::change::Patch;
 use super::mutants::Mutant;
 use super::riddles::capitalised;
+use crate::course::is_of_the_course;
 use crate::include::{self, Line};
 use crate::page::{Fence, Page, fences};
 use crate::project::Project;
@@ -28,7 +29,10 @@ impl Lines {
     pub(crate) fn of(project: &Project, pages: &[Page], changes: &[Patch]) -> Self {
         let changed = by_line(changes);
         let mut lines = Self::default();
-        for page in pages {
+        // The zoo links to the first page that shows a line, which is a page of the course if there is one.
+        let (course, own): (Vec<_>, Vec<_>) =
+            pages.iter().partition(|page| is_of_the_course(&page.name));
+        for page in course.into_iter().chain(own) {
             let name = page.name.trim_start_matches("src/");
             // Problems with includes are reported by the check of the includes.
             let (whole, _) = include::expand(project, page);

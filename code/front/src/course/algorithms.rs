@@ -14,6 +14,9 @@ const fn algorithm(
     Algorithm { id, name, section, code, tests }
 }
 
+/// The algorithms that the second lesson of their section teaches. All others are on the first.
+pub(super) const ON_THE_SECOND_PAGE: [&str; 2] = ["A04", "A25"];
+
 /// The algorithms, in the order of the course.
 pub const ALGORITHMS: &[Algorithm] = &[
     algorithm(

@@ -1,293 +1,256 @@
-//! The eight lectures and their sections.
+//! Chapters and sections, as SUMMARY.md and the pages state them.
 
-use super::{Chapter, FurtherPage, Section};
+use super::exercises::{Exercises, text_of};
+use super::markdown::{headings, outside_code, prose};
+use super::shipped::{is_lesson, is_of_the_course, section_of_lesson};
+use super::summary::{self, Entry};
+use crate::project::Project;
 
-/// Creates a section with one page.
-const fn section(
-    id: &'static str,
-    title: &'static str,
-    video: &'static str,
-    page: &'static str,
-) -> Section {
-    Section { id, title, video, page, more: &[] }
+/// Start of the comment in which a page says what its chapter is about.
+const TOPICS: &str = "<!-- topics of the chapter:";
+/// Title of the chapter that collects an owner's pages outside all chapters.
+const LOOSE: &str = "Other pages";
+
+/// The outline of a notebook.
+#[derive(Debug)]
+pub struct Course {
+    /// The lectures and the owner's chapters, in the order of SUMMARY.md.
+    pub chapters: Vec<Chapter>,
+    /// The notebook's own pages that are no lessons, such as the glossary, as a section each.
+    pub others: Vec<Section>,
+    pub exercises: Exercises,
+    /// All pages below `src/`, in the order of SUMMARY.md.
+    pub pages: Vec<String>,
 }
 
-/// Pages for readers who build their own systems: title and page.
-pub const BUILD: &[(&str, &str)] = &[
-    ("Start your own", "your-own/start.md"),
-    ("Your own Raft", "your-own/raft.md"),
-    ("Your own two-phase commit", "your-own/two-phase-commit.md"),
-    ("Your own eventually consistent store", "your-own/eventual-consistency.md"),
-    ("The bug zoo", "your-own/zoo.md"),
-];
+/// Outermost item of SUMMARY.md that contains a lesson or a page of the owner.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chapter {
+    /// A lecture keeps its number wherever it is listed. Any other chapter has its number in the
+    /// sidebar, unless a lecture has that number.
+    pub number: u32,
+    pub title: String,
+    /// Plain text that says what it is about, or empty.
+    pub topics: String,
+    /// Name for its files, such as `ch04-broadcast`.
+    pub name: String,
+    pub sections: Vec<Section>,
+}
 
-/// Pages of the bug zoo: title, page, and the topics of their mutants.
-pub const ZOO: &[(&str, &str, &[&str])] = &[
-    ("Remote calls", "zoo/calls.md", &["rpc"]),
-    (
-        "Links, detectors and generals",
-        "zoo/links.md",
-        &["links", "authenticated", "detectors", "generals"],
-    ),
-    ("Clocks", "zoo/clocks.md", &["clocks", "logical"]),
-    ("Broadcasts", "zoo/broadcasts.md", &["broadcasts"]),
-    ("Replicas and quorums", "zoo/replicas.md", &["stores", "quorum", "replicated", "registers"]),
-    ("Consensus and elections", "zoo/elections.md", &["consensus", "raft"]),
-    ("Raft's logs, and beyond", "zoo/logs.md", &["raft-logs", "raft-beyond"]),
-    ("Commitment and transactions", "zoo/transactions.md", &["commit", "transactions"]),
-    ("Shared data", "zoo/shared-data.md", &["shared-data"]),
-];
+/// Page of a chapter, with the pages that are nested in it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Section {
+    /// Such as "2.4": the number in its first heading, or else its place in the chapter. Empty if
+    /// another section has that number, and outside the chapters.
+    pub id: String,
+    pub title: String,
+    /// Address of the first video on YouTube that it links.
+    pub video: Option<String>,
+    /// Its first page, below `src/`.
+    pub page: String,
+    /// Its further pages: title, and path below `src/`.
+    pub more: Vec<(String, String)>,
+}
 
-/// Pages beyond the course about how the notebook checks its claims: title and page.
-pub const ENGINE: &[(&str, &str)] = &[
-    ("Errata laboratory", "engine/errata.md"),
-    ("Faults, menus and marks", "engine/faults.md"),
-    ("Searching for runs that go wrong", "engine/searching.md"),
-    ("Every run of a small system", "engine/model-checking.md"),
-    ("Histories and linearizability", "engine/histories.md"),
-    ("Judging histories in files", "engine/judging.md"),
-    ("Transactions and serializability", "engine/transactions.md"),
-    ("How fast, and compared with what", "engine/performance.md"),
-];
+impl Section {
+    /// Returns all its pages below `src/`, in order.
+    pub fn pages(&self) -> Vec<&str> {
+        std::iter::once(&*self.page).chain(self.more.iter().map(|(_, page)| &**page)).collect()
+    }
 
-/// Pages about the same nodes outside the simulator: title and page.
-pub const FOR_REAL: &[(&str, &str)] = &[
-    ("What changes when packets are real", "for-real/real.md"),
-    ("Under Maelstrom", "for-real/maelstrom.md"),
-    ("On many machines", "for-real/machines.md"),
-];
+    /// Returns its number, or its title if it has none.
+    pub fn label(&self) -> &str {
+        if self.id.is_empty() { &self.title } else { &self.id }
+    }
+}
 
-/// Chapters of the course, in order.
-pub const CHAPTERS: &[Chapter] = &[
-    Chapter {
-        number: 1,
-        title: "Introduction",
-        topics: "what a distributed system is, and why to build one; messages, latency, bandwidth; remote procedure calls",
-        sections: &[
-            section(
-                "1.1",
-                "About distributed systems",
-                "UEAMfLPZZhE",
-                "ch01-introduction/1.1-about-distributed-systems.md",
-            ),
-            section(
-                "1.2",
-                "Distributed systems and computer networking",
-                "1F3DEq8ML1U",
-                "ch01-introduction/1.2-computer-networking.md",
-            ),
-            section(
-                "1.3",
-                "Remote procedure calls",
-                "S2osKiqQG9s",
-                "ch01-introduction/1.3-remote-procedure-calls.md",
-            ),
-        ],
-    },
-    Chapter {
-        number: 2,
-        title: "Models of distributed systems",
-        topics: "two generals and Byzantine generals; models of network, nodes and timing; faults, availability, failure detectors, links",
-        sections: &[
-            section(
-                "2.1",
-                "The two generals problem",
-                "MDuWnzVnfpI",
-                "ch02-models/2.1-two-generals.md",
-            ),
-            section(
-                "2.2",
-                "The Byzantine generals problem",
-                "LoGx_ldRBU0",
-                "ch02-models/2.2-byzantine-generals.md",
-            ),
-            section(
-                "2.3",
-                "Describing nodes and network behaviour",
-                "y8f7ZG_UnGI",
-                "ch02-models/2.3-nodes-and-networks.md",
-            ),
-            Section {
-                more: &[FurtherPage {
-                    title: "FIFO links",
-                    page: "ch02-models/2.4-fifo-links.md",
-                    algorithms: &["A04"],
-                    exercises: &[4, 5],
-                }],
-                ..section(
-                    "2.4",
-                    "Fault tolerance and high availability",
-                    "43TDfUNsM3E",
-                    "ch02-models/2.4-fault-tolerance.md",
-                )
-            },
-        ],
-    },
-    Chapter {
-        number: 3,
-        title: "Time, clocks, and ordering of events",
-        topics: "quartz, leap seconds and NTP; monotonic and time-of-day clocks; happens-before",
-        sections: &[
-            section("3.1", "Physical clocks", "FQ_2N3AQu0M", "ch03-time/3.1-physical-clocks.md"),
-            section(
-                "3.2",
-                "Clock synchronisation and monotonic clocks",
-                "mAyW-4LeXZo",
-                "ch03-time/3.2-clock-synchronisation.md",
-            ),
-            section(
-                "3.3",
-                "Causality and happens-before",
-                "OKHIdpOAxto",
-                "ch03-time/3.3-causality.md",
-            ),
-        ],
-    },
-    Chapter {
-        number: 4,
-        title: "Broadcast protocols and logical time",
-        topics: "Lamport and vector clocks; FIFO, causal and total order; eager broadcast, gossip",
-        sections: &[
-            section("4.1", "Logical time", "x-D8iFU1d-o", "ch04-broadcast/4.1-logical-time.md"),
-            section(
-                "4.2",
-                "Delivery order in broadcast protocols",
-                "A8oamrHf_cQ",
-                "ch04-broadcast/4.2-delivery-order.md",
-            ),
-            section(
-                "4.3",
-                "Broadcast algorithms",
-                "77qpCahU3fo",
-                "ch04-broadcast/4.3-broadcast-algorithms.md",
-            ),
-        ],
-    },
-    Chapter {
-        number: 5,
-        title: "Replication",
-        topics: "retries and idempotence; tombstones, anti-entropy; quorums and read repair; state machine replication",
-        sections: &[
-            Section {
-                more: &[FurtherPage {
-                    title: "Merkle trees",
-                    page: "ch05-replication/5.1-merkle-trees.md",
-                    algorithms: &[],
-                    exercises: &[],
-                }],
-                ..section(
-                    "5.1",
-                    "Manipulating remote state",
-                    "mBUCF1WGI_I",
-                    "ch05-replication/5.1-manipulating-remote-state.md",
-                )
-            },
-            section("5.2", "Quorums", "uNxl3BFcKSA", "ch05-replication/5.2-quorums.md"),
-            section(
-                "5.3",
-                "Replication using broadcast",
-                "mlWOQuO55PE",
-                "ch05-replication/5.3-replication-using-broadcast.md",
-            ),
-        ],
-    },
-    Chapter {
-        number: 6,
-        title: "Consensus",
-        topics: "what consensus is and when it is impossible; leader election; the Raft algorithm",
-        sections: &[
-            section(
-                "6.1",
-                "Introduction to consensus",
-                "rN6ma561tak",
-                "ch06-consensus/6.1-introduction-to-consensus.md",
-            ),
-            Section {
-                more: &[
-                    FurtherPage {
-                        title: "Raft in nine parts",
-                        page: "ch06-consensus/6.2-raft-in-nine-parts.md",
-                        algorithms: &["A25"],
-                        exercises: &[],
-                    },
-                    FurtherPage {
-                        title: "Beyond the course",
-                        page: "ch06-consensus/6.2-beyond-the-course.md",
-                        algorithms: &[],
-                        exercises: &[],
-                    },
-                    FurtherPage {
-                        title: "Five bugs of the lecture notes",
-                        page: "ch06-consensus/6.2-five-bugs.md",
-                        algorithms: &[],
-                        exercises: &[],
-                    },
-                    FurtherPage {
-                        title: "Figures of the Raft paper",
-                        page: "ch06-consensus/6.2-figures-of-the-paper.md",
-                        algorithms: &[],
-                        exercises: &[],
-                    },
-                ],
-                ..section(
-                    "6.2",
-                    "The Raft consensus algorithm",
-                    "uXEYuDwm7e4",
-                    "ch06-consensus/6.2-raft.md",
-                )
-            },
-        ],
-    },
-    Chapter {
-        number: 7,
-        title: "Replica consistency",
-        topics: "atomic commitment; linearizability and the ABD algorithm; eventual consistency and its price",
-        sections: &[
-            section(
-                "7.1",
-                "Two-phase commit",
-                "-_rdWB9hN1c",
-                "ch07-replica-consistency/7.1-two-phase-commit.md",
-            ),
-            section(
-                "7.2",
-                "Linearizability",
-                "noUNH3jDLC0",
-                "ch07-replica-consistency/7.2-linearizability.md",
-            ),
-            section(
-                "7.3",
-                "Eventual consistency",
-                "9uCP3qHNbWw",
-                "ch07-replica-consistency/7.3-eventual-consistency.md",
-            ),
-        ],
-    },
-    Chapter {
-        number: 8,
-        title: "Case studies",
-        topics: "collaborative editing with CRDTs and operational transformation; Spanner and TrueTime",
-        sections: &[
-            section(
-                "8.1",
-                "Collaboration and conflict resolution",
-                "OqqliwwG0SM",
-                "ch08-case-studies/8.1-collaboration.md",
-            ),
-            Section {
-                more: &[FurtherPage {
-                    title: "A small Spanner",
-                    page: "ch08-case-studies/8.2-small-spanner.md",
-                    algorithms: &[],
-                    exercises: &[],
-                }],
-                ..section(
-                    "8.2",
-                    "Google's Spanner",
-                    "oeycOVX70aE",
-                    "ch08-case-studies/8.2-spanner.md",
-                )
-            },
-        ],
-    },
-];
+impl Chapter {
+    /// Returns all its pages below `src/`, in order.
+    pub fn pages(&self) -> Vec<&str> {
+        self.sections.iter().flat_map(Section::pages).collect()
+    }
+}
+
+impl Course {
+    /// Reads SUMMARY.md and the pages that it lists.
+    pub fn read(project: &Project) -> Result<Self, String> {
+        let entries = summary::read(project)?;
+        let all = || entries.iter().flat_map(Entry::all);
+        let others = all().filter(|entry| !is_in_a_chapter(entry));
+        Ok(Self {
+            chapters: chapters(project, &entries),
+            others: others.filter_map(|entry| section(project, entry)).collect(),
+            exercises: Exercises::read(project)?,
+            pages: all().filter_map(|entry| entry.page.clone()).collect(),
+        })
+    }
+
+    /// Returns the sections of all chapters, and then the other pages.
+    pub fn sections(&self) -> impl Iterator<Item = &Section> {
+        self.chapters.iter().flat_map(|chapter| &chapter.sections).chain(&self.others)
+    }
+
+    /// Returns the section of a page below `src/`.
+    pub fn section_of(&self, page: &str) -> Option<&Section> {
+        self.sections().find(|section| section.pages().contains(&page))
+    }
+
+    /// Returns the chapter of a page below `src/`.
+    pub fn chapter_of(&self, page: &str) -> Option<&Chapter> {
+        self.chapters.iter().find(|chapter| chapter.pages().contains(&page))
+    }
+}
+
+/// Returns whether an entry is a lesson or a page of the owner.
+fn is_in_a_chapter(entry: &Entry) -> bool {
+    let page = entry.page.as_ref();
+    page.is_some_and(|page| is_lesson(page) || !is_of_the_course(&format!("src/{page}")))
+}
+
+/// Returns the list items that may be chapters. An item that only groups chapters is none.
+fn candidates(entries: &[Entry]) -> Vec<&Entry> {
+    let is_group = |entry: &Entry| entry.page.is_none() && !entry.children.is_empty();
+    let numbered = entries.iter().filter(|entry| !entry.number.is_empty());
+    numbered
+        .flat_map(|entry| {
+            let is_part = is_group(entry) && entry.children.iter().all(is_group);
+            if is_part { candidates(&entry.children) } else { vec![entry] }
+        })
+        .collect()
+}
+
+fn chapters(project: &Project, entries: &[Entry]) -> Vec<Chapter> {
+    let mut drafts: Vec<Draft<'_>> = Vec::new();
+    for entry in candidates(entries) {
+        let mut draft = Draft { entry: Some(entry), number: None, sections: Vec::new() };
+        draft.add(project, entry, false);
+        drafts.push(draft);
+    }
+    let mut loose = Draft { entry: None, number: None, sections: Vec::new() };
+    for entry in entries.iter().filter(|entry| entry.number.is_empty()) {
+        loose.add(project, entry, false);
+    }
+    drafts.push(loose);
+    number(&mut drafts);
+    let sections = drafts.iter().flat_map(|draft| &draft.sections);
+    let taken: Vec<String> = sections.map(|(section, _)| section.id.clone()).collect();
+    let filled = drafts.into_iter().filter(|draft| !draft.sections.is_empty());
+    filled.map(|draft| draft.finish(project, &taken)).collect()
+}
+
+/// Gives each lecture's number to the chapter with most of its lessons, and then numbers the rest.
+fn number(drafts: &mut [Draft<'_>]) {
+    let place = |draft: &Draft<'_>| draft.entry.and_then(|entry| entry.number.last().copied());
+    let mut taken = Vec::new();
+    let mut lectures: Vec<u32> = drafts.iter().flat_map(Draft::lectures).collect();
+    lectures.sort_unstable();
+    lectures.dedup();
+    for lecture in lectures {
+        let lessons = |draft: &Draft<'_>| draft.lectures().filter(|it| *it == lecture).count();
+        let free = drafts.iter_mut().filter(|draft| draft.number.is_none() && lessons(draft) > 0);
+        if let Some(draft) = free.max_by_key(|draft| lessons(draft)) {
+            draft.number = Some(lecture);
+        }
+        taken.push(lecture);
+    }
+    let mut last = drafts.iter().filter_map(place).chain(taken.clone()).max().unwrap_or(0);
+    for draft in drafts.iter_mut().filter(|it| it.number.is_none() && !it.sections.is_empty()) {
+        let number = place(draft).filter(|place| !taken.contains(place)).unwrap_or_else(|| {
+            last += 1;
+            last
+        });
+        taken.push(number);
+        draft.number = Some(number);
+    }
+}
+
+/// A chapter whose numbers are not yet settled.
+struct Draft<'a> {
+    /// Its line in SUMMARY.md. The chapter of the loose pages has none.
+    entry: Option<&'a Entry>,
+    number: Option<u32>,
+    /// The sections, each with its number in the sidebar.
+    sections: Vec<(Section, &'a [u32])>,
+}
+
+impl<'a> Draft<'a> {
+    /// Adds the pages of an entry. If it `is_nested` in the last section, they continue that one.
+    fn add(&mut self, project: &Project, entry: &'a Entry, is_nested: bool) {
+        let found = section(project, entry).filter(|_| is_in_a_chapter(entry));
+        let is_chapter = self.entry.is_some_and(|own| std::ptr::eq(own, entry));
+        let nests = is_nested || (found.is_some() && !is_chapter);
+        if let Some(new) = found {
+            let continues = |last: &Section| !is_lesson(&new.page) || last.id == new.id;
+            match self.sections.last_mut().filter(|(last, _)| is_nested && continues(last)) {
+                Some((last, _)) => last.more.push((new.title, new.page)),
+                None => self.sections.push((new, &entry.number)),
+            }
+        }
+        entry.children.iter().for_each(|child| self.add(project, child, nests));
+    }
+
+    /// Returns the number of the lecture for each of its sections that is a lesson.
+    fn lectures(&self) -> impl Iterator<Item = u32> {
+        let ids = self.sections.iter().filter_map(|(section, _)| section_of_lesson(&section.page));
+        ids.filter_map(super::chapter_of)
+    }
+
+    /// Completes the chapter. The numbers that sections have in their headings are `taken`.
+    fn finish(self, project: &Project, taken: &[String]) -> Chapter {
+        let number = self.number.unwrap_or_default();
+        let title = self.entry.map_or(LOOSE, |entry| &entry.title).to_owned();
+        let depth = self.entry.map(|entry| entry.number.len());
+        let numbered = self.sections.into_iter().map(|(mut section, place)| {
+            if let Some(depth) = depth.filter(|_| section.id.is_empty()) {
+                let parts = [number].into_iter().chain(place[depth..].iter().copied());
+                let id = parts.map(|part| part.to_string()).collect::<Vec<_>>().join(".");
+                section.id = if taken.contains(&id) { String::new() } else { id };
+            }
+            section
+        });
+        let sections: Vec<Section> = numbered.collect();
+        let is_own =
+            |page: &&String| section_of_lesson(page).and_then(super::chapter_of) == Some(number);
+        let lesson = sections.iter().map(|section| &section.page).find(is_own);
+        let folder = lesson.and_then(|page| Some(page.split_once('/')?.0.to_owned()));
+        let name = folder.unwrap_or_else(|| slug(&format!("ch{number:02} {title}")));
+        let pages = lesson.into_iter().chain(sections.iter().map(|section| &section.page));
+        let topics = pages.into_iter().find_map(|page| topics(&text_of(project, page)));
+        Chapter { number, title, topics: topics.unwrap_or_default(), name, sections }
+    }
+}
+
+/// Returns the section that an entry would begin, if the entry has a page.
+fn section(project: &Project, entry: &Entry) -> Option<Section> {
+    let page = entry.page.clone()?;
+    let text = text_of(project, &page);
+    let in_heading = || {
+        let heading = headings(&text).into_iter().next()?;
+        let number = heading.text.split_whitespace().next()?.trim_end_matches('.');
+        let is_number = number.contains('.') && number.split('.').all(|n| n.parse::<u32>().is_ok());
+        is_number.then(|| number.to_owned())
+    };
+    let id = section_of_lesson(&page).map(str::to_owned).or_else(in_heading).unwrap_or_default();
+    Some(Section { id, title: entry.title.clone(), video: video(&text), page, more: Vec::new() })
+}
+
+fn video(text: &str) -> Option<String> {
+    let is_end = |c: char| c.is_whitespace() || "()<>[]\"'|`".contains(c);
+    let mut words = prose(text).into_iter().flat_map(|(_, line)| line.split(is_end));
+    let starts =
+        ["https://www.youtube.com/watch?", "https://youtube.com/watch?", "https://youtu.be/"];
+    words.find(|word| starts.iter().any(|start| word.starts_with(start))).map(str::to_owned)
+}
+
+fn topics(text: &str) -> Option<String> {
+    let comment = |(_, line): (usize, &str)| {
+        Some(line.trim().strip_prefix(TOPICS)?.strip_suffix("-->")?.trim().to_owned())
+    };
+    outside_code(text).into_iter().find_map(comment)
+}
+
+/// Returns the first words of a text in lower case, with hyphens between them.
+fn slug(text: &str) -> String {
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.take(8).collect::<Vec<_>>().join("-").to_lowercase()
+}
