@@ -61,7 +61,9 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
 
 /// Compiles the tool, and replaces this process by it.
 pub(crate) fn tool(command: &str, arguments: &[OsString]) -> Result<(), String> {
-    let mut program = Command::new(compile(&Project::find()?, &["-p", "book"], &[])?);
+    let project = Project::find()?;
+    let tool = compile(&project, &["-p", "book"], &[])?;
+    let mut program = Command::new(crate::copy::private(&tool, &project.target().join("running"))?);
     program.arg(command).args(arguments);
     become_program(program)
 }
