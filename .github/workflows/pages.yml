@@ -33,9 +33,11 @@ jobs:
       # Says where this copy will stand, and fails clearly where Pages is switched off.
       - id: pages
         uses: actions/configure-pages@v6
-      # With a PDF of each chapter; without them, where there is no Chromium.
-      - run: cargo book pdf || cargo book build
+      # With a PDF of each chapter. The job fails if one cannot be made.
+      - run: cargo book pdf
         env:
+          # The runner's `chromium` cannot start its sandbox, but its Chrome can.
+          CHROMIUM: google-chrome
           DISTSYS_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
           DISTSYS_SITE_URL: ${{ steps.pages.outputs.base_path }}/
           DISTSYS_ADDRESS: ${{ steps.pages.outputs.base_url }}/
