@@ -1,6 +1,7 @@
-//! A page as it is on paper: without scripts, buttons, folded parts and the runs in words. Hints, solutions and answers
-//! are collected for an appendix.
+//! A page as it is on paper: without scripts, buttons, folded remarks and the runs in words. Folded code is printed in
+//! its place. Hints, solutions and answers are collected for an appendix.
 
+use super::find;
 use crate::tree::{Element, Node, text_of};
 
 /// The part of the introduction that explains the pictures.
@@ -84,13 +85,16 @@ impl Lightener {
             Some(Node::Element(summary)) => self.light(summary.children),
             _ => Vec::new(),
         };
-        let kind = match details.attribute("class") {
-            "hint" => Kind::Hint,
-            "solution" => Kind::Solution,
-            "check" => Kind::Answer,
+        let kinds = [("solution", Kind::Solution), ("hint", Kind::Hint), ("check", Kind::Answer)];
+        let kind = match kinds.into_iter().find(|(class, _)| details.has_class(class)) {
+            Some((_, kind)) => kind,
             // The legend is printed in full, because the reader of a single chapter needs all signs.
-            _ if text_of(&self.heading) == LEGEND => return self.light(details.children),
-            _ => return vec![in_the_notebook(summary)],
+            None if text_of(&self.heading) == LEGEND => return self.light(details.children),
+            None if find(&details.children, &is_listing).is_some() => {
+                let title = element("p", "unfolded", summary);
+                return [title].into_iter().chain(self.light(details.children)).collect();
+            }
+            None => return vec![in_the_notebook(summary)],
         };
         if kind == Kind::Answer {
             return self.question(summary, details.children);
@@ -147,6 +151,11 @@ pub(super) fn element(name: &str, class: &str, children: Vec<Node>) -> Node {
 /// Returns whether a node is an element of this name.
 pub(super) fn is(node: &Node, name: &str) -> bool {
     matches!(node, Node::Element(element) if element.name == name)
+}
+
+/// Returns whether an element is Rust code for reading, as opposed to a snippet to run.
+fn is_listing(element: &Element) -> bool {
+    element.has_class("language-rust") && element.has_class("ignore")
 }
 
 /// Names a folded part, which readers find in the notebook on their screen.
@@ -255,6 +264,18 @@ mod tests {
         ];
         assert_eq!(found, expected.map(|(kind, title, body)| (kind, title.into(), body.into())));
         assert!(notes.iter().all(|note| note.section == "1.1 One"));
+    }
+
+    #[test]
+    fn folded_code_is_printed_in_its_place_unless_it_is_a_solution() {
+        let code = "<code class=\"language-rust ignore\">f()</code>";
+        let (page, notes) = light(&format!(
+            "<p>a</p><details><summary>The code</summary>{code}</details><p>b</p>\
+             <details open=\"\" class=\"wide solution\"><summary>Solution</summary>{code}</details>"
+        ));
+        let expected = format!("<p>a</p><p class=\"unfolded\">The code</p>{code}<p>b</p><span");
+        assert!(page.starts_with(&expected), "{page}");
+        assert_eq!((page.matches("f()").count(), notes[0].kind), (1, Kind::Solution));
     }
 
     #[test]
