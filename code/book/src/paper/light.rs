@@ -87,6 +87,8 @@ impl Lightener {
         };
         let kinds = [("solution", Kind::Solution), ("hint", Kind::Hint), ("check", Kind::Answer)];
         let kind = match kinds.into_iter().find(|(class, _)| details.has_class(class)) {
+            // The output of a program is too long and too wide for a sheet.
+            Some(_) if details.has_class("output") => return vec![in_the_notebook(summary)],
             Some((_, kind)) => kind,
             // The legend is printed in full, because the reader of a single chapter needs all signs.
             None if text_of(&self.heading) == LEGEND => return self.light(details.children),
@@ -306,11 +308,12 @@ mod tests {
              <details><summary>In words</summary>5 ms</details></figure>\
              <div class=\"why\"><pre>code</pre><ul><li style=\"--line: 3\">?</li></ul></div>\
              <pre><span class=\"boring\">use x;</span>f()</pre><script>run()</script><div class=\"screen\"><p>Click.</p></div>\
-             <details><summary>More</summary>much</details>",
+             <details><summary>More</summary>much</details>\
+             <details class=\"solution output\"><summary>Output</summary>7</details>",
         );
         let expected = "<figure class=\"run\"><svg><title>All</title><g><path></path></g></svg></figure>\
              <div class=\"why\"><pre data-short=\"\">code</pre></div><pre data-short=\"\">f()</pre>\
-             <p class=\"folded\">Not printed: More</p>";
+             <p class=\"folded\">Not printed: More</p><p class=\"folded\">Not printed: Output</p>";
         assert_eq!(page, expected);
     }
 }
