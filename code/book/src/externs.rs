@@ -21,7 +21,22 @@ pub(crate) struct Externs {
 impl Externs {
     /// Builds the crates, showing cargo's progress, and asks cargo where they are.
     pub(crate) fn build(project: &Project) -> Result<Self, String> {
-        Self::among(&compile(project, &["--lib", "-p", "distsys"])?)
+        // The lessons print the authenticated link and the small Spanner, too.
+        let artifacts = compile(project, &["--lib", "-p", "distsys", "--features", "auth,txn"])?;
+        Self::among(&artifacts)?.with_all_of_rand(project, "dev")
+    }
+
+    /// Replaces the simulator's `rand` by one with the features of the Playground. It is compiled by itself, so that
+    /// the simulator does not get these features. With the same `profile`, both have the same traits (`rand_core`).
+    pub(crate) fn with_all_of_rand(self, project: &Project, profile: &str) -> Result<Self, String> {
+        self.with("rand", &compile(project, &["-p", "playground", "--profile", profile])?)
+    }
+
+    /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name.
+    pub(crate) fn with(mut self, name: &'static str, artifacts: &[Value]) -> Result<Self, String> {
+        self.crates.retain(|(known, _)| *known != name);
+        self.crates.push((name, library(artifacts, name)?));
+        Ok(self)
     }
 
     /// Picks the crates out of cargo's artifacts.
