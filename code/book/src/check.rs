@@ -18,6 +18,7 @@ use std::fmt::Display;
 use std::time::Instant;
 pub(crate) use topics::{SURVIVAL, Topic};
 
+use crate::course::is_of_the_course;
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
@@ -98,14 +99,15 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
         Ok(CheckResult::Checked(1, Vec::new()))
     });
     if let Some(compiled) = compiled {
+        let of_snippets = || compiled.externs()?.with_all_of_rand(project, "test");
         sum.add("snippets", || {
             let old = Page::read(project, &project.code().join("tests/released.md"))?;
             let pages = pages.iter().chain([&old]);
-            let outcome = snippets::test(project, pages, || compiled.externs())?;
+            let outcome = snippets::test(project, pages, &of_snippets()?.arguments())?;
             Ok(CheckResult::Checked(outcome.passed, outcome.problems))
         });
         sum.add("recorded output", || {
-            let (passed, problems) = recorded::fresh::check(project, &pages, &compiled.externs()?)?;
+            let (passed, problems) = recorded::fresh::check(project, &pages, &of_snippets()?)?;
             Ok(CheckResult::Checked(passed, problems))
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
@@ -146,7 +148,7 @@ pub(crate) fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<(), St
     summary.end()
 }
 
-/// Whether every include names a file and an anchor that are there.
+/// Whether every include names a file and an anchor that are there. On an owner's page, a mistake is only a warning.
 fn includes(project: &Project, pages: &[Page]) -> CheckResult {
     let mut problems = Vec::new();
     let mut passed = 0;
@@ -155,7 +157,11 @@ fn includes(project: &Project, pages: &[Page]) -> CheckResult {
         let mut files: Vec<_> = lines.iter().filter(|line| line.file != page.name).collect();
         files.dedup_by(|a, b| a.file == b.file && a.number == b.number + 1);
         passed += files.len();
-        problems.extend(broken);
+        if is_of_the_course(&page.name) {
+            problems.extend(broken);
+        } else {
+            include::warn(&broken);
+        }
     }
     CheckResult::Checked(passed, problems)
 }
@@ -169,19 +175,24 @@ mod tests {
     fn a_broken_include_is_reported_with_page_and_line() {
         let fixture = Fixture::new(&[
             (
-                "src/a.md",
+                "src/introduction.md",
                 "ok\n\n{{#include ../code/x.rs:good}}\n\n{{#include ../code/x.rs:bad}}\n\n\
                           {{#include ../code/x.rs:open}}\n\n{{#include ../code/none.rs}}\n",
             ),
+            ("src/own.md", "{{#include ../code/x.rs:bad}}\n"),
             ("code/x.rs", "// ANCHOR: good\nfn x() {}\n// ANCHOR_END: good\n// ANCHOR: open\ny\n"),
         ]);
         let CheckResult::Checked(passed, problems) = includes(fixture.project(), &fixture.pages())
         else {
             panic!("the check was skipped")
         };
-        assert_eq!(passed, 1);
+        assert_eq!(passed, 2, "an unclosed anchor includes the rest of its file");
         let lines: Vec<_> = problems.iter().map(|problem| problem.line).collect();
         assert_eq!(lines, [Some(5), Some(7), Some(9)]);
-        assert!(problems[1].to_string().starts_with("src/a.md:7: ../code/x.rs: the anchor `open`"));
+        assert!(
+            problems[1]
+                .to_string()
+                .starts_with("src/introduction.md:7: ../code/x.rs: the anchor `open`")
+        );
     }
 }

@@ -81,13 +81,6 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) 
     (passed, problems)
 }
 
-/// Checks the diagrams for `mdbook test`, and prints their mistakes.
-pub(crate) fn test(project: &Project, pages: &[Page]) -> Result<(), String> {
-    let (_, mistakes) = check(project, pages);
-    mistakes.iter().for_each(|mistake| eprintln!("{mistake}"));
-    if mistakes.is_empty() { Ok(()) } else { Err("a diagram cannot be drawn: see above".into()) }
-}
-
 /// Replaces each block by its picture, or by the message that `explain` returns for its mistake. Different `owner`s
 /// give different ids, because the print page shows all pages at once.
 fn replaced(

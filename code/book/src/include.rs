@@ -1,5 +1,13 @@
-//! mdBook's `{{#include …}}` and `{{#rustdoc_include …}}`, read as mdBook reads them but strictly:
-//! mdBook renders a missing anchor as nothing and an unclosed one as the rest of the file.
+//! Expands mdBook's `{{#include …}}`, `{{#rustdoc_include …}}` and `{{#playground …}}` to the text that mdBook makes of
+//! them, and keeps the origin of each line.
+//!
+//! It also reports the mistakes that mdBook accepts in silence: a missing anchor becomes an empty listing, and an
+//! unclosed one the rest of the file.
+
+mod directives;
+mod selection;
+#[cfg(test)]
+mod tests;
 
 use std::fs;
 use std::path::Path;
@@ -7,6 +15,11 @@ use std::path::Path;
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::{Project, clean};
+use directives::{Directive, directives};
+use selection::{Selection, Wanted};
+
+/// The depth of nested includes at which mdBook gives up.
+const DEEPEST: usize = 10;
 
 /// A line of a page after its includes are expanded.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,209 +30,198 @@ pub(crate) struct Line {
     pub(crate) number: usize,
 }
 
-/// One include in a line of a page.
-struct Include<'a> {
-    /// Whether the lines left out are kept, hidden.
-    keeps_rest: bool,
-    path: &'a str,
-    part: Selection<'a>,
-    before: &'a str,
-    after: &'a str,
+/// A page with every include in its place.
+pub(crate) struct Expanded {
+    pub(crate) lines: Vec<Line>,
+    /// For each of the lines, the line of the page that holds or includes it.
+    pub(crate) places: Vec<usize>,
+    /// The includes that are broken.
+    pub(crate) problems: Vec<Problem>,
 }
 
-/// The lines of a file to include.
-#[derive(Debug, PartialEq, Eq)]
-enum Selection<'a> {
-    Anchor(&'a str),
-    /// From the first to the last line, counted from 1.
-    Lines(usize, Option<usize>),
+impl Expanded {
+    pub(crate) fn of(project: &Project, page: &Page) -> Self {
+        let expanded = Self { lines: Vec::new(), places: Vec::new(), problems: Vec::new() };
+        let mut writer = Writer { project, page: &page.name, expanded, open: None };
+        let line = |(number, text): (usize, &str)| Line {
+            text: text.to_owned(),
+            file: page.name.clone(),
+            number,
+        };
+        let text = page.text.trim_start_matches('\u{feff}');
+        let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
+        let folder = page.path.parent().unwrap_or(Path::new(""));
+        writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
+        writer.expanded
+    }
+
+    /// Returns the text as mdBook renders it.
+    pub(crate) fn text(&self) -> String {
+        self.lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect()
+    }
 }
 
 /// Returns the lines of `page` with every include in its place, and the includes that are broken.
 pub(crate) fn expand(project: &Project, page: &Page) -> (Vec<Line>, Vec<Problem>) {
-    let (mut lines, mut problems) = (Vec::new(), Vec::new());
-    for (i, text) in page.text.lines().enumerate() {
-        let Some(include) = parse(text) else {
-            lines.push(Line { text: text.to_owned(), file: page.name.clone(), number: i + 1 });
-            continue;
-        };
-        match included(project, page, &include) {
-            Ok(wanted) => lines.extend(wanted),
-            Err(what) => problems.push(Problem::at(&page.name, i + 1, what)),
-        }
-    }
+    let Expanded { lines, problems, .. } = Expanded::of(project, page);
     (lines, problems)
 }
 
-/// Returns whether `line` is an include.
+/// Prints a warning for each broken include of the page with this path below `src/`.
+pub(crate) fn warn_about(project: &Project, page: &str) {
+    // Another preprocessor may have added a page that is not on disk.
+    if let Ok(page) = Page::read(project, &project.src().join(page)) {
+        warn(&Expanded::of(project, &page).problems);
+    }
+}
+
+/// Prints a warning for each of these broken includes.
+pub(crate) fn warn(problems: &[Problem]) {
+    for problem in problems {
+        eprintln!("warning: {problem}");
+    }
+}
+
+/// Returns whether `line` has an include.
 pub(crate) fn is_include(line: &str) -> bool {
-    parse(line).is_some()
+    directives(line).iter().any(|(_, directive)| matches!(directive, Directive::File { .. }))
 }
 
-/// Returns the include in `line`, unless it is escaped with a backslash.
-fn parse(line: &str) -> Option<Include<'_>> {
-    let (before, rest) = line.split_once("{{#")?;
-    let (inside, after) = rest.split_once("}}")?;
-    let (kind, argument) = inside.split_once(char::is_whitespace)?;
-    if before.ends_with('\\') || !matches!(kind, "include" | "rustdoc_include") {
-        return None;
+/// Lines that may have includes: those of a page, or those that were included.
+struct Source<'a> {
+    lines: &'a [Line],
+    /// The folder from which their paths lead.
+    folder: &'a Path,
+    /// The line of the page that includes them.
+    place: Option<usize>,
+    depth: usize,
+}
+
+struct Writer<'a> {
+    project: &'a Project,
+    page: &'a str,
+    expanded: Expanded,
+    /// While the last line is unfinished, the depth of the source that counts as its origin.
+    open: Option<usize>,
+}
+
+impl Writer<'_> {
+    fn expand(&mut self, source: &Source<'_>) {
+        if source.lines.is_empty() {
+            return;
+        }
+        let text = Vec::from_iter(source.lines.iter().map(|line| line.text.as_str())).join("\n");
+        let (mut done, mut row) = (0, 0);
+        for (range, directive) in directives(&text) {
+            row = self.write(&text[done..range.start], source, row);
+            let written = &text[range.clone()];
+            let stays = match directive {
+                Directive::Escaped => &written[1..],
+                Directive::Title => "",
+                Directive::File { path, form } => {
+                    let is_read = self.include(path, &form, source, &source.lines[row]);
+                    if is_read { "" } else { written }
+                }
+            };
+            self.write(stays, source, row);
+            row += written.matches('\n').count();
+            done = range.end;
+        }
+        self.write(&text[done..], source, row);
     }
-    let (path, part) = argument.trim().split_once(':').unwrap_or((argument.trim(), ""));
-    Some(Include { keeps_rest: kind != "include", path, part: parse_part(part), before, after })
-}
 
-fn parse_part(part: &str) -> Selection<'_> {
-    let (first, last) = part.split_once(':').map_or((part, None), |(a, b)| (a, Some(b)));
-    match (first, first.parse::<usize>()) {
-        ("", _) => Selection::Lines(1, last.and_then(|last| last.parse().ok())),
-        (_, Ok(from)) => Selection::Lines(from, last.map_or(Some(from), |last| last.parse().ok())),
-        (anchor, Err(_)) => Selection::Anchor(anchor),
+    /// Appends text that begins in this `row` of the source, and returns the row in which it ends.
+    fn write(&mut self, text: &str, source: &Source<'_>, mut row: usize) -> usize {
+        for (i, piece) in text.split('\n').enumerate() {
+            if i > 0 {
+                (row, self.open) = (row + 1, None);
+            }
+            let Line { file, number, .. } = &source.lines[row];
+            match self.open.zip(self.expanded.lines.last_mut()) {
+                Some((depth, last)) if depth >= source.depth => last.text.push_str(piece),
+                Some((_, last)) => {
+                    *last = Line { text: last.text.clone() + piece, ..source.lines[row].clone() };
+                }
+                None => {
+                    let line = Line { text: piece.to_owned(), file: file.clone(), number: *number };
+                    self.expanded.lines.push(line);
+                    self.expanded.places.push(source.place.unwrap_or(*number));
+                }
+            }
+            self.open = self.open.max(Some(source.depth));
+        }
+        row
     }
-}
 
-fn included(project: &Project, page: &Page, include: &Include<'_>) -> Result<Vec<Line>, String> {
-    let path = clean(&page.path.parent().unwrap_or(Path::new("")).join(include.path));
-    let text = fs::read_to_string(&path)
-        .map_err(|error| format!("cannot include {}: {error}", include.path))?;
-    let all: Vec<&str> = text.lines().collect();
-    let wanted = wanted(&all, &include.part).map_err(|what| format!("{}: {what}", include.path))?;
-    let name = project.name_of(&path);
-    let mut lines = Vec::new();
-    for (i, (text, wanted)) in all.into_iter().zip(wanted).enumerate() {
-        let text = match wanted {
-            Wanted::Yes => text.to_owned(),
-            Wanted::No if include.keeps_rest => format!("# {text}"),
-            Wanted::No | Wanted::Never => continue,
+    /// Appends a file that the line `at` of `source` includes. Returns whether the file can be read.
+    fn include(&mut self, name: &str, form: &Form<'_>, source: &Source<'_>, at: &Line) -> bool {
+        let place = source.place.unwrap_or(at.number);
+        let path = source.folder.join(name);
+        let text = match fs::read_to_string(clean(&path)) {
+            Ok(text) => text,
+            Err(error) => {
+                self.report(place, format!("cannot include {name}: {error}"));
+                return false;
+            }
         };
-        lines.push(Line { text, file: name.clone(), number: i + 1 });
+        if source.depth == DEEPEST {
+            let what = format!("{name}: includes are nested more than {DEEPEST} deep");
+            self.report(place, what + "; does a file include itself?");
+            return true;
+        }
+        let (lines, mistake) = form.lines(&text, &self.project.name_of(&clean(&path)), at);
+        if let Some(what) = mistake {
+            self.report(place, format!("{name}: {what}"));
+        }
+        let folder = path.parent().unwrap_or(source.folder);
+        self.expand(&Source { lines: &lines, folder, place: Some(place), depth: source.depth + 1 });
+        true
     }
-    if let Some(first) = lines.first_mut() {
-        first.text.insert_str(0, include.before);
-    }
-    if let Some(last) = lines.last_mut() {
-        last.text.push_str(include.after);
-    }
-    Ok(lines)
-}
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Wanted {
-    Yes,
-    No,
-    /// The line of an anchor.
-    Never,
-}
-
-fn wanted(lines: &[&str], part: &Selection<'_>) -> Result<Vec<Wanted>, String> {
-    match *part {
-        Selection::Anchor(name) => wanted_by_anchor(lines, name),
-        Selection::Lines(from, to) => wanted_by_number(lines.len(), from, to),
-    }
-}
-
-fn wanted_by_number(length: usize, from: usize, to: Option<usize>) -> Result<Vec<Wanted>, String> {
-    let last = to.unwrap_or(length);
-    if from == 0 || from > last || last > length {
-        return Err(format!("there are no lines {from} to {last}, it has {length}"));
-    }
-    let inside = |line| if (from..=last).contains(&line) { Wanted::Yes } else { Wanted::No };
-    Ok((1..=length).map(inside).collect())
-}
-
-fn wanted_by_anchor(lines: &[&str], name: &str) -> Result<Vec<Wanted>, String> {
-    let (mut open, mut seen, mut empty) = (false, false, true);
-    let mut wanted = Vec::with_capacity(lines.len());
-    for line in lines {
-        wanted.push(match anchor(line) {
-            None if open => {
-                empty = false;
-                Wanted::Yes
-            }
-            None => Wanted::No,
-            Some(_) => Wanted::Never,
-        });
-        match anchor(line) {
-            Some(Anchor::Start(found)) if found == name && seen => {
-                return Err(format!("the anchor `{name}` is opened twice"));
-            }
-            Some(Anchor::Start(found)) if found == name => (open, seen) = (true, true),
-            Some(Anchor::End(found)) if found == name => open = false,
-            _ => {}
+    fn report(&mut self, place: usize, what: String) {
+        let problem = Problem::at(self.page, place, what);
+        if !self.expanded.problems.contains(&problem) {
+            self.expanded.problems.push(problem);
         }
     }
-    match (seen, open, empty) {
-        (false, ..) => Err(format!("there is no anchor `{name}`")),
-        (_, true, _) => Err(format!("the anchor `{name}` is never closed (ANCHOR_END: {name})")),
-        (.., true) => Err(format!("nothing stands inside the anchor `{name}`")),
-        _ => Ok(wanted),
-    }
 }
 
-enum Anchor<'a> {
-    Start(&'a str),
-    End(&'a str),
+/// The way in which a file is included.
+#[derive(Debug, PartialEq, Eq)]
+enum Form<'a> {
+    /// Only the selected lines.
+    Plain(Selection<'a>),
+    /// All lines, with those hidden that are not selected.
+    Rustdoc(Selection<'a>),
+    /// All lines in a fence, which has these words after `rust`.
+    Playground(Vec<&'a str>),
 }
 
-fn anchor(line: &str) -> Option<Anchor<'_>> {
-    if let Some((_, rest)) = line.split_once("ANCHOR_END:") {
-        return Some(Anchor::End(first_word(rest)));
-    }
-    let (_, rest) = line.split_once("ANCHOR:")?;
-    Some(Anchor::Start(first_word(rest)))
-}
-
-fn first_word(text: &str) -> &str {
-    let in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-    text.trim_start().split(|c| !in_name(c)).next().unwrap_or_default()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const CODE: [&str; 6] =
-        ["use a;", "// ANCHOR: one", "fn one() {}", "// ANCHOR_END: one", "// ANCHOR: two", "x"];
-
-    fn kept(part: &Selection<'_>) -> Result<Vec<usize>, String> {
-        let wanted = wanted(&CODE, part)?;
-        let kept = wanted.iter().enumerate().filter(|(_, wanted)| **wanted == Wanted::Yes);
-        Ok(kept.map(|(i, _)| i + 1).collect())
-    }
-
-    #[test]
-    fn an_anchor_selects_the_lines_inside_it() {
-        assert_eq!(kept(&Selection::Anchor("one")), Ok(vec![3]));
-    }
-
-    #[test]
-    fn a_missing_anchor_is_named() {
-        assert_eq!(kept(&Selection::Anchor("three")), Err("there is no anchor `three`".into()));
-    }
-
-    #[test]
-    fn an_unclosed_anchor_is_named() {
-        let what = "the anchor `two` is never closed (ANCHOR_END: two)";
-        assert_eq!(kept(&Selection::Anchor("two")), Err(what.into()));
-    }
-
-    #[test]
-    fn lines_past_the_end_are_refused() {
-        assert_eq!(kept(&parse_part("2:3")), Ok(vec![2, 3]));
-        assert_eq!(kept(&parse_part("6")), Ok(vec![6]));
-        assert_eq!(kept(&parse_part("5:9")), Err("there are no lines 5 to 9, it has 6".into()));
-    }
-
-    #[test]
-    fn parts_are_read_as_mdbook_reads_them() {
-        assert_eq!(parse_part(""), Selection::Lines(1, None));
-        assert_eq!(parse_part(":4"), Selection::Lines(1, Some(4)));
-        assert_eq!(parse_part("4:"), Selection::Lines(4, None));
-        assert_eq!(parse_part("name"), Selection::Anchor("name"));
-    }
-
-    #[test]
-    fn an_escaped_include_is_left_alone() {
-        assert!(parse(r"\{{#include x.rs}}").is_none());
-        assert!(parse("{{#include x.rs:y}}").is_some_and(|include| include.path == "x.rs"));
+impl Form<'_> {
+    /// Returns the lines that the line `at` includes from the `text` of `file`, and the mistake in the selection.
+    fn lines(&self, text: &str, file: &str, at: &Line) -> (Vec<Line>, Option<String>) {
+        let all: Vec<&str> = text.lines().collect();
+        let keeps_rest = matches!(self, Form::Rustdoc(_));
+        let (wanted, mistake) = match self {
+            Form::Plain(part) | Form::Rustdoc(part) => part.wanted(&all),
+            Form::Playground(_) => (vec![Wanted::Yes; all.len()], None),
+        };
+        let line = |(number, (text, wanted)): (usize, (&str, Wanted))| {
+            let text = match wanted {
+                Wanted::Yes => text.to_owned(),
+                Wanted::Again if keeps_rest => text.to_owned(),
+                Wanted::No if keeps_rest => format!("# {text}"),
+                Wanted::Again | Wanted::No | Wanted::Never => return None,
+            };
+            Some(Line { text, file: file.to_owned(), number })
+        };
+        let mut lines: Vec<_> = (1..).zip(all.into_iter().zip(wanted)).filter_map(line).collect();
+        if let Form::Playground(words) = self {
+            let own = |text: &str| Line { text: text.to_owned(), ..at.clone() };
+            lines.insert(0, own(&[&["```rust"], &words[..]].concat().join(",")));
+            lines.extend(text.is_empty().then(|| own("")));
+            lines.extend([own("```"), own("")]);
+        }
+        (lines, mistake)
     }
 }

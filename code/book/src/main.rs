@@ -32,6 +32,8 @@ mod serve;
 mod settings;
 mod snippets;
 mod solutions;
+#[cfg(test)]
+mod stock;
 mod tables;
 mod tree;
 mod zoo;
@@ -310,7 +312,7 @@ fn bless(mut arguments: Parser) -> Result<(), String> {
         Some(other) => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
     }
     let compiled = check::compile(&project, None)?;
-    record(&project, &compiled.externs()?)?;
+    record(&project, &compiled.externs()?.with_all_of_rand(&project, "test")?)?;
     let blessed = check::run_only(&compiled, Mode::Bless);
     blessed.map_err(|_| "a test fails, so some golden files may not be rewritten".into())
 }

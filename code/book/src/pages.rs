@@ -26,6 +26,8 @@ mod run_buttons;
 mod settings;
 mod snippets;
 mod solutions;
+#[cfg(test)]
+mod stock;
 mod zoo;
 
 use front::{course, project};

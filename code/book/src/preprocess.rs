@@ -1,8 +1,8 @@
 //! The mdBook preprocessor: JSON in, JSON out.
 //!
 //! For the renderer `html` it adds the data of the Run buttons and the links to the bug zoo, removes solutions that the
-//! teacher hides, and moves embedded code to the left margin. For the renderer `test` it runs the snippets itself and
-//! hands mdBook empty chapters, because mdBook can pass on neither the crates nor the edition that the snippets need.
+//! teacher hides, and moves embedded code to the left margin. For the renderer `test` it replaces each chapter by a test
+//! that runs its snippets ([`chapters`]).
 
 use std::io::{self, Read as _, Write as _};
 
@@ -13,12 +13,13 @@ use crate::cards;
 use crate::dedent::dedented;
 use crate::diagrams;
 use crate::externs::Externs;
+use crate::include;
 use crate::outline::Outline;
 use crate::page::Page;
 use crate::project::Project;
 use crate::run_buttons::{RunButtons, has_buttons};
 use crate::settings::Settings;
-use crate::snippets;
+use crate::snippets::chapters;
 use crate::solutions;
 
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
@@ -26,6 +27,9 @@ pub(crate) const ONLY: &str = "only";
 
 /// Answers mdBook.
 pub(crate) fn run(project: &Project) -> Result<(), String> {
+    if let Some(result) = chapters::run_job(project) {
+        return result;
+    }
     let mut input = String::new();
     io::stdin().read_to_string(&mut input).map_err(|error| format!("standard input: {error}"))?;
     let (context, mut book) = serde_json::from_str::<(Value, Value)>(&input).map_err(|error| {
@@ -60,21 +64,13 @@ fn each_chapter(
 }
 
 fn test(project: &Project, book: &mut Value) -> Result<(), String> {
-    let mut pages = Vec::new();
+    let crates = Externs::build(project)?.arguments();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
-        pages.push(Page::read(project, &path)?);
-        chapter["content"] = json!("");
+        let page = Page::read(project, &path)?;
+        chapter["content"] = json!(chapters::stand_in(project, &page, &crates)?);
         Ok(())
-    })?;
-    diagrams::test(project, &pages)?;
-    let outcome = snippets::test(project, &pages, || Externs::build(project))?;
-    for problem in &outcome.problems {
-        eprintln!("{problem}");
-    }
-    let failed = outcome.problems.len();
-    eprintln!("snippets of {} pages: {} passed, {failed} failed", pages.len(), outcome.passed);
-    if failed == 0 { Ok(()) } else { Err("a snippet fails: see above".into()) }
+    })
 }
 
 /// Prepares the pages for their readers; `config` is book.toml.
@@ -94,6 +90,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
             chapter["content"] = json!("");
             return Ok(());
         }
+        include::warn_about(project, &page);
         let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
         // This step comes first, so that no other step sees a hidden solution.
         if settings.hides_solutions {
