@@ -15,6 +15,7 @@ import { launch } from "./chromium.mjs";
 import { testLabs } from "./labs.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
+import { testSnippets } from "./snippets.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -280,6 +281,8 @@ await test("an edited snippet runs, against the real crate", async () => {
     const code = 'use distsys::layer::NodeId;\nprintln!("{} {}", NodeId(7).0, 6 * 7);';
     assert.equal(await run(page, code), "7 42");
 });
+
+await testSnippets({ open, test, run });
 
 await test("a snippet that has only tests runs them", async () => {
     const { page } = await open(PAGE);

@@ -125,14 +125,17 @@
         const text = page.playground_text?.(block) ?? "";
         const tests = hasOnlyTests(text);
         const code = tests ? text : withMain(text);
+        // mdBook adds the book's edition to a block that names none.
+        const edition = /\bedition(\d+)/.exec(block.querySelector("code")?.className ?? "")?.[1] ?? "2024";
         if (notebook.token) {
             const lost = "The notebook's server does not answer: is `cargo book serve` still running?";
             const headers = { "X-Notebook-Token": notebook.token };
-            return post("/evaluate.json", headers, { code, tests }, LIMIT_OF_SERVER, lost);
+            return post("/evaluate.json", headers, { code, tests, edition }, LIMIT_OF_SERVER, lost);
         }
         if (!navigator.onLine) return `You are offline. ${ADVICE}`;
         let bundle = "";
         if (/\bdistsys\b/.test(code)) {
+            if (edition !== "2024") return `On the Rust Playground, \`distsys\` needs the edition 2024. ${ADVICE}`;
             if (isTooLong(block)) return `This snippet uses too much of \`distsys\` for the Rust Playground. ${ADVICE}`;
             const name = /\blibrary-(\w+)/.exec(block.querySelector("code")?.className ?? "")?.[1];
             if (!name) return `This snippet was published without \`distsys\`. ${ADVICE}`;
@@ -144,7 +147,7 @@
         const whole = bundle ? `${code}\n${bundle}` : code;
         if (new Blob([whole]).size > MOST) return `This snippet is too long for the Rust Playground. ${ADVICE}`;
         const url = `${PLAYGROUND}/evaluate.json`;
-        const said = await post(url, {}, { code: whole, tests }, LIMIT_OF_PLAYGROUND, lost);
+        const said = await post(url, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
         // The panic is that of `LEFT_OUT` in `bundle/write.rs`.
         const lacks = bundle && /error\[E0(425|432|433|599)\]|`distsys` was sent to the Playground without/.test(said);
         const note = `Only what the printed snippet uses of \`distsys\` is sent to the Playground. ${ADVICE}`;
@@ -167,7 +170,7 @@
      * Posts a program, and returns its output or the reason why it did not run.
      * @param {string} url
      * @param {Record<string, string>} headers
-     * @param {{ code: string, tests: boolean }} program
+     * @param {{ code: string, tests: boolean, edition: string }} program
      * @param {number} limit in milliseconds
      * @param {string} lost the message to show if there is no answer
      */
@@ -176,7 +179,7 @@
             const response = await send(url, {
                 method: "POST",
                 headers: { "Content-Type": "application/json", ...headers },
-                body: JSON.stringify({ version: "stable", optimize: "0", edition: "2024", ...program }),
+                body: JSON.stringify({ version: "stable", optimize: "0", ...program }),
                 signal: AbortSignal.timeout(limit),
             });
             const text = await response.text();

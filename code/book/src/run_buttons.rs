@@ -21,6 +21,9 @@ pub(crate) const FOLDER: &str = "bundles";
 
 const SCRIPT: &str = include_str!("run.js");
 
+/// Keeps the reader's edits of snippets.
+const EDITS: &str = include_str!("edits.js");
+
 /// The maximum size in bytes of a snippet with its part of the crate. The Rust Playground has only 10 s to compile and
 /// run it.
 pub(crate) const MOST: usize = 100_000;
@@ -46,7 +49,8 @@ impl<'t, 'a> RunButtons<'t, 'a> {
         let mut outputs = serde_json::Map::new();
         for fence in fences(content).iter().filter(|fence| has_button(fence)) {
             let code = unhidden(&fence.code);
-            let bundle = self.library.bundle(&code)?;
+            // Code that is not Rust goes to the compiler alone, which says what is wrong with it.
+            let bundle = self.library.bundle(&code).unwrap_or_default();
             // mdBook makes a class of each word.
             if code.len() + bundle.len() > MOST {
                 lines[fence.line - 1].push_str(",too-long");
@@ -65,7 +69,12 @@ impl<'t, 'a> RunButtons<'t, 'a> {
         let recorded =
             format!("Object.assign((window.notebook ??= {{}}).recorded ??= {{}}, {outputs});");
         let page = lines.join("\n");
-        Ok(format!("{page}\n\n<script>\n{recorded}\n{SCRIPT}</script>\n"))
+        let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}</script>\n");
+        Ok(if ends_in_a_block(&page) {
+            format!("{script}\n{page}\n")
+        } else {
+            format!("{page}\n\n{script}")
+        })
     }
 
     /// Writes a bundle where mdBook finds it, and returns its name. It is a script, so that pages opened from disk can
@@ -102,15 +111,26 @@ pub(crate) fn has_buttons(content: &str) -> bool {
     fences(content).iter().any(has_button)
 }
 
+/// Returns whether mdBook gives this block a Run button.
 pub(crate) fn has_button(fence: &Fence) -> bool {
-    let has_none = ["ignore", "noplayground", "noplaypen"].iter().any(|word| fence.says(word));
-    fence.says("rust") && !has_none
+    let words = fence.info.split([',', ' ', '\t']).filter(|word| !word.is_empty());
+    let words: Vec<_> = words.collect();
+    let has_none = ["ignore", "noplayground", "noplaypen"].iter().any(|word| words.contains(word));
+    words.first() == Some(&"rust") && (!has_none || words.contains(&"mdbook-runnable"))
 }
 
-/// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space.
+/// Returns whether the last fence of a page is never closed, so that it would swallow any text after the page.
+fn ends_in_a_block(page: &str) -> bool {
+    let last = |text: &str| fences(text).pop().map(|fence| fence.code);
+    last(&format!("{page}\n\na")) != last(&format!("{page}\n\nb"))
+}
+
+/// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space, and two
+/// hashes stand for one.
 pub(crate) fn unhidden(code: &str) -> String {
     let line = |line: &str| match line.trim_start() {
         "#" => String::new(),
+        text if text.starts_with("##") => line.replacen('#', "", 1),
         text => text.strip_prefix("# ").unwrap_or(line).to_owned(),
     };
     code.lines().flat_map(|text| [line(text), "\n".to_owned()]).collect()
@@ -126,6 +146,37 @@ mod tests {
     fn only_a_page_with_a_snippet_to_run_has_buttons() {
         assert!(has_buttons("```rust,editable\nlet x = 1;\n```\n"));
         assert!(!has_buttons("```rust,noplayground\nlet x = 1;\n```\n\n```text\nx\n```\n"));
+        assert!(has_buttons("> ~~~rust\tignore mdbook-runnable\n> ~~~\n"));
+        assert!(!has_buttons("```should_panic,rust\n```\n"), "the first word is the language");
+    }
+
+    #[test]
+    fn no_snippet_stops_the_build() {
+        let fixture = Fixture::new(&CRATE);
+        let sources = Sources::read(&fixture.project().code()).unwrap();
+        let tree = sources.tree().unwrap();
+        let mut buttons = RunButtons::new(fixture.project(), Library::new(&tree)).unwrap();
+        let pieces = "use |distsys|distsys::|::|link|Fifo|*|;|,|{}|()|{a}|[]|<|>|impl |for |as |self|\
+            super|crate|mod |fn |match |=>|#|!|.|'|\"|\\|r#|/*|{|)|ü|\n| |let |=|$|macro_rules!";
+        let pieces: Vec<_> = pieces.split('|').collect();
+        for seed in 0..5_000 {
+            let code = crate::stock::shuffled(&pieces, 1 + seed as usize % 8, seed);
+            for code in [format!("use distsys::link;\n{code}"), format!("{code} distsys")] {
+                let page = buttons.add_to(&format!("```rust\n{code}\n```\n")).unwrap();
+                assert!(page.contains(&code));
+            }
+        }
+    }
+
+    #[test]
+    fn a_fence_that_is_never_closed_does_not_show_the_script() {
+        let fixture = Fixture::new(&CRATE);
+        let sources = Sources::read(&fixture.project().code()).unwrap();
+        let tree = sources.tree().unwrap();
+        let mut buttons = RunButtons::new(fixture.project(), Library::new(&tree)).unwrap();
+        let page = buttons.add_to("# Title\n\n```rust\nlet a = 1;\n").unwrap();
+        assert_eq!(fences(&page)[0].code, "let a = 1;\n");
+        assert!(page.contains(SCRIPT));
     }
 
     #[test]
@@ -168,6 +219,6 @@ mod tests {
 
     #[test]
     fn hidden_lines_are_compiled() {
-        assert_eq!(unhidden("# use a;\n#[b]\n#\nc\n"), "use a;\n#[b]\n\nc\n");
+        assert_eq!(unhidden("# use a;\n#[b]\n#\n ## c\n"), "use a;\n#[b]\n\n # c\n");
     }
 }

@@ -309,7 +309,7 @@ pub(super) fn read_leaves<'a>(
                     prefix.pop();
                 }
                 let mut name = prefix.last().copied().unwrap_or_default();
-                if at < range.end && tokens[at].is("as") {
+                if at + 1 < range.end && tokens[at].is("as") {
                     name = tokens[at + 1].text;
                     at += 2;
                 }

@@ -153,7 +153,8 @@ impl<'t, 'a> Reader<'t, 'a> {
     }
 
     fn read_path(&mut self, path: &[&'a str], is_of_macro: bool) {
-        let last = path.last().copied().unwrap_or_default();
+        // In a snippet that does not compile, a `use` may have no path.
+        let Some(&last) = path.last() else { return };
         if path[0] == "Self" {
             let owner = self.owner;
             match owner {

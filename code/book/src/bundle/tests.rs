@@ -1,6 +1,7 @@
 use std::process::Command;
 
 use super::*;
+use crate::course::is_of_the_course;
 use crate::fixture::Fixture;
 use crate::include::expand;
 use crate::page::{Page, fences};
@@ -304,8 +305,8 @@ fn snippets(project: &Project) -> Vec<Snippet> {
     let tree = sources.tree().unwrap();
     let library = Library::new(&tree);
     let mut snippets = Vec::new();
-    for page in Page::all(project).unwrap() {
-        let lines = expand(project, &page).0;
+    for page in Page::all(project).unwrap().iter().filter(|page| is_of_the_course(&page.name)) {
+        let lines = expand(project, page).0;
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         for fence in fences(&text).iter().filter(|fence| has_button(fence)) {
             let code = unhidden(&fence.code);

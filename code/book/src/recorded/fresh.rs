@@ -7,6 +7,7 @@ use std::process::Command;
 
 use super::{FILE, Recording, Recordings, hash_of, read, text_of};
 use crate::bundle::{Library, Sources};
+use crate::course::is_of_the_course;
 use crate::externs::Externs;
 use crate::include::expand;
 use crate::page::{Fence, Page, fences};
@@ -64,13 +65,14 @@ pub(crate) fn check(
     Ok((passed, problems))
 }
 
-/// Returns the snippets with a Run button that are expected to compile and succeed.
+/// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
+/// recordings, so their snippets may print and do anything.
 fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
     let sources = Sources::read(&project.code())?;
     let tree = sources.tree()?;
     let library = Library::new(&tree);
     let mut snippets: Vec<Snippet> = Vec::new();
-    for page in pages {
+    for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let lines = expand(project, page).0;
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         for fence in fences(&text).iter().filter(|fence| ends_well(fence)) {
@@ -86,7 +88,9 @@ fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
 }
 
 fn ends_well(fence: &Fence) -> bool {
-    has_button(fence) && !["compile_fail", "no_run", "should_panic"].iter().any(|it| fence.says(it))
+    let others = ["compile_fail", "ignore", "no_run", "should_panic"];
+    // The recorded snippets are compiled as one program, which has one edition.
+    has_button(fence) && !others.iter().any(|it| fence.says(it)) && !fence.info.contains("edition")
 }
 
 /// Returns the output of each snippet that prints the same whenever it is run.
@@ -169,7 +173,13 @@ mod tests {
         ```rust\nprintln!(\"{}\", std::process::id());\n```\n";
 
     fn notebook(page: &str) -> Fixture {
-        Fixture::new(&[("src/a.md", page), ("code/src/lib.rs", ""), ("code/book/Cargo.toml", "")])
+        let own = ("src/own.md", "```rust\nprintln!(\"mine\");\n```\n\n```rust\n(\n```\n");
+        Fixture::new(&[
+            ("src/introduction.md", page),
+            own,
+            ("code/src/lib.rs", ""),
+            ("code/book/Cargo.toml", ""),
+        ])
     }
 
     #[test]
@@ -185,9 +195,9 @@ mod tests {
         assert_eq!(check(project, &pages, &externs).unwrap().0, 2);
 
         // After a snippet is edited, its recording is stale and its new output is missing.
-        fs::write(project.src().join("a.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
+        fs::write(project.src().join("introduction.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
         let (passed, problems) = check(project, &fixture.pages(), &externs).unwrap();
         let places: Vec<_> = problems.iter().map(|it| (it.file.as_str(), it.line)).collect();
-        assert_eq!((passed, places), (1, vec![("src/a.md", Some(5)), (FILE, None)]));
+        assert_eq!((passed, places), (1, vec![("src/introduction.md", Some(5)), (FILE, None)]));
     }
 }

@@ -1,0 +1,66 @@
+// Tests of the snippets on a page of `cargo book serve`: edits, editions and crates.
+import assert from "node:assert/strict";
+
+const PAGE = "ch03-time/3.1-physical-clocks";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** Returns the text in each editor of the page. @param {Page} page @returns {Promise<string[]>} */
+const texts = (page) => page.evaluate(() => window.editors.map((editor) => editor.getValue()));
+
+/**
+ * @param {object} tools
+ * @param {(path: string, how?: { bypassCSP?: boolean }) => Promise<{ page: Page, troubles: string[] }>} tools.open
+ * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
+ * @param {(page: Page, code?: string) => Promise<string>} tools.run runs the first snippet, replaced by `code`
+ */
+export async function testSnippets({ open, test, run }) {
+    await test("an edited snippet survives leaving the page, until the edit is undone", async () => {
+        const { page, troubles } = await open(PAGE);
+        await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+        const [address, original] = [page.url(), await texts(page)];
+        const snippet = page.locator(".playground", { has: page.locator("code.editable") }).nth(1);
+        await snippet.locator("code.editable").click();
+        await page.keyboard.type("// mine, ü");
+        const edited = await texts(page);
+        assert.deepEqual(edited.map((text, index) => text !== original[index]).slice(0, 3), [false, true, false]);
+
+        await page.locator("main > p").first().click({ position: { x: 1, y: 1 } });
+        await page.keyboard.press("ArrowRight");
+        await page.waitForURL((url) => url.href !== address);
+        await page.goBack();
+        assert.deepEqual(await texts(page), edited);
+        await page.reload();
+        assert.deepEqual(await texts(page), edited);
+
+        await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+        await snippet.hover();
+        await snippet.getByRole("button", { name: "Undo changes" }).click();
+        await page.reload();
+        assert.deepEqual(await texts(page), original);
+        assert.deepEqual(troubles, []);
+    });
+
+    await test("Run compiles a snippet in the edition of its block", async () => {
+        const { page } = await open("ch02-models/2.4-fifo-links", { bypassCSP: true });
+        const code = 'let async = 15; println!("{}", async);';
+        assert.match(await run(page, code), /keyword `async`/);
+        await page.locator("code.editable").first().evaluate((block) => block.classList.replace("edition2024", "edition2015"));
+        assert.match(await run(page, code), /^15$/m);
+
+        await page.route("https://play.rust-lang.org/**", (route) =>
+            route.fulfill({ json: { result: route.request().postDataJSON().edition, error: null } }),
+        );
+        await page.evaluate(() => delete window.notebook.token);
+        assert.equal(await run(page, code), "2015");
+    });
+
+    await test("a snippet has all of rand, and its traits fit the simulator's draws", async () => {
+        const { page } = await open("ch02-models/2.4-fifo-links");
+        const code = `use rand::prelude::*;
+            fn _roll(draws: &mut distsys::random::Draws) -> u8 { *[1, 2].choose(draws).unwrap() }
+            let seeded = StdRng::seed_from_u64(rand::random()).random_range(4..5);
+            println!("{seeded}{}", [2].choose(&mut rand::rng()).unwrap());`;
+        assert.equal(await run(page, code), "42");
+    });
+}

@@ -1,0 +1,44 @@
+// Keeps the edits of snippets while the tab is open, so that they survive a reload, or leaving the page and coming back.
+// The editor's button "Undo changes" brings back the original.
+
+/**
+ * @typedef {object} SnippetEditor the part of Ace that is used here
+ * @property {string} originalCode added by mdBook
+ * @property {() => string} getValue
+ * @property {(code: string, cursor: number) => void} setValue
+ * @property {(event: "change", listener: () => void) => void} on
+ */
+
+// mdBook creates the editors in a script at the end of the page.
+document.addEventListener("DOMContentLoaded", () => {
+    const page = /** @type {Window & { editors?: SnippetEditor[], keepsEdits?: boolean }} */ (window);
+    // print.html has this script many times.
+    if (page.keepsEdits) return;
+    page.keepsEdits = true;
+
+    const editors = page.editors ?? [];
+    editors.forEach((editor, index) => {
+        // An edit belongs to the snippet's text, so it stays in place when other snippets are added to the page.
+        const equal = editors.slice(0, index).filter((other) => other.originalCode === editor.originalCode);
+        const key = `notebook-edit ${location.pathname} ${equal.length} ${editor.originalCode}`;
+        const edited = withStorage((storage) => storage.getItem(key));
+        if (typeof edited === "string") editor.setValue(edited, -1);
+        editor.on("change", () => {
+            const code = editor.getValue();
+            withStorage((storage) => (code === editor.originalCode ? storage.removeItem(key) : storage.setItem(key, code)));
+        });
+    });
+
+    /**
+     * Uses the tab's storage. If that is forbidden or full, the editor still works.
+     * @template T
+     * @param {(storage: Storage) => T} use
+     */
+    function withStorage(use) {
+        try {
+            return use(sessionStorage);
+        } catch {
+            return undefined;
+        }
+    }
+});
