@@ -33,40 +33,50 @@ const RAW: [(&str, &str); 4] =
 /// Returns the lines outside fenced code: number, text, and whether the line is in a raw block.
 fn classified(text: &str) -> Vec<(usize, &str, bool)> {
     let mut lines = Vec::new();
-    // The opening fence with its column, and the end of the open raw block.
-    let (mut fence, mut raw): (Option<(&str, usize)>, Option<&str>) = (None, None);
+    // The opening fence, and the end of the open raw block.
+    let (mut fence, mut raw): (Option<&str>, Option<&str>) = (None, None);
+    // The column at which the text of the open list item begins.
+    let mut margin = 0;
     for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
-        let content = line.trim_start();
-        if let Some((open, column)) = fence {
-            let rest = content.trim_start_matches(&open[..1]);
-            let is_nested = line.len() - content.len() > column + 3;
-            if content.starts_with(open) && rest.trim().is_empty() && !is_nested {
-                fence = None;
+        let mut content = line.trim_start();
+        let column = column_of(content, line);
+        if column < margin && !content.is_empty() {
+            (fence, margin) = (None, if column < 2 { 0 } else { column });
+        }
+        let is_indented = column > margin + 3;
+        if let Some(open) = fence {
+            let is_bare = content.trim_start_matches(&open[..1]).trim().is_empty();
+            fence = fence.filter(|_| is_indented || !is_bare || !content.starts_with(open));
+            continue;
+        }
+        if raw.is_none() && !is_indented {
+            if let Some(item) = list_item(content) {
+                content = item.trim_start();
+                margin = column_of(content, line);
             }
-            continue;
+            fence = opening_fence(content);
+            raw = RAW.iter().find(|(open, _)| content.starts_with(open)).map(|(_, end)| *end);
         }
-        raw = raw.or_else(|| RAW.iter().find(|(open, _)| content.starts_with(open)).map(|it| it.1));
-        if let Some(end) = raw {
-            raw = raw.filter(|_| !line.contains(end));
-            lines.push((number, line, true));
-            continue;
-        }
-        fence = opening_fence(line);
         if fence.is_none() {
-            lines.push((number, line, false));
+            lines.push((number, line, raw.is_some()));
         }
+        raw = raw.filter(|end| !line.contains(end));
     }
     lines
 }
 
-/// Returns the fence with which a line opens a block of code, and its column.
-fn opening_fence(line: &str) -> Option<(&str, usize)> {
-    let content = list_item(line).unwrap_or(line).trim_start();
-    let sign = content.chars().next().filter(|sign| matches!(sign, '`' | '~'))?;
-    let info = content.trim_start_matches(sign);
-    let fence = &content[..content.len() - info.len()];
-    let is_fence = fence.len() >= 3 && !(sign == '`' && info.contains('`'));
-    is_fence.then_some((fence, line.len() - content.len()))
+/// Returns the column at which the `rest` of a line begins.
+fn column_of(rest: &str, line: &str) -> usize {
+    let next = |column: usize, c| if c == '\t' { column / 4 * 4 + 4 } else { column + 1 };
+    line[..line.len() - rest.len()].chars().fold(0, next)
+}
+
+/// Returns the fence with which a text opens a block of code.
+fn opening_fence(text: &str) -> Option<&str> {
+    let sign = text.chars().next().filter(|sign| matches!(sign, '`' | '~'))?;
+    let info = text.trim_start_matches(sign);
+    let fence = &text[..text.len() - info.len()];
+    (fence.len() >= 3 && !(sign == '`' && info.contains('`'))).then_some(fence)
 }
 
 /// Returns the text after the bullet or the number of a list item.
@@ -81,7 +91,7 @@ pub(super) fn list_item(line: &str) -> Option<&str> {
     rest?.strip_prefix([' ', '\t'])
 }
 
-/// Returns the headings of a page, except those in quotations and lists.
+/// Returns the headings of a page, except those in quotations and those that are indented in lists.
 pub fn headings(text: &str) -> Vec<Heading> {
     let lines = prose(text);
     let heading = |(i, &(line, text)): (usize, &(usize, &str))| {
