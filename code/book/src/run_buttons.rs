@@ -95,10 +95,13 @@ impl<'t, 'a> RunButtons<'t, 'a> {
         Ok(name)
     }
 
-    /// Removes the files that no page needs any more.
+    /// Removes the bundles that no page needs any more. Other files in their folder stay.
     pub(crate) fn tidy(&self) {
         for entry in fs::read_dir(&self.folder).into_iter().flatten().flatten() {
-            if !self.files.contains(&*entry.file_name().to_string_lossy()) {
+            let file = entry.file_name().to_string_lossy().into_owned();
+            let is_hash =
+                |name: &str| name.len() == 16 && name.bytes().all(|c| c.is_ascii_hexdigit());
+            if file.strip_suffix(".js").is_some_and(is_hash) && !self.files.contains(&file) {
                 // A leftover file does no harm.
                 let _ = fs::remove_file(entry.path());
             }
@@ -197,8 +200,11 @@ mod tests {
         assert_eq!(page.matches(&class).count(), 2, "{page}");
         assert!(!page.contains("mod distsys"), "the crate is no part of the page");
         buttons.files.clear();
+        let mine = project.src().join(FOLDER).join("mine.js");
+        fs::write(&mine, "").unwrap();
         buttons.tidy();
-        assert_eq!(fs::read_dir(project.src().join(FOLDER)).unwrap().count(), 0);
+        let left = fs::read_dir(project.src().join(FOLDER)).unwrap().map(|it| it.unwrap().path());
+        assert_eq!(left.collect::<Vec<_>>(), [mine]);
     }
 
     #[test]
