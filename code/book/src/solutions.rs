@@ -14,7 +14,7 @@ mod withheld;
 use crate::include::{self, Line};
 use crate::page::Page;
 use crate::problem::Problem;
-use crate::project::{Project, clean};
+use crate::project::Project;
 use crate::zoo::Zoo;
 use folds::Unbalanced;
 pub(crate) use withheld::Withheld;
@@ -27,7 +27,7 @@ pub(crate) fn pages(project: &Project, shown: bool) -> Result<Vec<Page>, String>
     if shown {
         return Page::all(project);
     }
-    let mut pages = listed(project)?;
+    let mut pages = Page::all(project)?;
     for page in &mut pages {
         let public = cut::without_solutions(&page.text);
         page.text = public.map_err(|tag| in_text(&page.name, &page.text, &tag))?;
@@ -47,17 +47,6 @@ pub(crate) fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, W
 /// Returns the `content` that mdBook has for a page below `src/`, includes expanded, without its solutions.
 pub(crate) fn hidden(page: &str, content: &str) -> Result<String, String> {
     cut::without_solutions(content).map_err(|tag| in_text(&format!("src/{page}"), content, &tag))
-}
-
-/// Reads the pages that SUMMARY.md lists. Any other Markdown file may be the text of a solution that includes it.
-fn listed(project: &Project) -> Result<Vec<Page>, String> {
-    let mut pages = Page::all(project)?;
-    if let Ok(summary) = Page::read(project, &project.src().join("SUMMARY.md")) {
-        let path = |target: &str| clean(&project.src().join(target.replace("%20", " ")));
-        let paths: Vec<_> = summary.links().iter().map(|link| path(&link.target)).collect();
-        pages.retain(|page| paths.contains(&clean(&page.path)));
-    }
-    Ok(pages)
 }
 
 /// Returns the lines of a page with its includes, and with those in included files down to this depth.

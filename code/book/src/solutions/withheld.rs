@@ -9,7 +9,7 @@ use pulldown_cmark::{Event, Tag};
 
 use super::cut::Parts;
 use super::tags::{self, Token};
-use super::{NESTED_INCLUDES, expanded, folds, in_source, listed};
+use super::{NESTED_INCLUDES, expanded, folds, in_source};
 use crate::page::{Page, parser};
 use crate::project::{Project, clean};
 
@@ -40,7 +40,7 @@ impl Withheld {
     /// Reads the pages of a notebook whose solutions are hidden.
     pub(crate) fn read(project: &Project) -> Result<Self, String> {
         let mut withheld = Self::default();
-        for page in listed(project)? {
+        for page in Page::all(project)? {
             withheld.add(project, &page)?;
         }
         Ok(withheld)
