@@ -55,7 +55,7 @@ class Review {
     /** @param {Item} item */
     sectionOf({ page }) {
         const section = notebookCards.sections.find(({ pages }) => pages.includes(`${page}.html`));
-        return section ? `${section.id} ${section.title}` : "";
+        return section ? `${section.id} ${section.title}`.trim() : "";
     }
 
     /** Asks a question from the pages. The reader thinks of the answer and then reveals it. @param {Node} left @param {Item} item @param {Card} card */

@@ -100,7 +100,6 @@ const notebookProgress = (() => {
         return isOurs ? decodeURIComponent(pathname.slice(root.pathname.length)).replace(/\.html$/, "") : "";
     };
     const page = pageOf(location.href);
-    const isLesson = (/** @type {string} */ name) => /^ch\d\d-/.test(name);
     const isStart = ["", "index", "introduction"].includes(page);
     if (!main || page === "print") return;
 
@@ -135,11 +134,9 @@ const notebookProgress = (() => {
         const met = notebookProgress.challenges();
         /** @type {HTMLAnchorElement[]} */
         const inTables = isStart ? [...main.querySelectorAll(/** @type {"a"} */ ("td > a[href]"))] : [];
-        const isSection = (/** @type {Element} */ link) => /^\d\.\d/.test(link.textContent ?? "");
-        // The table of the exercises: each row begins with the number.
-        for (const link of inTables.filter((link) => !isSection(link))) {
-            const isSolved = (link.closest("tr")?.cells[0].textContent ?? "") in solved;
-            mark(link, isSolved ? "✓" : "", "solved");
+        const isSection = (/** @type {HTMLAnchorElement} */ link) => !link.hash && /^\d+\.\d/.test(link.textContent ?? "");
+        for (const link of inTables.filter((link) => link.hash.startsWith("#exercise-"))) {
+            mark(link, link.hash.slice("#exercise-".length) in solved ? "✓" : "", "solved");
         }
         for (const link of [...links(), ...inTables.filter(isSection)]) {
             const to = pageOf(link.href);
@@ -224,13 +221,14 @@ const notebookProgress = (() => {
 
     /** Adds a checkbox below each exercise to mark it as solved. */
     const addExercises = () => {
-        for (const heading of main.querySelectorAll("h3[id^='exercise-']")) {
-            const number = heading.id.slice("exercise-".length);
-            /** @type {Element | null} */
-            let end = null;
-            for (let next = heading.nextElementSibling; next && !/^H[123]$/.test(next.tagName); next = next.nextElementSibling) {
-                if (next.matches("details.hint, details.solution")) end = next;
-            }
+        for (const anchor of main.querySelectorAll("[id^='exercise-']")) {
+            const heading = anchor.closest("h1, h2, h3, h4, h5, h6");
+            const number = String(Number(heading?.textContent?.match(/^\s*exercise\s+(\d+)/i)?.[1]));
+            if (!heading || anchor.id !== `exercise-${number}`) continue;
+            const isEnd = (/** @type {Element} */ it) => it.matches(".own-page, #check-yourself") || (/^H\d$/.test(it.tagName) && it.tagName <= heading.tagName);
+            const parts = [heading];
+            for (let next = heading.nextElementSibling; next && !isEnd(next); next = next.nextElementSibling) parts.push(next);
+            const end = parts.findLast((part) => part.matches("details.hint, details.solution")) ?? parts.at(-1);
             end?.after(tick(`I have solved exercise ${number}.`, ({ solved }) => number in solved, ({ solved }, is) => {
                 if (is) solved[number] = { page, at: Date.now() };
                 else delete solved[number];
@@ -249,9 +247,10 @@ const notebookProgress = (() => {
     };
 
     const lesson = () => {
-        const last = [...main.querySelectorAll("details.check")].at(-1);
-        last?.after(tick("I have read this section. (The review then asks its questions.)", ({ read }) => page in read, setRead));
         addExercises();
+        const last = [...main.querySelectorAll("details.check")].filter((question) => !question.parentElement?.closest("details")).at(-1);
+        const text = `I have read this section.${main.querySelector("details.check") ? " (The review then asks its questions.)" : ""}`;
+        (last ?? main.querySelector(".own-page"))?.after(tick(text, ({ read }) => page in read, setRead));
         watchReading();
         const labs = [...main.querySelectorAll(/** @type {"div"} */ ("[data-lab]"))].map(({ dataset }) => dataset.lab ?? "");
         if (labs.some((lab) => notebookProgress.get().labs[lab] !== page)) {
@@ -265,7 +264,10 @@ const notebookProgress = (() => {
     const start = element("div", "progress-start");
     const showStart = () => {
         const { read, solved, last, next } = notebookProgress.get();
-        const lessons = links().filter((link) => isLesson(pageOf(link.href)));
+        // The table of the sections also has the pages that the notebook's owner has added.
+        const table = [...main.querySelectorAll("table")].find((table) => table.rows[0]?.cells[1]?.textContent === "Section");
+        const sections = [...table?.querySelectorAll("a") ?? []].map((link) => pageOf(link.href));
+        const lessons = links().filter((link) => /^ch\d\d-/.test(pageOf(link.href)) || sections.includes(pageOf(link.href)));
         const challenges = Object.values(notebookProgress.challenges()).flat().length;
         const exercises = Object.keys(solved).length;
         const parts = [];
@@ -295,7 +297,7 @@ const notebookProgress = (() => {
         start.hidden = parts.length === 0;
     };
 
-    if (isLesson(page)) lesson();
+    if (/^ch\d\d-/.test(page) || main.querySelector(".own-page, details.check")) lesson();
     if (isStart) {
         main.querySelector("h1")?.after(start);
         addEventListener("notebook-progress", showStart);
