@@ -5,6 +5,8 @@
 //! load nothing else.
 
 mod folds;
+#[cfg(test)]
+mod forms;
 mod names;
 mod place;
 mod read;

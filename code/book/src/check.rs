@@ -7,6 +7,8 @@ mod lessons;
 mod links;
 mod misfits;
 mod oldest;
+#[cfg(test)]
+mod owner;
 pub(crate) mod published;
 mod registry;
 mod rendered;

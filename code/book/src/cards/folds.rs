@@ -174,7 +174,10 @@ pub(crate) fn in_the_usual_form(text: &str) -> String {
         if !text[summary.clone()].split_whitespace().eq(question.split_whitespace()) {
             edits.push((summary, question));
         }
-        if !fold.classes.iter().any(|class| class == "check") {
+        if !text[fold.tag.clone()].to_lowercase().contains("class") {
+            let after_name = fold.tag.start + "<details".len();
+            edits.push((after_name..after_name, " class=\"check\"".to_owned()));
+        } else if !fold.classes.iter().any(|class| class == "check") {
             let classes = ["check".to_owned()].into_iter().chain(fold.classes);
             let classes = classes.collect::<Vec<_>>().join(" ").replace('"', "&quot;");
             let id = fold.id.map(|id| format!(" id=\"{}\"", id.replace('"', "&quot;")));

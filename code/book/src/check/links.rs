@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use crate::check::CheckResult;
-use crate::course::Exercises;
 use crate::course::markdown::decoded;
+use crate::course::{Exercise, Exercises};
 use crate::include::expand;
 use crate::page::{Link, Page};
 use crate::problem::Problem;
@@ -94,7 +94,7 @@ fn sources(to: &Path) -> Vec<PathBuf> {
 
 /// The programs of the course's exercises that no page mentions.
 fn unmentioned(project: &Project, pages: &[Page]) -> Result<Vec<Problem>, String> {
-    let exercises = Exercises::read(project)?.all.into_iter().filter(|it| it.is_of_the_course());
+    let exercises = Exercises::read(project)?.all.into_iter().filter(Exercise::is_of_the_course);
     let is_mentioned = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         pages.iter().any(|page| page.text.contains(&*name))
