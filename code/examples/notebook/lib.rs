@@ -1,13 +1,19 @@
-//! What the programs in `code/examples` share: options, pictures and verdicts.
+//! What the programs in `code/examples` share: options, pictures and verdicts. An algorithm of one's own starts with
+//! `use notebook::prelude::*;`, as the page *Write in this notebook* shows.
 
 #[cfg(feature = "zoo")]
 mod broken;
 #[cfg(not(feature = "zoo"))]
 #[path = "no_broken.rs"]
 mod broken;
+mod figure;
 #[cfg(feature = "rpc")]
 pub mod json;
 mod options;
+#[cfg(feature = "own")]
+pub mod own;
+#[cfg(feature = "own")]
+pub mod prelude;
 #[cfg(feature = "lectures")]
 pub mod scope;
 mod show;
@@ -18,7 +24,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub use broken::Mutant;
 pub use options::Options;
-pub use show::{Scene, colour_wanted, end, is_bad, picture, print_verdicts, show};
+pub use show::{Scene, colour_wanted, end, is_bad, picture, print_verdicts, show, verdicts};
 
 /// The exit status with which an exercise asks `cargo book exercise` to compile more of the notebook for it.
 pub const NEEDS_MORE: u8 = 99;

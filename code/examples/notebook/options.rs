@@ -5,7 +5,8 @@ use crate::show::{Scene, show};
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::sim::{FaultMenu, Network, Rate};
 use lexopt::{Arg, Parser, ValueExt};
-use std::path::PathBuf;
+use std::ops::ControlFlow;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// The options of an exercise.
@@ -51,57 +52,88 @@ Options:
   --help           this text
 Exit status: 0 if all guarantees were kept, 1 if one was broken, 2 if the options are wrong.";
 
+/// Options that a program has beyond those of the exercises.
+pub(crate) trait MoreOptions {
+    /// Reads the option `--name`, and returns false if the program has no such option of its own.
+    fn take(&mut self, name: &str, parser: &mut Parser) -> Result<bool, lexopt::Error>;
+}
+
+impl MoreOptions for () {
+    fn take(&mut self, _: &str, _: &mut Parser) -> Result<bool, lexopt::Error> {
+        Ok(false)
+    }
+}
+
 impl Options {
     /// Reads the options. If the program must end at once, it prints why, and `Err` holds the exit status.
     pub fn read(about: &str) -> Result<Options, ExitCode> {
-        match Options::parse(about) {
+        Options::read_with(about, HELP, &mut ())
+    }
+
+    /// Like [`read`](Options::read), for a program with more options and a help text of its own.
+    pub(crate) fn read_with(
+        about: &str,
+        help: &str,
+        more: &mut dyn MoreOptions,
+    ) -> Result<Options, ExitCode> {
+        match Options::parse(&format!("{about}\n\n{help}"), more) {
             Ok(Some(options)) => Ok(options),
             Ok(None) => Err(ExitCode::SUCCESS),
             Err(error) => {
-                eprintln!("error: {error}\n\n{HELP}");
+                eprintln!("error: {error}\n\n{help}");
                 Err(ExitCode::from(2))
             }
         }
     }
 
-    fn parse(about: &str) -> Result<Option<Options>, lexopt::Error> {
+    fn parse(help: &str, more: &mut dyn MoreOptions) -> Result<Option<Options>, lexopt::Error> {
         let mut options = Options::default();
         let mut parser = crate::arguments();
         while let Some(argument) = parser.next()? {
-            match argument {
-                Arg::Long("seed") => options.seed = Some(parser.value()?.parse()?),
-                Arg::Long("loss") => options.loss = Some(percentage(&mut parser, "--loss")?),
-                Arg::Long("duplicate") => {
-                    options.duplicate = Some(percentage(&mut parser, "--duplicate")?);
-                }
-                Arg::Long("faults") => match parser.value()?.string()?.as_str() {
-                    "list" => {
-                        list_faults();
-                        return Ok(None);
-                    }
-                    menu => options.faults = Some(menu.parse()?),
-                },
-                Arg::Long("messages") => options.messages = Some(parser.value()?.parse()?),
-                Arg::Long("nodes") => options.nodes = Some(parser.value()?.parse()?),
-                Arg::Long("scene") => options.scene = Some(parser.value()?.parse()?),
-                Arg::Long("zoo") => match parser.value()?.string()?.as_str() {
-                    "list" => {
-                        broken::list();
-                        return Ok(None);
-                    }
-                    name => options.mutant = Some(Mutant::named(name)?),
-                },
-                Arg::Long("replay") => options.replay = Some(parser.value()?.into()),
-                Arg::Long("json") => options.json = true,
-                Arg::Long("svg") => options.svg = Some(parser.value()?.into()),
+            let name = match argument {
                 Arg::Short('h') | Arg::Long("help") => {
-                    println!("{about}\n\n{HELP}");
+                    println!("{help}");
                     return Ok(None);
                 }
+                Arg::Long(name) => name.to_owned(),
                 other => return Err(other.unexpected()),
+            };
+            if !more.take(&name, &mut parser)? && options.take(&name, &mut parser)?.is_break() {
+                return Ok(None);
             }
         }
         Ok(Some(options))
+    }
+
+    /// Reads the option `--name`. Breaks if it has printed a list, which ends the program.
+    fn take(&mut self, name: &str, parser: &mut Parser) -> Result<ControlFlow<()>, lexopt::Error> {
+        match name {
+            "seed" => self.seed = Some(parser.value()?.parse()?),
+            "loss" => self.loss = Some(percentage(parser, "--loss")?),
+            "duplicate" => self.duplicate = Some(percentage(parser, "--duplicate")?),
+            "faults" => match parser.value()?.string()?.as_str() {
+                "list" => {
+                    list_faults();
+                    return Ok(ControlFlow::Break(()));
+                }
+                menu => self.faults = Some(menu.parse()?),
+            },
+            "messages" => self.messages = Some(parser.value()?.parse()?),
+            "nodes" => self.nodes = Some(parser.value()?.parse()?),
+            "scene" => self.scene = Some(parser.value()?.parse()?),
+            "zoo" => match parser.value()?.string()?.as_str() {
+                "list" => {
+                    broken::list();
+                    return Ok(ControlFlow::Break(()));
+                }
+                name => self.mutant = Some(Mutant::named(name)?),
+            },
+            "replay" => self.replay = Some(parser.value()?.into()),
+            "json" => self.json = true,
+            "svg" => self.svg = Some(parser.value()?.into()),
+            other => return Err(Arg::Long(other).unexpected()),
+        }
+        Ok(ControlFlow::Continue(()))
     }
 
     /// The scenario of that name, or the mutant that was asked for.
@@ -127,9 +159,8 @@ impl Options {
     pub fn replayed(&self) -> Result<Option<ExitCode>, String> {
         let Some(file) = &self.replay else { return Ok(None) };
         let name = file.display();
-        let text = std::fs::read_to_string(file).map_err(|e| format!("cannot read {name}: {e}"))?;
-        let runs = runs_in(&text).map_err(|e| format!("{name} is no run: {e}"))?;
-        let given = &runs.first().ok_or_else(|| format!("{name} holds no run"))?.subject;
+        let runs = runs_in_file(file)?;
+        let given = &runs[0].subject;
         if let Some(other) = runs.iter().find(|run| run.subject != *given) {
             return Err(format!("{name} holds runs of {given} and of {}", other.subject));
         }
@@ -155,11 +186,16 @@ impl Options {
     pub fn run(&self, scenario: &Scenario) -> Run {
         let (loss, duplication) = (Rate::percent(20), Rate::percent(10));
         let usual = Network { loss, duplication, ..Network::reliable() };
-        let mut menu = self.faults.clone().unwrap_or(FaultMenu::of_network(usual));
-        let asked = |percent: Option<u32>, rate| percent.map_or(rate, Rate::percent);
-        menu.network.loss = asked(self.loss, menu.network.loss);
-        menu.network.duplication = asked(self.duplicate, menu.network.duplication);
-        let mut run = Run::new(scenario, self.seed()).with_faults(menu);
+        self.applied_to(Run::new(scenario, 1).with_faults(FaultMenu::of_network(usual)))
+    }
+
+    /// Returns the run with the changes that were asked for.
+    pub(crate) fn applied_to(&self, mut run: Run) -> Run {
+        run.seed = self.seed.unwrap_or(run.seed);
+        run.faults = self.faults.clone().unwrap_or(run.faults);
+        let network = &mut run.faults.network;
+        network.loss = self.loss.map_or(network.loss, Rate::percent);
+        network.duplication = self.duplicate.map_or(network.duplication, Rate::percent);
         for (name, value) in [("messages", self.messages), ("nodes", self.nodes)] {
             if let Some(value) = value {
                 run = run.with(name, value);
@@ -169,7 +205,15 @@ impl Options {
     }
 }
 
-/// The runs in a file: one by itself, or the list that `--json` prints.
+/// Returns the runs in a file, of which there is at least one.
+pub(crate) fn runs_in_file(file: &Path) -> Result<Vec<Run>, String> {
+    let name = file.display();
+    let text = std::fs::read_to_string(file).map_err(|e| format!("cannot read {name}: {e}"))?;
+    let runs = runs_in(&text).map_err(|e| format!("{name} is no run: {e}"))?;
+    if runs.is_empty() { Err(format!("{name} holds no run")) } else { Ok(runs) }
+}
+
+/// The runs in a text: one by itself, or the list that `--json` prints.
 fn runs_in(text: &str) -> serde_json::Result<Vec<Run>> {
     #[derive(serde::Deserialize)]
     struct Printed {

@@ -1,6 +1,6 @@
 //! Prints runs with their pictures and verdicts.
 
-use crate::Options;
+use crate::{Options, figure};
 use distsys::draw::{Style, svg, terminal};
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::smallest;
@@ -51,12 +51,17 @@ pub fn show(
     {
         print_smallest(scenario, &scene.run, report)?;
     }
-    if let Some(file) = &options.svg {
-        let (_, report) = broken.unwrap_or(&shown[0]);
-        std::fs::write(file, svg(&report.trace, &scenario.style))
-            .map_err(|error| format!("cannot write {}: {error}", file.display()))?;
-    }
+    let (scene, report) = broken.unwrap_or(&shown[0]);
+    write_svg(options, report, &scenario.style)?;
+    figure::write_if_wanted(&format!("{}.", scene.title), report, &scenario.style, false)?;
     Ok(if broken.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS })
+}
+
+/// Draws the run into the file that `--svg` names, if it names one.
+pub(crate) fn write_svg(options: &Options, report: &Report, style: &Style) -> Result<(), String> {
+    let Some(file) = &options.svg else { return Ok(()) };
+    std::fs::write(file, svg(&report.trace, style))
+        .map_err(|error| format!("cannot write {}: {error}", file.display()))
 }
 
 /// Prints the smallest run found that breaks the same guarantee, for readers who have changed the algorithm.
@@ -101,33 +106,33 @@ pub fn colour_wanted() -> bool {
     std::io::stdout().is_terminal() && !asked_not_to
 }
 
-/// Each guarantee, and whether it was kept.
+/// Prints each guarantee, and whether it was kept.
 pub fn print_verdicts(report: &Report) {
+    print!("{}", verdicts(report));
+}
+
+/// Returns the lines that [`print_verdicts`] prints.
+pub fn verdicts(report: &Report) -> String {
+    let mut lines = Vec::new();
     for (guarantee, violation) in &report.verdicts {
-        match violation {
-            None => println!("kept    {:<32} {}", guarantee.name, guarantee.says),
-            Some(violation) => {
-                println!("BROKEN  {:<32} {}", guarantee.name, guarantee.says);
-                println!("        {}", violation.explanation);
-            }
-        }
+        let word = if violation.is_some() { "BROKEN" } else { "kept" };
+        lines.push(format!("{word:<8}{:<32} {}", guarantee.name, guarantee.says));
+        lines.extend(violation.iter().map(|it| format!("        {}", it.explanation)));
     }
     let marks = report.marks();
     let seen: Vec<_> = marks.iter().map(|(mark, times)| format!("{mark} {times} ×")).collect();
     if !seen.is_empty() {
-        println!("seen    {}", seen.join(", "));
+        lines.push(format!("seen    {}", seen.join(", ")));
     }
-    if let Some(error) = &report.error {
-        println!("ERROR   {error}");
-    }
+    lines.extend(report.error.iter().map(|error| format!("ERROR   {error}")));
     if !report.promised {
-        println!(
-            "(The faults of this run are not in the model of the algorithm, so it guarantees nothing here.)"
-        );
+        let note = "(The faults of this run are not in the model of the algorithm, so it guarantees nothing here.)";
+        lines.push(note.to_owned());
     }
+    lines.into_iter().map(|line| line + "\n").collect()
 }
 
-fn print_json(shown: &[(Scene, Report)]) -> Result<(), String> {
+pub(crate) fn print_json(shown: &[(Scene, Report)]) -> Result<(), String> {
     let scenes: Vec<_> = shown
         .iter()
         .map(|(scene, report)| {

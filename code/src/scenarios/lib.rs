@@ -43,6 +43,7 @@ pub mod broadcasts;
 mod catalogue;
 #[cfg(feature = "clocks")]
 pub mod clocks;
+mod closures;
 #[cfg(feature = "commit")]
 pub mod commit;
 #[cfg(feature = "consensus")]
@@ -97,11 +98,12 @@ use std::collections::BTreeMap;
 
 pub use active_mutant::ActiveMutant;
 pub use catalogue::scenarios;
+pub use closures::Check;
 #[allow(deprecated, reason = "the old names go on working")]
 pub use old_names::*;
 pub use run::{Heal, Report, Run, VERSION, search, with_either_end};
-use world::Opened;
 pub use world::{AnyWorld, Judge};
+use world::{Opened, erased};
 
 /// Number that can be set for a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -342,9 +344,4 @@ impl Scenario {
         }
         (self.open)(self, run, &parameters, requests)
     }
-}
-
-/// Erases the types of the requests.
-fn erased<R: Value>(requests: Vec<(Time, NodeId, R)>) -> Workload<Erased> {
-    requests.into_iter().map(|(at, node, request)| (at, node, AnyValue::new(request))).collect()
 }

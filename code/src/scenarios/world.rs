@@ -1,11 +1,11 @@
 //! Type-erased worlds, in which every value is text.
 
-use crate::{ActiveMutant, Guarantee, Property, Run, Scenario, Workload};
+use crate::{ActiveMutant, Check, Guarantee, Property, Run, Scenario, Workload};
 use contract::facts::Fact;
-use contract::layer::Service;
+use contract::layer::{Service, Value};
 use contract::node::{NodeId, Time};
 use properties::{Kind, Violation};
-use simulator::erased::Erased;
+use simulator::erased::{AnyValue, Erased};
 use simulator::fault::in_order;
 use simulator::hand::{Hand, Move, PendingEvent};
 use simulator::trace::{Text, Trace};
@@ -72,6 +72,20 @@ impl Judge {
             judged.iter().map(|it| (it.promise, (it.check)(&trace).err())).collect()
         }))
     }
+
+    /// Creates a judge from closures.
+    pub(crate) fn of_checks<S: Service>(checks: Vec<(Guarantee, Check<S>)>) -> Self {
+        Judge(Box::new(move |trace, is_judged| {
+            let trace = trace.of_service();
+            let judged = checks.iter().filter(|(guarantee, _)| is_judged(guarantee));
+            judged.map(|(guarantee, check)| (*guarantee, check(&trace).err())).collect()
+        }))
+    }
+}
+
+/// Erases the types of the requests.
+pub(crate) fn erased<R: Value>(requests: Vec<(Time, NodeId, R)>) -> Workload<Erased> {
+    requests.into_iter().map(|(at, node, request)| (at, node, AnyValue::new(request))).collect()
 }
 
 pub(crate) struct Opened {

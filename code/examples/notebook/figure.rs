@@ -1,0 +1,62 @@
+//! The figure of a run, for `{{#run}}` on a page. The preprocessor names a file, and the program writes JSON into it.
+
+use distsys::draw::{Style, figure};
+use distsys::scenarios::Report;
+use serde_json::json;
+
+/// The variable with the path of the file.
+const FILE: &str = "NOTEBOOK_FIGURE";
+/// The variable with the id of the figure.
+const ID: &str = "NOTEBOOK_FIGURE_ID";
+/// The number of records that are drawn of a run that keeps its guarantees.
+const DRAWN: usize = 400;
+/// The greatest number of records that are drawn to show a violation.
+const DRAWN_IF_BROKEN: usize = 1_000;
+
+/// Returns an environment variable by which the notebook's tool talks to this program.
+pub(crate) fn variable(name: &str) -> Option<String> {
+    std::env::var_os(name)?.into_string().ok()
+}
+
+/// Writes the figure if a page has asked for it, and returns whether one has. `has_lab` says whether the program can
+/// also answer the questions of a live lab.
+pub(crate) fn write_if_wanted(
+    title: &str,
+    report: &Report,
+    style: &Style,
+    has_lab: bool,
+) -> Result<bool, String> {
+    let Some(file) = variable(FILE) else { return Ok(false) };
+    let violation = report.broken().and_then(|(_, violation)| violation.records.iter().max());
+    let needed = violation.map_or(0, |&last| last as usize + 1);
+    let mut trace = report.trace.clone();
+    trace.records.truncate(needed.clamp(DRAWN, DRAWN_IF_BROKEN));
+    let is_cut = trace.records.len() < report.trace.records.len();
+    let mut caption = format!("{title} {}", style.as_drawn(&verdict(report)));
+    if is_cut {
+        caption += " Only the beginning of the run is drawn.";
+    }
+    let style = Style { goes_on: is_cut, ..style.clone() };
+    let html = figure(&variable(ID).unwrap_or_default(), caption.trim_end(), &trace, &style);
+    let text = json!({ "html": html, "lab": has_lab }).to_string();
+    std::fs::write(&file, text).map_err(|error| format!("cannot write {file}: {error}"))?;
+    Ok(true)
+}
+
+/// Returns the verdicts in a sentence.
+fn verdict(report: &Report) -> String {
+    match (report.broken(), &report.error) {
+        (Some((guarantee, violation)), _) => {
+            let outside =
+                if report.promised { "" } else { ", whose faults are outside the model," };
+            let why = violation.explanation.trim_end_matches('.');
+            format!(
+                "This run{outside} breaks the guarantee \u{201c}{}\u{201d}: {why}.",
+                guarantee.says
+            )
+        }
+        (None, Some(error)) => format!("This run cannot be finished: {error}"),
+        (None, None) if report.verdicts.is_empty() => String::new(),
+        (None, None) => "This run keeps every guarantee.".to_owned(),
+    }
+}

@@ -1,0 +1,102 @@
+//! The course's links and broadcasts, ready to be put below a layer of one's own.
+//!
+//! A picture finds the top layer's message in a packet by the shape of its `{:?}` output, and could mistake an owner's
+//! message for a wrapper of a lower layer. So each stack here begins with a layer that prints the message as one string.
+
+use distsys::broadcast::{self, Causal, Eager, LamportOrder};
+use distsys::layer::{Context, Layer, Model, NoTimer, Nodes, Timing, Value};
+use distsys::link::{Fifo, Retransmit};
+use distsys::service::{
+    Broadcast, CausalBroadcast, Deliver, FairLossLink, FifoBroadcast, FifoLink,
+    FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
+};
+use distsys::sim::Node;
+use std::fmt;
+use std::marker::PhantomData;
+
+/// A message that prints as its label, in quotes.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Labelled<M>(M);
+
+impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "{:?}", label(&format!("{:?}", self.0)))
+    }
+}
+
+/// Returns the label of a value. The course's labels leave out fields with certain names, so an owner's value that has
+/// one is shown as it is printed.
+pub(super) fn label(printed: &str) -> String {
+    let is_of_the_course =
+        ["Invoke {", "Return {", "Data { incarnation: "].iter().any(|it| printed.starts_with(it));
+    let loses_a_field =
+        [" op: ", " base: ", " incarnation: "].iter().any(|it| printed.contains(it));
+    if loses_a_field && !is_of_the_course && !is_quiet(printed) {
+        printed.to_owned()
+    } else {
+        distsys::draw::label(printed)
+    }
+}
+
+/// Returns whether a packet is an acknowledgement of the reliable link, and not one of the owner's algorithm.
+pub(super) fn is_quiet(packet: &str) -> bool {
+    packet.starts_with("Ack { incarnation: ")
+}
+
+/// Defines a function that builds a stack, and the layer on top of it that labels messages.
+macro_rules! stacks {
+    ($($(#[$doc:meta])* fn $name:ident($n:pat) -> $service:ident of $request:ident { $($to:ident)? }
+        by $layer:ident $(over $stack:expr)?;)*) => {$(
+        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        struct $layer<M>(PhantomData<M>);
+
+        impl<M: Value> Layer for $layer<M> {
+            type Implements = $service<M>;
+            type Uses = $service<Labelled<M>>;
+            type Timer = NoTimer;
+            type Stable = ();
+            const MODEL: Model = Model::any_links(Nodes::Byzantine, Timing::Asynchronous);
+
+            fn on_request(&mut self, $request { $($to,)? msg }: $request<M>, ctx: &mut Context<Self>) {
+                ctx.request($request { $($to,)? msg: Labelled(msg) });
+            }
+
+            fn on_receive(&mut self, Deliver { from, msg }: Deliver<Labelled<M>>, ctx: &mut Context<Self>) {
+                ctx.deliver(from, msg.0);
+            }
+
+            fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+                fresh
+            }
+        }
+
+        $(#[$doc])*
+        pub fn $name<M: Value>($n: u32) -> impl Node<Implements = $service<M>> {
+            $layer(PhantomData)$(.over($stack))?
+        }
+    )*};
+}
+
+stacks! {
+    /// Builds the bare network, which may lose, duplicate and reorder messages.
+    fn network(_) -> FairLossLink of SendTo { to } by OverNetwork;
+    /// Builds links that deliver every message once, in any order, unless a node crashes.
+    fn reliable_links(n) -> ReliableLink of SendTo { to } by OverReliableLinks over Retransmit::new(n);
+    /// Builds reliable links that keep the order of the messages from one node to another.
+    fn fifo_links(n) -> FifoLink of SendTo { to } by OverFifoLinks over Fifo::new(n).over(Retransmit::new(n));
+    /// Builds a broadcast whose messages reach all correct nodes or none, in any order.
+    fn reliable_broadcast(n) -> ReliableBroadcast of Broadcast {} by OverReliableBroadcast over eager(n);
+    /// Builds a reliable broadcast that keeps the order of each sender's messages.
+    fn fifo_broadcast(n) -> FifoBroadcast of Broadcast {} by OverFifoBroadcast
+        over broadcast::Fifo::new(n).over(eager(n));
+    /// Builds a reliable broadcast that delivers in causal order.
+    fn causal_broadcast(n) -> CausalBroadcast of Broadcast {} by OverCausalBroadcast
+        over Causal::new(n).over(eager(n));
+    /// Builds a broadcast that delivers in the same order at all nodes. It stops delivering when a node crashes.
+    fn total_order_broadcast(n) -> FifoTotalOrderBroadcast of Broadcast {} by OverTotalOrderBroadcast
+        over LamportOrder::new(n).over(broadcast::Fifo::new(n).over(eager(n)));
+}
+
+fn eager<M: Value>(n: u32) -> impl Node<Implements = ReliableBroadcast<M>> {
+    Eager::new(n).over(Retransmit::new(n))
+}

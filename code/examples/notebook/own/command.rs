@@ -1,0 +1,156 @@
+//! The program of an algorithm: its options, and what it prints or draws.
+
+use super::lab;
+use super::picture::picture;
+use super::search::{self, NO_GUARANTEES, SEEDS, Subject};
+use crate::options::{MoreOptions, runs_in_file};
+use crate::show::{print_json, write_svg};
+use crate::{Options, Scene, figure, is_bad, verdicts};
+use distsys::scenarios::{Report, Run};
+use lexopt::{Parser, ValueExt};
+use std::process::ExitCode;
+
+const HELP: &str = "\
+Shows one run with its verdicts. Without --seed, also searches for a run that breaks a guarantee.
+
+Options:
+  --seed N         seed of the run (default 1)
+  --nodes N        number of nodes, at most 26
+  --loss P         lose P % of all packets, 0 to 90
+  --duplicate P    deliver P % of all packets twice, 0 to 90
+  --faults MENU    all faults of the run, as in \"loss=20% crashes=1\"; `--faults list` explains them
+  --with NAME=N    set a parameter of one of the course's scenarios
+  --search         show the smallest run found that breaks a guarantee instead, if there is one
+  --seeds N        number of seeds that the search tries (default 200)
+  --replay FILE    show the run in FILE, which --json has printed
+  --json           print the run and its verdicts as JSON
+  --svg FILE       draw the run into FILE
+  --caption TEXT   caption of the picture, for {{#run}} on a page
+  --help           this text
+Exit status: 0 if all guarantees were kept, 1 if one was broken, 2 if the options are wrong or the code panics.";
+
+/// The options that exercises lack.
+#[derive(Default)]
+struct Own {
+    search: bool,
+    seeds: Option<u64>,
+    parameters: Vec<(String, u64)>,
+    caption: Option<String>,
+}
+
+impl MoreOptions for Own {
+    fn take(&mut self, name: &str, parser: &mut Parser) -> Result<bool, lexopt::Error> {
+        match name {
+            "search" => self.search = true,
+            "seeds" => match parser.value()?.parse()? {
+                0 => return Err("--seeds takes a number from 1".into()),
+                seeds => self.seeds = Some(seeds),
+            },
+            "caption" => self.caption = Some(parser.value()?.string()?),
+            "with" => {
+                let text = parser.value()?.string()?;
+                let pair = text.split_once('=');
+                let pair = pair.and_then(|(name, value)| Some((name.into(), value.parse().ok()?)));
+                self.parameters.push(pair.ok_or("--with takes NAME=N, as in messages=3")?);
+            }
+            "zoo" | "scene" => return Err(format!("--{name} is for the course's exercises").into()),
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+}
+
+/// Runs the program, for a terminal, for a page's figure or for its live lab.
+pub(super) fn run(subject: Subject) -> Result<ExitCode, String> {
+    limit_memory();
+    let scenario = (subject.scenario)(None);
+    let mut own = Own::default();
+    let options = match Options::read_with(scenario.title, HELP, &mut own) {
+        Ok(options) => options,
+        Err(status) => return Ok(status),
+    };
+    let mut run = asked_for(&subject, &options, &own)?;
+    let seeds = own.seeds.unwrap_or(SEEDS);
+    let found = if own.search { subject.search(&run, seeds, None)? } else { None };
+    let mut report = search::report(&scenario, &run)?;
+    let mut text = None;
+    if let Some(found) = found {
+        (run, report, text) = (found.run, found.report, Some(found.text));
+    }
+    let title = own.caption.clone().unwrap_or_else(|| format!("{}.", scenario.title));
+    if lab::is_wanted() {
+        lab::answer_questions(subject, run, title)?;
+        return Ok(ExitCode::SUCCESS);
+    }
+    if figure::write_if_wanted(&title, &report, &scenario.style, true)? {
+        return Ok(ExitCode::SUCCESS);
+    }
+    write_svg(&options, &report, &scenario.style)?;
+    let mut is_wrong = is_bad(&report);
+    if options.json {
+        print_json(&[(Scene { title: scenario.title, run }, report)])?;
+    } else if let Some(text) = text {
+        print!("{text}");
+    } else {
+        println!("{}, seed {}, faults: {}\n", scenario.title, run.seed, run.faults);
+        print!("{}\n{}", picture(&report, &scenario.style), verdicts(&report));
+        let is_one_run = options.seed.is_some() || options.replay.is_some();
+        let seeds = (!is_one_run || own.seeds.is_some() || own.search).then_some(seeds);
+        is_wrong = print_search(&subject, run, report, seeds)?;
+    }
+    Ok(ExitCode::from(u8::from(is_wrong)))
+}
+
+/// Limits the program to 2 GB, so that a handler that sends in an endless loop does not take the machine with it.
+fn limit_memory() {
+    // Some systems refuse the limit; the program works without it.
+    #[cfg(unix)]
+    let _ = rlimit::Resource::DATA.set(2 << 30, 2 << 30);
+}
+
+/// Returns the run that the options describe.
+fn asked_for(subject: &Subject, options: &Options, own: &Own) -> Result<Run, String> {
+    let Some(file) = &options.replay else {
+        let run = options.applied_to(subject.usual.clone());
+        return Ok(own.parameters.iter().fold(run, |run, (name, value)| run.with(name, *value)));
+    };
+    let run = runs_in_file(file)?.swap_remove(0);
+    if run.subject == subject.usual.subject {
+        return Ok(run);
+    }
+    Err(format!(
+        "{} holds a run of {}, not of {}",
+        file.display(),
+        run.subject,
+        subject.usual.subject
+    ))
+}
+
+/// Prints the smallest run that goes wrong as this one does, or else one that a search with these seeds finds. Returns
+/// whether there is one.
+fn print_search(
+    subject: &Subject,
+    run: Run,
+    report: Report,
+    seeds: Option<u64>,
+) -> Result<bool, String> {
+    if is_bad(&report) {
+        let length = report.trace.records.len();
+        let found = subject.shrunk(run, report);
+        if found.report.trace.records.len() < length {
+            print!("\n{}", found.text);
+        }
+        return Ok(true);
+    }
+    if report.verdicts.is_empty() {
+        println!("\n{NO_GUARANTEES}");
+        return Ok(false);
+    }
+    let Some(seeds) = seeds else { return Ok(false) };
+    let found = subject.search(&run, seeds, None)?;
+    match &found {
+        Some(found) => print!("\n{}", found.text),
+        None => println!("\nNo run with the seeds 1 to {seeds} breaks a guarantee."),
+    }
+    Ok(found.is_some())
+}

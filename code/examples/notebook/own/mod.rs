@@ -1,0 +1,221 @@
+//! An algorithm of one's own, in one file: its nodes, a workload and guarantees.
+
+mod below;
+mod command;
+mod course;
+mod events;
+mod lab;
+mod picture;
+mod search;
+
+use distsys::draw::Style;
+use distsys::layer::{Links, Model, NodeId, Service, Time, Timing, Value};
+use distsys::scenarios::{Check, Guarantee, Parameter, Parameters, Run, Scenario};
+use distsys::sim::Node;
+use distsys::spec::Kind;
+use std::any::type_name_of_val;
+use std::marker::PhantomData;
+use std::process::ExitCode;
+use std::sync::Arc;
+
+pub use below::{
+    causal_broadcast, fifo_broadcast, fifo_links, network, reliable_broadcast, reliable_links,
+    total_order_broadcast,
+};
+pub use course::show_scenario;
+pub use events::{Event, Events};
+use search::{SEEDS, Subject, Whole};
+
+/// A service that is given by the types of its requests and of its indications.
+#[derive(Clone, Copy, Debug)]
+pub struct Interface<R, I>(PhantomData<(R, I)>);
+
+impl<R: Value, I: Value> Service for Interface<R, I> {
+    type Request = R;
+    type Indication = I;
+}
+
+/// The requests of a run, each with its time and its node.
+pub type Workload<R> = Vec<(Time, NodeId, R)>;
+
+/// A function that returns `Err` with an explanation if the events break a guarantee.
+type Holds<R, I> = Arc<dyn Fn(&Events<R, I>) -> Result<(), String> + Send + Sync>;
+
+/// Makes the scenario from these guarantees. With a [`Whole`], it is the scenario in which that run is shrunk.
+type Make<R, I> = dyn Fn(&[(Guarantee, Holds<R, I>)], u32, Option<Whole>) -> Scenario + Send + Sync;
+
+/// A run with more records than this ends in an error, so that nodes that send more and more cannot fill the memory.
+const MOST_RECORDS: usize = 200_000;
+
+/// An algorithm with its workload and guarantees. `R` is the type of its requests, and `I` that of its indications.
+pub struct Algorithm<R, I> {
+    make: Box<Make<R, I>>,
+    guarantees: Vec<(Guarantee, Holds<R, I>)>,
+    nodes: u32,
+    faults: &'static str,
+}
+
+impl<R: Value, I: Value> Algorithm<R, I> {
+    /// Creates an algorithm without guarantees. `node` builds one node, and `workload` lists the requests; both get the
+    /// number of nodes.
+    pub fn new<N: Node<Implements: Service<Request = R, Indication = I>>>(
+        title: &'static str,
+        node: impl Fn(u32) -> N + Copy + Send + Sync + 'static,
+        workload: impl Fn(u32) -> Workload<R> + Copy + Send + Sync + 'static,
+    ) -> Self {
+        // The path of a function begins with its crate, which has the name of the example.
+        let name = type_name_of_val(&workload).split("::").next().unwrap_or_default();
+        let make = move |guarantees: &[(Guarantee, Holds<R, I>)], nodes, whole: Option<Whole>| {
+            let check = |(guarantee, holds): &(Guarantee, Holds<R, I>)| {
+                let (kind, holds) = (guarantee.kind, Arc::clone(holds));
+                let check: Check<N::Implements> = Arc::new(move |trace| match whole {
+                    Some(whole) if !whole.is_in(trace) => Ok(()),
+                    _ => Events::of(trace).verdict(kind, &*holds),
+                });
+                (*guarantee, check)
+            };
+            let checks = guarantees.iter().map(check).collect();
+            let build = move |p: &Parameters| vec![node(p.nodes()); p.nodes() as usize];
+            let requests = move |p: &Parameters| checked(workload(p.nodes()), p.nodes());
+            let parameters = parameters(nodes, whole.is_some());
+            Scenario::from_closures(name, title, parameters, checks, build, requests)
+        };
+        let faults = usual_faults(N::MODEL);
+        Algorithm { make: Box::new(make), guarantees: Vec::new(), nodes: 3, faults }
+    }
+
+    /// Sets the number of nodes, which is 3 otherwise.
+    #[must_use]
+    pub fn nodes(self, nodes: u32) -> Self {
+        Algorithm { nodes, ..self }
+    }
+
+    /// Sets the faults of every run, as in `"loss=20% crashes=1"`; `--faults list` explains them. Otherwise no node
+    /// crashes, and the network loses and duplicates packets if the model of the nodes allows it.
+    #[must_use]
+    pub fn faults(self, faults: &'static str) -> Self {
+        Algorithm { faults, ..self }
+    }
+
+    /// Adds a guarantee that nothing bad ever happens. `says` states it in a sentence. `holds` gets all events of a run, or
+    /// of its beginning, and must find a violation anywhere among them.
+    #[must_use]
+    pub fn safety(
+        self,
+        says: &'static str,
+        holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
+    ) -> Self {
+        self.guarantee(Kind::Safety, says, type_name_of_val(&holds), Arc::new(holds))
+    }
+
+    /// Adds a guarantee that must hold when a run has ended. `says` states it in a sentence.
+    #[must_use]
+    pub fn liveness(
+        self,
+        says: &'static str,
+        holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
+    ) -> Self {
+        self.guarantee(Kind::Liveness, says, type_name_of_val(&holds), Arc::new(holds))
+    }
+
+    /// Adds a guarantee under the name of its function, or under a number if that is no name of its own.
+    fn guarantee(
+        mut self,
+        kind: Kind,
+        says: &'static str,
+        function: &'static str,
+        holds: Holds<R, I>,
+    ) -> Self {
+        let mut name = function.rsplit("::").next().unwrap_or(function);
+        let is_taken = self.guarantees.iter().any(|(other, _)| other.name == name);
+        if is_taken || !name.chars().all(|c| c.is_alphanumeric() || c == '_') {
+            name = format!("guarantee_{}", self.guarantees.len() + 1).leak();
+        }
+        self.guarantees.push((Guarantee { name, says, kind }, holds));
+        self
+    }
+
+    /// Runs the program of the example: shows a run, and searches for one that breaks a guarantee. `--help` lists the
+    /// options.
+    pub fn main(self) -> ExitCode {
+        crate::end(self.subject().and_then(command::run))
+    }
+
+    /// Checks the guarantees in runs with many seeds, for a test.
+    ///
+    /// # Panics
+    ///
+    /// If a run breaks a guarantee or ends in an error; the message shows the smallest such run found. Also if there is
+    /// no guarantee, because such a test would check nothing.
+    #[track_caller]
+    pub fn assert_correct(self) {
+        assert!(!self.guarantees.is_empty(), "{}", search::NO_GUARANTEES);
+        match self.subject().and_then(|subject| subject.search(&subject.usual, SEEDS, None)) {
+            Ok(None) => {}
+            Ok(Some(found)) => panic!("{}", found.text),
+            Err(error) => panic!("{error}"),
+        }
+    }
+
+    /// Checks that some run breaks the guarantee whose function has this name, for the test of a flawed design.
+    ///
+    /// # Panics
+    ///
+    /// If no such run is found.
+    #[track_caller]
+    pub fn assert_breaks(self, guarantee: &str) {
+        let names: Vec<_> = self.guarantees.iter().map(|(it, _)| it.name).collect();
+        assert!(names.contains(&guarantee), "there is no guarantee {guarantee:?} among {names:?}");
+        let search = |subject: Subject| subject.search(&subject.usual, SEEDS, Some(guarantee));
+        match self.subject().and_then(search) {
+            Ok(Some(_)) => {}
+            Ok(None) => panic!("no run with the seeds 1 to {SEEDS} breaks {guarantee}"),
+            Err(error) => panic!("{error}"),
+        }
+    }
+
+    fn subject(self) -> Result<Subject, String> {
+        let Algorithm { make, guarantees, nodes, faults } = self;
+        let menu = faults.parse().map_err(|error| format!("faults({faults:?}): {error}"))?;
+        let scenario = move |whole: Option<Whole>| {
+            let nodes = whole.map_or(nodes, |whole| whole.nodes);
+            let style = Style { label: below::label, quiet: below::is_quiet, ..Style::default() };
+            make(&guarantees, nodes, whole).with_style(style).with_worlds(&[], |open| {
+                let mut world = open()?;
+                world.limit(MOST_RECORDS);
+                Ok(world)
+            })
+        };
+        let usual = Run::new(&scenario(None), 1).with_faults(menu);
+        Ok(Subject { scenario: Box::new(scenario), usual })
+    }
+}
+
+/// Returns the only parameter, the number of nodes. It is fixed while a run is shrunk, because workloads and guarantees
+/// are often written for one number.
+fn parameters(nodes: u32, is_fixed: bool) -> &'static [Parameter] {
+    let default = u64::from(nodes);
+    let (least, most) = if is_fixed { (default, default) } else { (1, 26) };
+    vec![Parameter { name: "nodes", about: "how many nodes", default, least, most }].leak()
+}
+
+/// Refuses a workload that asks a node that does not exist.
+fn checked<R>(workload: Workload<R>, nodes: u32) -> Result<Workload<R>, String> {
+    match workload.iter().find(|(_, node, _)| node.0 >= nodes) {
+        Some((_, node, _)) => Err(format!(
+            "the workload has a request for node {node}, but the run has {nodes} nodes"
+        )),
+        None => Ok(workload),
+    }
+}
+
+/// Returns the faults of the network that nodes with this model must tolerate.
+fn usual_faults(model: Model) -> &'static str {
+    match model {
+        Model { timing: Timing::Synchronous | Timing::PartiallySynchronous, .. } => {
+            "timing=synchronous:20ms"
+        }
+        Model { links: Links::Reliable, .. } => "none",
+        _ => "loss=20% duplicate=10%",
+    }
+}
