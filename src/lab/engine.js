@@ -131,12 +131,13 @@ function labSearch() {
 
 /**
  * Starts a worker that searches for a run that breaks a guarantee.
- * @param {LabEngine} engine
+ * @param {LabEngine | ProgramEngine} engine
  * @param {{ lab: string, subject: string, from: number, most: number }} what
  * @param {(news: { tried?: number, found?: State, smallest?: State, none?: boolean, error?: string }) => void} tell
  * @returns {() => void} a function that stops the search
  */
 function searchBeside(engine, what, tell) {
+    if ("search" in engine) return engine.search(what, tell);
     const { worker, stop } = labWorker(`${LabEngine}\n(${labSearch})();`);
     worker.onmessage = ({ data }) => tell(data);
     worker.onerror = (event) => tell({ error: event.message || "the search could not be started" });

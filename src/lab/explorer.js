@@ -4,7 +4,7 @@
 /** @typedef {{ name: string, unit: string, least: number, most: number, step: number, start: number }} Slider */
 
 class LabExplorer {
-    /** @param {HTMLElement} root @param {LabEngine} engine */
+    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine */
     constructor(root, engine) {
         this.engine = engine;
         this.name = root.dataset.explorer ?? "";

@@ -15,7 +15,7 @@ const LAB_MODES = [
 class Lab {
     /**
      * Replaces the picture in `root` with a lab.
-     * @param {HTMLElement} root @param {LabEngine} engine
+     * @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine
      * @param {string | null} address the lab's state from the page's address
      */
     constructor(root, engine, address) {
@@ -233,6 +233,7 @@ class Lab {
 
     /** Loads the mutants, which are in a separate module because most readers do not need them. */
     async loadZoo() {
+        if ("search" in this.engine) return;
         this.say("The broken algorithms are being loaded …");
         this.engine = await labEngine(`${this.root.dataset.chapter}-zoo`);
         this.about = this.engine.ask({ Open: { lab: this.name, address: null, prefix: this.prefix } }).lab;

@@ -7,6 +7,7 @@
     const kinds = [
         ["chapter", ["dom", "unpack", "engine"]],
         ["lab", ["picture", "stage", "hands", "steps", "hunt", "guess", "editors", "panels", "lab"]],
+        ["program", ["program"]],
         ["explorer", ["explorer"]],
         ["puzzle", ["puzzle"]],
     ];
@@ -66,7 +67,7 @@
         try {
             await (loaded ??= Promise.all(files.map(load)));
             // The state in an address may be a run of a broken variant.
-            const engine = await labEngine(own ? `${chapter}-zoo` : chapter);
+            const engine = await ("program" in box.dataset ? ProgramEngine.start(box) : labEngine(own ? `${chapter}-zoo` : chapter));
             if (own) unfold(box);
             const end = () => box.getBoundingClientRect().bottom;
             // Visible text below the lab stays where it is.

@@ -19,7 +19,7 @@ function labOperation({ writes, value }) {
 }
 
 class LabPuzzle {
-    /** @param {HTMLElement} root @param {LabEngine} engine */
+    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine */
     constructor(root, engine) {
         this.engine = engine;
         /** @type {Block[]} */

@@ -10,7 +10,7 @@ const EXEMPT = [
     "code/book/src/run.js",
     "code/book/src/serve/page.js",
     "code/book/theme/{a11y,moved,progress,runs,search}.js",
-    "code/live/page/{engine,page}.js",
+    "code/live/page/page.js",
     "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,known,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
     "src/lab/{broadcasts,cases,consensus,models,register,replicas,replication,spanner,start-runs,time}.js",
     "src/lab/*-zoo.js",

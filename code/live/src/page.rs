@@ -58,9 +58,5 @@ pub(crate) fn file(path: &str) -> Option<(&'static str, Vec<u8>)> {
     if !stem.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-') {
         return None;
     }
-    let mut text = fs::read(Path::new(CODE).join(below).join(name)).ok()?;
-    if path == "/lab/engine.js" {
-        text.extend(include_bytes!("../page/engine.js"));
-    }
-    Some((kind, text))
+    Some((kind, fs::read(Path::new(CODE).join(below).join(name)).ok()?))
 }

@@ -1,13 +1,15 @@
 //! The server, which is reachable only on 127.0.0.1. Only its own page may send questions to the
 //! nodes.
 
-use crate::engine::Engine;
+use crate::engine;
 use crate::options::Options;
 use crate::page;
 use crate::watch::Builds;
 use distsys::scenarios::Run;
 use lab::Chapter;
-use loopback::{Answer, Guard, Refusal, answer, json_of, open_browser, refuse, secure, set, text};
+use loopback::{
+    Answer, Engine, Guard, Refusal, answer, json_of, open_browser, refuse, secure, set, text,
+};
 use oxhttp::Server;
 use oxhttp::model::{Body, Method, Request};
 use std::net::{Ipv4Addr, TcpListener};
@@ -29,7 +31,7 @@ pub(crate) fn serve(chapter: Chapter, options: &Options) -> Result<(), String> {
         port => port,
     };
     let (guard, first) = (Guard::new(port)?, options.run.clone());
-    let (engine, builds) = (Engine::new()?, Builds::default());
+    let (engine, builds) = (engine::of_this_program()?, Builds::default());
     let site = Arc::new(Site { chapter, engine, builds, guard, first });
     let asked = Arc::clone(&site);
     let server = Server::new(move |request| asked.handle(request));

@@ -1,7 +1,7 @@
 //! Compiles the project again whenever its code changes, so that the page always shows the saved
 //! code.
 
-use crate::engine::Engine;
+use loopback::Engine;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
