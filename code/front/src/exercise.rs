@@ -6,6 +6,7 @@ use std::process::{self, Command};
 
 use crate::compile::{compile, print};
 use crate::course::{Exercises, RUNS};
+use crate::examples;
 use crate::list;
 use crate::project::Project;
 use crate::seed::seed;
@@ -27,13 +28,37 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
     let number: u32 = number
         .parse()
         .map_err(|_| format!("an exercise has a number from 1 to {last}, not \"{number}\""))?;
-    exercises.find(number).ok_or_else(|| {
+    let exercise = exercises.find(number).ok_or_else(|| {
         format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")
     })?;
     let options = with_seed(options, seed(project)?.as_deref());
+    let programs = examples::all(project).into_iter().map(|(name, _)| name);
+    let programs: Vec<_> =
+        programs.filter(|name| examples::exercise_of(name) == Some(number)).collect();
+    if programs.iter().any(|name| examples::is_of_the_course(name)) {
+        return of_the_course(project, number, &options);
+    }
+    match programs.as_slice() {
+        [name] => {
+            let mut program = Command::new(compile(project, &["--example", name], &[])?);
+            program.args(options);
+            process::exit(print(program)?)
+        }
+        [] => Err(format!(
+            "exercise {number} (src/{}:{}) has no program; to give it one, write code/examples/ex{number}_NAME.rs",
+            exercise.page, exercise.line
+        )),
+        all => Err(format!(
+            "exercise {number} has several programs in code/examples: {}",
+            all.join(", ")
+        )),
+    }
+}
+
+/// Runs one of the course's exercises. Unlike `cargo run --example`, this compiles only the exercise's own topic.
+fn of_the_course(project: &Project, number: u32, options: &[OsString]) -> Result<(), String> {
     let own = format!("ex{number:02}");
-    let variant = variant_in(&options);
-    let mut status = NEEDS_MORE;
+    let variant = variant_in(options);
     // Try without the mutants first, since most calls need none. Compile all topics only as a last
     // resort, for a run of another topic.
     for features in [own.clone(), format!("{own},zoo"), "all".to_owned()] {
@@ -46,13 +71,13 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
             some => program(project, some, only.as_slice())?,
         };
         let mut program = Command::new(program);
-        program.arg(number.to_string()).args(&options);
-        status = print(program)?;
+        program.arg(number.to_string()).args(options);
+        let status = print(program)?;
         if status != NEEDS_MORE {
-            break;
+            process::exit(status);
         }
     }
-    process::exit(status)
+    Err(format!("exercise {number} needs a broken variant that is not compiled into it"))
 }
 
 /// Compiles the program of the exercises with these features, and returns its path.

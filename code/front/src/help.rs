@@ -58,6 +58,8 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Option<&'static str> 
     };
     let number = arguments.first().and_then(|number| number.to_string_lossy().parse::<u8>().ok());
     let name = match (command.as_str(), number) {
+        // An owner's exercise has a program that answers for itself.
+        ("exercise", Some(23..)) if arguments.len() > 1 => return None,
         ("exercise", Some(number)) => format!("exercise-{number:02}"),
         _ => command,
     };
