@@ -1,0 +1,124 @@
+//! Algorithms as an owner writes them, with and without mistakes.
+
+use notebook::prelude::*;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// Fields and names that the pictures would take for those of a lower layer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Packet {
+    Data { msg: u32, op: char },
+    Ack,
+}
+
+/// Sends each number to B, which indicates it and acknowledges it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Relay<const FIFO: bool>;
+
+macro_rules! relay {
+    ($fifo:literal, $link:ident) => {
+        impl Layer for Relay<$fifo> {
+            type Implements = Interface<u32, u32>;
+            type Uses = $link<Packet>;
+            type Timer = NoTimer;
+            type Stable = ();
+            const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
+
+            fn on_request(&mut self, number: u32, ctx: &mut Context<Self>) {
+                assert!(number != 13, "unlucky");
+                ctx.send(NodeId(1), Packet::Data { msg: number, op: '+' });
+            }
+
+            fn on_receive(&mut self, received: Deliver<Packet>, ctx: &mut Context<Self>) {
+                if let Packet::Data { msg, .. } = received.msg {
+                    ctx.send(received.from, Packet::Ack);
+                    ctx.indicate(msg);
+                }
+            }
+
+            fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+                fresh
+            }
+        }
+    };
+}
+relay!(true, FifoLink);
+relay!(false, FairLossLink);
+
+fn numbers(_: u32) -> Workload<u32> {
+    (1..=6).map(|number| (u64::from(number) * MILLIS, NodeId(0), number)).collect()
+}
+
+fn ordered(events: &Events<u32, u32>) -> Result<(), String> {
+    let got = events.indications_at(NodeId(1));
+    if got.is_sorted() { Ok(()) } else { Err(format!("B got {got:?}")) }
+}
+
+/// Takes the workload for granted, as owners' guarantees do.
+fn all_six(events: &Events<u32, u32>) -> Result<(), String> {
+    let got = events.indications().count();
+    if got >= 6 { Ok(()) } else { Err(format!("B got {got} numbers")) }
+}
+
+fn over_fifo_links(workload: fn(u32) -> Workload<u32>) -> Algorithm<u32, u32> {
+    Algorithm::new("Relay", |n| Relay::<true>.over(fifo_links(n)), workload)
+}
+
+fn over_the_network() -> Algorithm<u32, u32> {
+    Algorithm::new("Relay", |n| Relay::<false>.over(network(n)), numbers)
+}
+
+/// Returns the message with which a test fails.
+fn failure(test: impl FnOnce()) -> String {
+    let panic = catch_unwind(AssertUnwindSafe(test)).expect_err("the test fails");
+    *panic.downcast::<String>().expect("it has a message")
+}
+
+#[test]
+fn a_correct_algorithm_passes_and_is_not_taken_for_a_flawed_one() {
+    let correct = || over_fifo_links(numbers).safety("", ordered).liveness("", all_six);
+    correct().assert_correct();
+    assert!(failure(|| correct().assert_breaks("ordered")).starts_with("no run"));
+    assert!(failure(|| correct().assert_breaks("sorted")).starts_with("there is no guarantee"));
+}
+
+#[test]
+fn a_violation_is_shown_in_a_small_run_with_the_owner_s_messages() {
+    let flawed = || over_the_network().safety("in order", ordered);
+    flawed().assert_breaks("ordered");
+    let said = failure(|| flawed().assert_correct());
+    assert_eq!(said.matches("A is asked").count(), 2, "two numbers are enough:\n{said}");
+    assert!(said.contains("BROKEN  ordered") && said.contains("B got ["), "{said}");
+    assert!(said.contains("op: '+' }") && said.contains("B sends Ack to A"), "{said}");
+}
+
+#[test]
+fn shrinking_keeps_the_nodes_and_the_requests_that_a_guarantee_takes_for_granted() {
+    let said = failure(|| over_the_network().liveness("", all_six).assert_correct());
+    assert_eq!(said.matches("A is asked").count(), 6, "{said}");
+    assert_eq!(said.matches(" is lost").count(), 1, "{said}");
+    assert!(said.contains("B got 5 numbers"), "{said}");
+}
+
+#[test]
+fn nodes_crash_only_if_the_algorithm_asks_for_it() {
+    let nobody_crashes = |events: &Events<u32, u32>| match events.correct_nodes().len() {
+        3 => Ok(()),
+        correct => Err(format!("{correct} are correct")),
+    };
+    over_fifo_links(numbers).safety("", nobody_crashes).assert_correct();
+    let crashing = over_fifo_links(numbers).faults("crashes=1");
+    crashing.safety("", nobody_crashes).assert_breaks("guarantee_1");
+}
+
+#[test]
+fn a_test_that_cannot_check_anything_fails_and_says_why() {
+    let says = |algorithm: Algorithm<u32, u32>, why: &str| {
+        let said = failure(|| algorithm.assert_correct());
+        assert!(said.contains(why), "{said}");
+    };
+    let checked = |workload| over_fifo_links(workload).safety("", ordered);
+    says(over_fifo_links(numbers), "no guarantees");
+    says(checked(numbers).faults("lost=1%"), "there is no fault \"lost\"");
+    says(checked(|_| vec![(0, NodeId(3), 1)]), "node D, but the run has 3 nodes");
+    says(checked(|_| vec![(0, NodeId(0), 13)]), "--seed 1 panics: unlucky");
+}
