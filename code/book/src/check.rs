@@ -89,6 +89,10 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
         let (passed, problems) = diagrams::check(project, &pages);
         Ok(CheckResult::Checked(passed, problems))
     });
+    sum.add("runs on the pages", || {
+        let (passed, problems) = crate::runs::check(project, &pages);
+        Ok(CheckResult::Checked(passed, problems))
+    });
     sum.add("links", || links::check(project, &pages));
     sum.add("length of the lessons", || Ok(lessons::check(project, &pages)));
     sum.add("tidy", || tidy::check(project, &pages));

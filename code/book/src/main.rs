@@ -28,6 +28,7 @@ mod preprocess;
 mod problem;
 mod recorded;
 mod run_buttons;
+mod runs;
 mod serve;
 mod settings;
 mod snippets;
@@ -138,6 +139,10 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<(), String> {
                 }
                 Ok(is_done)
             }
+        }),
+        compile_run: Box::new({
+            let project = project.clone();
+            move |run| runs::program::command(&project, run)
         }),
         compile_crates: Box::new(move || {
             externs::Externs::build(&project).map(|crates| crates.arguments())
@@ -317,10 +322,13 @@ fn bless(mut arguments: Parser) -> Result<(), String> {
     blessed.map_err(|_| "a test fails, so some golden files may not be rewritten".into())
 }
 
-/// Records the outputs of the snippets.
+/// Records the outputs of the snippets, and the pictures of `{{#run}}`.
 fn record(project: &Project, externs: &externs::Externs) -> Result<(), String> {
     if recorded::fresh::bless(project, &page::Page::all(project)?, externs)? {
         println!("{} rewritten", recorded::FILE);
+    }
+    if runs::recorded::bless(project, &page::Page::all(project)?)? {
+        println!("{} rewritten", runs::recorded::FILE);
     }
     Ok(())
 }

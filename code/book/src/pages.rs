@@ -23,6 +23,7 @@ mod preprocess;
 mod problem;
 mod recorded;
 mod run_buttons;
+mod runs;
 mod settings;
 mod snippets;
 mod solutions;

@@ -18,6 +18,7 @@ use crate::outline::Outline;
 use crate::page::Page;
 use crate::project::Project;
 use crate::run_buttons::{RunButtons, has_buttons};
+use crate::runs;
 use crate::settings::Settings;
 use crate::snippets::chapters;
 use crate::solutions;
@@ -100,6 +101,8 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         mistakes.iter().for_each(|mistake| eprintln!("warning: {mistake}"));
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
+        let (content, failures) = runs::drawn(project, &page, &content);
+        failures.iter().for_each(|failure| eprintln!("warning: {failure}"));
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())

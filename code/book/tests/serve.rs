@@ -95,6 +95,7 @@ impl Site {
             helper: env!("CARGO_BIN_EXE_book").into(),
             scratch: folder.0.join("scratch"),
             compile_crates,
+            compile_run: Arc::new(|run| Err(format!("{run} does not compile"))),
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());
@@ -140,11 +141,15 @@ impl Site {
     }
 
     fn post(&self, headers: &[(&str, String)], body: &str) -> Answer {
+        self.post_to("/evaluate.json", headers, body)
+    }
+
+    fn post_to(&self, path: &str, headers: &[(&str, String)], body: &str) -> Answer {
         let headers: String =
             headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
         let length = body.len();
         self.send(&format!(
-            "POST /evaluate.json HTTP/1.1\r\n{headers}Content-Length: {length}\r\nConnection: close\r\n\r\n{body}"
+            "POST {path} HTTP/1.1\r\n{headers}Content-Length: {length}\r\nConnection: close\r\n\r\n{body}"
         ))
     }
 
@@ -303,6 +308,21 @@ fn the_token_is_new_at_every_start_and_stands_in_pages_only() {
         let answer = one.get(path);
         assert!(answer.status == 200 && !answer.body.contains(&one.token()), "{path}: {answer:?}");
     }
+}
+
+#[test]
+fn only_an_own_page_may_start_the_program_of_a_lab() {
+    let site = Site::start(patient());
+    let question = json!({ "run": "ring", "question": {} }).to_string();
+    let own = site.own_headers();
+    let answer = site.post_to("/ask/lab", &own, &question);
+    assert_eq!(answer.body, r#"{"error":"ring does not compile"}"#);
+    for (left_out, _) in &own {
+        let headers: Vec<_> = own.iter().filter(|(name, _)| name != left_out).cloned().collect();
+        let answer = site.post_to("/ask/lab", &headers, &question);
+        assert!(answer.status >= 400 && !answer.body.contains("ring"), "without {left_out}");
+    }
+    assert_eq!(site.post_to("/ask/lab", &own, "[]").status, 400);
 }
 
 #[test]

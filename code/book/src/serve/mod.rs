@@ -6,6 +6,7 @@
 
 mod evaluate;
 mod files;
+mod labs;
 mod library;
 mod page;
 pub(crate) use page::base64;
@@ -24,6 +25,7 @@ use oxhttp::ListeningServer;
 use pages::Builder;
 
 pub(crate) use evaluate::Limits;
+pub(crate) use labs::CompileRun;
 pub(crate) use library::CompileCrates;
 pub(crate) use pages::{Build, BuildPages};
 pub(crate) use sandbox::evaluate_in_this_process;
@@ -50,6 +52,8 @@ pub(crate) struct Options {
     pub(crate) build_pages: Box<BuildPages>,
     /// Compiles the crates that snippets use.
     pub(crate) compile_crates: Box<CompileCrates>,
+    /// Compiles the program of a `{{#run}}`.
+    pub(crate) compile_run: Box<CompileRun>,
 }
 
 /// Builds and serves the notebook until it is interrupted.
@@ -58,11 +62,13 @@ pub(crate) fn run(options: Options) -> Result<(), String> {
         .map_err(|error| format!("cannot find the program that is running: {error}"))?;
     let scratch = options.target.join("snippets");
     let compile_crates: Arc<CompileCrates> = options.compile_crates.into();
+    let compile_run: Arc<CompileRun> = options.compile_run.into();
     // The server listens first, so that it holds the port while it builds.
     let (notebook, server) = listen(options.port, &|port| {
         let (helper, scratch) = (helper.clone(), scratch.clone());
         let compile_crates = Arc::clone(&compile_crates);
-        Notebook::new(Setup { port, helper, scratch, compile_crates, limits: Limits::default() })
+        let (compile_run, limits) = (Arc::clone(&compile_run), Limits::default());
+        Notebook::new(Setup { port, helper, scratch, compile_crates, compile_run, limits })
     })?;
     println!("Building the notebook …");
     // The folders are this port's own: a second server must not disturb the first.
@@ -128,6 +134,7 @@ mod tests {
                 helper: PathBuf::new(),
                 scratch: std::env::temp_dir(),
                 compile_crates: Arc::new(|| Ok(Vec::new())),
+                compile_run: Arc::new(|_| Err(String::new())),
                 limits: Limits::default(),
             })
         })

@@ -13,6 +13,7 @@ use oxhttp::model::{Body, Method, Request};
 use oxhttp::{ListeningServer, Server};
 
 use super::evaluate::{Evaluator, Limits};
+use super::labs::{CompileRun, Labs};
 use super::library::CompileCrates;
 use super::{files, page};
 
@@ -26,6 +27,8 @@ pub(crate) struct Setup {
     pub(crate) scratch: PathBuf,
     /// Compiles the crates that snippets use.
     pub(crate) compile_crates: Arc<CompileCrates>,
+    /// Compiles the program of a `{{#run}}`.
+    pub(crate) compile_run: Arc<CompileRun>,
     /// Limits of the programs that it runs.
     pub(crate) limits: Limits,
 }
@@ -35,6 +38,7 @@ pub(crate) struct Notebook {
     port: u16,
     guard: Guard,
     evaluator: Evaluator,
+    labs: Labs,
     /// The folder of the pages, once they are built.
     pages: RwLock<Option<PathBuf>>,
     start: String,
@@ -55,6 +59,7 @@ impl Notebook {
         Ok(Notebook {
             port: setup.port,
             guard: Guard::new(setup.port)?,
+            labs: Labs::new(Arc::clone(&setup.compile_run)),
             evaluator: Evaluator::new(setup)?,
             pages: RwLock::default(),
             start: random_hex()?,
@@ -79,6 +84,11 @@ impl Notebook {
         self.evaluator.prepare_library();
     }
 
+    /// Stops the programs of the live labs, because their code has changed.
+    pub(crate) fn stop_labs(&self) {
+        self.labs.stop();
+    }
+
     /// Answers one request.
     fn handle(&self, request: &mut Request<Body>) -> Answer {
         let mut answer = self.answer(request).unwrap_or_else(|refusal| refuse(&refusal));
@@ -94,6 +104,9 @@ impl Notebook {
         match request.uri().path() {
             "/evaluate.json" if request.method() == Method::POST => self.evaluate(request),
             "/evaluate.json" => Err(Refusal { status: 405, reason: "use POST" }),
+            path if path.starts_with("/ask/") && request.method() == Method::POST => {
+                self.ask(request)
+            }
             _ if !is_reading => Err(Refusal { status: 405, reason: "use GET" }),
             path => Ok(match path.strip_prefix("/notebook-version") {
                 Some(page) => text(200, self.version_of(page)),
@@ -110,6 +123,17 @@ impl Notebook {
             .map_err(|_| Refusal { status: 400, reason: "expected JSON with \"code\"" })?;
         let reply = serde_json::json!(self.evaluator.evaluate(question)).to_string();
         Ok(answer(200, "application/json", reply))
+    }
+
+    /// Passes the question of a live lab to its program.
+    fn ask(&self, request: &mut Request<Body>) -> Result<Answer, Refusal> {
+        self.guard.check_page(request.headers())?;
+        let lab = request.uri().path().trim_start_matches("/ask/").to_owned();
+        let body: serde_json::Value = serde_json::from_str(&json_of(request)?).unwrap_or_default();
+        let expected =
+            Refusal { status: 400, reason: "expected JSON with \"run\" and \"question\"" };
+        let run = body["run"].as_str().ok_or(expected)?;
+        Ok(answer(200, "application/json", self.labs.ask(&lab, run, &body["question"].to_string())))
     }
 
     /// Returns a file of the book, or its page for unknown addresses.

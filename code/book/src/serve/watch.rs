@@ -35,6 +35,7 @@ pub(super) fn rebuild_on_change(
         if seen != built {
             println!("Files have changed: building again …");
             if seen.code != built.code {
+                notebook.stop_labs();
                 notebook.prepare_library();
             }
             match edited(root, &built, &seen) {
@@ -89,7 +90,7 @@ fn first_page(root: &Path) -> Option<String> {
     Some(rest.split_once(')')?.0.trim_start_matches("./").to_owned())
 }
 
-/// Returns the pages that were edited or embed a file that was, as in `ch01/page.md`; nothing if other files changed,
+/// Returns the pages that were edited, or that embed or run a file that was, as in `ch01/page.md`; nothing if other files changed,
 /// too.
 fn edited(root: &Path, before: &Seen, now: &Seen) -> Option<Vec<String>> {
     let mut changed = before.changed(now)?;
@@ -106,8 +107,11 @@ fn edited(root: &Path, before: &Seen, now: &Seen) -> Option<Vec<String>> {
     }
     for (page, ..) in now.notes.iter().filter(|file| !code.is_empty() && is_page(&file.0)) {
         let text = fs::read_to_string(page).unwrap_or_default();
-        let names = code.iter().filter_map(|path| path.file_name()?.to_str());
-        if names.into_iter().any(|name| text.contains(name)) && !changed.contains(page) {
+        let mut names = code.iter().filter_map(|path| path.file_stem()?.to_str());
+        let is_shown = |name| {
+            [format!("{name}.rs"), format!("#run {name}")].iter().any(|it| text.contains(it))
+        };
+        if names.any(is_shown) && !changed.contains(page) {
             changed.push(page.clone());
         }
     }
@@ -210,6 +214,9 @@ mod tests {
         };
         assert_eq!(edited_by("src/one.md"), Some(vec!["one.md".to_owned()]));
         assert_eq!(edited_by("code/src/fifo.rs"), Some(vec!["sub/two.md".to_owned()]));
+        folder.write("src/runs.md", "{{#run ring --seed 3}}");
+        folder.write("code/src/ring.rs", "");
+        assert_eq!(edited_by("code/src/ring.rs"), Some(vec!["runs.md".to_owned()]));
         for concerns_all in ["src/SUMMARY.md", "src/style.css", "src/new.md"] {
             assert_eq!(edited_by(concerns_all), None, "{concerns_all}");
         }
