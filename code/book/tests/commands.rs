@@ -28,7 +28,9 @@ fn a_page_is_prepared_for_its_readers() {
     let snippet = "```rust\nprintln!(\"{}\", {{seed}});\n```\n";
     let solution = "<details class=\"solution\">secret</details>\n";
     let book = json!({ "items": [chapter(snippet), chapter(solution), "Separator"] });
-    let output = preprocess(&json!([{ "renderer": "html" }, book]).to_string());
+    // As under `cargo book`, because the real pages may have files that only their solutions use.
+    let config = json!({ "preprocessor": { "notebook": { "removes-files": true } } });
+    let output = preprocess(&json!([{ "renderer": "html", "config": config }, book]).to_string());
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let book: Value = serde_json::from_slice(&output.stdout).expect("JSON and nothing else");
     let first = book["items"][0]["Chapter"]["content"].as_str().expect("a page");
