@@ -10,7 +10,8 @@ use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::serve::Build;
-use crate::{cards, html, mdbook};
+use crate::settings::Settings;
+use crate::{cards, html, mdbook, solutions};
 
 /// Builds the notebook with mdBook, beside the one that readers look at.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
@@ -27,7 +28,8 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
         return Ok(CheckResult::Checked(0, problems));
     }
     // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked all the same.
-    for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
+    let published = solutions::pages(project, !Settings::read(project)?.hides_solutions)?;
+    for page in published.iter().filter(|page| is_of_the_course(&page.name)) {
         problems.extend(missing_ids(page, &destination.join(cards::address(page.below_src()))));
     }
     problems.extend(different_alone(project, &program, pages, &destination)?);
