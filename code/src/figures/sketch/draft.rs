@@ -11,11 +11,13 @@ const TOP: i32 = 60;
 /// Smallest distance between two events, and between two events of one node.
 const STEP: i32 = 14;
 const APART: i32 = 26;
+/// Smallest height of an arrow that loops back. No other event is that close below its start, where its label is.
+pub(super) const LOOP: i32 = 44;
 /// Smallest distance between two lifelines.
 const GAP: i32 = 120;
 /// Distance from a lifeline to the text beside it, and that distance if an arrow loops back there.
 const NEAR: i32 = 11;
-const BEHIND_LOOP: i32 = 30;
+pub(super) const BEHIND_LOOP: i32 = 30;
 
 /// A sketch with the space that it has been given so far.
 pub(super) struct SketchDraft<'a> {
@@ -101,7 +103,8 @@ impl<'a> SketchDraft<'a> {
             let arrival = ending.map(|message| rows[message.sent] + self.fall(message)).max();
             let next = rows.last().map_or(TOP, |last| last + STEP);
             let y = next.max(free[event.node]).max(arrival.unwrap_or(0)) + self.extra[index];
-            free[event.node] = y + APART;
+            let loops = messages.iter().any(|it| it.sent == index && it.to == event.node);
+            free[event.node] = y + if loops { LOOP } else { APART };
             rows.push(y);
         }
         rows
@@ -110,7 +113,7 @@ impl<'a> SketchDraft<'a> {
     /// Returns the smallest vertical distance between the ends of an arrow.
     pub(super) fn fall(&self, message: &Message) -> i32 {
         match self.sketch.sender(message).abs_diff(message.to) {
-            0 => 44,
+            0 => LOOP,
             columns => 18 + 14 * columns.min(3) as i32,
         }
     }
@@ -123,9 +126,10 @@ impl Draft for SketchDraft<'_> {
 
     /// For a message, the space is added above its sending in even rounds, and above its end in odd rounds.
     fn lower(&mut self, indexes: &[usize], round: usize) {
+        let last = self.extra.len().saturating_sub(1);
         let event = |&index: &usize| match self.sketch.message(index) {
             Some(message) if round.is_multiple_of(2) => message.sent,
-            Some(message) => message.end.unwrap_or(message.sent),
+            Some(message) => message.end.unwrap_or((message.sent + 1).min(last)),
             None => index,
         };
         for event in indexes.iter().map(event).collect::<BTreeSet<_>>() {

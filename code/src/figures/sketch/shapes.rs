@@ -1,6 +1,6 @@
 //! The lifelines, arrows, marks and labels of a sketch.
 
-use super::draft::{SketchDraft, name_width, narrow, stamp_width, width_beside};
+use super::draft::{BEHIND_LOOP, LOOP, SketchDraft, name_width, narrow, stamp_width, width_beside};
 use super::{Event, Kind, Message};
 use crate::layout::board::Board;
 use crate::layout::measure::{Direction, Point, Room, text_width};
@@ -9,6 +9,7 @@ use crate::layout::spots::{along, beside_loop};
 use crate::layout::{Arrow, Label, Layout, Look, Mark, MarkKind, Place, Span, SpanKind, Tip};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::iter::once;
 
 /// Height of the names, and top of the lifelines.
 const NAMES: i32 = 22;
@@ -120,7 +121,10 @@ impl Placer<'_> {
         let places: Vec<Place> = match arrow.loops {
             _ if text.is_empty() => return,
             0 => along(&self.columns, arrow, text_width(text)).collect(),
-            _ => beside_loop(arrow, text).collect(),
+            side => {
+                let first = Point::at(arrow.from.x + side * BEHIND_LOOP, arrow.from.y + LOOP / 2);
+                once(Place::beside(first, text, side)).chain(beside_loop(arrow, text)).collect()
+            }
         };
         if let Some(place) = self.best(arrow.index, places) {
             let (index, text) = (Some(arrow.index), text.to_owned());
