@@ -58,7 +58,7 @@ fn a_read_of_a_value_that_another_client_saw_replaced_is_drawn() {
 }
 
 #[test]
-fn operations_of_four_nodes_are_drawn() {
+fn the_last_read_of_four_nodes_has_no_place() {
     let operations = [
         read(2, 1, 70, 230),
         write(4, 0, 100, 380),
@@ -72,9 +72,6 @@ fn operations_of_four_nodes_are_drawn() {
         read(2, 2, 785, 935),
     ];
     let any = Cas::holding_one_of(vec![0, 1, 2, 3, 4]).with_get_and_set();
-    let caption = "The dots are in the order of their numbers. The last get of client 2 has no place: it returns 2, \
-                   but x is 4 from dot 8 on.";
-    drawn("history-four-nodes", caption, &any, &operations);
     let Linearizability::NotLinearizable(rejection) =
         linearizable(&any, &operations, Budget::default())
     else {

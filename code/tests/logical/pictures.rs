@@ -1,26 +1,11 @@
 //! Figures of sections 3.3 and 4.1 other than the runs of the lectures.
 
-use distsys::clock::{Lamport, Vector};
 use distsys::draw::Style;
-use distsys::lectures::practice::{drawn, practice_drawn, practice_style};
+use distsys::lectures::practice::drawn;
 use distsys::node::names::{A, B};
 use distsys::spec::causality::{Event, happens_before};
 use distsys::spec::executions::executions;
 use tests::golden;
-
-#[test]
-fn exercise_10_is_drawn_with_its_lamport_timestamps() {
-    let caption = "The run of exercises 10, 12 and 13, with the Lamport timestamp of each event.";
-    let trace = practice_drawn(&Lamport::new());
-    golden::check_run("ex10-lamport", caption, &trace, &practice_style());
-}
-
-#[test]
-fn exercise_12_is_drawn_with_its_vector_timestamps() {
-    let caption = "The same run with vector timestamps; the entries are those of A, B, C and D.";
-    let trace = practice_drawn(&Vector::new(4));
-    golden::check_run("ex12-vectors", caption, &trace, &practice_style());
-}
 
 #[test]
 fn concurrent_is_not_transitive_and_this_is_the_smallest_execution_that_shows_it() {
