@@ -29,9 +29,10 @@ impl Names {
     }
 
     fn declare(&mut self, list: &str, block: &Block) -> Result<(), String> {
-        let mut listed = split_all(list, &[","]);
+        let mut listed = split_all(list, &[",", " and "]);
         // Without commas, blanks separate the names, unless a line uses the whole text as one name.
-        if listed.len() == 1 && !block.lines.iter().any(|line| line.text.starts_with(list)) {
+        let is_used = block.lines.iter().any(|line| line.text.starts_with(list));
+        if listed == [list] && !list.contains('"') && !is_used {
             listed = list.split(' ').collect();
         }
         for name in listed.into_iter().map(|name| quoted(name).unwrap_or(name)) {
