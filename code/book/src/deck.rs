@@ -10,6 +10,7 @@ use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde_json::json;
+use sha2::{Digest, Sha256};
 
 use crate::cards::{self, Card};
 use crate::course::Course;
@@ -44,7 +45,8 @@ pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize),
         };
         let (asked, explains) = shown(card);
         let shown = [show(&asked)?, show(&explains)?];
-        notes.push(note(&course, card, shown, settings.address.as_deref()));
+        let answer = with_images(&card.answer, &card.id, &mut pictures);
+        notes.push(note(&course, card, &answer, shown, settings.address.as_deref()));
     }
     let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
@@ -101,6 +103,7 @@ fn shown(card: &Card) -> (Vec<String>, Vec<String>) {
 fn note(
     course: &Course,
     card: &Card,
+    answer: &str,
     [asked, explains]: [String; 2],
     address: Option<&str>,
 ) -> Note {
@@ -114,7 +117,7 @@ fn note(
         guid: format!("distributed-systems-runnable/{}", card.id),
         chapter: course.chapter_of(&card.page).map_or(0, |chapter| chapter.number),
         tags: format!("section-{section}{exercise}"),
-        fields: [html(&card.question) + &asked, html(&card.answer), explains, html(&link)],
+        fields: [html(&card.question) + &asked, html(answer), explains, html(&link)],
     }
 }
 
@@ -148,6 +151,21 @@ fn images(project: &Project, path: &str, pictures: &mut Pictures) -> Result<Stri
         pictures.insert(file, alone(&html[start..end]));
     }
     Ok(shown)
+}
+
+/// Replaces the diagrams in the answer of the card `id` by images, because a card in Anki lacks their styles.
+fn with_images(answer: &str, id: &str, pictures: &mut Pictures) -> String {
+    const OPENING: &str = "<svg class=\"run-svg\"";
+    let mut parts = answer.split(OPENING);
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.zip(1..).fold(first, |html, (part, i)| {
+        let (picture, rest) = part.split_once("</svg>").unwrap_or((part, ""));
+        let id: String =
+            Sha256::digest(id).iter().take(6).map(|byte| format!("{byte:02x}")).collect();
+        let file = format!("distributed-systems-answer-{id}-{i}.svg");
+        pictures.insert(file.clone(), alone(&format!("{OPENING}{picture}")));
+        format!("{html}<img src=\"{file}\">{rest}")
+    })
 }
 
 /// Turns an inline SVG, given without its closing tag, into a standalone file.

@@ -59,6 +59,26 @@ fn a_question_about_a_picture_comes_with_it() {
 }
 
 #[test]
+fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
+    let page = "# 1.1 A\n\n<details class=\"check\">\n<summary>Who sends?</summary>\n\n\
+                ```spacetime\nA -> B: m1\n```\n\nA does.\n\n</details>\n";
+    let path = "src/ch01-introduction/1.1-about-distributed-systems.md";
+    let fixture = Fixture::new(&[("book.toml", ""), (path, page)]);
+    let card = &cards::all(fixture.project(), true).unwrap()[0];
+    let mut pictures = Pictures::new();
+    let answer = with_images(&card.answer, &card.id, &mut pictures);
+    let (file, picture) = pictures.first_key_value().unwrap();
+    assert!(
+        answer.contains(&format!("<img src=\"{file}\">")) && !answer.contains("<svg"),
+        "{answer}"
+    );
+    assert!(answer.contains("A sends m1 to B") && answer.ends_with("<p>A does.</p>"), "{answer}");
+    assert!(picture.contains(">m1</text>") && picture.contains(".run-svg .run-line"));
+    let deck = fixture.project().root().join(FILE);
+    assert_eq!(write_to(fixture.project(), &deck), Ok((1, 1)));
+}
+
+#[test]
 fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let page = |answer: &str| {
         format!(
