@@ -13,7 +13,7 @@ mod items;
 mod names;
 mod needs;
 mod reach;
-mod tokens;
+pub(crate) mod tokens;
 mod write;
 
 use std::collections::BTreeMap;

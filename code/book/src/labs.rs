@@ -17,6 +17,7 @@ use std::thread;
 
 use build::Effort;
 
+use crate::edited_labs;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::serve::base64;
@@ -46,12 +47,19 @@ fn path_of(project: &Project, module: &str) -> PathBuf {
     project.src().join("lab").join(format!("{module}.js"))
 }
 
-/// Rebuilds the modules if they no longer match the sources, or if `in_any_case` is set.
+/// Rebuilds the modules if they no longer match the sources, or if `in_any_case` is set. Records the algorithms in
+/// them either way.
 pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<(), String> {
     let up_to_date = || check(project).is_ok_and(|(_, problems)| problems.is_empty());
-    if !in_any_case && up_to_date() {
+    // The few runs that the check compares cannot show that an edited algorithm behaves as before.
+    if let Some((_, file)) = edited_labs::edited(project, |_| true).first() {
+        println!(
+            "{file} has been edited, so the labs are compiled again. After an edit that changes no behaviour, \
+             `cargo book labs --record` is enough."
+        );
+    } else if !in_any_case && up_to_date() {
         println!("The labs are up to date.");
-        return Ok(());
+        return edited_labs::record(project);
     }
     let hash = sources::hash(project)?;
     for (module, wasm) in build::all(project, Effort::ForReaders)? {
@@ -59,7 +67,7 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<(), String> 
         let size = write_module(&path, module, &hash, &wasm)?;
         println!("{:<28} {:>4} kB", project.name_of(&path), size / 1000);
     }
-    Ok(())
+    edited_labs::record(project)
 }
 
 /// Makes a quick build of the modules, and checks that their runs match the native ones. Skipped if no compiler can

@@ -8,6 +8,7 @@ mod contents;
 mod deck;
 mod dedent;
 mod diagrams;
+mod edited_labs;
 mod editor;
 mod externs;
 #[cfg(test)]
@@ -277,6 +278,7 @@ fn labs(mut arguments: Parser) -> Result<(), String> {
     match arguments.next().map_err(|error| error.to_string())? {
         None => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
+        Some(Arg::Long("record")) => edited_labs::record(&project),
         Some(Arg::Long("check")) => told(labs::check(&project)?),
         Some(Arg::Long("compare")) => told(labs::compare(&project)?),
         Some(other) => Err(other.unexpected().to_string() + "; try `cargo book help`"),

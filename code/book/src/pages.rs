@@ -10,6 +10,7 @@ mod cards;
 mod contents;
 mod dedent;
 mod diagrams;
+mod edited_labs;
 mod externs;
 #[cfg(test)]
 mod fixture;

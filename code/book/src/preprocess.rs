@@ -12,6 +12,7 @@ use crate::bundle::{Library, Sources};
 use crate::cards;
 use crate::dedent::dedented;
 use crate::diagrams;
+use crate::edited_labs;
 use crate::externs::Externs;
 use crate::include;
 use crate::outline::Outline;
@@ -99,6 +100,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         }
         let (content, mistakes) = diagrams::drawn(project, &page, &content);
         mistakes.iter().for_each(|mistake| eprintln!("warning: {mistake}"));
+        let content = edited_labs::with_notices(project, &content);
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
         let (content, failures) = runs::drawn(project, &page, &content);

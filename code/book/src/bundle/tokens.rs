@@ -19,9 +19,9 @@ pub(super) enum Kind {
 
 /// A token.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Token<'a> {
+pub(crate) struct Token<'a> {
     pub(super) kind: Kind,
-    pub(super) text: &'a str,
+    pub(crate) text: &'a str,
     /// The white space to write before the token: none, a space or a line break.
     pub(super) gap: &'static str,
     /// For an opening bracket, the index of the closing one.
@@ -36,7 +36,7 @@ impl Token<'_> {
 }
 
 /// Splits a text into its tokens.
-pub(super) fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
+pub(crate) fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
     let mut tokens: Vec<Token<'_>> = Vec::with_capacity(text.len() / 4);
     let mut open = Vec::new();
     let mut end = 0;
