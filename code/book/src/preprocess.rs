@@ -66,11 +66,16 @@ fn each_chapter(
 }
 
 fn test(project: &Project, book: &mut Value) -> Result<(), String> {
-    let crates = Externs::build(project)?.arguments();
+    let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
-        let page = Page::read(project, &path)?;
-        chapter["content"] = json!(chapters::stand_in(project, &page, &crates)?);
+        pages.push(Page::read(project, &path)?);
+        Ok(())
+    })?;
+    let crates = Externs::build(project)?.arguments();
+    let mut stand_ins = chapters::stand_ins(project, &pages, &crates)?.into_iter();
+    each_chapter(&mut book["items"], &mut |chapter| {
+        chapter["content"] = json!(stand_ins.next().unwrap_or_default());
         Ok(())
     })
 }

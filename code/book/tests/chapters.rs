@@ -68,4 +68,5 @@ fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     assert!(!passes && said.contains(bad) && !said.contains(of_the_course), "{said}");
     let (passes, said) = test(&root, &[]).unwrap();
     assert!(!passes && said.contains(bad) && said.contains(of_the_course), "{said}");
+    assert_eq!(said.matches("fails its test").count(), 2, "{said}");
 }
