@@ -14,6 +14,7 @@ mod registry;
 mod rendered;
 mod tidy;
 mod topics;
+mod variants;
 
 pub(crate) use crates::{Mode, compile, side_by_side};
 use std::fmt::Display;
@@ -115,6 +116,9 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
         sum.add("recorded output", || {
             let (passed, problems) = recorded::fresh::check(project, &pages, &of_snippets()?)?;
             Ok(CheckResult::Checked(passed, problems))
+        });
+        sum.add("broken variants of the lessons", || {
+            variants::check(project, &pages, &compiled.with_zoo(of_snippets()?)?)
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
         if mode == Mode::Thorough {

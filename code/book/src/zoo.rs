@@ -89,6 +89,11 @@ impl Zoo {
         riddles.map(|change| change.mutant.name.to_owned()).chain(lines).collect()
     }
 
+    /// Returns the name of each mutant, and the file that it changes.
+    pub(crate) fn variants(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.changes.iter().map(|change| (change.mutant.name, change.mutant.module))
+    }
+
     /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links
     /// beside embedded lines.
     pub(crate) fn shown(

@@ -66,6 +66,11 @@ pub(crate) fn compile(project: &Project, topic: Option<Topic>) -> Result<Compile
 }
 
 impl Compiled {
+    /// Adds the compiled broken variants to these crates.
+    pub(crate) fn with_zoo(&self, externs: Externs) -> Result<Externs, String> {
+        externs.with("zoo", &self.artifacts)
+    }
+
     /// The crates that snippets use.
     pub(crate) fn externs(&self) -> Result<Externs, String> {
         Externs::among(&self.artifacts)

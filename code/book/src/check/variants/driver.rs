@@ -1,0 +1,55 @@
+// The fixed part of the program of `../variants.rs`, which adds a `main` that calls `lesson` for each lesson.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
+
+use distsys::search::first_violation;
+use zoo::Mutant;
+
+/// The number of seeds that are tried for the advice about a variant that survives.
+const SEEDS: u64 = 100;
+
+/// The arguments of a call of `assert_guarantees`.
+struct Call {
+    scenario: String,
+    seeds: Vec<u64>,
+    guarantees: Vec<String>,
+}
+
+static CALLS: Mutex<Vec<Call>> = Mutex::new(Vec::new());
+
+/// Records a call of `distsys::search::assert_guarantees` instead of making it.
+fn assert_guarantees(name: &str, seeds: impl IntoIterator<Item = u64>, guarantees: &[&str]) {
+    let guarantees = guarantees.iter().map(|name| name.to_string()).collect();
+    let call = Call { scenario: name.to_owned(), seeds: Vec::from_iter(seeds), guarantees };
+    CALLS.lock().unwrap().push(call);
+}
+
+/// Prints for each of the `variants` whether the `snippets` of the page would fail with it.
+fn lesson(page: &str, variants: &[&str], snippets: fn()) {
+    snippets();
+    let calls = std::mem::take(&mut *CALLS.lock().unwrap());
+    for name in variants {
+        let mutant = Mutant::named(name).unwrap();
+        let mut calls = calls.iter().filter(|call| call.scenario == mutant.scenario);
+        if calls.any(|call| fails(mutant, &call.seeds, &call.guarantees)) {
+            println!("caught");
+            continue;
+        }
+        let Mutant { scenario, breaks, .. } = mutant;
+        let seed = (0..SEEDS).find(|&seed| fails(mutant, &[seed], &[breaks.to_string()]));
+        let advice = match seed {
+            Some(seed) => format!("assert {breaks} for {scenario} with seed {seed}"),
+            None => format!("none of {SEEDS} seeds finds it, so add a hunt to {scenario}"),
+        };
+        println!("survives\t{page}\tits snippets pass with the broken variant {name}: {advice}");
+    }
+}
+
+/// Returns whether the variant breaks one of the guarantees, or panics, in a run with these seeds.
+fn fails(mutant: &Mutant, seeds: &[u64], guarantees: &[String]) -> bool {
+    let scenario = mutant.scenario().unwrap();
+    let guarantees: Vec<_> = guarantees.iter().map(String::as_str).collect();
+    let result = catch_unwind(AssertUnwindSafe(|| first_violation(&scenario, seeds, &guarantees)));
+    matches!(result, Ok(Ok(Some(_))) | Err(_))
+}
