@@ -1,18 +1,19 @@
 //! The list that `cargo book exercise` prints.
 
-use crate::course::{Exercise, Exercises, section_of_lesson};
+use crate::course::{Course, Exercise};
 use crate::project::Project;
 
 /// Prints a line for each exercise, with its command, or with its page if it has no program.
 pub(crate) fn exercises(project: &Project) -> Result<(), String> {
-    let exercises = Exercises::read(project)?;
+    let course = Course::read(project)?;
+    let exercises = &course.exercises;
     for (Exercise { page, line, .. }, what) in &exercises.duplicates {
         eprintln!("warning: src/{page}:{line}: {what}");
     }
     println!("{:>2}  {:>7}  {:<50} {:<12} Command", "", "Chapter", "Exercise", "Kind");
     for exercise in &exercises.all {
         let Exercise { number, kind, title, page, .. } = exercise;
-        let chapter = section_of_lesson(page).map_or("", |id| &id[..1]);
+        let chapter = course.chapter_of(page).map(|it| it.number.to_string()).unwrap_or_default();
         let command = match exercise.program(project) {
             Some(_) => format!("cargo book exercise {number}"),
             None => format!("(no program; see src/{page})"),

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use super::markdown::{Heading, headings, plain};
 use super::shipped::{EXERCISES_OF_THE_COURSE, is_lesson};
 use super::summary::listed_pages;
+use crate::examples;
 use crate::project::Project;
 
 /// Exercise on a page.
@@ -44,12 +45,10 @@ impl Exercise {
         Some(Self { number, title, kind, page: page.to_owned(), line: heading.line })
     }
 
-    /// Returns its program, `code/examples/exNN_NAME.rs`, if it has one.
+    /// Returns its program, such as `code/examples/ex23_ring.rs`, if it has one.
     pub fn program(&self, project: &Project) -> Option<PathBuf> {
-        let start = format!("ex{:02}_", self.number);
-        let files = fs::read_dir(project.code().join("examples")).ok()?.flatten();
-        let named = files.filter(|file| file.file_name().to_string_lossy().starts_with(&start));
-        named.map(|file| file.path()).filter(|path| path.extension() == Some("rs".as_ref())).min()
+        let mut all = examples::all(project).into_iter();
+        all.find(|(name, _)| examples::exercise_of(name) == Some(self.number)).map(|(_, file)| file)
     }
 
     /// Returns whether it comes with the notebook, so that the house rules apply to it.
