@@ -20,12 +20,19 @@ pub(crate) struct Outline {
 }
 
 impl Outline {
-    /// Reads the outline, and prints a warning for each question or exercise that it has to leave out.
+    /// Reads the outline, and the pages with or without their `solutions`.
     pub(crate) fn read(project: &Project, solutions: bool) -> Result<Self, String> {
-        let course = Course::read(project)?;
-        let unreadable = cards::unreadable(project, &course, &Page::all(project)?)?;
-        duplicates(&course).iter().chain(&unreadable).for_each(|it| eprintln!("warning: {it}"));
-        Ok(Self { course, pages: solutions::pages(project, solutions)? })
+        Ok(Self { course: Course::read(project)?, pages: solutions::pages(project, solutions)? })
+    }
+
+    /// Prints a warning for each question or exercise of a page below `src/` that has to be left out.
+    pub(crate) fn warn_about(&self, project: &Project, page: &str) -> Result<(), String> {
+        let Ok(source) = Page::read(project, &project.src().join(page)) else { return Ok(()) };
+        let mut warnings = duplicates(&self.course);
+        warnings.retain(|warning| warning.file == source.name);
+        warnings.extend(cards::unreadable(project, &self.course, &[source])?);
+        warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
+        Ok(())
     }
 
     /// Returns the text of a page below `src/` as readers see it.

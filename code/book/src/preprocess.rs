@@ -98,6 +98,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
             return Ok(());
         }
         include::warn_about(project, &page);
+        outline.warn_about(project, &page)?;
         let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
         // This step comes first, so that no other step sees a hidden solution.
         if settings.hides_solutions {
