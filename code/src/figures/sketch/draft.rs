@@ -112,8 +112,17 @@ impl<'a> SketchDraft<'a> {
 
     /// Returns the smallest vertical distance between the ends of an arrow.
     pub(super) fn fall(&self, message: &Message) -> i32 {
-        match self.sketch.sender(message).abs_diff(message.to) {
+        let Sketch { events, messages, .. } = self.sketch;
+        let from = self.sketch.sender(message);
+        let passed = from.min(message.to) + 1..from.max(message.to);
+        let is_passed = |other: &Message| other.sent == message.sent && passed.contains(&other.to);
+        let is_stamped = !events[message.sent].stamp.is_empty();
+        match from.abs_diff(message.to) {
             0 => LOOP,
+            // The arrow is steep enough to pass below the timestamps of the nearer receivers.
+            columns if is_stamped && messages.iter().any(is_passed) => {
+                76 * columns.min(4) as i32 - 50
+            }
             columns => 18 + 14 * columns.min(3) as i32,
         }
     }
