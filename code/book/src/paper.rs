@@ -14,6 +14,7 @@ use crate::course::Course;
 use crate::tree::{self, Element, Node};
 pub(crate) use chromium::Chromium;
 use document::{Document, Links};
+use light::FoldedCode;
 pub(crate) use pdf::{file_of, make};
 
 /// The page that the print button opens.
@@ -21,19 +22,19 @@ const PRINT: &str = "print.html";
 
 /// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
 pub(crate) fn lighten(book: &Path, course: &Course) -> Result<(), String> {
-    let (documents, links) = read(book, course)?;
+    let (documents, links) = read(book, course, FoldedCode::Named)?;
     write(&book.join(PRINT), &document::whole(documents, &links))
 }
 
 /// Returns the documents that the notebook consists of, from mdBook's page for printing.
-fn read(book: &Path, course: &Course) -> Result<(Vec<Document>, Links), String> {
+fn read(book: &Path, course: &Course, code: FoldedCode) -> Result<(Vec<Document>, Links), String> {
     let path = book.join(PRINT);
     let html = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
     let nodes = tree::parse(&html);
     let links = Links::of(&html);
     let main = find(&nodes, &|element| element.name == "main");
     let main = main.ok_or_else(|| format!("{}: there is no <main>", path.display()))?;
-    Ok((document::documents(&pictures::fit(main.children.clone(), book), course), links))
+    Ok((document::documents(&pictures::fit(main.children.clone(), book), course, code), links))
 }
 
 /// Returns the first element, from the outside in, for which `fits` is true.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use front::course::{Chapter, Course};
 
-use super::light::{Kind, LEGEND, Lightener, Note, element, is, page_of, text};
+use super::light::{FoldedCode, Kind, LEGEND, Lightener, Note, element, is, page_of, text};
 use crate::tree::{Element, Node, text_of, write};
 
 const TITLE: &str = "Distributed Systems, runnable";
@@ -121,9 +121,9 @@ fn pages<'a>(main: &'a [Node], course: &'a Course) -> Vec<(&'a [Node], Option<&'
 }
 
 /// Splits mdBook's print page into documents.
-pub(super) fn documents(main: &[Node], course: &Course) -> Vec<Document> {
+pub(super) fn documents(main: &[Node], course: &Course, code: FoldedCode) -> Vec<Document> {
     let mut documents: Vec<Document> = Vec::new();
-    let mut lightener = Lightener::default();
+    let mut lightener = Lightener::new(code);
     for (page, chapter) in pages(main, course) {
         if chapter.is_none() && is_for_the_screen(page) {
             continue;
@@ -386,7 +386,11 @@ mod tests {
         };
         let fixture = crate::fixture::Fixture::new(&[("src/SUMMARY.md", &summary)]);
         let html = write(main).replace("<h1", &format!("<div style=\"{BREAK}\"></div><h1"));
-        super::documents(&parse(&html)[1..], &Course::read(fixture.project()).unwrap())
+        super::documents(
+            &parse(&html)[1..],
+            &Course::read(fixture.project()).unwrap(),
+            FoldedCode::Printed,
+        )
     }
 
     #[test]

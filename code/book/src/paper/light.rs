@@ -1,5 +1,5 @@
-//! A page as it is on paper: without scripts, buttons, folded remarks and the runs in words. Folded code is printed in
-//! its place. Hints, solutions and answers are collected for an appendix.
+//! A page as it is on paper: without scripts, buttons, folded remarks and the runs in words. Folded code may be printed
+//! in its place. Hints, solutions and answers are collected for an appendix.
 
 use super::find;
 use crate::tree::{Element, Node, text_of};
@@ -13,6 +13,14 @@ pub(super) enum Kind {
     Hint,
     Solution,
     Answer,
+}
+
+/// The treatment of folds with code. A chapter's PDF prints them, but the page for the whole notebook must stay light.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum FoldedCode {
+    #[default]
+    Printed,
+    Named,
 }
 
 /// An entry of the appendix.
@@ -31,6 +39,7 @@ pub(super) struct Note {
 #[derive(Default)]
 pub(super) struct Lightener {
     pub(super) notes: Vec<Note>,
+    code: FoldedCode,
     /// The number of notes in all chapters so far, which keeps their ids unique.
     count: usize,
     section: String,
@@ -39,6 +48,10 @@ pub(super) struct Lightener {
 }
 
 impl Lightener {
+    pub(super) fn new(code: FoldedCode) -> Self {
+        Self { code, ..Self::default() }
+    }
+
     pub(super) fn light(&mut self, nodes: Vec<Node>) -> Vec<Node> {
         let nodes = without_toys(without_headings_of_toys(nodes)).into_iter();
         without_empty_headings(nodes.flat_map(|node| self.light_node(node)).collect())
@@ -92,7 +105,9 @@ impl Lightener {
             Some((_, kind)) => kind,
             // The legend is printed in full, because the reader of a single chapter needs all signs.
             None if text_of(&self.heading) == LEGEND => return self.light(details.children),
-            None if find(&details.children, &is_listing).is_some() => {
+            None if self.code == FoldedCode::Printed
+                && find(&details.children, &is_listing).is_some() =>
+            {
                 let title = element("p", "unfolded", summary);
                 return [title].into_iter().chain(self.light(details.children)).collect();
             }

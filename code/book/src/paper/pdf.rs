@@ -7,6 +7,7 @@ use front::course::{Chapter, Course};
 
 use super::chromium::Chromium;
 use super::document;
+use super::light::FoldedCode;
 use super::{numbers, read, write};
 
 /// The folder of the PDFs in the built notebook.
@@ -19,7 +20,7 @@ pub(crate) fn make(
     course: &Course,
     chapters: &[&Chapter],
 ) -> Result<Vec<PathBuf>, String> {
-    let (documents, links) = read(book, course)?;
+    let (documents, links) = read(book, course, FoldedCode::Printed)?;
     let legend =
         documents.iter().map(document::legend).find(|it| !it.is_empty()).unwrap_or_default();
     let sections = document::sections(&documents);
