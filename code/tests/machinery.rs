@@ -18,5 +18,7 @@ mod scenarios;
 mod simulator;
 #[path = "systematic/main.rs"]
 mod systematic;
+#[path = "trial.rs"]
+mod trial;
 #[path = "zoo/main.rs"]
 mod zoo;
