@@ -11,7 +11,9 @@ pub(crate) fn dedented(content: &str) -> String {
         let at_margin = lines[fence.line - 1].starts_with("```");
         if let Some(code) = lines.get_mut(fence.line..end).filter(|_| at_margin) {
             let margin = margin(code);
-            code.iter_mut().for_each(|line| *line = line.get(margin..).unwrap_or(line));
+            for line in code.iter_mut().filter(|line| !line.trim().is_empty()) {
+                *line = &line[margin..];
+            }
         }
     }
     lines.concat()
@@ -43,6 +45,12 @@ mod tests {
     fn only_what_every_line_begins_with_is_taken_away() {
         let page = "```rust,ignore\n        a()\n    }\n```\n";
         assert_eq!(dedented(page), "```rust,ignore\n    a()\n}\n```\n");
+    }
+
+    #[test]
+    fn a_blank_line_stays_when_it_is_as_long_as_the_margin() {
+        let page = "```rust,ignore\r\n  a\r\n\r\n  b\r\n```\r\n";
+        assert_eq!(dedented(page), page.replace("  ", ""));
     }
 
     #[test]

@@ -82,7 +82,8 @@ impl Lines {
         let found = fences(text).into_iter().filter(is_for_reading);
         for (fence, (code, marks)) in found.zip(blocks) {
             let is_at_margin = lines[fence.line - 1].starts_with("```");
-            if !marks.is_empty() && is_at_margin && fence.code == *code {
+            let is_closed = fence.line + code.lines().count() < lines.len();
+            if !marks.is_empty() && is_at_margin && is_closed && fence.code == *code {
                 lines[fence.line - 1].insert_str(0, "<div class=\"why\">\n\n");
                 lines[fence.line + code.lines().count()] +=
                     &list(marks, changes, to_root, &mut is_first);
@@ -179,6 +180,8 @@ mod tests {
         assert!(explained.contains("--line: 1\""), "{explained}");
         assert!(explained.ends_with("</ul>\n</div>\n\nText.\n"), "{explained}");
         assert_eq!(lines.explained("other.md", built, &changes, ""), built);
+        let unclosed = "# P\n\n```rust,ignore\none();\ntwo();\n}\n";
+        assert_eq!(lines.explained("p.md", unclosed, &changes, ""), unclosed);
 
         let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![1, 2], diff: String::new() }];
         let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
