@@ -7,6 +7,7 @@
 #![warn(missing_docs)]
 
 #[doc(inline)]
+#[allow(unused_imports, reason = "without any topic, there is no algorithm")]
 pub use algorithms::*;
 #[doc(inline)]
 pub use contract::*;

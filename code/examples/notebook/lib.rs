@@ -6,6 +6,7 @@ mod broken;
 #[cfg(not(feature = "zoo"))]
 #[path = "no_broken.rs"]
 mod broken;
+#[cfg(feature = "own")]
 mod figure;
 #[cfg(feature = "rpc")]
 pub mod json;

@@ -1,6 +1,6 @@
 //! Prints runs with their pictures and verdicts.
 
-use crate::{Options, figure};
+use crate::Options;
 use distsys::draw::{Style, svg, terminal};
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::smallest;
@@ -51,9 +51,15 @@ pub fn show(
     {
         print_smallest(scenario, &scene.run, report)?;
     }
-    let (scene, report) = broken.unwrap_or(&shown[0]);
-    write_svg(options, report, &scenario.style)?;
-    figure::write_if_wanted(&format!("{}.", scene.title), report, &scenario.style, false)?;
+    let drawn = broken.unwrap_or(&shown[0]);
+    write_svg(options, &drawn.1, &scenario.style)?;
+    #[cfg(feature = "own")]
+    crate::figure::write_if_wanted(
+        &format!("{}.", drawn.0.title),
+        &drawn.1,
+        &scenario.style,
+        false,
+    )?;
     Ok(if broken.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS })
 }
 

@@ -3,6 +3,7 @@
 //! An algorithm knows the contract and nothing else of the notebook. `crate::layer` and its neighbours are those of
 //! the package `contract`.
 
+#[allow(unused_imports, reason = "without any topic, the crate is empty")]
 use contract::*;
 
 #[cfg(feature = "broadcast")]

@@ -5,7 +5,7 @@
 
 #![cfg_attr(
     not(feature = "all"),
-    allow(dead_code, unused_imports, reason = "one topic does not need what others share")
+    allow(unused, reason = "one topic does not need what others share")
 )]
 
 /// Builds a [`Property`] from its kind, the function that checks it, and a sentence.

@@ -22,11 +22,13 @@ thread_local! {
 }
 
 /// Returns the number of the mutant whose code runs now in this thread.
+#[allow(dead_code, reason = "`--zoo list` compiles no mutant")]
 pub(crate) fn acting() -> u32 {
     ACTING.get()
 }
 
 /// Returns the handle that activates this mutant in the code that it shares with other mutants.
+#[allow(dead_code, reason = "`--zoo list` compiles no mutant")]
 pub(crate) fn part(number: u32) -> ActiveMutant {
     ActiveMutant { number, play: |number| ACTING.set(number) }
 }
