@@ -12,7 +12,8 @@ static FOLDER: LazyLock<PathBuf> = LazyLock::new(|| {
     }
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("../Cargo.toml");
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["build", "--quiet", "--package", "exercises", "--bins", "--manifest-path"]);
+    // With this test, cargo compiles the programs. After a plain `cargo test`, nothing is left to do.
+    cargo.args(["test", "--quiet", "--no-run", "--test", "programs", "--manifest-path"]);
     cargo.arg(manifest);
     let test = std::env::current_exe().expect("a test is a program");
     let folder = test.parent().and_then(Path::parent).expect("it is in a target folder");
