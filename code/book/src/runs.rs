@@ -31,6 +31,11 @@ pub(crate) fn drawn(project: &Project, page: &str, content: &str) -> (String, Ve
     })
 }
 
+/// Returns whether a page has a `{{#run}}`.
+pub(crate) fn are_on(page: &Page) -> bool {
+    !directives(&page.text).is_empty()
+}
+
 /// Returns the number of runs on these pages that can be drawn, and the problems of the others.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
     let (mut all, mut problems) = (0, Vec::new());

@@ -21,6 +21,7 @@ use crate::include::{Expanded, warn};
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
+use crate::runs;
 
 /// The environment variable by which a chapter's test passes on its job.
 const JOB: &str = "DISTSYS_TEST_JOB";
@@ -46,7 +47,7 @@ pub(crate) fn stand_ins(
             warn(&expanded.problems);
         }
         let has_snippets = !snippets_of(&page.name, &expanded).is_empty();
-        if !has_snippets && mistakes(project, page, expanded).is_empty() {
+        if !has_snippets && !runs::are_on(page) && mistakes(project, page, expanded).is_empty() {
             return String::new();
         }
         let names: Vec<_> = pages[i..].iter().map(|page| &page.name).collect();
@@ -107,7 +108,8 @@ fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Resu
     let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let failures = super::test(project, &pages, crates)?.problems;
     let result = |(name, page): (&String, &Page)| {
-        let mistakes = mistakes(project, page, Expanded::of(project, page));
+        let mut mistakes = mistakes(project, page, Expanded::of(project, page));
+        mistakes.extend(runs::check(project, slice::from_ref(page)).1);
         let failures = failures.iter().filter(|failure| failure.file == page.name);
         (name.clone(), mistakes.iter().chain(failures).map(Problem::to_string).collect())
     };
