@@ -16,6 +16,8 @@ use std::time::{Duration, Instant};
 const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 const RAFT: &str = "code/src/algorithms/raft/course";
 const PAGE: &str = "src/ch02-models/2.4-fault-tolerance.md";
+const WRITE: &str = "src/write.md";
+const EXAMPLE: &str = "code/examples/chandy_lamport.rs";
 const HISTORY: &str = "code/fuzz/corpus/edn/lines";
 const PORT: u16 = 4_321;
 
@@ -79,13 +81,54 @@ fn pages(
 ) -> Result<(), String> {
     clone.forget()?;
     let mut server = clone.serve()?;
-    let first_page = until(&mut server, |page| page.contains("FIFO"));
+    let first_page = until(&mut server, PAGE, |page| page.contains("FIFO"));
     row("fresh clone, no mdBook installed → `cargo book serve` shows the first page", first_page)?;
     clone.edit(PAGE, "\n## ", "\n## Edited just now: ")?;
-    let edited = until(&mut server, |page| page.contains("Edited just now"));
+    let edited = until(&mut server, PAGE, |page| page.contains("Edited just now"));
     row("a page changed → the browser can show it", edited)?;
+    own_pages(clone, &mut server, row)?;
     server.child.kill().and_then(|()| server.child.wait()).map_err(|error| error.to_string())?;
     clone.edit(PAGE, "\n## Edited just now: ", "\n## ")
+}
+
+/// The edits that the page *Write in this notebook* describes.
+fn own_pages(
+    clone: &Clone,
+    server: &mut Server,
+    row: &mut impl FnMut(&str, Result<Cost, String>) -> Result<(), String>,
+) -> Result<(), String> {
+    let (right, wrong) = ("&& !self.marked[from]", "&& self.balance > 0");
+    let (diagram, edited) = ("\n\n```spacetime\n", "\n\n```spacetime\nA: edited just now\n");
+    let edits = [
+        (
+            "a diagram changed → the browser can show it",
+            WRITE,
+            diagram,
+            edited,
+            ">edited just now<",
+        ),
+        (
+            "an example changed for the first time → its picture",
+            EXAMPLE,
+            right,
+            wrong,
+            "the snapshot counts 3",
+        ),
+        (
+            "an example changed → its picture",
+            EXAMPLE,
+            wrong,
+            "&& !(self.marked[from])",
+            "This run keeps every guarantee",
+        ),
+    ];
+    for (name, file, old, new, shown) in edits {
+        server.rest()?;
+        clone.edit(file, old, new)?;
+        row(name, until(server, WRITE, |page| page.contains(shown)))?;
+    }
+    clone.edit(WRITE, edited, diagram)?;
+    clone.edit(EXAMPLE, "&& !(self.marked[from])", right)
 }
 
 /// The wait, in seconds.
@@ -100,6 +143,19 @@ struct Clone(PathBuf);
 /// The server of the notebook, and when it was started or asked last.
 struct Server {
     child: Child,
+}
+
+impl Server {
+    /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
+    fn rest(&self) -> Result<(), String> {
+        loop {
+            let before = below(self.child.id())?;
+            sleep(Duration::from_secs(2));
+            if below(self.child.id())? - before < 0.4 {
+                return Ok(());
+            }
+        }
+    }
 }
 
 impl Clone {
@@ -209,9 +265,9 @@ fn run(command: &mut Command) -> Result<(), String> {
 }
 
 /// Returns the cost until the page is as `wanted`.
-fn until(server: &mut Server, wanted: impl Fn(&str) -> bool) -> Result<Cost, String> {
+fn until(server: &mut Server, name: &str, wanted: impl Fn(&str) -> bool) -> Result<Cost, String> {
     let (start, spent) = (Instant::now(), below(server.child.id())?);
-    while !page().is_ok_and(|page| wanted(&page)) {
+    while !page(name).is_ok_and(|page| wanted(&page)) {
         if let Ok(Some(status)) = server.child.try_wait() {
             return Err(format!("cargo book serve: {status}"));
         }
@@ -222,9 +278,9 @@ fn until(server: &mut Server, wanted: impl Fn(&str) -> bool) -> Result<Cost, Str
 }
 
 /// The page, as the server sends it now.
-fn page() -> std::io::Result<String> {
+fn page(name: &str) -> std::io::Result<String> {
     let mut server = TcpStream::connect(("127.0.0.1", PORT))?;
-    let path = PAGE.trim_start_matches("src/").replace(".md", ".html");
+    let path = name.trim_start_matches("src/").replace(".md", ".html");
     write!(server, "GET /{path} HTTP/1.1\r\nHost: 127.0.0.1:{PORT}\r\nConnection: close\r\n\r\n")?;
     let mut answer = Vec::new();
     server.read_to_end(&mut answer)?;
@@ -239,8 +295,10 @@ fn children() -> Result<f64, String> {
 /// The processor time of this program and of all below it, ended or not.
 fn below(process: u32) -> Result<f64, String> {
     let (own, ended) = times(&process.to_string())?;
-    let tasks = format!("/proc/{process}/task/{process}/children");
-    let children = fs::read_to_string(tasks).unwrap_or_default();
+    // Each thread lists the children that it has started.
+    let threads = fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten();
+    let children: String =
+        threads.filter_map(|it| fs::read_to_string(it.path().join("children")).ok()).collect();
     let ids = children.split_whitespace().filter_map(|id| id.parse().ok());
     Ok(ids.filter_map(|id| below(id).ok()).sum::<f64>() + own + ended)
 }
