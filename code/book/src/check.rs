@@ -1,6 +1,7 @@
 //! `cargo book test`: all checks, one summary line each.
 
 mod browser;
+mod commands;
 mod coverage;
 mod crates;
 mod lessons;
@@ -149,6 +150,17 @@ fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
     if let Some(why) = obstacle {
         summary.add("hidden solutions in the PDFs", || Ok(CheckResult::Skipped(why)));
     }
+}
+
+/// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm.
+pub(crate) fn run_commands(project: &Project) -> Result<(), String> {
+    let mut summary = Summary::default();
+    summary.add("recorded runs", || {
+        let (passed, problems) = crate::runs::recorded::check(project, &Page::all(project)?);
+        Ok(CheckResult::Checked(passed, problems))
+    });
+    summary.add("commands", || commands::check(project));
+    summary.end()
 }
 
 /// Runs the compiled tests, and no other check.

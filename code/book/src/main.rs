@@ -236,6 +236,9 @@ fn test(mut arguments: Parser) -> Result<(), String> {
             Arg::Long("solutions") if topic.is_none() => {
                 return only(arguments).and_then(|()| check::run_published(&Project::find()?));
             }
+            Arg::Long("commands") if topic.is_none() => {
+                return only(arguments).and_then(|()| check::run_commands(&Project::find()?));
+            }
             Arg::Long("thorough") => mode = Mode::Thorough,
             Arg::Value(name) if topic.is_none() => {
                 topic = Some(Topic::named(&name.to_string_lossy())?);

@@ -12,6 +12,7 @@ use sha2::{Digest, Sha256};
 use super::program::{self, Drawn};
 use crate::course::is_of_the_course;
 use crate::page::{Page, files_below};
+use crate::problem::Problem;
 use crate::project::Project;
 
 /// The file of the recordings, from the root of the notebook.
@@ -52,6 +53,21 @@ pub(crate) fn bless(project: &Project, pages: &[Page]) -> Result<bool, String> {
         return Ok(false);
     }
     fs::write(file, text).map(|()| true).map_err(|error| format!("{FILE}: {error}"))
+}
+
+/// Returns the number of runs on the notebook's own pages whose recordings fit, and a problem for each of the others.
+pub(crate) fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
+    let (mut passed, mut problems) = (0, Vec::new());
+    for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
+        let stale =
+            "the first page would have to compile this run: run `cargo book bless --outputs`";
+        let look_up = |id: &str, run: &str| {
+            find(project, id, run).inspect(|_| passed += 1).ok_or(stale.to_owned())
+        };
+        let name = page.name.trim_start_matches("src/");
+        problems.extend(super::replaced(project, name, &page.text, look_up).1);
+    }
+    (passed, problems)
 }
 
 /// Returns an entry of the file, with a line for each line of the picture, so that diffs are readable.
