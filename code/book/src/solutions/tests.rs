@@ -91,6 +91,24 @@ fn an_unbalanced_fold_is_refused_with_its_file_and_line() {
     assert!(pages(fixture.project(), true).is_ok(), "with solutions shown, nothing can leak");
 }
 
+#[test]
+fn a_solution_without_its_class_is_refused() {
+    let fold = |tag: &str, title: &str| {
+        format!("{tag}\n<summary>{title}</summary>\n\npublic\n\n</details>\n")
+    };
+    for (tag, title) in [
+        ("<details>", "Solution"),
+        ("<details class=\"soluton\">", "<b>Show answer</b>"),
+        ("<details open>", "Solution to exercise 24"),
+    ] {
+        let refused = without_solutions(&fold(tag, title)).unwrap_err();
+        assert_eq!(refused.what, folds::UNMARKED, "{tag} {title}");
+    }
+    published(&fold("<details class=\"hint\">", "Solution"));
+    published(&fold("<details>", "Which answer?"));
+    published(&fold("<details>", "Why the server's answer may get lost"));
+}
+
 /// A page whose solution uses files in every way, beside files that the lesson uses as well.
 const WITH_FILES: [(&str, &str); 12] = [
     ("src/SUMMARY.md", "- [A](./own/a.md)\n"),

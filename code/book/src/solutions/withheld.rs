@@ -50,7 +50,7 @@ impl Withheld {
         let lines = expanded(project, page, NESTED_INCLUDES);
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         let tags = tags::in_markdown(&text);
-        let folds = folds::among(&tags).map_err(|tag| in_source(page, &lines, &tag))?;
+        let folds = folds::among(&text, &tags).map_err(|tag| in_source(page, &lines, &tag))?;
         let parts = Parts::of(&text, folds);
         let mut at = 0;
         for line in &lines {
