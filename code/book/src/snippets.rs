@@ -90,8 +90,10 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
             // The list of all failures follows the output of the last one.
             current = None;
         } else if let Some(number) = current.filter(|_| line != "failures:") {
-            let _ =
-                write!(said.entry(number).or_default(), "\n    {}", with_origin(line, snippets));
+            let said = said.entry(number).or_default();
+            let line = with_origin(line, snippets);
+            let line = if said.contains("--> ") { without_number(&line) } else { line };
+            let _ = write!(said, "\n    {line}");
         }
     }
     let problem = |(number, said): (usize, String)| {
@@ -104,6 +106,13 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
 /// Extracts the snippet's number from the name of its test: 7 in `snippets.md - snippet_7 (line 30)`.
 fn number_in(name: &str) -> Option<usize> {
     name.strip_prefix(FILE)?.strip_prefix(" - snippet_")?.split(' ').next()?.parse().ok()
+}
+
+/// Blanks the number before a line that the compiler quotes, because it counts the lines of a generated file.
+fn without_number(line: &str) -> String {
+    let code = line.trim_start().trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_quoted = [" |", " +", " -", " ~"].iter().any(|mark| code.starts_with(mark));
+    if is_quoted { " ".repeat(line.len() - code.len()) + code } else { line.to_owned() }
 }
 
 /// Rewrites a line of a compiler message to name the code's original file and line.
