@@ -32,7 +32,8 @@ pub(crate) fn write_if_wanted(
     let mut trace = report.trace.clone();
     trace.records.truncate(needed.clamp(DRAWN, DRAWN_IF_BROKEN));
     let is_cut = trace.records.len() < report.trace.records.len();
-    let mut caption = format!("{title} {}", style.as_drawn(&verdict(report)));
+    let stop = if title.ends_with(['.', '!', '?', ':']) { "" } else { "." };
+    let mut caption = format!("{title}{stop} {}", style.as_drawn(&verdict(report)));
     if is_cut {
         caption += " Only the beginning of the run is drawn.";
     }

@@ -9,4 +9,5 @@ pub use distsys::service::{
     Broadcast, CausalBroadcast, Deliver, FairLossLink, FifoBroadcast, FifoLink,
     FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo, TotalOrderBroadcast,
 };
+pub use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub use std::process::ExitCode;

@@ -66,10 +66,14 @@ pub(crate) fn command(project: &Project, run: &str) -> Result<Command, String> {
     Ok(command)
 }
 
-/// Returns the name and the main file of the example that a directive names, with or without `.rs`.
+/// Returns the name and the main file of the example that a directive names, with or without `.rs`, and with
+/// hyphens or underscores.
 pub(super) fn example(project: &Project, name: &str) -> Option<(String, PathBuf)> {
     let name = name.strip_suffix(".rs").unwrap_or(name);
-    examples::all(project).into_iter().find(|(example, _)| example == name)
+    let all = examples::all(project);
+    let is_alike = |example: &String| example.replace('-', "_") == name.replace('-', "_");
+    let alike = || all.iter().find(|(example, _)| is_alike(example));
+    all.iter().find(|(example, _)| example == name).or_else(alike).cloned()
 }
 
 /// Compiles a program, showing cargo's progress. The error has the compiler's messages.
@@ -122,8 +126,12 @@ fn take(file: &Path) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-fn beginning<'a>(lines: impl Iterator<Item = &'a str>) -> String {
-    lines.take(LINES).collect::<Vec<_>>().join("\n").trim().to_owned()
+fn beginning<'a>(mut lines: impl Iterator<Item = &'a str>) -> String {
+    let text = lines.by_ref().take(LINES).collect::<Vec<_>>().join("\n").trim().to_owned();
+    match lines.count() {
+        0 => text,
+        more => format!("{text}\n… and {more} more lines"),
+    }
 }
 
 #[cfg(test)]

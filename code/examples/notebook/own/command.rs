@@ -1,11 +1,10 @@
 //! The program of an algorithm: its options, and what it prints or draws.
 
 use super::lab;
-use super::picture::picture;
 use super::search::{self, NO_GUARANTEES, SEEDS, Subject};
 use crate::options::{MoreOptions, runs_in_file};
 use crate::show::{print_json, write_svg};
-use crate::{Options, Scene, figure, is_bad, verdicts};
+use crate::{Options, Scene, figure, is_bad};
 use distsys::scenarios::{Report, Run};
 use lexopt::{Parser, ValueExt};
 use std::process::ExitCode;
@@ -77,12 +76,12 @@ pub(super) fn run(subject: Subject) -> Result<ExitCode, String> {
     if let Some(found) = found {
         (run, report, text) = (found.run, found.report, Some(found.text));
     }
-    let title = own.caption.clone().unwrap_or_else(|| format!("{}.", scenario.title));
+    let title = own.caption.as_deref().unwrap_or(scenario.title);
     if lab::is_wanted() {
-        lab::answer_questions(subject, run, title)?;
+        lab::answer_questions(subject, run, own.caption.clone().unwrap_or_default())?;
         return Ok(ExitCode::SUCCESS);
     }
-    if figure::write_if_wanted(&title, &report, &scenario.style, true)? {
+    if figure::write_if_wanted(title, &report, &scenario.style, true)? {
         return Ok(ExitCode::SUCCESS);
     }
     write_svg(&options, &report, &scenario.style)?;
@@ -93,7 +92,7 @@ pub(super) fn run(subject: Subject) -> Result<ExitCode, String> {
         print!("{text}");
     } else {
         println!("{}, seed {}, faults: {}\n", scenario.title, run.seed, run.faults);
-        print!("{}\n{}", picture(&report, &scenario.style), verdicts(&report));
+        print!("{}", search::described(&scenario, &run, &report));
         let is_one_run = options.seed.is_some() || options.replay.is_some();
         let seeds = (!is_one_run || own.seeds.is_some() || own.search).then_some(seeds);
         is_wrong = print_search(&subject, run, report, seeds)?;

@@ -75,8 +75,8 @@ impl<R: Value, I: Value> Events<R, I> {
     }
 
     /// Returns the indications of one node.
-    pub fn indications_at(&self, node: NodeId) -> Vec<&I> {
-        self.indications().filter(|(at, _)| *at == node).map(|(_, it)| it).collect()
+    pub fn indications_at(&self, node: NodeId) -> Vec<I> {
+        self.indications().filter(|(at, _)| *at == node).map(|(_, it)| it.clone()).collect()
     }
 
     /// Returns all nodes.

@@ -9,9 +9,9 @@ mod picture;
 mod search;
 
 use distsys::draw::Style;
-use distsys::layer::{Links, Model, NodeId, Service, Time, Timing, Value};
+use distsys::layer::{Links, MILLIS, Model, NodeId, Service, Time, Timing, Value};
 use distsys::scenarios::{Check, Guarantee, Parameter, Parameters, Run, Scenario};
-use distsys::sim::Node;
+use distsys::sim::{FaultMenu, Node, Synchrony};
 use distsys::spec::Kind;
 use std::any::type_name_of_val;
 use std::marker::PhantomData;
@@ -91,7 +91,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     }
 
     /// Sets the faults of every run, as in `"loss=20% crashes=1"`; `--faults list` explains them. Otherwise no node
-    /// crashes, and the network loses and duplicates packets if the model of the nodes allows it.
+    /// crashes, and the network loses and duplicates packets if the model of the nodes allows it. If the model
+    /// assumes timing and the faults name none, packets take at most 20 ms.
     #[must_use]
     pub fn faults(self, faults: &'static str) -> Self {
         Algorithm { faults, ..self }
@@ -176,7 +177,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
 
     fn subject(self) -> Result<Subject, String> {
         let Algorithm { make, guarantees, nodes, faults } = self;
-        let menu = faults.parse().map_err(|error| format!("faults({faults:?}): {error}"))?;
+        let mut menu: FaultMenu =
+            faults.parse().map_err(|error| format!("faults({faults:?}): {error}"))?;
         let scenario = move |whole: Option<Whole>| {
             let nodes = whole.map_or(nodes, |whole| whole.nodes);
             let style = Style { label: below::label, quiet: below::is_quiet, ..Style::default() };
@@ -186,7 +188,11 @@ impl<R: Value, I: Value> Algorithm<R, I> {
                 Ok(world)
             })
         };
-        let usual = Run::new(&scenario(None), 1).with_faults(menu);
+        let plain = scenario(None);
+        if plain.model.timing != Timing::Asynchronous && !faults.contains("timing=") {
+            menu.synchrony = Synchrony::Synchronous { bound: 20 * MILLIS };
+        }
+        let usual = Run::new(&plain, 1).with_faults(menu);
         Ok(Subject { scenario: Box::new(scenario), usual })
     }
 }
@@ -212,10 +218,9 @@ fn checked<R>(workload: Workload<R>, nodes: u32) -> Result<Workload<R>, String> 
 /// Returns the faults of the network that nodes with this model must tolerate.
 fn usual_faults(model: Model) -> &'static str {
     match model {
-        Model { timing: Timing::Synchronous | Timing::PartiallySynchronous, .. } => {
-            "timing=synchronous:20ms"
-        }
-        Model { links: Links::Reliable, .. } => "none",
-        _ => "loss=20% duplicate=10%",
+        Model {
+            links: Links::FairLoss | Links::Arbitrary, timing: Timing::Asynchronous, ..
+        } => "loss=20% duplicate=10%",
+        _ => "none",
     }
 }

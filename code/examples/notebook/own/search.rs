@@ -7,6 +7,7 @@ use distsys::search::smallest;
 use distsys::sim::trace::Terms;
 use distsys::sim::{Script, Trace, What};
 use std::any::Any;
+use std::fmt::Debug;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The number of seeds that a search tries, unless `--seeds` says otherwise.
@@ -92,8 +93,8 @@ impl Subject {
             }
             None => "It cannot be finished".to_owned(),
         };
-        let picture = picture(&report, &(self.scenario)(None).style);
-        Found { text: format!("{heading}:\n\n{picture}\n{}", verdicts(&report)), run, report }
+        let text = described(&(self.scenario)(None), &run, &report);
+        Found { text: format!("{heading}:\n\n{text}"), run, report }
     }
 
     /// Returns what must stay in the run. The requests must stay if the guarantee does not even hold without any.
@@ -105,6 +106,36 @@ impl Subject {
         let whole = Whole::of(&whole_run.trace);
         if holds { Whole { requests: 0, ..whole } } else { whole }
     }
+}
+
+/// Returns the picture and the verdicts of a run, and the assumptions of the model that it does not meet.
+pub(super) fn described(scenario: &Scenario, run: &Run, report: &Report) -> String {
+    let mut text = format!("{}\n{}", picture(report, &scenario.style), verdicts(report));
+    let (assumed, met) = (scenario.model, run.model(report.trace.nodes));
+    let mut compare = |is_worse: bool, assumed: &dyn Debug, met: &dyn Debug, advice: &str| {
+        if is_worse {
+            text += &format!("The layers assume {assumed:?}, but this run is {met:?}: {advice}.\n");
+        }
+    };
+    compare(
+        met.links > assumed.links,
+        &assumed.links,
+        &met.links,
+        "leave out the faults of the network",
+    );
+    compare(
+        met.nodes > assumed.nodes,
+        &assumed.nodes,
+        &met.nodes,
+        "change MODEL, or leave out `recovery`",
+    );
+    compare(
+        met.timing > assumed.timing,
+        &assumed.timing,
+        &met.timing,
+        "add timing=synchronous:20ms to the faults, and leave out pauses and partitions",
+    );
+    text
 }
 
 /// Executes a run. If the owner's code panics, the error names the seed with which it did.

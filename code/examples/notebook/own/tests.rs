@@ -110,6 +110,37 @@ fn nodes_crash_only_if_the_algorithm_asks_for_it() {
     crashing.safety("", nobody_crashes).assert_breaks("guarantee_1");
 }
 
+/// A node that assumes timing, and does nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Timed;
+
+impl Layer for Timed {
+    type Implements = Interface<u32, u32>;
+    type Uses = ReliableLink<()>;
+    type Timer = NoTimer;
+    type Stable = ();
+    const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::PartiallySynchronous);
+
+    fn on_request(&mut self, _: u32, _: &mut Context<Self>) {}
+    fn on_receive(&mut self, _: Deliver<()>, _: &mut Context<Self>) {}
+    fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+        fresh
+    }
+}
+
+#[test]
+fn runs_have_the_timing_of_the_model_or_say_which_assumption_they_break() {
+    let said = |faults| {
+        let timed = Algorithm::new("Timed", |n| Timed.over(reliable_links(n)), numbers);
+        failure(|| timed.faults(faults).liveness("", all_six).assert_correct())
+    };
+    assert!(!said("crashes=1").contains("not in the model"));
+    assert!(
+        said("timing=asynchronous")
+            .contains("assume PartiallySynchronous, but this run is Asynchronous")
+    );
+}
+
 #[test]
 fn a_test_that_cannot_check_anything_fails_and_says_why() {
     let says = |algorithm: Algorithm<u32, u32>, why: &str| {
