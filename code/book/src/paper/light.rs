@@ -85,7 +85,12 @@ impl Lightener {
                 self.section = text_of(&element.children);
                 self.questions = 0;
             }
-            "h2" | "h3" => self.heading.clone_from(&element.children),
+            "h2" | "h3" => {
+                // The appendix repeats the heading, but must not repeat the anchor of an owner's exercise.
+                let is_anchor = |node: &Node| matches!(node, Node::Element(it) if !it.attribute("id").is_empty());
+                self.heading =
+                    element.children.iter().filter(|it| !is_anchor(it)).cloned().collect();
+            }
             _ => {}
         }
         vec![Node::Element(element)]
