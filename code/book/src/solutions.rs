@@ -3,6 +3,7 @@
 //! Hiding is the first step on a page, and everything that is made from the pages (cards, links of the zoo, bundles,
 //! figures) is made from what is left. Where a solution cannot be hidden, the build stops.
 
+mod copies;
 mod cut;
 mod folds;
 pub(crate) mod refusals;

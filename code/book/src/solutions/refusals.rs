@@ -22,7 +22,7 @@ pub(crate) fn check(project: &Project, config: &Value, withheld: &Withheld) -> R
     }
     match withheld.files(project).first() {
         Some(file) if keys[REMOVES_FILES] != true => Err(format!(
-            "src/{file} belongs to a hidden solution, but mdBook publishes every file below src/: use \
+            "src/{file} may give a hidden solution away, but mdBook publishes every file below src/: use \
              `cargo book build`, which leaves it out"
         )),
         _ => Ok(()),

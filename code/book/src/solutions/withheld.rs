@@ -9,7 +9,7 @@ use pulldown_cmark::{Event, Tag};
 
 use super::cut::Parts;
 use super::tags::{self, Token};
-use super::{NESTED_INCLUDES, expanded, folds, in_source};
+use super::{NESTED_INCLUDES, copies, expanded, folds, in_source};
 use crate::page::{Page, parser};
 use crate::project::{Project, clean};
 
@@ -43,6 +43,7 @@ impl Withheld {
         for page in Page::all(project)? {
             withheld.add(project, &page)?;
         }
+        withheld.secret.linked.extend(copies::find(project));
         Ok(withheld)
     }
 
