@@ -17,6 +17,7 @@ use crate::externs::Externs;
 use crate::include;
 use crate::outline::Outline;
 use crate::page::Page;
+use crate::problem::Problem;
 use crate::project::Project;
 use crate::run_buttons::{RunButtons, has_buttons};
 use crate::runs;
@@ -105,12 +106,12 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
             content = solutions::hidden(&page, &content)?;
         }
         let (content, mistakes) = diagrams::drawn(project, &page, &content);
-        mistakes.iter().for_each(|mistake| eprintln!("warning: {mistake}"));
+        report(&mistakes, &settings)?;
         let content = edited_labs::with_notices(project, &content);
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
         let (content, failures) = runs::drawn(project, &page, &content);
-        failures.iter().for_each(|failure| eprintln!("warning: {failure}"));
+        report(&failures, &settings)?;
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())
@@ -121,6 +122,19 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
         add_buttons(project, book, all)?;
     }
     if all { cards::write(project, !settings.hides_solutions) } else { Ok(()) }
+}
+
+/// Warns about pictures that cannot be drawn. With hidden solutions they stop the build, because the message in a
+/// picture's place may quote the code of a solution.
+fn report(problems: &[Problem], settings: &Settings) -> Result<(), String> {
+    problems.iter().for_each(|problem| eprintln!("warning: {problem}"));
+    if settings.hides_solutions && !problems.is_empty() {
+        return Err(
+            "a picture cannot be drawn, so no copy with hidden solutions is built: see above"
+                .into(),
+        );
+    }
+    Ok(())
 }
 
 /// Adds the data of the Run buttons to the pages. If `all` pages are there, files that no page needs are deleted.

@@ -41,6 +41,18 @@ fn a_page_is_prepared_for_its_readers() {
 }
 
 #[test]
+fn a_picture_that_cannot_be_drawn_stops_a_copy_with_hidden_solutions() {
+    for content in ["{{#run}}\n", "```spacetime\nB receives m\n```\n"] {
+        let chapter = json!({ "content": content, "source_path": "a.md", "sub_items": [] });
+        let config = json!({ "preprocessor": { "notebook": { "removes-files": true } } });
+        let input = json!([{ "renderer": "html", "config": config }, { "items": [{ "Chapter": chapter }] }]);
+        let output = preprocess(&input.to_string());
+        assert!(!output.status.success() && output.stdout.is_empty());
+        assert!(String::from_utf8_lossy(&output.stderr).contains("a picture cannot be drawn"));
+    }
+}
+
+#[test]
 fn whatever_is_not_a_book_is_refused() {
     let output = preprocess("no JSON");
     assert!(!output.status.success() && output.stdout.is_empty());
