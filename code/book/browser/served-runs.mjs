@@ -79,13 +79,15 @@ await test("the server draws the course's scenarios, and refuses an unknown name
     /** @param {string} run */
     const opened = (run) =>
         page.evaluate(async (run) => {
-            const lab = run.split(" ")[0];
+            const lab = run.replaceAll(" ", "");
             const headers = { "Content-Type": "application/json", "X-Notebook-Token": Object(globalThis).notebook.token };
             const body = JSON.stringify({ run, question: { Open: { lab, address: null, prefix: "p" } } });
             return (await fetch(`/ask/${lab}`, { method: "POST", headers, body })).json();
         }, run);
     const { ok } = await opened("fifo-link --seed 3");
     assert.deepEqual([ok.view.state.run.subject, ok.view.state.run.seed], ["fifo-link", 3]);
+    const cropped = (await opened("raft --until 1")).ok;
+    assert.ok(JSON.stringify(cropped).length * 2 < JSON.stringify((await opened("raft")).ok).length, "--until crops the run");
     assert.ok((await opened("no-such-thing")).error);
 });
 

@@ -1,7 +1,9 @@
 //! The figure of a run, for `{{#run}}` on a page. The preprocessor names a file, and the program writes JSON into it.
 
 use distsys::draw::{Style, figure};
+use distsys::layer::Time;
 use distsys::scenarios::Report;
+use distsys::sim::What;
 use serde_json::json;
 
 /// The variable with the path of the file.
@@ -24,13 +26,12 @@ pub(crate) fn write_if_wanted(
     title: &str,
     report: &Report,
     style: &Style,
+    until: Option<Time>,
     has_lab: bool,
 ) -> Result<bool, String> {
     let Some(file) = variable(FILE) else { return Ok(false) };
-    let violation = report.broken().and_then(|(_, violation)| violation.records.iter().max());
-    let needed = violation.map_or(0, |&last| last as usize + 1);
     let mut trace = report.trace.clone();
-    trace.records.truncate(needed.clamp(DRAWN, DRAWN_IF_BROKEN));
+    trace.records.truncate(drawn(report, until));
     let is_cut = trace.records.len() < report.trace.records.len();
     let stop = if title.ends_with(['.', '!', '?', ':']) { "" } else { "." };
     let mut caption = format!("{title}{stop} {}", style.as_drawn(&verdict(report)));
@@ -42,6 +43,24 @@ pub(crate) fn write_if_wanted(
     let text = json!({ "html": html, "lab": has_lab }).to_string();
     std::fs::write(&file, text).map_err(|error| format!("cannot write {file}: {error}"))?;
     Ok(true)
+}
+
+/// Returns the number of records to draw: those until this time, if there is one. Otherwise, a run that goes on and on
+/// is drawn up to its violation, or up to the last of its first events that the application sees.
+fn drawn(report: &Report, until: Option<Time>) -> usize {
+    let records = &report.trace.records;
+    if let Some(until) = until {
+        return records.partition_point(|record| record.at <= until).min(DRAWN_IF_BROKEN);
+    }
+    if records.len() <= DRAWN {
+        return records.len();
+    }
+    if let Some(&last) = report.broken().and_then(|(_, violation)| violation.records.iter().max()) {
+        return DRAWN_IF_BROKEN.min(last as usize + 1);
+    }
+    let is_seen =
+        |what: &What<_>| matches!(what, What::Deliver { .. } | What::Crash { .. } | What::Recover);
+    records[..DRAWN].iter().rposition(|record| is_seen(&record.what)).map_or(DRAWN, |last| last + 1)
 }
 
 /// Returns the verdicts in a sentence.

@@ -54,7 +54,7 @@ pub fn show(
     let drawn = broken.unwrap_or(&shown[0]);
     write_svg(options, &drawn.1, &scenario.style)?;
     #[cfg(feature = "own")]
-    crate::figure::write_if_wanted(drawn.0.title, &drawn.1, &scenario.style, false)?;
+    crate::figure::write_if_wanted(drawn.0.title, &drawn.1, &scenario.style, None, false)?;
     Ok(if broken.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS })
 }
 

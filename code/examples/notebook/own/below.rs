@@ -24,14 +24,14 @@ impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
     }
 }
 
-/// Returns the label of a value. The course's labels leave out fields with certain names, so an owner's value that has
-/// one is shown as it is printed.
+/// Returns the label of a value. The course's labels leave out fields with certain names, the keys of maps and the
+/// commas of sets, so an owner's value that has any of these is shown as it is printed.
 pub(super) fn label(printed: &str) -> String {
+    const LOST: [&str; 6] = [" op: ", " base: ", " incarnation: ", "({", ": {", ", {"];
     let is_of_the_course =
         ["Invoke {", "Return {", "Data { incarnation: "].iter().any(|it| printed.starts_with(it));
-    let loses_a_field =
-        [" op: ", " base: ", " incarnation: "].iter().any(|it| printed.contains(it));
-    if loses_a_field && !is_of_the_course && !is_quiet(printed) {
+    let loses_something = printed.starts_with('{') || LOST.iter().any(|it| printed.contains(it));
+    if loses_something && !is_of_the_course && !is_quiet(printed) {
         printed.to_owned()
     } else {
         distsys::draw::label(printed)

@@ -5,6 +5,7 @@ use super::search::{self, NO_GUARANTEES, SEEDS, Subject};
 use crate::options::{MoreOptions, runs_in_file};
 use crate::show::{print_json, write_svg};
 use crate::{Options, Scene, figure, is_bad};
+use distsys::layer::{MILLIS, Time};
 use distsys::scenarios::{Report, Run};
 use lexopt::{Parser, ValueExt};
 use std::process::ExitCode;
@@ -24,6 +25,7 @@ Options:
   --replay FILE    show the run in FILE, which --json has printed
   --json           print the run and its verdicts as JSON
   --svg FILE       draw the run into FILE
+  --until MS       draw only the first MS milliseconds; the verdicts are those of the whole run
   --caption TEXT   caption of the picture, for {{#run}} on a page
   --help           this text
 Exit status: 0 if all guarantees were kept, 1 if one was broken, 2 if the options are wrong or the code panics.";
@@ -35,6 +37,7 @@ struct Own {
     seeds: Option<u64>,
     parameters: Vec<(String, u64)>,
     caption: Option<String>,
+    until: Option<Time>,
 }
 
 impl MoreOptions for Own {
@@ -46,6 +49,7 @@ impl MoreOptions for Own {
                 seeds => self.seeds = Some(seeds),
             },
             "caption" => self.caption = Some(parser.value()?.string()?),
+            "until" => self.until = Some(parser.value()?.parse::<Time>()?.saturating_mul(MILLIS)),
             "with" => {
                 let text = parser.value()?.string()?;
                 let pair = text.split_once('=');
@@ -78,24 +82,40 @@ pub(super) fn run(subject: Subject) -> Result<ExitCode, String> {
     }
     let title = own.caption.as_deref().unwrap_or(scenario.title);
     if lab::is_wanted() {
-        lab::answer_questions(subject, run, own.caption.clone().unwrap_or_default())?;
+        lab::answer_questions(subject, run, own.caption.clone().unwrap_or_default(), own.until)?;
         return Ok(ExitCode::SUCCESS);
     }
-    if figure::write_if_wanted(title, &report, &scenario.style, true)? {
+    if figure::write_if_wanted(title, &report, &scenario.style, own.until, true)? {
         return Ok(ExitCode::SUCCESS);
     }
-    write_svg(&options, &report, &scenario.style)?;
+    print(&subject, &options, &own, Scene { title: scenario.title, run }, report, text)
+}
+
+/// Prints the run, or the `text` of the run that `--search` has found, and returns the exit status.
+fn print(
+    subject: &Subject,
+    options: &Options,
+    own: &Own,
+    scene: Scene,
+    report: Report,
+    text: Option<String>,
+) -> Result<ExitCode, String> {
+    let (scenario, seeds) = ((subject.scenario)(None), own.seeds.unwrap_or(SEEDS));
+    let mut drawn = report.clone();
+    drawn.trace.records.retain(|record| own.until.is_none_or(|until| record.at <= until));
+    write_svg(options, &drawn, &scenario.style)?;
     let mut is_wrong = is_bad(&report);
     if options.json {
-        print_json(&[(Scene { title: scenario.title, run }, report)])?;
+        print_json(&[(scene, report)])?;
     } else if let Some(text) = text {
         print!("{text}");
     } else {
+        let run = scene.run;
         println!("{}, seed {}, faults: {}\n", scenario.title, run.seed, run.faults);
-        print!("{}", search::described(&scenario, &run, &report));
+        print!("{}", search::described(&scenario, &run, &drawn));
         let is_one_run = options.seed.is_some() || options.replay.is_some();
         let seeds = (!is_one_run || own.seeds.is_some() || own.search).then_some(seeds);
-        is_wrong = print_search(&subject, run, report, seeds)?;
+        is_wrong = print_search(subject, run, report, seeds)?;
     }
     Ok(ExitCode::from(u8::from(is_wrong)))
 }

@@ -3,7 +3,7 @@
 
 use super::search::{Subject, message};
 use crate::figure::variable;
-use distsys::layer::SECONDS;
+use distsys::layer::{SECONDS, Time};
 use distsys::scenarios::{Parameter, Run, Scenario};
 use distsys::sim::Script;
 use lab::{CHAPTERS, Chapter, Lab, State};
@@ -29,9 +29,11 @@ pub(super) fn answer_questions(
     subject: Subject,
     first: Run,
     caption: String,
+    until: Option<Time>,
 ) -> Result<(), String> {
     let (name, mark) = (variable(NAME).unwrap_or_default(), variable(MARK).unwrap_or_default());
     let lab = lab_of(name.leak(), caption.leak(), &(subject.scenario)(None), &first)?;
+    let lab = Lab { until: until.unwrap_or(lab.until), ..lab };
     let address = State { run: first.clone(), ..State::of(&lab) }.address();
     // The lab's search begins with the faults of the first run, not with the script of a run that was shrunk.
     let is_shrunk = first.script != Script::default();

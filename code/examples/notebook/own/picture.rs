@@ -4,7 +4,7 @@ use crate::colour_wanted;
 use distsys::draw::{Style, terminal_lines};
 use distsys::scenarios::Report;
 
-/// The greatest number of lines. Of a longer run, the beginning is drawn, or the part that leads to a violation.
+/// The greatest number of lines. Of a longer run, the beginning is drawn, and the part that leads to a violation.
 const LINES: usize = 80;
 
 /// Draws the run.
@@ -17,12 +17,11 @@ pub(super) fn picture(report: &Report, style: &Style) -> String {
     let drawn = terminal_lines(&trace, colour_wanted(), style);
     let to_violation = drawn.events.iter().take_while(|(record, _)| *record <= violation).count();
     let end = to_violation.max(LINES).min(drawn.events.len());
-    let start = end.saturating_sub(LINES);
-    let mut lines = vec![drawn.header];
-    if start > 0 {
-        lines.push(format!("… {start} earlier events"));
+    let mut lines: Vec<_> = drawn.events[..end].iter().map(|(_, line)| line.clone()).collect();
+    if end > LINES {
+        lines.splice(LINES / 2..end - LINES / 2, [format!("… {} more events", end - LINES)]);
     }
-    lines.extend(drawn.events[start..end].iter().map(|(_, line)| line.clone()));
+    lines.insert(0, drawn.header);
     if end < drawn.events.len() || trace.records.len() < report.trace.records.len() {
         lines.push("… the run goes on (--json has all events)".to_owned());
     }
