@@ -37,7 +37,9 @@ pub(crate) fn find(project: &Project) -> Result<PathBuf, String> {
             "There is no mdbook {SERIES}x on the PATH: compiling its renderer. This happens only once."
         );
     }
-    let artifacts = externs::compile(project, &["-p", "renderer"])?;
+    // The same packages as for this tool, so that the crates that both use are compiled already.
+    let artifacts =
+        externs::compile(project, &["-p", "book", "-p", "renderer", "--bin", "renderer"])?;
     let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
     program.map(PathBuf::from).ok_or_else(|| "cargo did not say where the renderer is".to_owned())
 }

@@ -62,7 +62,8 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
 /// Compiles the tool, and replaces this process by it.
 pub(crate) fn tool(command: &str, arguments: &[OsString]) -> Result<(), String> {
     let project = Project::find()?;
-    let tool = compile(&project, &["-p", "book"], &[])?;
+    // With the renderer selected too, the crates that both use get the same features, and are compiled once.
+    let tool = compile(&project, &["-p", "book", "-p", "renderer", "--bin", "book"], &[])?;
     let mut program = Command::new(crate::copy::private(&tool, &project.target().join("running"))?);
     program.arg(command).args(arguments);
     become_program(program)
