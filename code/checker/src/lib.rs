@@ -2,6 +2,7 @@
 //! `check-history`. Also contains `cargo book replay`.
 
 mod bank;
+mod judgement;
 mod object;
 mod objects;
 mod options;
@@ -18,31 +19,11 @@ pub use replay::replay;
 
 use histories::formats::{Datum, Format, FormatError, Log, Text};
 use histories::history::linearizability::Lack;
+use judgement::{Judgement, counted, plural};
 use options::{Answer, Consistency, Model, Options};
 use std::ffi::OsString;
 use std::fs::File;
 use std::io::{self, Read, Write};
-
-/// Result of a check.
-pub(crate) struct Judgement {
-    /// Text for the user.
-    pub(crate) words: String,
-    /// Whether the history satisfies the guarantee, if that is known.
-    pub(crate) verdict: Option<bool>,
-    /// Figure of the history.
-    pub(crate) svg: Option<String>,
-}
-
-impl Judgement {
-    fn of(words: String, verdict: bool) -> Self {
-        Judgement { words, verdict: Some(verdict), svg: None }
-    }
-
-    /// Returns a result without a verdict, for this reason.
-    fn undecided(reason: &str) -> Self {
-        Judgement { words: format!("not decided: {reason}\n"), verdict: None, svg: None }
-    }
-}
 
 const NOTHING_SUCCEEDED: &str = "no operation succeeded, so nothing was tested";
 
@@ -67,14 +48,7 @@ pub fn run(
         }
     };
     match judge(&options, stdin) {
-        Ok(judgement) => {
-            let status = match judgement.verdict {
-                Some(true) => 0,
-                Some(false) => 1,
-                None => 2,
-            };
-            told(out, &judgement.words, status)
-        }
+        Ok(judgement) => told(out, &judgement.words, judgement.status()),
         Err(error) => told(err, &format!("error: {error}\n"), UNREADABLE),
     }
 }
@@ -118,6 +92,9 @@ fn bytes(input: impl Read) -> io::Result<Vec<u8>> {
 fn judged(bytes: &[u8], options: &Options) -> Result<Judgement, FormatError> {
     let text = Text::of(bytes, options.format)?;
     let (format, skipped, mut judgement) = match options.model {
+        _ if options.consistency == Consistency::ReadUncommitted => {
+            return Err(FormatError::new(0, "read-uncommitted is not supported"));
+        }
         Model::ListAppend | Model::RwRegister | Model::LongFork => {
             let mut events = text.events();
             let judgement = transactions::judge(&mut events, options)?;
@@ -133,6 +110,9 @@ fn judged(bytes: &[u8], options: &Options) -> Result<Judgement, FormatError> {
             let judgement = match (model, options.consistency) {
                 (Model::Set | Model::SetFull | Model::Broadcast, _) => {
                     sets::judge(&log, &clients, options)
+                }
+                (Model::GCounter | Model::PnCounter | Model::UniqueIds, _) => {
+                    Err(FormatError::new(0, format!("--model {model} is not supported")))
                 }
                 (Model::Bank, _) => bank::judge(&log, &clients, options),
                 (Model::TotalQueue, _) => total_queue::judge(&log, &clients),
@@ -152,11 +132,9 @@ fn judged(bytes: &[u8], options: &Options) -> Result<Judgement, FormatError> {
 
 /// Returns a text with the number of skipped lines or events. A high number may reveal a typo.
 fn left_out(format: Format, skipped: u64) -> String {
-    let what = match (format, skipped) {
-        (Format::Log, 1) => "1 line was".to_string(),
-        (Format::Log, number) => format!("{number} lines were"),
-        (_, 1) => "1 event was".to_string(),
-        (_, number) => format!("{number} events were"),
+    let what = match format {
+        Format::Log => counted(skipped, "line was", "lines were"),
+        _ => counted(skipped, "event was", "events were"),
     };
     format!("{what} skipped: no operation of a client.\n")
 }
@@ -166,7 +144,7 @@ fn lacking(lack: Lack, keys: &[&Datum], options: &Options) -> String {
     let of = match keys {
         [] => String::new(),
         keys => {
-            let names = some_of(keys.iter().map(ToString::to_string), keys.len());
+            let names = some_of(keys.iter().map(|key| key.shown()), keys.len());
             let word = if keys.len() == 1 { "key" } else { "keys" };
             format!(" for {word} {names}; all other keys are linearizable")
         }
@@ -177,7 +155,8 @@ fn lacking(lack: Lack, keys: &[&Datum], options: &Options) -> String {
                 .budget
                 .unwrap_or(histories::history::linearizability::Budget::default().steps);
             format!(
-                "not decided: the budget of {steps} steps was used up{of}\nAllow more with --budget, or check a shorter history.\n"
+                "not decided: the budget of {} was used up{of}\nAllow more with --budget, or check a shorter history.\n",
+                plural(steps, "step")
             )
         }
         Lack::Bytes => format!(

@@ -91,7 +91,7 @@ fn linearizability(
         Linearizability::NotLinearizable(_) => Some(false),
         Linearizability::NotDecided(_) => None,
     };
-    Judgement { words, verdict, svg }
+    Judgement { words, verdict, svg, ..Judgement::default() }
 }
 
 pub(crate) fn budget(options: &Options) -> Budget {
@@ -127,5 +127,5 @@ fn sequence(
         }
         Sequence::NotDecided(lack) => (lacking(lack, &[], options), None),
     };
-    Judgement { words, verdict, svg: None }
+    Judgement { words, verdict, ..Judgement::default() }
 }

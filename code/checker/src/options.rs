@@ -53,6 +53,7 @@ pub(crate) struct Options {
     pub(crate) format: Option<Format>,
     pub(crate) svg: Option<PathBuf>,
     pub(crate) budget: Option<u64>,
+    allowed: Vec<Cause>,
 }
 
 /// Action that the arguments select.
@@ -94,6 +95,9 @@ names! {
         Broadcast = "broadcast",
         TotalQueue = "total-queue",
         Bank = "bank",
+        GCounter = "g-counter",
+        PnCounter = "pn-counter",
+        UniqueIds = "unique-ids",
     }
 }
 
@@ -109,7 +113,17 @@ names! {
         StrictSerializable = "strict-serializable",
         SnapshotIsolation = "snapshot-isolation",
         ReadCommitted = "read-committed",
+        ReadUncommitted = "read-uncommitted",
         Eventual = "eventual",
+    }
+}
+
+names! {
+    /// Reason to withhold a verdict, which `--allow` overrides.
+    Cause {
+        Untested = "untested",
+        UnorderedTimes = "unordered-times",
+        SkippedLines = "skipped-lines",
     }
 }
 
@@ -123,12 +137,20 @@ impl Model {
     fn guarantees(self) -> &'static [Consistency] {
         use Consistency::*;
         match self {
-            Model::ListAppend | Model::RwRegister => {
-                &[Serializable, StrictSerializable, SnapshotIsolation, ReadCommitted]
-            }
+            Model::ListAppend | Model::RwRegister => &[
+                Serializable,
+                StrictSerializable,
+                SnapshotIsolation,
+                ReadCommitted,
+                ReadUncommitted,
+            ],
             Model::LongFork | Model::Bank => &[SnapshotIsolation],
             Model::SetFull | Model::Broadcast => &[Eventual, Linearizable],
-            Model::Set | Model::TotalQueue => &[Eventual],
+            Model::Set
+            | Model::TotalQueue
+            | Model::GCounter
+            | Model::PnCounter
+            | Model::UniqueIds => &[Eventual],
             Model::Register => &[Linearizable, Sequential, Causal, ReadYourWrites, MonotonicReads],
             _ => &[Linearizable, Sequential],
         }
@@ -155,6 +177,11 @@ impl Model {
 }
 
 impl Options {
+    /// Returns whether `--allow` names this cause.
+    pub(crate) fn allows(&self, cause: Cause) -> bool {
+        self.allowed.contains(&cause)
+    }
+
     /// Parses the arguments, of which the first is the name of the program. `command` is the
     /// command that people type, for the help text.
     pub(crate) fn parse(
@@ -164,7 +191,7 @@ impl Options {
         let mut parser = Parser::from_iter(arguments);
         let (mut file, mut model, mut consistency) = (None, None, None);
         let (mut format, mut svg, mut budget) = (None, None, None);
-        let (mut initial, mut may_owe) = (None, false);
+        let (mut initial, mut may_owe, mut allowed) = (None, false, Vec::new());
         while let Some(argument) = parser.next()? {
             match argument {
                 Arg::Value(name) if file.is_none() => file = Some(PathBuf::from(name)),
@@ -173,6 +200,7 @@ impl Options {
                     consistency = Some(named(Consistency::ALL, &mut parser)?);
                 }
                 Arg::Long("initial") => initial = Some(value(&mut parser)?),
+                Arg::Long("allow") => allowed.push(named(Cause::ALL, &mut parser)?),
                 Arg::Long("negative") => may_owe = true,
                 Arg::Long("format") => format = Some(named(FormatName::ALL, &mut parser)?),
                 Arg::Long("svg") => svg = Some(PathBuf::from(parser.value()?)),
@@ -194,7 +222,8 @@ impl Options {
             return Err(format!("with --model {model}, --initial makes no sense").into());
         }
         let format = format.and_then(|name: FormatName| Format::named(&name.to_string()));
-        let options = Options { file, model, consistency, initial, may_owe, format, svg, budget };
+        let options =
+            Options { file, model, consistency, initial, may_owe, format, svg, budget, allowed };
         Ok(Answer::Check(options))
     }
 }

@@ -87,5 +87,5 @@ fn of(
         ConsistencyVerdict::Broken(_) => Some(false),
         ConsistencyVerdict::NotDecided(_) => None,
     };
-    Ok(Judgement { words, verdict, svg: None })
+    Ok(Judgement { words, verdict, ..Judgement::default() })
 }

@@ -47,7 +47,7 @@ pub(crate) fn judge(
         }
         Result::Kept(words) => Judgement::of(words, true),
         Result::NotDecided(lack) => {
-            Judgement { words: lacking(lack, &[], options), verdict: None, svg: None }
+            Judgement { words: lacking(lack, &[], options), verdict: None, ..Judgement::default() }
         }
         Result::Broken(anomaly, words) => broken(store, &read, &anomaly, words, options),
     })
@@ -75,7 +75,7 @@ fn broken(
         }
         _ => None,
     };
-    Judgement { words, verdict: Some(false), svg }
+    Judgement { words, verdict: Some(false), svg, ..Judgement::default() }
 }
 
 /// Checks the guarantee, and returns the result with the names in the file.

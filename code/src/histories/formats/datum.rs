@@ -62,13 +62,7 @@ impl Datum {
 
     /// Returns the beginning of the value, for a message.
     pub fn shown(&self) -> String {
-        // The whole value is formatted before it is cut; reading it took as long.
-        let whole = self.to_string();
-        let mut start: String = whole.chars().take(60).collect();
-        if start.len() < whole.len() {
-            start.push('…');
-        }
-        start
+        cut(self, 60)
     }
 
     /// Returns the name in a keyword or a text.
@@ -78,6 +72,26 @@ impl Datum {
             _ => None,
         }
     }
+}
+
+/// Returns at most this many characters of a text, and `…` if it has more. The rest is never
+/// formatted.
+pub fn cut(text: impl fmt::Display, characters: usize) -> String {
+    struct Start(String, usize);
+    impl fmt::Write for Start {
+        fn write_str(&mut self, text: &str) -> fmt::Result {
+            for c in text.chars() {
+                self.1 = self.1.checked_sub(1).ok_or(fmt::Error)?;
+                self.0.push(c);
+            }
+            Ok(())
+        }
+    }
+    let mut start = Start(String::new(), characters);
+    if write!(start, "{text}").is_err() {
+        start.0.push('…');
+    }
+    start.0
 }
 
 impl From<Datum> for String {

@@ -32,7 +32,7 @@ mod text;
 pub mod words;
 
 pub use clients::Clients;
-pub use datum::Datum;
+pub use datum::{Datum, cut};
 pub use pairs::{Completion, Pair};
 
 use std::borrow::Cow;
