@@ -41,7 +41,7 @@ pub(crate) fn find(project: &Project) -> Result<PathBuf, String> {
     let artifacts =
         externs::compile(project, &["-p", "book", "-p", "renderer", "--bin", "renderer"])?;
     let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
-    program.map(PathBuf::from).ok_or_else(|| "cargo did not say where the renderer is".to_owned())
+    running::private(program.ok_or("cargo did not say where the renderer is")?.as_ref())
 }
 
 /// Builds the notebook in `destination`.

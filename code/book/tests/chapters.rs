@@ -1,5 +1,7 @@
 //! `mdbook test` with the preprocessor, on a small notebook of nearly empty crates.
 
+mod tool;
+
 use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -32,7 +34,7 @@ const FILES: [(&str, &str); 12] = [
 
 fn notebook() -> PathBuf {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("chapters");
-    let command = format!("'{}' preprocess", env!("CARGO_BIN_EXE_book"));
+    let command = format!("'{}' preprocess", tool::TOOL.display());
     let book = format!(
         "[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
     );

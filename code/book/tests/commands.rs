@@ -1,5 +1,7 @@
 //! The tool as people and mdBook start it.
 
+mod tool;
+
 use std::io::Write as _;
 use std::process::{Command, Output, Stdio};
 
@@ -7,7 +9,7 @@ use serde_json::{Value, json};
 
 /// Returns the tool's answer to mdBook.
 fn preprocess(input: &str) -> Output {
-    let mut tool = Command::new(env!("CARGO_BIN_EXE_book"))
+    let mut tool = Command::new(&*tool::TOOL)
         .arg("preprocess")
         .env("DISTSYS_SOLUTIONS", "hidden")
         .env("DISTSYS_SEED", "23")

@@ -9,6 +9,8 @@ mod externs;
 #[allow(dead_code, unused_imports, reason = "the tool uses more of it")]
 mod serve;
 
+mod tool;
+
 use front::project;
 use std::fs;
 use std::io::{Read, Write};
@@ -92,7 +94,7 @@ impl Site {
         let port = serve::free_port().unwrap();
         let setup = Setup {
             port,
-            helper: env!("CARGO_BIN_EXE_book").into(),
+            helper: tool::TOOL.clone(),
             scratch: folder.0.join("scratch"),
             compile_crates,
             compile_run: Arc::new(|run| Err(format!("{run} does not compile"))),
@@ -571,7 +573,7 @@ fn a_program_does_not_outlive_the_server() {
         "code": program_with_children(&seconds, "loop {}"), "edition": "2024", "optimize": "0",
         "crates": [], "scratch": folder.0, "limits": limits,
     });
-    let mut helper = Command::new(env!("CARGO_BIN_EXE_book"))
+    let mut helper = Command::new(&*tool::TOOL)
         .arg(serve::EVALUATE)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

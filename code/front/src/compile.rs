@@ -7,8 +7,8 @@ use std::process::{self, Command, Stdio};
 
 use crate::project::Project;
 
-/// Compiles the program that these arguments of `cargo build` select, and returns its path. Shows
-/// cargo's progress.
+/// Compiles the program that these arguments of `cargo build` select, and returns the path of a
+/// copy that later builds leave alone. Shows cargo's progress.
 pub fn compile(
     project: &Project,
     arguments: &[&str],
@@ -26,9 +26,10 @@ pub fn compile(
         return Err(format!("`cargo build {}` fails: see above", arguments.join(" ")));
     }
     let said = String::from_utf8_lossy(&output.stdout);
-    said.lines().filter_map(executable).next_back().map(PathBuf::from).ok_or_else(|| {
+    let program = said.lines().filter_map(executable).next_back().ok_or_else(|| {
         format!("`cargo build {}` did not say where the program is", arguments.join(" "))
-    })
+    })?;
+    running::private(program.as_ref())
 }
 
 /// Returns the path of the program in a message of cargo. A JSON library would take longer to

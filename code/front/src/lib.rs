@@ -2,7 +2,6 @@
 //! use. Running an exercise therefore does not require compiling a web server.
 
 pub mod compile;
-mod copy;
 #[allow(missing_docs, reason = "the fields are what they are called")]
 pub mod course;
 pub mod examples;

@@ -64,7 +64,7 @@ pub(crate) fn tool(command: &str, arguments: &[OsString]) -> Result<(), String> 
     let project = Project::find()?;
     // With the renderer selected too, the crates that both use get the same features, and are compiled once.
     let tool = compile(&project, &["-p", "book", "-p", "renderer", "--bin", "book"], &[])?;
-    let mut program = Command::new(crate::copy::private(&tool, &project.target().join("running"))?);
+    let mut program = Command::new(tool);
     program.arg(command).args(arguments);
     become_program(program)
 }

@@ -50,6 +50,8 @@ impl Live {
             let run = serde_json::to_string(run).map_err(|error| error.to_string())?;
             command.arg(format!("--run={run}"));
         }
+        // The builder may run the tests, which rebuild this program, while the picture is open.
+        running::step_aside();
         println!("Compiling the live picture …");
         let status = command.status().map_err(|error| format!("cannot start cargo: {error}"))?;
         match status.success() {

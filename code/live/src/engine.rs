@@ -25,8 +25,13 @@ pub(crate) fn work(chapter: &Chapter) {
 pub(crate) fn of_this_program() -> Result<Engine, String> {
     // The path is looked up now, because a new build replaces the file.
     let program = env::current_exe().map_err(|error| format!("where is this program? {error}"))?;
+    let is_rebuilt = crate::watch::project().is_some();
+    if is_rebuilt {
+        running::step_aside();
+    }
     Ok(Engine::new(move || {
-        let mut command = Command::new(&program);
+        let program = if is_rebuilt { running::private(&program)? } else { program.clone() };
+        let mut command = Command::new(program);
         command.arg(ENGINE);
         Ok(command)
     }))

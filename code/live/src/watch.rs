@@ -29,12 +29,8 @@ impl Builds {
     /// Watches the project in which cargo started this program. Returns at once if cargo did not
     /// start it.
     pub(crate) fn watch(&self, engine: &Engine) {
-        let (Some(cargo), Some(project)) =
-            (env::var_os("CARGO"), env::var_os("CARGO_MANIFEST_DIR"))
-        else {
-            return;
-        };
-        let source = PathBuf::from(&project).join("src");
+        let Some((cargo, project)) = project() else { return };
+        let source = project.join("src");
         let program = format!("{}-live", env::var("CARGO_PKG_NAME").unwrap_or_default());
         let mut seen = stamps(&source);
         loop {
@@ -55,6 +51,11 @@ impl Builds {
             }
         }
     }
+}
+
+/// Returns the cargo that started this program, and the folder of its project.
+pub(crate) fn project() -> Option<(PathBuf, PathBuf)> {
+    Some((env::var_os("CARGO")?.into(), env::var_os("CARGO_MANIFEST_DIR")?.into()))
 }
 
 /// Returns the files below a folder, each with the time of its last change.

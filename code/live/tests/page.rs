@@ -17,7 +17,11 @@ struct Program {
 
 impl Program {
     fn start(configure: impl FnOnce(&mut Command)) -> Self {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_hasty"));
+        Self::start_file(env!("CARGO_BIN_EXE_hasty").as_ref(), configure)
+    }
+
+    fn start_file(file: &std::path::Path, configure: impl FnOnce(&mut Command)) -> Self {
+        let mut command = Command::new(file);
         command.arg("--no-open").stdout(Stdio::piped()).env_remove("CARGO_MANIFEST_DIR");
         configure(&mut command);
         let mut child = command.spawn().unwrap();
@@ -150,7 +154,7 @@ fn the_page_leads_to_the_run_that_failed_last() {
     let failure = json!({ "step": 1, "promise": "fifo_link::order", "run": run });
     fs::write(kept.join("failure.json"), failure.to_string()).unwrap();
     let program = Program::start(|command| {
-        command.env("CARGO_MANIFEST_DIR", &project);
+        command.env("CARGO_MANIFEST_DIR", &project).env_remove("CARGO");
     });
     let (_, page) = program.get("/");
     assert!(page.contains("failed at step 2, \u{201c}keeps the order\u{201d}"), "{page}");
@@ -191,4 +195,26 @@ fn a_run_without_end_is_ended_and_told() {
     let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
     let answer = program.ask(&question);
     assert!(answer["error"].as_str().unwrap().contains("loop for ever"), "{answer}");
+}
+
+/// Windows locks the file of a running program. Linux tells which files run.
+#[test]
+#[cfg(target_os = "linux")]
+fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
+    let project = fs::canonicalize(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let project = project.join(format!("reload-{}", std::process::id()));
+    fs::create_dir_all(&project).unwrap();
+    let built = project.join("mine-live");
+    fs::hard_link(env!("CARGO_BIN_EXE_hasty"), &built).unwrap();
+    let program = Program::start_file(&built, |command| {
+        command.env("CARGO_MANIFEST_DIR", &project).env("CARGO", env!("CARGO"));
+    });
+    assert!(!program.open().is_null());
+    let processes = fs::read_dir("/proc").unwrap().flatten();
+    let files = processes.filter_map(|process| fs::read_link(process.path().join("exe")).ok());
+    let files: Vec<_> = files.filter(|file| file.starts_with(&project)).collect();
+    assert!(files.len() >= 2, "the server and the nodes run: {files:?}");
+    assert!(built.is_file() && !files.contains(&built), "{files:?}");
+    drop(program);
+    fs::remove_dir_all(project).unwrap();
 }

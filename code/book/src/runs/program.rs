@@ -76,7 +76,8 @@ pub(super) fn example(project: &Project, name: &str) -> Option<(String, PathBuf)
     all.iter().find(|(example, _)| example == name).or_else(alike).cloned()
 }
 
-/// Compiles a program, showing cargo's progress. The error has the compiler's messages.
+/// Compiles a program, showing cargo's progress, and returns a copy that later builds leave alone. The error has the
+/// compiler's messages.
 fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf, String> {
     let mut cargo = project.cargo("build");
     cargo.args(selection).args(["--message-format=json-render-diagnostics", "--color=never"]);
@@ -92,7 +93,7 @@ fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf,
     let messages = messages.join().unwrap_or_default();
     let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
     match artifacts.iter().find_map(|artifact| artifact["executable"].as_str()) {
-        Some(program) if output.status.success() => Ok(program.into()),
+        Some(program) if output.status.success() => running::private(program.as_ref()),
         _ => {
             let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
             Err(format!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
@@ -157,6 +158,10 @@ mod tests {
         };
         assert_eq!(drawn(DRAWS).as_deref(), Ok("old --caption|a; $b"));
         assert_eq!(drawn(&DRAWS.replace("old", "new")).as_deref(), Ok("new --caption|a; $b"));
+        // A lab runs while its example is rebuilt, and Windows locks the file of a running program.
+        let lab = command(project, "mine").unwrap();
+        let rebuilt = project.target().join("debug/examples");
+        assert_ne!(Path::new(lab.get_program()).parent(), Some(&*rebuilt));
         for (code, says) in [
             ("fn main() { missing(); }", "`mine` does not compile:\nerror[E0425]"),
             ("fn main() { panic!(\"on purpose\"); }", "on purpose"),
