@@ -12,7 +12,7 @@ use std::path::Path;
 const HELP: &str = "\
 Replays the recorded edits of a text with the sequence CRDT of section 8.1.
 
-cargo book replay FILE     FILE is JSON in the format of editing-traces, or that compressed by gzip
+Usage: cargo book replay FILE     FILE is JSON in the format of editing-traces, or that compressed by gzip
 
 Exit status: 0 if the edits lead to the recorded text, 1 if an edit does not fit or the text differs, 2 if FILE cannot
 be replayed.";

@@ -1,7 +1,9 @@
-//! The texts of `--help`. They are copies of the programs' own texts, so that reading them needs no
-//! compilation. The test `help` of the package `tests` compares the two.
+//! The texts of `--help`, which need no compilation. Where a program has a text of its own, this is a copy, and a test
+//! of that program compares the two.
 
 use std::ffi::OsString;
+
+use crate::course::EXERCISES_OF_THE_COURSE;
 
 /// List of all commands, in the order in which readers need them.
 const USAGE: &str = include_str!("../help/book.txt");
@@ -12,8 +14,20 @@ macro_rules! texts {
     };
 }
 
-/// Help texts of the commands that have one, and of all exercises.
-const TEXTS: [(&str, &str); 30] = texts![
+/// Help texts of all commands and exercises.
+const TEXTS: [(&str, &str); 42] = texts![
+    "serve",
+    "build",
+    "pdf",
+    "cards",
+    "test",
+    "solution",
+    "labs",
+    "mutants",
+    "bless",
+    "preprocess",
+    "exercise",
+    "lab",
     "check",
     "cluster",
     "maelstrom",
@@ -46,44 +60,69 @@ const TEXTS: [(&str, &str); 30] = texts![
     "exercise-22",
 ];
 
-/// Returns the help text, if these arguments ask for one.
-pub(crate) fn of(command: &str, arguments: &[OsString]) -> Option<&'static str> {
+/// Returns the help text, if these arguments ask for one. Fails if they ask about a command that does not exist.
+pub(crate) fn of(command: &str, arguments: &[OsString]) -> Result<Option<&'static str>, String> {
+    let is_flag = |it: &OsString| it == "--help" || it == "-h";
     let (command, arguments) = match (command, arguments.split_first()) {
-        ("help" | "--help" | "-h", None) => return Some(USAGE),
-        ("help", Some((about, rest))) => (about.to_string_lossy().into_owned(), rest),
-        _ if arguments.iter().any(|it| it == "--help" || it == "-h") => {
-            (command.to_owned(), arguments)
-        }
-        _ => return None,
+        ("help" | "--help" | "-h", None) => return Ok(Some(USAGE)),
+        ("help" | "--help" | "-h", Some((about, rest))) => (about.to_string_lossy(), rest),
+        _ if arguments.iter().any(is_flag) => (command.into(), arguments),
+        _ => return Ok(None),
     };
-    let number = arguments.first().and_then(|number| number.to_string_lossy().parse::<u8>().ok());
-    let name = match (command.as_str(), number) {
+    let number = arguments.first().and_then(|number| number.to_string_lossy().parse::<u32>().ok());
+    let name = match (&*command, number) {
+        ("help" | "--help" | "-h", _) => return Ok(Some(USAGE)),
+        ("exercise", Some(number @ 1..=EXERCISES_OF_THE_COURSE)) => format!("exercise-{number:02}"),
         // An owner's exercise has a program that answers for itself.
-        ("exercise", Some(23..)) if arguments.len() > 1 => return None,
-        ("exercise", Some(number)) => format!("exercise-{number:02}"),
-        _ => command,
+        ("exercise", Some(_)) if arguments.iter().any(is_flag) => return Ok(None),
+        _ => command.into_owned(),
     };
-    TEXTS.iter().find(|(known, _)| **known == name).map_or(Some(USAGE), |(_, text)| Some(text))
+    let text = TEXTS.iter().find(|(known, _)| **known == name).map(|(_, text)| *text);
+    text.map(Some).ok_or_else(|| crate::not_a_command(&name))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{OF_THE_TOOL, OTHERS};
+    use std::collections::BTreeSet;
 
-    fn asked(command: &str, arguments: &[&str]) -> Option<&'static str> {
+    fn asked(command: &str, arguments: &[&str]) -> Result<Option<&'static str>, String> {
         of(command, &arguments.iter().map(OsString::from).collect::<Vec<_>>())
     }
 
+    fn text(command: &str) -> &'static str {
+        asked(command, &["--help"]).unwrap().unwrap()
+    }
+
     #[test]
-    fn every_command_says_what_it_does() {
-        for command in crate::OTHERS.iter().chain(&crate::OF_THE_TOOL) {
-            assert!(
-                asked(command, &["--help"]).is_some_and(|text| text.lines().count() > 3),
-                "{command}"
-            );
+    fn every_command_has_a_text_of_its_own() {
+        for command in OTHERS.iter().chain(&OF_THE_TOOL).filter(|it| **it != "help") {
+            let usage = text(command).lines().find(|line| line.starts_with("Usage: ")).unwrap();
+            assert_eq!(usage.split_whitespace().nth(3), Some(*command), "{usage}");
+            assert_eq!(asked("help", &[command]), Ok(Some(text(command))));
+            assert!(*command == "preprocess" || USAGE.contains(&format!("\n  {command} ")));
         }
-        assert_eq!(asked("check", &["--help"]), asked("help", &["check"]));
-        assert!(asked("exercise", &["4", "--help"]).unwrap().starts_with("Exercise 4"));
-        assert_eq!(asked("exercise", &["4"]), None);
+        assert!(asked("exercise", &["4", "--help"]).unwrap().unwrap().starts_with("Exercise 4"));
+        assert_eq!(asked("exercise", &["4"]), Ok(None));
+        assert_eq!(asked("exercise", &["23", "--help"]), Ok(None));
+    }
+
+    #[test]
+    fn there_is_no_help_on_a_command_that_does_not_exist() {
+        for answer in [asked("serf", &["--help"]), asked("help", &["serf"])] {
+            assert!(answer.unwrap_err().contains("did you mean `cargo book serve`?"));
+        }
+    }
+
+    #[test]
+    fn the_texts_list_exactly_the_options_that_the_tool_takes() {
+        let after = |text: &'static str, start: &'static str| {
+            let word = |rest: &'static str| rest.split(|c: char| !c.is_alphabetic()).next();
+            text.split(start).skip(1).filter_map(word).filter(|it| !["", "help"].contains(it))
+        };
+        let taken = after(include_str!("../../book/src/main.rs"), "Arg::Long(\"");
+        let listed = OF_THE_TOOL.into_iter().flat_map(|command| after(text(command), "  --"));
+        assert_eq!(BTreeSet::from_iter(listed), BTreeSet::from_iter(taken));
     }
 }

@@ -62,7 +62,7 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
         arguments.push("help".into());
     }
     let command = arguments.remove(0).to_string_lossy().into_owned();
-    if let Some(text) = help::of(&command, &arguments) {
+    if let Some(text) = help::of(&command, &arguments)? {
         print!("{text}");
         return Ok(());
     }
