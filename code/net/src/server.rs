@@ -75,6 +75,20 @@ pub fn run<N: Real>(
     desk: impl ClientProtocol<N>,
     options: &Options,
 ) -> Result<Never, String> {
+    let (_, mut turn) = start(name, fresh, desk, options)?;
+    loop {
+        turn()?;
+    }
+}
+
+/// Starts a node. Returns the queue of its events, and a function that waits for an event or a timer
+/// and handles everything that is due.
+pub fn start<N: Real>(
+    name: &str,
+    fresh: N,
+    desk: impl ClientProtocol<N>,
+    options: &Options,
+) -> Result<(Inside, impl FnMut() -> Result<(), String>), String> {
     let nodes = options.addresses.len() as u32;
     let clock = Clock::new(options.began);
     let kept = Recovered::<N>::open(options)?;
@@ -96,7 +110,7 @@ pub fn run<N: Real>(
     let datagrams =
         options.datagrams.then(|| Datagrams::open(options.listen, &hello, inside.clone()));
     let datagrams = datagrams.transpose()?;
-    Listener::new(cluster, nodes, inside).open(listener);
+    Listener::new(cluster, nodes, inside.clone()).open(listener);
     let connect = |&address: &SocketAddr| Peer::connect(address, hello.clone());
     let links = options.addresses.iter().map(connect).collect();
     let addresses = options.addresses.clone();
@@ -110,9 +124,7 @@ pub fn run<N: Real>(
     let mut server = Server { me, clock, host, disk, desk, links, own, asked, known, number };
     say(format_args!("{name}: node {me} listens on {}, start {}", options.listen, incarnation + 1));
     server.begin(kept.stable, incarnation)?;
-    loop {
-        server.turn(&arrivals)?;
-    }
+    Ok((inside, move || server.turn(&arrivals)))
 }
 
 /// Stable storage of a node when it starts.

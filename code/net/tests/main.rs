@@ -7,6 +7,7 @@
     reason = "a test of sockets and processes"
 )]
 
+mod batches;
 mod datagrams;
 mod disk;
 mod hosts;

@@ -3,11 +3,8 @@
 
 use super::{Folder, cluster, done, judged, pair, thorough};
 use distsys::layer::NodeId;
-use net::cluster::algorithms::algorithms;
 use net::cluster::client::Client;
-use net::cluster::options::Options;
 use net::cluster::soak::soak;
-use net::cluster::speed::{MANY, measure};
 use std::fs;
 use std::time::Duration;
 
@@ -38,18 +35,4 @@ fn a_disk_that_forgets_is_found_out() {
     done(&mut client, "get", &pair("x", None));
     let report = judged(&folder);
     assert_eq!((report.linearizable, report.lost), (Some(false), 1), "{report}");
-}
-
-/// Checks that concurrent operations share a write to disk.
-#[test]
-fn with_fsync_64_clients_get_at_least_8_times_as_much_done_as_one() {
-    if !thorough() {
-        return;
-    }
-    let folder = Folder::new("speed");
-    let options = ["cluster", "raft", "--dir", folder.to_str().unwrap()];
-    let options = Options::parse(&algorithms(), options.map(Into::into)).unwrap().unwrap();
-    let program = env!("CARGO_BIN_EXE_cluster");
-    let speed = measure(program.as_ref(), &options, true, Duration::from_secs(3)).unwrap();
-    assert!(speed.many >= 8.0 * speed.one, "{MANY} clients: {speed:?}");
 }

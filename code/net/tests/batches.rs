@@ -1,0 +1,54 @@
+//! Requests that wait together are stored together.
+
+use super::Folder;
+use distsys::layer::NodeId;
+use net::cluster::algorithms::raft;
+use net::cluster::key_value::MapProtocol;
+use net::disk::{Care, Disk};
+use net::listener::In;
+use net::server::{Options, start};
+use std::sync::mpsc::sync_channel;
+
+#[test]
+fn sixty_four_requests_take_no_more_writes_than_one() {
+    let folder = Folder::new("batches");
+    let listen = "127.0.0.1:0".parse().unwrap();
+    let care = Care { sync: false, room: None };
+    let options = Options {
+        me: NodeId(0),
+        listen,
+        addresses: vec![listen],
+        folder: folder.to_path_buf(),
+        care,
+        record: false,
+        datagrams: false,
+        began: None,
+    };
+    let (inside, mut turn) = start("raft", raft(1), MapProtocol::default(), &options).unwrap();
+    // The node takes its first turn when all questions are in its queue.
+    let mut ask = |question: &str, clients: usize| {
+        let (client, answers) = sync_channel(clients);
+        (0..clients).for_each(|_| inside.put(In::Ask(question.into(), client.clone())).unwrap());
+        let mut all = Vec::new();
+        while all.len() < clients {
+            turn().unwrap();
+            all.extend(answers.try_iter());
+        }
+        all
+    };
+    while !ask("?", 1)[0].contains(r#""role":"leader""#) {}
+
+    let written = || {
+        std::fs::copy(folder.join("stable"), folder.join("copy")).unwrap();
+        Disk::open(&folder.join("copy"), care).unwrap().1.entries.len()
+    };
+    let mut writes_for = |clients| {
+        let before = written();
+        let put = r#"{"process":0,"type":"invoke","f":"put","value":["x",1]}"#;
+        assert!(ask(put, clients).iter().all(|answer| answer.contains(r#""type":"ok""#)));
+        written() - before
+    };
+    let one = writes_for(1);
+    assert!(one > 0);
+    assert_eq!(writes_for(64), one);
+}
