@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 
 /// Checks that the golden file contains all of these lines.
 pub fn check_lines(name: &str, lines: &str) {
+    assert!(!lines.is_empty(), "there is nothing to compare with {name}");
     let text = std::fs::read_to_string(path(name)).unwrap_or_default();
     let known: BTreeSet<_> = text.lines().collect();
     let new: Vec<_> = lines.lines().filter(|line| !known.contains(line)).collect();

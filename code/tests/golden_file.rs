@@ -16,8 +16,8 @@ pub fn path(name: &str) -> PathBuf {
 /// Compares `actual` with the golden file, or writes the file if `BLESS` is set.
 pub fn check(name: &str, actual: &str) {
     let path = path(name);
-    let expected = std::fs::read_to_string(&path).unwrap_or_default().replace("\r\n", "\n");
-    if expected == actual {
+    let expected = std::fs::read_to_string(&path).map(|text| text.replace("\r\n", "\n"));
+    if expected.as_ref().is_ok_and(|expected| expected == actual) {
         return;
     }
     if std::env::var_os("BLESS").is_some() {
@@ -27,6 +27,8 @@ pub fn check(name: &str, actual: &str) {
         let written = std::fs::write(&new, actual).and_then(|()| std::fs::rename(&new, &path));
         return written.expect("golden files can be written");
     }
+    let expected =
+        expected.unwrap_or_else(|error| panic!("{name}: {error}; `cargo book bless` writes it"));
     let lines = expected.lines().zip(actual.lines());
     let same = lines.take_while(|(expected, actual)| expected == actual).count();
     panic!(

@@ -20,13 +20,18 @@ const COMPARED: [&str; 8] = ["ex08", "ex09", "ex10", "ex11", "ex12", "ex13", "ex
 #[test]
 fn hash_of_what_every_exercise_prints_is_the_pinned_one() {
     let mut table = String::new();
+    let pinned = std::fs::read_to_string(golden::path("determinism-exercises.txt")).unwrap();
     for exercise in programs::exercises() {
         // An exercise without seeds and traces refuses these options.
         for options in [&[][..], &["--seed", "7", "--json"]] {
             if options.is_empty() && effort::quick() && COMPARED.contains(&&exercise[..4]) {
                 continue;
             }
-            let Some(hash) = printed(&exercise, options) else { continue };
+            let Some(hash) = printed(&exercise, options) else {
+                let has_run = pinned.contains(&format!("{exercise} {}", options.join(" ")));
+                assert!(!has_run, "{exercise} now refuses {options:?}");
+                continue;
+            };
             if effort::thorough() {
                 let again = printed(&exercise, options);
                 assert_eq!(Some(&hash), again.as_ref(), "{exercise} {options:?}, once more");
