@@ -7,73 +7,28 @@ mod crates;
 mod lessons;
 mod links;
 mod misfits;
+mod needs;
 mod oldest;
 #[cfg(test)]
 mod owner;
 pub(crate) mod published;
 mod registry;
 mod rendered;
+mod report;
+mod summary;
 mod tidy;
 mod topics;
 mod variants;
 
 pub(crate) use crates::{Mode, compile, side_by_side};
-use std::fmt::Display;
 use std::time::Instant;
+pub(crate) use summary::{CheckResult, Summary};
 pub(crate) use topics::{SURVIVAL, Topic};
 
 use crate::course::is_of_the_course;
 use crate::page::Page;
-use crate::problem::Problem;
 use crate::project::Project;
 use crate::{diagrams, include, recorded, snippets, tables};
-
-/// Result of one check.
-pub(crate) enum CheckResult {
-    /// Number of things that are right, and the problems.
-    Checked(usize, Vec<Problem>),
-    /// The check could not be made here.
-    Skipped(String),
-}
-
-/// Sums up the verdicts of all checks.
-#[derive(Default)]
-struct Summary {
-    passed: usize,
-    failed: usize,
-}
-
-impl Summary {
-    /// Prints the line of one check, and before it everything that it found wrong.
-    fn add(&mut self, name: &str, check: impl FnOnce() -> Result<CheckResult, String>) {
-        let start = Instant::now();
-        let verdict =
-            check().unwrap_or_else(|what| CheckResult::Checked(0, vec![Problem::new(name, what)]));
-        let seconds = start.elapsed().as_secs_f64();
-        match verdict {
-            CheckResult::Skipped(why) => println!("skipped {name}: {why}"),
-            CheckResult::Checked(passed, problems) => {
-                problems.iter().for_each(|problem| println!("{problem}"));
-                self.passed += passed;
-                self.failed += problems.len();
-                let word = if problems.is_empty() { "ok     " } else { "FAILED " };
-                let failed = count(problems.len(), ", ", " failed");
-                println!("{word} {name}: {passed} passed{failed} ({seconds:.1} s)");
-            }
-        }
-    }
-
-    /// Prints the sum, and fails if a check did.
-    fn end(self) -> Result<(), String> {
-        println!("{} passed, {} failed", self.passed, self.failed);
-        if self.failed == 0 { Ok(()) } else { Err(String::new()) }
-    }
-}
-
-/// `before`, `n` and `after`; nothing if there are none.
-fn count(n: usize, before: impl Display, after: impl Display) -> String {
-    if n == 0 { String::new() } else { format!("{before}{n}{after}") }
-}
 
 /// Runs every check. The searches that take long, and the browser, are only for [`Mode::Thorough`].
 pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
@@ -84,19 +39,19 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     sum.add("registry", || registry::check(project, &pages));
     sum.add("coverage", || coverage::check(project, &pages));
     sum.add("tables", || {
-        tables::check(project).map(|(fresh, stale)| CheckResult::Checked(fresh, stale))
+        tables::check(project).map(|(fresh, stale)| CheckResult::Counted(fresh, stale))
     });
     sum.add("includes", || Ok(includes(project, &pages)));
     sum.add("diagrams", || {
         let (passed, problems) = diagrams::check(project, &pages);
-        Ok(CheckResult::Checked(passed, problems))
+        Ok(CheckResult::Counted(passed, problems))
     });
     sum.add("runs on the pages", || {
         let (passed, problems) = crate::runs::check(project, &pages);
-        Ok(CheckResult::Checked(passed, problems))
+        Ok(CheckResult::Counted(passed, problems))
     });
     sum.add("links", || links::check(project, &pages));
-    sum.add("length of the lessons", || Ok(lessons::check(project, &pages)));
+    sum.add("lengths of the lessons", || Ok(lessons::check(project, &pages)));
     sum.add("tidy", || tidy::check(project, &pages));
     sum.add("oldest Rust", || oldest::check(project));
     sum.add("mdbook build", || rendered::check(project, &pages));
@@ -104,32 +59,36 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     let mut compiled = None;
     sum.add("compiling the tests", || {
         compiled = Some(compile(project, None)?);
-        Ok(CheckResult::Checked(1, Vec::new()))
+        Ok(CheckResult::Checked(Vec::new()))
     });
     if let Some(compiled) = compiled {
         let of_snippets = || compiled.externs()?.with_all_of_rand(project, "test");
         sum.add("snippets", || {
             let old = Page::read(project, &project.code().join("tests/released.md"))?;
             let pages = pages.iter().chain([&old]);
-            let outcome = snippets::test(project, pages, &of_snippets()?.arguments())?;
-            Ok(CheckResult::Checked(outcome.passed, outcome.problems))
+            let snippets::Outcome { passed, problems } =
+                snippets::test(project, pages, &of_snippets()?.arguments())?;
+            Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
         });
-        sum.add("recorded output", || {
+        sum.add("recorded outputs", || {
             let (passed, problems) = recorded::fresh::check(project, &pages, &of_snippets()?)?;
-            Ok(CheckResult::Checked(passed, problems))
+            Ok(CheckResult::Counted(passed, problems))
         });
-        sum.add("broken variants of the lessons", || {
+        sum.add("pairs of a lesson and a broken variant", || {
             variants::check(project, &pages, &compiled.with_zoo(of_snippets()?)?)
         });
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
         if mode == Mode::Thorough {
-            sum.add("tests", || compiled.run(Mode::Usual));
-            sum.add("long searches", || compiled.run(mode));
-        } else {
-            sum.add("tests", || compiled.run(Mode::Quick));
+            // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
+            let usual = || Ok(CheckResult::Checked(compiled.run(Mode::Usual)?.problems));
+            sum.add("tests with the usual seeds", usual);
         }
+        let mode = if mode == Mode::Thorough { mode } else { Mode::Quick };
+        sum.add("tests", || compiled.run(mode).map(CheckResult::from));
     }
-    sum.add("examples in the documentation", || crates::check_documentation(project));
+    sum.add("examples in the documentation", || {
+        crates::check_documentation(project).map(CheckResult::from)
+    });
     if mode == Mode::Thorough {
         sum.add("browser", || browser::check(project));
     }
@@ -157,7 +116,7 @@ pub(crate) fn run_commands(project: &Project) -> Result<(), String> {
     let mut summary = Summary::default();
     summary.add("recorded runs", || {
         let (passed, problems) = crate::runs::recorded::check(project, &Page::all(project)?);
-        Ok(CheckResult::Checked(passed, problems))
+        Ok(CheckResult::Counted(passed, problems))
     });
     summary.add("commands", || commands::check(project));
     summary.end()
@@ -166,7 +125,7 @@ pub(crate) fn run_commands(project: &Project) -> Result<(), String> {
 /// Runs the compiled tests, and no other check.
 pub(crate) fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<(), String> {
     let mut summary = Summary::default();
-    summary.add("tests", || compiled.run(mode));
+    summary.add("tests", || compiled.run(mode).map(CheckResult::from));
     summary.end()
 }
 
@@ -175,23 +134,33 @@ fn includes(project: &Project, pages: &[Page]) -> CheckResult {
     let mut problems = Vec::new();
     let mut passed = 0;
     for page in pages {
-        let (lines, broken) = include::expand(project, page);
-        let mut files: Vec<_> = lines.iter().filter(|line| line.file != page.name).collect();
-        files.dedup_by(|a, b| a.file == b.file && a.number == b.number + 1);
-        passed += files.len();
+        let include::Expanded { included, problems: broken, .. } =
+            include::Expanded::of(project, page);
+        passed += included.len();
         if is_of_the_course(&page.name) {
             problems.extend(broken);
         } else {
             include::warn(&broken);
         }
     }
-    CheckResult::Checked(passed, problems)
+    CheckResult::Counted(passed, problems)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::fixture::Fixture;
+
+    #[test]
+    fn the_includes_of_the_notebook_are_counted_once_each() {
+        let project = Project::find().unwrap();
+        let mut pages = Page::all(&project).unwrap();
+        pages.retain(|page| is_of_the_course(&page.name));
+        let text: String = pages.iter().map(|page| page.text.replace("\\{{#", "")).collect();
+        let written =
+            text.matches("{{#include ").count() + text.matches("{{#rustdoc_include ").count();
+        assert!(matches!(includes(&project, &pages), CheckResult::Counted(n, _) if n == written));
+    }
 
     #[test]
     fn a_broken_include_is_reported_with_page_and_line() {
@@ -204,11 +173,11 @@ mod tests {
             ("src/own.md", "{{#include ../code/x.rs:bad}}\n"),
             ("code/x.rs", "// ANCHOR: good\nfn x() {}\n// ANCHOR_END: good\n// ANCHOR: open\ny\n"),
         ]);
-        let CheckResult::Checked(passed, problems) = includes(fixture.project(), &fixture.pages())
+        let CheckResult::Counted(passed, problems) = includes(fixture.project(), &fixture.pages())
         else {
             panic!("the check was skipped")
         };
-        assert_eq!(passed, 2, "an unclosed anchor includes the rest of its file");
+        assert_eq!(passed, 1);
         let lines: Vec<_> = problems.iter().map(|problem| problem.line).collect();
         assert_eq!(lines, [Some(5), Some(7), Some(9)]);
         assert!(

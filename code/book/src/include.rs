@@ -31,17 +31,20 @@ pub(crate) struct Line {
 }
 
 /// A page with every include in its place.
+#[derive(Default)]
 pub(crate) struct Expanded {
     pub(crate) lines: Vec<Line>,
     /// For each of the lines, the line of the page that holds or includes it.
     pub(crate) places: Vec<usize>,
+    /// The files of the page's own includes that are not broken, relative to the root of the notebook.
+    pub(crate) included: Vec<String>,
     /// The includes that are broken.
     pub(crate) problems: Vec<Problem>,
 }
 
 impl Expanded {
     pub(crate) fn of(project: &Project, page: &Page) -> Self {
-        let expanded = Self { lines: Vec::new(), places: Vec::new(), problems: Vec::new() };
+        let expanded = Self::default();
         let mut writer = Writer { project, page: &page.name, expanded, open: None };
         let line = |(number, text): (usize, &str)| Line {
             text: text.to_owned(),
@@ -169,9 +172,12 @@ impl Writer<'_> {
             self.report(place, what + "; does a file include itself?");
             return true;
         }
-        let (lines, mistake) = form.lines(&text, &self.project.name_of(&clean(&path)), at);
-        if let Some(what) = mistake {
-            self.report(place, format!("{name}: {what}"));
+        let file = self.project.name_of(&clean(&path));
+        let (lines, mistake) = form.lines(&text, &file, at);
+        match mistake {
+            Some(what) => self.report(place, format!("{name}: {what}")),
+            None if source.depth == 0 => self.expanded.included.push(file),
+            None => {}
         }
         let folder = path.parent().unwrap_or(source.folder);
         self.expand(&Source { lines: &lines, folder, place: Some(place), depth: source.depth + 1 });

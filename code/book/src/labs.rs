@@ -17,6 +17,7 @@ use std::thread;
 
 use build::Effort;
 
+use crate::check::CheckResult;
 use crate::edited_labs;
 use crate::problem::Problem;
 use crate::project::Project;
@@ -72,10 +73,9 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<(), String> 
 
 /// Makes a quick build of the modules, and checks that their runs match the native ones. Skipped if no compiler can
 /// target WebAssembly.
-pub(crate) fn compare(project: &Project) -> Result<(usize, Vec<Problem>), String> {
+pub(crate) fn compare(project: &Project) -> Result<CheckResult, String> {
     if let Err(why) = build::cargo() {
-        println!("skipped labs compiled anew: {why}");
-        return Ok((0, Vec::new()));
+        return Ok(CheckResult::Skipped(why));
     }
     let fresh = project.target().join("labs").join("fresh");
     fs::create_dir_all(&fresh).map_err(|error| format!("{}: {error}", fresh.display()))?;
@@ -84,7 +84,7 @@ pub(crate) fn compare(project: &Project) -> Result<(usize, Vec<Problem>), String
     }
     let mut problems = Vec::new();
     let same = traces::compare(project, &fresh, &mut problems)?;
-    Ok((same, problems))
+    Ok(CheckResult::Counted(same, problems))
 }
 
 /// Checks the committed modules. Returns the number of runs that match, and the problems.

@@ -44,7 +44,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use check::{Mode, Topic, published};
+use check::{CheckResult, Mode, Summary, Topic, published};
 use front::project::Project;
 use front::{course, project};
 use lexopt::{Arg, Parser, ValueExt as _};
@@ -282,8 +282,10 @@ fn labs(mut arguments: Parser) -> Result<(), String> {
         None => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
         Some(Arg::Long("record")) => edited_labs::record(&project),
-        Some(Arg::Long("check")) => told(labs::check(&project)?),
-        Some(Arg::Long("compare")) => told(labs::compare(&project)?),
+        Some(Arg::Long("check")) => told(|| {
+            labs::check(&project).map(|(same, problems)| CheckResult::Counted(same, problems))
+        }),
+        Some(Arg::Long("compare")) => told(|| labs::compare(&project)),
         Some(other) => Err(other.unexpected().to_string() + "; try `cargo book help`"),
     }
 }
@@ -300,11 +302,11 @@ fn mutants(mut arguments: Parser) -> Result<(), String> {
     mutants::run(&Project::find()?, noticed_by, &names)
 }
 
-/// Prints the problems and the counts.
-fn told((passed, problems): (usize, Vec<problem::Problem>)) -> Result<(), String> {
-    problems.iter().for_each(|problem| println!("{problem}"));
-    println!("{passed} passed, {} failed", problems.len());
-    if problems.is_empty() { Ok(()) } else { Err(String::new()) }
+/// Makes a check of the labs, and prints its result.
+fn told(check: impl FnOnce() -> Result<CheckResult, String>) -> Result<(), String> {
+    let mut summary = Summary::default();
+    summary.add("runs of the labs", check);
+    summary.end()
 }
 
 fn bless(mut arguments: Parser) -> Result<(), String> {

@@ -116,13 +116,14 @@ struct Tests {
 
 impl Group {
     fn tested((name, topic, files): &Tested) -> Self {
-        let Topic { program, tests: modules } = Topic::named(topic).expect("it is a folder");
+        let Topic { programs, tests: modules } = Topic::named(topic).expect("it is a folder");
         let tests = |(program, within)| Tests {
             program,
             names: modules.iter().map(|module| format!("{module}{within}")).collect(),
             told: Vec::new(),
         };
-        let tests = [(program, FIRST), (SURVIVAL, ""), (program, "")].map(tests).into();
+        let own = |within| programs.iter().map(move |program| (*program, within));
+        let tests = own(FIRST).chain([(SURVIVAL, "")]).chain(own("")).map(tests).collect();
         Group { name, files, tests, feature: None }
     }
 

@@ -4,15 +4,10 @@ use std::process::{Command, Output};
 
 use crate::fixture::Fixture;
 
-/// Runs `mdbook` with this subcommand on a fixture that has a book.toml. Without mdBook, says so and returns `None`.
-pub(crate) fn mdbook(subcommand: &str, fixture: &Fixture) -> Option<Output> {
+/// Runs `mdbook` with this subcommand on a fixture that has a book.toml.
+pub(crate) fn mdbook(subcommand: &str, fixture: &Fixture) -> Output {
     let output = Command::new("mdbook").arg(subcommand).arg(fixture.project().root()).output();
-    if output.is_err() {
-        // Not `eprintln!`, whose text the test harness hides.
-        let message = b"skipped: a comparison with stock mdBook, which is not on the PATH\n";
-        let _ = std::io::Write::write_all(&mut std::io::stderr(), message);
-    }
-    output.ok()
+    output.expect("mdBook is on the PATH")
 }
 
 /// Returns a text of `length` pieces, which the seed chooses.

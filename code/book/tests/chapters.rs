@@ -3,7 +3,6 @@
 mod tool;
 
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -55,12 +54,10 @@ fn test(root: &Path, arguments: &[&str]) -> Option<(bool, String)> {
 }
 
 #[test]
+#[ignore = "needs mdBook"]
 fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     let root = notebook();
-    let Some((passes, said)) = test(&root, &["--chapter", "Good"]) else {
-        let _ = writeln!(std::io::stderr(), "skipped: `mdbook test`: mdBook is not on the PATH");
-        return;
-    };
+    let (passes, said) = test(&root, &["--chapter", "Good"]).unwrap();
     assert!(passes, "{said}");
     assert!(said.contains("warning: src/good.md:5: good.md: there is no anchor `no`"), "{said}");
 

@@ -1,6 +1,7 @@
-//! Nodes on separate hosts: network namespaces, if this test may create them.
+//! Nodes on separate hosts: network namespaces.
 
-use super::{Folder, thorough};
+use super::Folder;
+use std::io::Write as _;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
@@ -43,7 +44,8 @@ impl Hosts {
             }
         }
         if let Err(error) = hosts.wear_out() {
-            println!("skipped: the cables stay as good as new ({error})");
+            // Not `eprintln!`, whose text the test harness hides.
+            let _ = writeln!(std::io::stderr(), "skipped delay and loss between hosts: {error}");
         }
         Ok(hosts)
     }
@@ -106,7 +108,7 @@ impl Hosts {
             .stdout(Stdio::piped())
             .spawn();
         let mut client = client.unwrap();
-        std::io::Write::write_all(&mut client.stdin.take().unwrap(), line.as_bytes()).unwrap();
+        client.stdin.take().unwrap().write_all(line.as_bytes()).unwrap();
         String::from_utf8(client.wait_with_output().unwrap().stdout).unwrap()
     }
 }
@@ -124,14 +126,9 @@ impl Drop for Hosts {
 }
 
 #[test]
+#[ignore = "needs --thorough and network namespaces"]
 fn three_hosts_go_on_without_one_cable() {
-    if !thorough() {
-        return;
-    }
-    let mut hosts = match Hosts::new() {
-        Ok(hosts) => hosts,
-        Err(error) => return println!("skipped: no hosts of their own here ({error})"),
-    };
+    let mut hosts = Hosts::new().unwrap();
     let folder = Folder::new("hosts");
     hosts.start(&folder);
     let asked_until = |host, line: &str, answer: &str| {

@@ -10,7 +10,6 @@ use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
 use distsys::spec::{shared_map, shared_text};
 use distsys::stack::Stack;
 use distsys::transform::ServerOrder;
-use tests::effort;
 
 type Map = SharedMap<char, u32>;
 
@@ -116,10 +115,9 @@ fn edits() -> Vec<(NodeId, Edit)> {
 }
 
 #[test]
+#[ignore = "needs --thorough"]
 fn texts_and_sequences_converge_in_every_order() {
-    if !effort::thorough() {
-        return; // a hundred thousand situations each
-    }
+    // A hundred thousand situations each.
     let text = Text::new().over(Causal::new(2).over(unfailing(2)));
     let sequence = Fugue::new().over(Causal::new(2).over(unfailing(2)));
     let sizes = [

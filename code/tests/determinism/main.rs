@@ -61,32 +61,14 @@ fn hash_of_every_run_is_the_pinned_one() {
     assert_eq!(first, table(SEEDS), "the same runs, a moment later");
 }
 
-/// Prints the table for the next test, which runs this one in another process.
+/// Another process wrote the golden file too, so this test only finds differences that are rare.
 #[test]
-#[ignore = "started by the next test, in another process"]
-fn printed_in_another_process() {
-    print!("{}", table(SEEDS));
-}
-
-#[test]
+#[ignore = "needs --thorough"]
 fn hash_of_every_run_is_the_same_in_another_process() {
-    // Another process wrote the golden file too, so this test only finds differences that are rare.
-    if !effort::thorough() {
-        return;
-    }
     // In another process, memory has other addresses and hash maps have other orders.
+    let test = "determinism::hash_of_every_run_is_the_pinned_one";
     let mut program = std::process::Command::new(std::env::current_exe().unwrap());
-    program.args([
-        "--exact",
-        "determinism::printed_in_another_process",
-        "--ignored",
-        "--nocapture",
-    ]);
-    let output = program.output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let printed = String::from_utf8(output.stdout).unwrap();
-    // Skips the messages of the test harness: only lines with a run end with a hash.
-    let is_run = |line: &&str| line.rsplit(' ').next().is_some_and(|word| word.len() == 64);
-    let table: String = printed.lines().filter(is_run).map(|line| format!("{line}\n")).collect();
-    golden::check("determinism.txt", &table);
+    let output = program.args(["--exact", test]).env("DISTSYS_THOROUGH", "1").output().unwrap();
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert!(said.contains(&format!("test {test} ... ok")), "{said}");
 }

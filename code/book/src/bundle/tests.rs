@@ -354,16 +354,3 @@ fn all_snippets_compile_with_the_crates_of_the_playground() {
     let project = Project::find().unwrap();
     check(&project, &snippets(&project));
 }
-
-/// Saves the programs for timing or reading: `cargo test -p book write_programs -- --ignored`.
-#[test]
-#[ignore = "writes files for people to read"]
-fn write_programs() {
-    let project = Project::find().unwrap();
-    let folder = project.target().join("playground").join("programs");
-    fs::create_dir_all(&folder).unwrap();
-    for (i, Snippet { page, program, .. }) in snippets(&project).iter().enumerate() {
-        let name = Path::new(page).file_stem().unwrap().to_string_lossy().into_owned();
-        fs::write(folder.join(format!("{name}-{i}.rs")), program).unwrap();
-    }
-}

@@ -26,10 +26,14 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
     }
     let counts = said.lines().filter_map(|line| line.split_once(" passed, "));
     let passed = counts.filter_map(|(passed, _)| passed.parse::<usize>().ok()).sum();
-    let problems = if output.status.success() {
-        Vec::new()
-    } else {
-        vec![Problem::new("code/book/browser", said.trim_end())]
-    };
-    Ok(CheckResult::Checked(passed, problems))
+    let failed = said.lines().filter_map(|line| line.strip_prefix("FAILED "));
+    let problems: Vec<_> =
+        failed.map(|test| Problem::new(test.trim(), "this test fails: see above")).collect();
+    if !output.status.success() {
+        print!("{said}");
+        if problems.is_empty() {
+            return Err(String::from_utf8_lossy(&output.stderr).into_owned());
+        }
+    }
+    Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
 }

@@ -81,7 +81,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
         }
     }
     let problems: Vec<_> = results.iter().filter_map(|result| result.clone().err()).collect();
-    Ok(CheckResult::Checked(results.len() - problems.len(), problems))
+    Ok(CheckResult::Counted(results.len() - problems.len(), problems))
 }
 
 /// Returns the commands in the code spans and code blocks of these pages, each with the first page that prints it.

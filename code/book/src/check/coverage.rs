@@ -4,6 +4,7 @@ use crate::cards::{self, Card};
 use crate::check::CheckResult;
 use crate::course::{ALGORITHMS, Course, Exercise, LESSONS, RUNS, lessons_of};
 use crate::glossary;
+use crate::include::Expanded;
 use crate::page::Page;
 use crate::problem::Problem;
 use crate::project::Project;
@@ -12,36 +13,33 @@ use crate::project::Project;
 /// exercise's question and solution.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
     let (course, cards) = (Course::read(project)?, cards::all(project, true)?);
-    let (mut passed, mut problems) = (0, glossary::problems(&course, pages));
-    let mut look = |missing: Vec<Problem>| {
-        passed += usize::from(missing.is_empty());
-        problems.extend(missing);
-    };
+    let mut problems = glossary::problems(&course, pages);
     for lesson in LESSONS {
-        look(questions(lesson, &cards));
+        problems.extend(questions(lesson, &cards));
     }
     for algorithm in ALGORITHMS {
         let file = |file: &&str| format!("code/src/algorithms/{file}");
         let shown = algorithm.code.iter().map(file).collect::<Vec<_>>();
         let tests = format!("code/tests/{}", algorithm.tests);
-        let mut missing = not_included(algorithm.page().as_slice(), algorithm.id, &shown, pages);
+        let mut missing =
+            not_included(algorithm.page().as_slice(), algorithm.id, &shown, pages, project);
         if !project.root().join(&tests).is_file() {
             let what = format!("holds the tests of {}, but is missing", algorithm.id);
             missing.push(Problem::new(&tests, what));
         }
-        look(missing);
+        problems.extend(missing);
     }
     for run in RUNS {
         let of_section = lessons_of(run.section);
         for id in run.ids {
             let picture = format!("code/tests/golden/{id}.html");
-            look(not_included(&of_section, id, &[picture], pages));
+            problems.extend(not_included(&of_section, id, &[picture], pages, project));
         }
     }
     for exercise in course.exercises.all.iter().filter(|it| it.is_of_the_course()) {
-        look(solution(exercise, pages));
+        problems.extend(solution(exercise, pages));
     }
-    Ok(CheckResult::Checked(passed, problems))
+    Ok(CheckResult::Checked(problems))
 }
 
 /// The page at that path below `src/`.
@@ -62,7 +60,13 @@ fn questions(lesson: &str, cards: &[Card]) -> Vec<Problem> {
 }
 
 /// Whether one of the pages at `paths` includes one of these files, whatever is meant by them.
-fn not_included(paths: &[&str], what: &str, files: &[String], pages: &[Page]) -> Vec<Problem> {
+fn not_included(
+    paths: &[&str],
+    what: &str,
+    files: &[String],
+    pages: &[Page],
+    project: &Project,
+) -> Vec<Problem> {
     let found: Vec<&Page> = paths.iter().filter_map(|path| page_at(path, pages)).collect();
     let Some(page) = found.first() else {
         return vec![Problem::new(
@@ -70,9 +74,8 @@ fn not_included(paths: &[&str], what: &str, files: &[String], pages: &[Page]) ->
             format!("does not list the lesson with {what}"),
         )];
     };
-    let is_included =
-        |file: &String| found.iter().any(|page| page.text.contains(&format!("/{file}")));
-    if files.iter().any(is_included) {
+    let mut included = found.iter().flat_map(|page| Expanded::of(project, page).included);
+    if included.any(|file| files.contains(&file)) {
         return Vec::new();
     }
     vec![Problem::new(
@@ -124,13 +127,18 @@ mod tests {
     }
 
     #[test]
-    fn a_page_includes_what_it_is_about() {
-        let file = ["code/tests/golden/R9.9.html".to_owned()];
-        let with = page("{{#include ../../code/tests/golden/R9.9.html}}\n");
-        assert_eq!(not_included(&[PATH], "R9.9", &file, &with.pages()), []);
-        assert_eq!(not_included(&["other.md", PATH], "R9.9", &file, &with.pages()), []);
-        assert_eq!(not_included(&[PATH], "R9.9", &file, &page("R9.9").pages()).len(), 1);
-        assert_eq!(not_included(&["other.md"], "R9.9", &file, &with.pages()).len(), 1);
+    fn a_picture_must_be_included_and_not_only_mentioned() {
+        let missing = |paths: &[&str], text: &str| {
+            let file = "code/tests/golden/R9.9.html";
+            let fixture = Fixture::new(&[(&format!("src/{PATH}"), text), (file, "<figure>")]);
+            not_included(paths, "R9.9", &[file.to_owned()], &fixture.pages(), fixture.project())
+                .len()
+        };
+        let include = "{{#include ../../code/tests/golden/R9.9.html}}";
+        assert_eq!(missing(&[PATH], include), 0);
+        assert_eq!(missing(&["other.md", PATH], include), 0);
+        assert_eq!(missing(&["other.md"], include), 1);
+        assert_eq!(missing(&[PATH], "See [the run](../../code/tests/golden/R9.9.html)."), 1);
     }
 
     #[test]

@@ -8,9 +8,9 @@ use std::{io, iter, thread};
 
 use serde_json::Value;
 
-use crate::check::{CheckResult, SURVIVAL, Topic};
+use crate::check::report::{Report, Skip};
+use crate::check::{SURVIVAL, Topic, needs};
 use crate::externs::{Externs, artifacts};
-use crate::problem::Problem;
 use crate::project::Project;
 use front::examples;
 
@@ -54,7 +54,8 @@ pub(crate) fn compile(project: &Project, topic: Option<Topic>) -> Result<Compile
         }
         // For the last one, cargo compiles the exercises.
         Some(topic) => {
-            cargo.args(["--test", topic.program, "--test", SURVIVAL, "--test", "programs"])
+            let programs = topic.programs.iter().copied().chain([SURVIVAL, "programs"]);
+            cargo.args(programs.flat_map(|program| ["--test", program]))
         }
     };
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
@@ -89,29 +90,47 @@ impl Compiled {
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
-    pub(crate) fn run(&self, mode: Mode) -> Result<CheckResult, String> {
+    pub(crate) fn run(&self, mode: Mode) -> Result<Report, String> {
         let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
         let crates = self.externs()?.arguments().join("\n");
         let programs = programs(&self.artifacts);
         eprintln!("     Testing {} programs", programs.len());
-        let mut passed = 0;
-        let mut problems = Vec::new();
         let names = self.topic.map(|topic| topic.tests).unwrap_or_default();
-        for output in side_by_side(programs, |program| program.run(mode, names, &folder, &crates)) {
-            let (right, wrong) = judged(&output.map_err(not_started)?);
-            passed += right;
-            problems.extend(wrong);
+        let run = |program: Program| {
+            run_all(mode, names, |arguments| program.run(mode, arguments, &folder, &crates))
+        };
+        let mut all = Report::default();
+        for report in side_by_side(programs, run) {
+            all.add(report.map_err(not_started)?);
         }
-        Ok(CheckResult::Checked(passed, problems))
+        match names.iter().find(|name| all.problems.is_empty() && !all.has_run(name)) {
+            Some(name) => Err(format!("no test of `{name}` has run: see book/src/check/topics.rs")),
+            None => Ok(all),
+        }
     }
 }
 
+/// Runs the tests of one program that have these names, or all. Then runs the ignored ones whose needs are met.
+fn run_all(
+    mode: Mode,
+    names: &[&str],
+    run: impl Fn(&[&str]) -> io::Result<Output>,
+) -> io::Result<Report> {
+    let mut report = Report::of(&run(names)?);
+    for Skip { test, reason } in std::mem::take(&mut report.skipped) {
+        match needs::obstacle(&reason, mode) {
+            Some(reason) => report.skipped.push(Skip { test, reason }),
+            None => report.add(Report::of(&run(&["--ignored", "--exact", &test])?)),
+        }
+    }
+    Ok(report)
+}
+
 /// Runs the examples in the documentation of the algorithms, compiled as for their tests.
-pub(crate) fn check_documentation(project: &Project) -> Result<CheckResult, String> {
+pub(crate) fn check_documentation(project: &Project) -> Result<Report, String> {
     let mut cargo = project.cargo("test");
     cargo.arg("--doc");
-    let (passed, problems) = judged(&cargo.stdin(Stdio::null()).output().map_err(not_started)?);
-    Ok(CheckResult::Checked(passed, problems))
+    Ok(Report::of(&cargo.stdin(Stdio::null()).output().map_err(not_started)?))
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err`")]
@@ -125,20 +144,22 @@ impl Program {
     fn run(
         &self,
         mode: Mode,
-        names: &[&str],
+        arguments: &[&str],
         exercises: &Path,
         crates: &str,
     ) -> io::Result<Output> {
         let mut command = Command::new(&self.file);
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
         command.env("DISTSYS_EXERCISES", exercises).env("DISTSYS_CRATES", crates);
+        // If `BLESS` were inherited, every comparison with a golden file would pass.
+        command.env_remove("BLESS").env_remove("DISTSYS_QUICK").env_remove("DISTSYS_THOROUGH");
         command.envs(match mode {
             Mode::Quick => Some(("DISTSYS_QUICK", "1")),
             Mode::Usual => None,
             Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
             Mode::Bless => Some(("BLESS", "1")),
         });
-        command.args(names).stdin(Stdio::null()).output()
+        command.args(arguments).stdin(Stdio::null()).output()
     }
 }
 
@@ -171,41 +192,6 @@ pub(crate) fn side_by_side<P: Send, R: Send>(
     })
 }
 
-/// Returns the number of tests that passed, and those that failed; prints the output if one did.
-fn judged(output: &Output) -> (usize, Vec<Problem>) {
-    let stdout = String::from_utf8_lossy(&output.stdout);
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    stdout
-        .lines()
-        .chain(stderr.lines())
-        .filter(|line| line.starts_with("skipped"))
-        .for_each(|line| println!("{line}"));
-    let (passed, mut problems) = read_report(&stdout);
-    if !output.status.success() {
-        print!("{stdout}");
-        if problems.is_empty() {
-            problems.push(Problem::new("cargo test", stderr.trim_end()));
-        }
-    }
-    (passed, problems)
-}
-
-/// How many tests passed, and which failed.
-fn read_report(report: &str) -> (usize, Vec<Problem>) {
-    let mut passed = 0;
-    let mut problems = Vec::new();
-    for line in report.lines() {
-        if let Some(test) = line.strip_prefix("test ") {
-            if test.ends_with("... ok") || test.ends_with(" - should panic ... ok") {
-                passed += 1;
-            } else if let Some(name) = test.strip_suffix(" ... FAILED") {
-                problems.push(Problem::new(name, "this test fails: see above"));
-            }
-        }
-    }
-    (passed, problems)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -235,11 +221,22 @@ mod tests {
     }
 
     #[test]
-    fn tests_are_counted_and_failures_named() {
-        let report = "running 2 tests\ntest a::b ... ok\ntest a::c ... FAILED\n\
-                      test result: FAILED. 1 passed; 1 failed\n";
-        let (passed, problems) = read_report(report);
-        assert_eq!(passed, 1);
-        assert_eq!(problems, [Problem::new("a::c", "this test fails: see above")]);
+    fn an_ignored_test_is_run_if_it_can_be_and_skipped_if_not() {
+        let program = |arguments: &[&str]| {
+            let stdout = match arguments {
+                [] => "test a ... ok\ntest b ... ignored, needs --thorough\n",
+                ["--ignored", "--exact", "b"] => "test b ... ok\n",
+                _ => panic!("{arguments:?}"),
+            };
+            Ok(Output {
+                status: std::process::ExitStatus::default(),
+                stdout: stdout.into(),
+                stderr: Vec::new(),
+            })
+        };
+        let quick = run_all(Mode::Quick, &[], program).unwrap();
+        assert_eq!((quick.passed, &*quick.skipped[0].test), (vec!["a".to_owned()], "b"));
+        let thorough = run_all(Mode::Thorough, &[], program).unwrap();
+        assert_eq!((thorough.passed.len(), thorough.skipped.len()), (2, 0));
     }
 }

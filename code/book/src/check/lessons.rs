@@ -33,7 +33,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> CheckResult {
             problems.push(Problem::new(&lesson.name, what));
         }
     }
-    CheckResult::Checked(passed, problems)
+    CheckResult::Counted(passed, problems)
 }
 
 /// The part of a page that a reader sees without unfolding anything.
@@ -82,7 +82,7 @@ mod tests {
             [(lesson, page), ("src/ch05-replication/5.4-mine.md", LONG), ("code/long.rs", &*code)];
         let fixture = Fixture::new(&pages);
         match check(fixture.project(), &fixture.pages()) {
-            CheckResult::Checked(passed, problems) if passed + problems.len() == 1 => {
+            CheckResult::Counted(passed, problems) if passed + problems.len() == 1 => {
                 problems.len()
             }
             _ => panic!("only the lecture's page is a lesson"),

@@ -40,7 +40,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
         }
     }
     problems.extend(unmentioned(project, pages)?);
-    Ok(CheckResult::Checked(passed, problems))
+    Ok(CheckResult::Counted(passed, problems))
 }
 
 /// Returns the ids that a link into the page can name, with those of included files and of the zoo.
@@ -112,10 +112,8 @@ mod tests {
 
     fn problems(files: &[(&str, &str)]) -> Vec<String> {
         let fixture = Fixture::new(&[files, &[("code/examples/mine.rs", "")]].concat());
-        match check(fixture.project(), &fixture.pages()).unwrap() {
-            CheckResult::Checked(_, problems) => problems.iter().map(ToString::to_string).collect(),
-            CheckResult::Skipped(why) => panic!("skipped: {why}"),
-        }
+        let result = check(fixture.project(), &fixture.pages()).unwrap();
+        result.problems().iter().map(ToString::to_string).collect()
     }
 
     #[test]

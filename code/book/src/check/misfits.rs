@@ -24,7 +24,7 @@ pub(crate) fn check(project: &Project, externs: &Externs) -> Result<CheckResult,
             Err(what) => problems.push(Problem::new(&project.name_of(&program), what)),
         }
     }
-    Ok(CheckResult::Checked(passed, problems))
+    Ok(CheckResult::Counted(passed, problems))
 }
 
 fn compare(program: &Path, externs: &Externs, out: &Path) -> Result<(), String> {

@@ -49,20 +49,18 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
         .map_err(|_| format!("cargo metadata: {}", String::from_utf8_lossy(&output.stderr)))?;
     let packages = metadata["packages"].as_array().map_or(&[][..], Vec::as_slice);
     problems.extend(packages.iter().filter_map(|package| too_new(package, oldest)));
-    let mut checked = NAMED.len() + packages.len();
     for path in files_below(&project.code(), "rs")? {
         let name = project.name_of(&path);
         if name.split('/').any(|folder| folder == "target") {
             continue;
         }
-        checked += 1;
         let text = fs::read_to_string(&path).map_err(|error| format!("{name}: {error}"))?;
         let lines = (1..).zip(text.lines()).filter(|(_, line)| has_guard_with_let(line));
         let what = "a guard with `let` needs Rust 1.95";
         let lines = lines.filter(|_| oldest < GUARDS_WITH_LET);
         problems.extend(lines.map(|(number, _)| Problem::at(&name, number, what)));
     }
-    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(problems))
 }
 
 /// A dependency that needs a newer compiler.

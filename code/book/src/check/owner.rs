@@ -86,8 +86,7 @@ fn problems(copy: &Fixture) -> Vec<String> {
     let results = checks.map(|check| check(project, &pages).unwrap());
     let mut all = tables::check(project).unwrap().1;
     for result in results.into_iter().chain([lessons::check(project, &pages)]) {
-        let CheckResult::Checked(_, problems) = result else { panic!("a check was skipped") };
-        all.extend(problems);
+        all.extend(result.problems());
     }
     all.iter().map(ToString::to_string).collect()
 }

@@ -32,15 +32,18 @@ pub(crate) fn without_pdfs() -> Option<String> {
     Chromium::find().err().or(reader.err().map(no_reader))
 }
 
-/// Builds the notebook with and without solutions, and counts the texts and files of solutions that are absent.
+/// Builds the notebook with and without solutions, and searches the second for the solutions of the first.
 pub(crate) fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult, String> {
     let site = project.target().join(FOLDER);
     build("shown", false)?;
     let secrets = Secrets::of(&site)?;
     build("hidden", with_pdfs)?;
-    let problems = leaks(&secrets, &site)?;
-    let all = secrets.texts.len() + secrets.files.len();
-    Ok(CheckResult::Checked(all.saturating_sub(problems.len()), problems))
+    if secrets.texts.is_empty() {
+        return Err(
+            "no solution was found in the site that shows them, so none can be searched for".into(),
+        );
+    }
+    Ok(CheckResult::Checked(leaks(&secrets, &site)?))
 }
 
 /// Builds the notebook in a process of its own, with the variable that a teacher sets.

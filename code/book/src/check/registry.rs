@@ -29,8 +29,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
     }
     let misfits = Zoo::read(project, pages)?.misfits.into_iter();
     problems.extend(misfits.map(|misfit| Problem::new("code/zoo", misfit)));
-    let checked = files.len() + course.exercises.all.len() + course.sections().count();
-    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(problems))
 }
 
 /// The exercises of the course that are on no lesson, or have no program.

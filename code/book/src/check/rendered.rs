@@ -25,7 +25,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
     let mut problems = complaints(&said);
     if !output.status.success() {
         problems.push(Problem::new("book.toml", "mdbook could not build the notebook"));
-        return Ok(CheckResult::Checked(0, problems));
+        return Ok(CheckResult::Checked(problems));
     }
     // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked all the same.
     let published = solutions::pages(project, !Settings::read(project)?.hides_solutions)?;
@@ -33,7 +33,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
         problems.extend(missing_ids(page, &destination.join(cards::address(page.below_src()))));
     }
     problems.extend(different_alone(project, &program, pages, &destination)?);
-    Ok(CheckResult::Checked(pages.len().saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(problems))
 }
 
 /// The pages that are not the same when they are built without the others, as `cargo book serve` does after an edit.

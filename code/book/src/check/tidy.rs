@@ -43,8 +43,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, St
     }
     problems
         .extend(pages.iter().filter(|page| is_of_the_course(&page.name)).flat_map(untested_rust));
-    let checked = files.len() + pages.len();
-    Ok(CheckResult::Checked(checked.saturating_sub(problems.len()), problems))
+    Ok(CheckResult::Checked(problems))
 }
 
 /// Whether the file, named from `code/src/algorithms`, is an algorithm: it is named in the registry, or has a

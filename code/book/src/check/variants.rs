@@ -57,7 +57,7 @@ pub(crate) fn check(
     let survivors = report.lines().filter_map(|line| line.strip_prefix("survives\t"));
     let survivors = survivors.filter_map(|line| line.split_once('\t'));
     problems.extend(survivors.map(|(page, what)| Problem::new(page, what)));
-    Ok(CheckResult::Checked(report.lines().filter(|line| *line == "caught").count(), problems))
+    Ok(CheckResult::Counted(report.lines().filter(|line| *line == "caught").count(), problems))
 }
 
 /// Returns the code of the snippets that `mdbook test` runs, and that assert something about the crate.

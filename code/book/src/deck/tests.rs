@@ -79,6 +79,7 @@ fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
 }
 
 #[test]
+#[ignore = "needs Anki"]
 fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let page = |answer: &str| {
         format!(
@@ -101,10 +102,6 @@ fn anki_imports_the_deck_and_updates_it_without_forgetting() {
         std::thread::sleep(std::time::Duration::from_millis(1100));
     }
     let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
-    let has_anki = Command::new(&python).args(["-c", "import anki.collection"]).output();
-    if !has_anki.is_ok_and(|output| output.status.success()) {
-        return println!("skipped: there is no Anki to import the deck (pip install anki)");
-    }
     let output = Command::new(python).args(["-c", IMPORT]).args(decks).output().unwrap();
     let said = String::from_utf8_lossy(&output.stdout);
     let error = String::from_utf8_lossy(&output.stderr);

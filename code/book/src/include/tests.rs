@@ -61,6 +61,7 @@ fn an_escaped_include_is_none() {
 }
 
 #[test]
+#[ignore = "needs mdBook"]
 fn random_pages_expand_as_in_stock_mdbook() {
     let parts = ["", ":one", ":open", ":twice", ":none", ":3", ":0", ":2:", "::2", ":3:99", ":4:2"];
     let includes = parts.map(|part| format!("{{{{#include a.rs{part}}}}}"));
@@ -77,7 +78,7 @@ fn random_pages_expand_as_in_stock_mdbook() {
     let mut files = vec![("book.toml", "[output.markdown]\n"), ("src/SUMMARY.md", &summary)];
     files.extend(pages.iter().map(|(name, text)| (&**name, &**text)).chain(FILES));
     let fixture = Fixture::new(&files);
-    let Some(output) = stock::mdbook("build", &fixture) else { return };
+    let output = stock::mdbook("build", &fixture);
     assert!(output.status.success(), "{output:?}");
     for page in fixture.pages() {
         let built = fixture.project().root().join(page.name.replace("src/", "book/"));

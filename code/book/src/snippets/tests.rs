@@ -153,14 +153,19 @@ fn every_form_of_block_passes() {
 }
 
 #[test]
-fn the_same_blocks_are_run_as_in_stock_mdbook_and_a_failure_names_its_line() {
-    let fixture = book(true);
-    let Outcome { passed, problems } = tested(&fixture);
+fn a_failure_names_its_line() {
+    let problems = tested(&book(true)).problems;
     let lines: Vec<_> = problems.iter().filter_map(|problem| problem.line).collect();
     assert_eq!(lines, [3, 7, 11, 20, 22, 30, 38, 43, 48, 55, 59, 63, 65, 67, 76]);
     assert!(problems.iter().all(|problem| problem.file == "src/forms.md"));
+}
 
-    let Some(output) = stock::mdbook("test", &fixture) else { return };
+#[test]
+#[ignore = "needs mdBook"]
+fn the_same_blocks_are_run_as_in_stock_mdbook() {
+    let fixture = book(true);
+    let Outcome { passed, problems } = tested(&fixture);
+    let output = stock::mdbook("test", &fixture);
     let theirs = String::from_utf8_lossy(&output.stderr);
     let ours: String = problems.iter().map(|problem| format!("{problem}\n")).collect();
     assert_eq!(marks(&ours), marks(&theirs));
