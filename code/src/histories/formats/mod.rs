@@ -24,6 +24,7 @@ mod atoms;
 mod clients;
 mod datum;
 mod edn;
+mod events;
 pub mod json;
 mod log;
 mod maps;
@@ -33,9 +34,9 @@ pub mod words;
 
 pub use clients::Clients;
 pub use datum::{Datum, cut};
+pub use events::{Events, Text};
 pub use pairs::{Completion, Pair};
 
-use std::borrow::Cow;
 use std::fmt;
 use std::io::{self, Read};
 
@@ -123,7 +124,7 @@ impl Log {
 
     /// Returns all events of the text, and the names of their processes.
     pub fn of(text: &Text) -> Result<(Self, Clients), FormatError> {
-        let mut log = Log { format: text.format, events: Vec::new(), skipped: 0 };
+        let mut log = Log { format: text.format(), events: Vec::new(), skipped: 0 };
         let mut values = 0;
         let mut events = text.events();
         while let Some(event) = events.next()? {
@@ -148,85 +149,6 @@ impl Log {
             Format::Json => json::write,
         };
         self.events.iter().map(|event| line(event) + "\n").collect()
-    }
-}
-
-/// Text of a history, with its format.
-#[derive(Clone, Debug)]
-pub struct Text<'a> {
-    text: Cow<'a, str>,
-    format: Format,
-}
-
-impl<'a> Text<'a> {
-    /// Decodes the text in these bytes. The format is detected if none is given.
-    pub fn of(bytes: &'a [u8], format: Option<Format>) -> Result<Self, FormatError> {
-        let text = text::decode(bytes)?;
-        let format = format.unwrap_or_else(|| Format::of(&text));
-        Ok(Text { text, format })
-    }
-
-    /// Returns the format.
-    pub fn format(&self) -> Format {
-        self.format
-    }
-
-    /// Returns a reader for the events.
-    pub fn events(&self) -> Events<'_> {
-        let source = match self.format {
-            Format::Edn => Source::Maps(maps::Maps::new(&self.text, edn::Notation::Edn)),
-            Format::Json => Source::Maps(maps::Maps::new(&self.text, edn::Notation::Json)),
-            Format::Log => Source::Lines(log::Lines::new(&self.text)),
-        };
-        Events { text: self, source, clients: Clients::default(), skipped: 0, is_empty: true }
-    }
-}
-
-/// Reader that returns one event after the other and keeps none.
-pub struct Events<'a> {
-    text: &'a Text<'a>,
-    source: Source<'a>,
-    /// Names of the processes in the events read so far.
-    pub clients: Clients,
-    /// Number of lines or maps skipped so far.
-    pub skipped: u64,
-    is_empty: bool,
-}
-
-enum Source<'a> {
-    Maps(maps::Maps<'a>),
-    Lines(log::Lines<'a>),
-}
-
-impl Events<'_> {
-    /// Returns the next event of a client; `None` at the end. Fails if the text has no event of a
-    /// client at all.
-    #[expect(clippy::should_implement_trait, reason = "an error ends it")]
-    pub fn next(&mut self) -> Result<Option<Event>, FormatError> {
-        loop {
-            let found = match &mut self.source {
-                Source::Maps(maps) => maps.next(&mut self.clients),
-                Source::Lines(lines) => lines.next(&mut self.clients),
-            };
-            match found? {
-                Some(maps::Found::Event(event)) => {
-                    self.is_empty = false;
-                    return Ok(Some(event));
-                }
-                Some(maps::Found::Other) => self.skipped += 1,
-                None if self.is_empty => {
-                    let is_blank = self.text.text.trim().is_empty();
-                    let what = match self.skipped {
-                        _ if is_blank => "is empty",
-                        1.. if self.text.format != Format::Log => "holds no operation of a client",
-                        _ => "holds no operation",
-                    };
-                    let format = self.text.format;
-                    return Err(FormatError::new(1, format!("the file {what} (read as {format})")));
-                }
-                None => return Ok(None),
-            }
-        }
     }
 }
 
