@@ -1,4 +1,4 @@
-//! Numbers, keywords and symbols of EDN.
+//! Numbers, keywords, symbols and escaped characters of EDN.
 
 use super::Datum;
 
@@ -33,4 +33,19 @@ fn number(token: &str) -> Option<Datum> {
     }
     let fits = |c: char| c.is_ascii_hexdigit() || "+-./NMx".contains(c);
     token.chars().all(fits).then(|| Datum::Other(token.to_string()))
+}
+
+/// Returns the character whose digits follow `\u` at the start of `text`, and their length.
+pub(super) fn unicode(text: &str) -> Option<(char, usize)> {
+    let unit = |from: usize| {
+        let digits = text.get(from..from + 4)?;
+        u16::from_str_radix(digits, 16).ok().filter(|_| !digits.starts_with('+'))
+    };
+    // A character that needs more than four digits is written as two halves.
+    match (unit(0)?, unit(6).filter(|_| text.get(4..6) == Some("\\u"))) {
+        (first @ 0xd800..0xdc00, Some(second)) => {
+            char::decode_utf16([first, second]).next()?.ok().map(|c| (c, 10))
+        }
+        (first, _) => char::from_u32(first.into()).map(|c| (c, 4)),
+    }
 }

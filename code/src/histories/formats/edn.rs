@@ -21,6 +21,11 @@ pub(super) fn datum_of(text: &str, line: u64) -> Result<Datum, FormatError> {
     }
 }
 
+/// Returns whether the character separates values. Concatenated files have byte order marks inside.
+pub(super) fn is_blank(c: char) -> bool {
+    c.is_whitespace() || c == '\u{feff}'
+}
+
 /// Reads a text from left to right.
 pub(super) struct Reader<'a> {
     text: &'a str,
@@ -45,6 +50,16 @@ impl<'a> Reader<'a> {
     /// Starts to count values from 0, because the reader no longer keeps the earlier ones.
     pub(super) fn begin(&mut self) {
         self.values = 0;
+    }
+
+    /// Returns the position of the next byte.
+    pub(super) fn byte(&self) -> usize {
+        self.at
+    }
+
+    /// Continues at this byte, which is in this line.
+    pub(super) fn go_to(&mut self, byte: usize, line: u64) {
+        (self.at, self.counted, self.line) = (byte, byte, line);
     }
 
     /// Returns the line of the next byte.
@@ -80,7 +95,7 @@ impl<'a> Reader<'a> {
                     self.at += 2;
                     self.nested(Self::skip)?;
                 }
-                first => match rest.chars().next().filter(|c| c.is_whitespace()) {
+                first => match rest.chars().next().filter(|c| is_blank(*c)) {
                     Some(blank) => self.at += blank.len_utf8(),
                     None => return Ok(first),
                 },
@@ -142,6 +157,7 @@ impl<'a> Reader<'a> {
                 parts.sort();
                 Ok(Datum::Set(parts))
             }
+            Some(b'#') if self.rest().starts_with("#\"") => self.regex(),
             Some(b'{') => {
                 self.at += 1;
                 self.nested(Self::map)
@@ -157,10 +173,8 @@ impl<'a> Reader<'a> {
 
     /// Skips the tags of the next form, such as `#jepsen.history.Op`.
     fn skip_tag(&mut self) -> Read<()> {
-        while self.peek()? == Some(b'#')
-            && !self.rest().starts_with("#{")
-            && !self.rest().starts_with("##")
-        {
+        // Sets, `##Inf`, regular expressions and `#'var` are forms of their own.
+        while self.peek()? == Some(b'#') && !self.rest()[1..].starts_with(['{', '#', '"', '\'']) {
             self.at += 1;
             if self.token().is_empty() {
                 return self.error("a `#` here belongs to nothing");
@@ -236,6 +250,19 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Reads a regular expression of Clojure, such as `#"\d+"`.
+    fn regex(&mut self) -> Read<Datum> {
+        let (rest, mut is_escaped) = (self.rest(), false);
+        for (at, byte) in rest.bytes().enumerate().skip(2) {
+            if byte == b'"' && !is_escaped {
+                self.at += at + 1;
+                return Ok(Datum::Other(rest[..=at].to_string()));
+            }
+            is_escaped = byte == b'\\' && !is_escaped;
+        }
+        self.error("the regular expression that begins here has no end")
+    }
+
     /// Reads a single character, such as `\a` or `\newline`.
     fn character(&mut self) -> Read<Datum> {
         let start = self.at;
@@ -300,26 +327,11 @@ impl<'a> Reader<'a> {
     }
 
     fn unicode(&mut self) -> Read<char> {
-        let first = self.digits(0);
-        // A character that needs more than four digits is written as two halves.
-        let halves = [first, self.digits(6).filter(|_| self.rest().get(4..6) == Some("\\u"))];
-        let found = match halves {
-            [Some(first @ 0xd800..0xdc00), Some(second)] => {
-                char::decode_utf16([first, second]).next().and_then(Result::ok).map(|c| (c, 10))
-            }
-            _ => first.and_then(|code| char::from_u32(code.into())).map(|c| (c, 4)),
-        };
-        let Some((c, length)) = found else {
+        let Some((c, length)) = atoms::unicode(self.rest()) else {
             return self.error("`\\u` in a text needs the four digits of a character");
         };
         self.at += length;
         Ok(c)
-    }
-
-    /// Returns the number in the four digits at this distance from the next byte.
-    fn digits(&self, from: usize) -> Option<u16> {
-        let digits = self.rest().get(from..from + 4)?;
-        u16::from_str_radix(digits, 16).ok().filter(|_| !digits.starts_with('+'))
     }
 
     fn rest(&self) -> &'a str {

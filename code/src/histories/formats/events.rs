@@ -1,6 +1,10 @@
 //! The text of a history, and the reader for its events.
 
-use super::{Clients, Event, Format, FormatError, edn, log, maps, text};
+use super::edn::Notation;
+use super::log::Lines;
+use super::maps::{Found, Maps};
+use super::times::{self, Clock, Place, Timing};
+use super::{Clients, Event, Format, FormatError, text};
 use std::borrow::Cow;
 
 /// Text of a history, with its format.
@@ -8,14 +12,53 @@ use std::borrow::Cow;
 pub struct Text<'a> {
     text: Cow<'a, str>,
     format: Format,
+    /// The first line that is not UTF-8. Only a log may have one.
+    damaged: Option<u64>,
+    rules: Option<Rules>,
+    /// The events in the order of their times, and the number of the others.
+    sorted: Option<(Vec<Place>, u64)>,
+}
+
+/// Exceptions for a reader that refuses what it would otherwise skip: see [`Text::strict`].
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Rules {
+    /// Fields to skip although they seem to describe the operation.
+    pub ignored_fields: Vec<String>,
+    /// Whether to skip lines of a log that resemble events.
+    pub skips_lines: bool,
+    /// The events whose times must agree with their order.
+    pub timing: Timing,
 }
 
 impl<'a> Text<'a> {
     /// Decodes the text in these bytes. The format is detected if none is given.
     pub fn of(bytes: &'a [u8], format: Option<Format>) -> Result<Self, FormatError> {
-        let text = text::decode(bytes)?;
+        let (text, damaged) = text::decode(bytes)?;
         let format = format.unwrap_or_else(|| Format::of(&text));
-        Ok(Text { text, format })
+        match damaged {
+            Some(line) if format != Format::Log => Err(text::not_utf8(line)),
+            _ => Ok(Text { text, format, damaged, rules: None, sorted: None }),
+        }
+    }
+
+    /// Makes readers refuse three things that they otherwise skip: a field that seems to describe the
+    /// operation, a line of a log that resembles an event, and times that contradict the order of the
+    /// events.
+    #[must_use]
+    pub fn strict(self, rules: Rules) -> Self {
+        Text { rules: Some(rules), ..self }
+    }
+
+    /// Makes readers return the events in the order of their times. Fails if an event has none.
+    pub fn sort_by_time(&mut self) -> Result<(), FormatError> {
+        let Some(notation) = self.notation() else {
+            let reason = "the times in a log are not read, so its lines cannot be sorted";
+            return Err(FormatError::new(1, reason));
+        };
+        let maps = Maps::new(&self.text, notation, self.rules.as_ref());
+        self.sorted = Some(times::sorted(maps)?);
+        Ok(())
     }
 
     /// Returns the format.
@@ -23,14 +66,33 @@ impl<'a> Text<'a> {
         self.format
     }
 
+    fn notation(&self) -> Option<Notation> {
+        match self.format {
+            Format::Edn => Some(Notation::Edn),
+            Format::Json => Some(Notation::Json),
+            Format::Log => None,
+        }
+    }
+
     /// Returns a reader for the events.
     pub fn events(&self) -> Events<'_> {
-        let source = match self.format {
-            Format::Edn => Source::Maps(maps::Maps::new(&self.text, edn::Notation::Edn)),
-            Format::Json => Source::Maps(maps::Maps::new(&self.text, edn::Notation::Json)),
-            Format::Log => Source::Lines(log::Lines::new(&self.text)),
+        let rules = self.rules.as_ref();
+        let source = match self.notation() {
+            Some(notation) => Source::Maps(Maps::new(&self.text, notation, rules)),
+            None => {
+                let is_strict = rules.is_some_and(|rules| !rules.skips_lines);
+                Source::Lines(Lines::new(&self.text, self.damaged.is_some(), is_strict))
+            }
         };
-        Events { text: self, source, clients: Clients::default(), skipped: 0, is_empty: true }
+        Events {
+            text: self,
+            source,
+            places: self.sorted.as_ref().map(|(places, _)| places.iter()),
+            clock: Clock::new(rules.map(|rules| rules.timing).unwrap_or_default()),
+            clients: Clients::default(),
+            skipped: self.sorted.as_ref().map_or(0, |(_, skipped)| *skipped),
+            is_empty: true,
+        }
     }
 }
 
@@ -38,6 +100,9 @@ impl<'a> Text<'a> {
 pub struct Events<'a> {
     text: &'a Text<'a>,
     source: Source<'a>,
+    /// The remaining events, if they are sorted.
+    places: Option<std::slice::Iter<'a, Place>>,
+    clock: Clock,
     /// Names of the processes in the events read so far.
     pub clients: Clients,
     /// Number of lines or maps skipped so far.
@@ -46,8 +111,8 @@ pub struct Events<'a> {
 }
 
 enum Source<'a> {
-    Maps(maps::Maps<'a>),
-    Lines(log::Lines<'a>),
+    Maps(Maps<'a>),
+    Lines(Lines<'a>),
 }
 
 impl Events<'_> {
@@ -56,28 +121,58 @@ impl Events<'_> {
     #[expect(clippy::should_implement_trait, reason = "an error ends it")]
     pub fn next(&mut self) -> Result<Option<Event>, FormatError> {
         loop {
-            let found = match &mut self.source {
-                Source::Maps(maps) => maps.next(&mut self.clients),
-                Source::Lines(lines) => lines.next(&mut self.clients),
+            let found = match (&mut self.source, &mut self.places) {
+                (Source::Maps(maps), None) => maps.next(&mut self.clients),
+                (Source::Maps(maps), Some(places)) => {
+                    places.next().map(|place| maps.at(place, &mut self.clients)).transpose()
+                }
+                (Source::Lines(lines), _) => lines.next(&mut self.clients),
             };
             match found? {
-                Some(maps::Found::Event(event)) => {
+                Some(Found::Event(event, time)) => {
                     self.is_empty = false;
+                    if let (Some(time), None) = (time, &self.places) {
+                        self.clock.observe(&event, time)?;
+                    }
                     return Ok(Some(event));
                 }
-                Some(maps::Found::Other) => self.skipped += 1,
-                None if self.is_empty => {
-                    let is_blank = self.text.text.trim().is_empty();
-                    let what = match self.skipped {
-                        _ if is_blank => "is empty",
-                        1.. if self.text.format != Format::Log => "holds no operation of a client",
-                        _ => "holds no operation",
-                    };
-                    let format = self.text.format;
-                    return Err(FormatError::new(1, format!("the file {what} (read as {format})")));
-                }
+                Some(Found::Other) => self.skipped += 1,
+                None if self.is_empty => return Err(self.no_operation()),
                 None => return Ok(None),
             }
         }
+    }
+
+    fn no_operation(&self) -> FormatError {
+        let Text { text, format, damaged, .. } = self.text;
+        if let Some(line) = damaged {
+            return text::not_utf8(*line);
+        }
+        let what = match self.skipped {
+            _ if text.trim().is_empty() => "is empty",
+            1.. if *format != Format::Log => "holds no operation of a client",
+            _ => "holds no operation",
+        };
+        FormatError::new(1, format!("the file {what} (read as {format})"))
+    }
+
+    /// Returns the format.
+    pub fn format(&self) -> Format {
+        self.text.format
+    }
+
+    /// Returns the names of the first fields that a strict reader has skipped, except for those that
+    /// Jepsen adds to every history.
+    pub fn unknown_fields(&self) -> &[String] {
+        match &self.source {
+            Source::Maps(maps) => &maps.unknown,
+            Source::Lines(_) => &[],
+        }
+    }
+
+    /// Returns the lines of the first two events of which one begins an operation, one ends another,
+    /// and the later one has the earlier time. Only a reader with [`Timing::All`] looks for them.
+    pub fn inversion(&self) -> Option<[u64; 2]> {
+        self.clock.inversion
     }
 }

@@ -104,8 +104,9 @@ impl std::fmt::Display for Shown<'_> {
     }
 }
 
-/// Formats a text in quotes.
-struct Quoted<'a>(&'a str);
+/// Formats a text as a string of JSON.
+#[derive(Clone, Copy, Debug)]
+pub struct Quoted<'a>(pub &'a str);
 
 impl std::fmt::Display for Quoted<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter) -> std::fmt::Result {

@@ -1,8 +1,10 @@
 //! Histories as Jepsen prints them: `INFO  jepsen.util - 0 :invoke :write 3`.
 
-use super::edn::{Notation, Reader};
+use super::edn::{Notation, Reader, is_blank};
+use super::fields::is_nearly;
 use super::maps::{Found, f_of, kind_of};
-use super::{Clients, Datum, Event, FormatError, Kind};
+use super::{Clients, Datum, Event, FormatError, Kind, cut, text};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::iter::Zip;
 use std::ops::RangeFrom;
@@ -11,37 +13,162 @@ use std::str::Lines as Texts;
 /// Beginning of the name of the logger before an event. The rest of the name has changed over the years.
 const LOGGER: &str = "jepsen.";
 
+/// Parts of the headings in Knossos's report, which lists operations of the run again.
+const REPORT: [&str; 2] = ["inearizable prefix", "inconsistent operation"];
+
 /// Reads the lines with events. All others, such as those of other loggers, are skipped.
 pub(super) struct Lines<'a> {
+    text: &'a str,
     lines: Zip<Texts<'a>, RangeFrom<u64>>,
-    /// Events after the name of a logger, if the console repeats some of them without it.
+    /// Whether U+FFFD stands for bytes that are not UTF-8.
+    is_damaged: bool,
+    /// Whether a line that resembles an event is refused instead of skipped.
+    is_strict: bool,
+    /// Events after the name of a logger, if there are also events without it.
     logged: Option<BTreeSet<&'a str>>,
+    /// Whether the events without a logger repeat all those with one, in their order.
+    is_copied: bool,
+    /// Whether a report has begun since the last event with a logger, if there was such an event.
+    is_in_report: Option<bool>,
+    /// The processes and the names of operations that the events use.
+    names: OnceCell<[BTreeSet<&'a str>; 2]>,
 }
 
 impl<'a> Lines<'a> {
-    pub(super) fn new(text: &'a str) -> Self {
-        let told = text.lines().filter_map(told);
-        let is_mixed = told.clone().any(|it| it.is_logged) && told.clone().any(|it| !it.is_logged);
-        let logged = is_mixed
-            .then(|| told.filter(|it| it.is_logged).map(|it| it.event.trim_end()).collect());
-        Lines { lines: text.lines().zip(1..), logged }
+    pub(super) fn new(text: &'a str, is_damaged: bool, is_strict: bool) -> Self {
+        let events = |is_logged| {
+            let all = text.lines().filter_map(told);
+            all.filter(move |it| it.is_logged == is_logged).map(|it| it.event.trim_end())
+        };
+        let is_mixed =
+            text.contains(LOGGER) && [true, false].iter().all(|it| events(*it).next().is_some());
+        Lines {
+            text,
+            lines: text.lines().zip(1..),
+            is_damaged,
+            is_strict,
+            logged: is_mixed.then(|| events(true).collect()),
+            is_copied: is_mixed && events(true).eq(events(false)),
+            is_in_report: None,
+            names: OnceCell::new(),
+        }
     }
 
     /// Returns the content of the next line; `None` at the end.
     pub(super) fn next(&mut self, clients: &mut Clients) -> Result<Option<Found>, FormatError> {
-        for (line, number) in self.lines.by_ref() {
-            let is_repeated = |told: &EventText| {
-                let logged = self.logged.as_ref().filter(|_| !told.is_logged);
-                logged.is_some_and(|logged| logged.contains(told.event.trim_end()))
-            };
-            match told(line).filter(|told| !is_repeated(told)) {
-                Some(told) => return read(told.event, number, clients).map(Some),
-                None if line.trim().is_empty() => {}
-                None => return Ok(Some(Found::Other)),
+        let is_filled = |(line, _): &(&str, u64)| !line.trim_matches(is_blank).is_empty();
+        let Some((line, number)) = self.lines.find(is_filled) else { return Ok(None) };
+        let doubt = match told(line) {
+            Some(EventText { event, is_logged: true }) => {
+                self.is_in_report = Some(false);
+                return self.read(event, number, clients).map(Some);
             }
-        }
-        Ok(None)
+            Some(_) if self.is_copied => None,
+            Some(EventText { event, .. }) if self.is_in_report == Some(true) => (!self
+                .is_known(event))
+            .then_some("follows the report of a checker, but is no operation of the run"),
+            Some(EventText { event, .. }) => {
+                if !self.logged.as_ref().is_some_and(|all| all.contains(event.trim_end())) {
+                    return self.read(event, number, clients).map(Some);
+                }
+                (!is_nemesis(event))
+                    .then_some("has no logger before it, and may repeat an event that has one")
+            }
+            None => {
+                if REPORT.iter().any(|heading| line.contains(heading)) {
+                    self.is_in_report = self.is_in_report.map(|_| true);
+                }
+                (self.is_strict && self.resembles_event(line)).then_some(
+                    "resembles an event, but an event is written as `0 :ok :read 1`, alone or after a logger of Jepsen",
+                )
+            }
+        };
+        let Some(doubt) = doubt.filter(|_| self.is_strict) else { return Ok(Some(Found::Other)) };
+        let line = cut(line.trim().replace(char::is_control, " "), 120);
+        let reason = format!("`{line}` {doubt}. To skip such lines, add --allow skipped-lines");
+        Err(FormatError::new(number, reason))
     }
+
+    /// Returns the event in this text, unless bytes of it were lost.
+    fn read(&self, told: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatError> {
+        let found = read(told, number, clients);
+        let is_lost = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
+        if !self.is_damaged || !is_lost(told) {
+            return found;
+        }
+        // The reason for a failure is often a message of the operating system.
+        let is_intact = !told.split_whitespace().take(3).any(is_lost);
+        match found {
+            Ok(Found::Other) => found,
+            Ok(Found::Event(Event { kind: Kind::Fail | Kind::Info, .. }, _)) if is_intact => found,
+            _ => Err(text::not_utf8(number)),
+        }
+    }
+
+    /// Returns whether events of the run have this process, and this name of an operation.
+    fn uses(&self, process: &str, f: &str) -> [bool; 2] {
+        let [processes, names] = self.names.get_or_init(|| {
+            let [mut processes, mut names] = [BTreeSet::new(), BTreeSet::new()];
+            let is_of_run = |it: &EventText| it.is_logged || self.logged.is_none();
+            for told in self.text.lines().filter_map(told).filter(is_of_run) {
+                let mut words = told.event.split_whitespace().map(|it| it.trim_start_matches(':'));
+                processes.extend(words.next());
+                names.extend(words.nth(1));
+            }
+            [processes, names]
+        });
+        [
+            processes.contains(process.trim_start_matches(':')),
+            names.contains(f.trim_start_matches(':')),
+        ]
+    }
+
+    /// Returns whether the process and the operation of this event occur in the run.
+    fn is_known(&self, event: &str) -> bool {
+        let mut words = event.split_whitespace();
+        let (process, f) = (words.next().unwrap_or_default(), words.nth(1).unwrap_or_default());
+        is_nemesis(process) || self.uses(process, f) == [true; 2]
+    }
+
+    /// Returns whether a process, a type and an operation follow each other anywhere in the line, or
+    /// the line is an event of another format.
+    fn resembles_event(&self, line: &str) -> bool {
+        // Without its zeros, a line that was appended as UTF-16 is legible.
+        let line = line.replace('\0', "").replace(':', " :");
+        let separates = |c: char| c.is_whitespace() || ",;|()[]{}\"".contains(c);
+        let mut words = line.split(separates).filter(|word| !matches!(*word, "" | ":"));
+        if line.starts_with('{') && line.trim_end().ends_with('}') {
+            let has = |name| words.clone().any(|word| word.trim_start_matches(':') == name);
+            return has("type") && has("f") && !has("nemesis");
+        }
+        let (mut process, mut kind) = ("", words.next().unwrap_or_default());
+        words.any(|f| {
+            let found = self.resemble_event(process, kind, f);
+            (process, kind) = (kind, f);
+            found
+        })
+    }
+
+    fn resemble_event(&self, process: &str, kind: &str, f: &str) -> bool {
+        let name = kind.trim_start_matches(':');
+        if is_nemesis(process) || !Kind::ALL.iter().any(|kind| is_nearly(name, kind.word())) {
+            return false;
+        }
+        let [is_process, is_f] = self.uses(process, f);
+        let is_keyword = |word: &str| word.starts_with(':');
+        match (is_keyword(kind), is_kind(name)) {
+            // In a map that a checker prints, another keyword comes before the type.
+            (true, true) if !is_keyword(process) => is_f || is_keyword(f) && !is_kind(&f[1..]),
+            (true, _) => is_f && (is_process || !is_keyword(process) && is_keyword(f)),
+            // `INFO` is the level of a message.
+            (false, true) => is_f && name != "INFO" && (is_process || is_keyword(f)),
+            (false, false) => false,
+        }
+    }
+}
+
+fn is_nemesis(text: &str) -> bool {
+    text.trim_start_matches(':').starts_with("nemesis")
 }
 
 /// Returns an event as a line. The log has no separate place for a key.
@@ -78,7 +205,7 @@ fn read(told: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatE
             "more follows after {value}: an operation has one value, as in [1 2]"
         ));
     }
-    Ok(Found::Event(Event { line: number, process, kind, f, key: None, value }))
+    Ok(Found::Event(Event { line: number, process, kind, f, key: None, value }, None))
 }
 
 /// Text of an event in a line.
@@ -90,13 +217,16 @@ struct EventText<'a> {
 
 /// Returns the event in this line, at its beginning or after the name of the logger.
 fn told(line: &str) -> Option<EventText<'_>> {
+    let line = line.trim_start_matches(is_blank);
     if is_event(line) {
-        return Some(EventText { event: line.trim_start(), is_logged: false });
+        return Some(EventText { event: line, is_logged: false });
     }
-    let (_, rest) = line.split_once(LOGGER)?;
-    let rest = rest.trim_start_matches(|c: char| c.is_alphanumeric() || c == '.' || c == '_');
-    let event = rest.strip_prefix(':').unwrap_or(rest).trim_start_matches([' ', '\t', '-']);
-    is_event(event).then_some(EventText { event, is_logged: true })
+    // The name of the thread may look like a logger, too.
+    line.match_indices(LOGGER).take(4).find_map(|(at, _)| {
+        let rest = line[at..].trim_start_matches(|c: char| c.is_alphanumeric() || "._".contains(c));
+        let event = rest.strip_prefix(':').unwrap_or(rest).trim_start_matches([' ', '\t', '-']);
+        is_event(event).then_some(EventText { event, is_logged: true })
+    })
 }
 
 /// Returns whether an event begins here: a process and a keyword. A type without its colon counts, too, because

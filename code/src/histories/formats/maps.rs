@@ -1,16 +1,26 @@
 //! Histories in which each event is a map: Jepsen's and Maelstrom's in EDN, others in JSON.
 
 use super::edn::{Notation, Reader};
-use super::{Clients, Datum, Event, FormatError, Kind};
+use super::fields::{self, Field, Present, Role, is_nearly};
+use super::times::{Place, Time, time_of};
+use super::{Clients, Datum, Event, FormatError, Kind, Rules, cut};
+
+/// Maximum number of unknown fields whose names are kept.
+const NAMES: usize = 12;
 
 /// Reads maps, one after the other or in one vector.
 pub(super) struct Maps<'a> {
     reader: Reader<'a>,
+    rules: Option<&'a Rules>,
     /// The bracket that closes the vector of events.
     close: Option<u8>,
+    /// The place of the last event.
+    pub(super) place: Place,
+    /// Names of skipped fields.
+    pub(super) unknown: Vec<String>,
 }
 
-/// Values of the known keys of an event.
+/// Values of the keys of an event.
 #[derive(Default)]
 struct Keys {
     process: Option<Datum>,
@@ -18,13 +28,24 @@ struct Keys {
     f: Option<Datum>,
     key: Option<Datum>,
     value: Option<Datum>,
-    /// An unknown key that differs from `value` by a typo.
-    slip: Option<String>,
+    time: Option<Time>,
+    others: Vec<Field>,
 }
 
 impl<'a> Maps<'a> {
-    pub(super) fn new(text: &'a str, notation: Notation) -> Self {
-        Maps { reader: Reader::new(text, 1, notation), close: None }
+    pub(super) fn new(text: &'a str, notation: Notation, rules: Option<&'a Rules>) -> Self {
+        let (reader, place) = (Reader::new(text, 1, notation), Place { byte: 0, line: 1 });
+        Maps { reader, rules, close: None, place, unknown: Vec::new() }
+    }
+
+    /// Returns the event at this place.
+    pub(super) fn at(
+        &mut self,
+        place: &Place,
+        clients: &mut Clients,
+    ) -> Result<Found, FormatError> {
+        self.reader.go_to(place.byte, place.line);
+        self.event(clients)
     }
 
     /// Returns the next event, or [`Found::Other`] for an event of a process that is no client;
@@ -50,38 +71,87 @@ impl<'a> Maps<'a> {
     }
 
     fn event(&mut self, clients: &mut Clients) -> Result<Found, FormatError> {
-        let reader = &mut self.reader;
-        reader.begin();
-        if !reader.opens(b'{')? {
-            return reader
-                .error("an event is a map: {:process 0, :type :invoke, :f :read, :value nil}");
+        self.reader.begin();
+        self.place = Place { byte: self.reader.byte(), line: self.reader.line() };
+        if !self.reader.opens(b'{')? {
+            let reason = "an event is a map: {:process 0, :type :invoke, :f :read, :value nil}";
+            return self.reader.error(reason);
         }
-        let line = reader.line();
-        let mut keys = Keys::default();
+        let line = self.reader.line();
+        let mut keys = self.keys()?;
+        let Some(process) = clients.number(keys.process.as_ref(), line)? else {
+            return Ok(Found::Other);
+        };
+        let others = std::mem::take(&mut keys.others);
+        let times = others.iter().filter(|field| field.role == Role::Time);
+        let time = keys.time.or_else(|| times.map(|field| time_of(&field.value)).next()?);
+        let has = Present {
+            process: keys.process.as_ref().is_some_and(|process| *process != Datum::Nil),
+            value: keys.value.is_some(),
+            time: keys.time.is_some(),
+        };
+        let event = event(keys, &others, process, line)?;
+        if self.rules.is_some() {
+            others.iter().try_for_each(|field| self.skip(field, &event, has))?;
+        }
+        Ok(Found::Event(event, time))
+    }
+
+    /// Reads the rest of a map.
+    fn keys(&mut self) -> Result<Keys, FormatError> {
+        let (reader, mut keys) = (&mut self.reader, Keys::default());
+        let ignored = self.rules.map_or(&[][..], |rules| &rules.ignored_fields);
         while !reader.closes(b'}')? {
             let key = reader.passing()?;
-            let name = key.name().unwrap_or_default();
-            let Some((slot, is_kept)) = keys.slot(name) else {
-                if is_nearly(name, "value") {
-                    keys.slip = Some(name.to_string());
-                }
-                reader.skip()?;
-                continue;
+            let name = match &key {
+                Datum::Other(symbol) => symbol,
+                key => key.name().unwrap_or_default(),
             };
-            if slot.is_some() {
-                return reader.error(format!("the key {key} stands here twice"));
+            match keys.slot(name) {
+                Some((Some(_), _)) => {
+                    return reader.error(format!("the key {key} stands here twice"));
+                }
+                Some((slot, true)) => *slot = Some(reader.datum()?),
+                Some((slot, false)) => *slot = Some(reader.passing()?),
+                None if fields::is_usual(name) || ignored.iter().any(|it| it == name) => {
+                    reader.skip()?;
+                }
+                None => match (name, reader.datum()?) {
+                    ("time", time) if time_of(&time).is_some() => keys.time = time_of(&time),
+                    (_, value) => {
+                        keys.others.push(Field {
+                            name: cut(name, 60),
+                            role: Role::of(name),
+                            value,
+                        });
+                    }
+                },
             }
-            *slot = Some(if is_kept { reader.datum()? } else { reader.passing()? });
         }
-        let process = clients.number(keys.process.as_ref(), line)?;
-        process.map_or(Ok(Found::Other), |process| event(keys, process, line).map(Found::Event))
+        Ok(keys)
+    }
+
+    /// Notes the name of a skipped field. Fails if the field seems to describe the operation.
+    fn skip(&mut self, field: &Field, event: &Event, has: Present) -> Result<(), FormatError> {
+        let Field { name, value, .. } = field;
+        if let Some(advice) = field.advice(event, has) {
+            let reason = format!(
+                "the unknown field `{name}` holds {}, which would be ignored: {advice}. To ignore it, add --allow field:{name}",
+                value.shown()
+            );
+            return Err(FormatError::new(event.line, reason));
+        }
+        if self.unknown.len() < NAMES && !self.unknown.contains(name) {
+            self.unknown.push(name.clone());
+        }
+        Ok(())
     }
 }
 
 /// Item in a file.
 pub(super) enum Found {
-    /// Event of a client.
-    Event(Event),
+    /// Event of a client, with its time if it has one.
+    Event(Event, Option<Time>),
     /// Anything else.
     Other,
 }
@@ -101,36 +171,30 @@ impl Keys {
     }
 }
 
-/// Returns whether the names differ by at most one typo.
-fn is_nearly(name: &str, known: &str) -> bool {
-    let (name, known) = (name.as_bytes(), known.as_bytes());
-    if name.len().abs_diff(known.len()) > 1 {
-        return false;
-    }
-    let same = |a: &mut dyn Iterator<Item = (&u8, &u8)>| {
-        a.take_while(|(a, b)| a.eq_ignore_ascii_case(b)).count()
+fn event(keys: Keys, others: &[Field], process: u32, line: u64) -> Result<Event, FormatError> {
+    let Keys { kind, f, key, value, .. } = keys;
+    let missing = |name, role| {
+        let find = |role| others.iter().find(|field| field.role == role).map(|field| &field.name);
+        let hint = match (find(Role::Interval).filter(|_| role == Role::Type), find(role)) {
+            (Some(field), _) => format!(", but the field `{field}`: {}", fields::INTERVAL),
+            (None, Some(field)) => format!(", but the field `{field}`: rename it if it is meant"),
+            (None, None) => String::new(),
+        };
+        FormatError::new(line, format!("this event has no {name}{hint}"))
     };
-    let begin = same(&mut name.iter().zip(known));
-    let end = same(&mut name.iter().rev().zip(known.iter().rev()));
-    let longer = name.len().max(known.len());
-    // One letter is extra, missing or wrong, or two letters have changed places.
-    begin + end + 1 >= longer || (name.len() == known.len() && begin + end + 2 == longer)
-}
-
-fn event(keys: Keys, process: u32, line: u64) -> Result<Event, FormatError> {
-    let Keys { kind, f, key, value, slip, .. } = keys;
-    let missing = |name| FormatError::new(line, format!("this event has no {name}"));
-    if let (None, Some(slip)) = (&value, slip) {
-        let reason = format!("this event has no :value, but the key `{slip}`: is that a slip?");
+    if value.is_none()
+        && let Some(Field { name, .. }) = others.iter().find(|it| is_nearly(&it.name, "value"))
+    {
+        let reason = format!("this event has no :value, but the key `{name}`: is that a slip?");
         return Err(FormatError::new(line, reason));
     }
-    let kind = kind.ok_or_else(|| missing(":type"))?;
+    let kind = kind.ok_or_else(|| missing(":type", Role::Type))?;
     let value = value.unwrap_or_default();
     // Files for Elle may omit the name of a transaction.
     let f = match f.filter(|f| *f != Datum::Nil) {
         Some(f) => f_of(&f, line)?,
         None if is_transaction(&value) => "txn".to_string(),
-        None => return Err(missing(":f")),
+        None => return Err(missing(":f", Role::F)),
     };
     Ok(Event {
         line,

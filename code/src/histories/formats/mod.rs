@@ -5,6 +5,8 @@
 //! operation, which ends with `ok` (it took effect), `fail` (it definitely did not) or `info`
 //! (unknown: it may have taken effect, may still do so, or never will). Readers use the order of
 //! the events and ignore their times, because clocks of different machines give no better order.
+//! [`Text::strict`] refuses a file whose times contradict that order, and [`Text::sort_by_time`]
+//! follows the times instead.
 //!
 //! | format | one event |
 //! | --- | --- |
@@ -25,17 +27,20 @@ mod clients;
 mod datum;
 mod edn;
 mod events;
+mod fields;
 pub mod json;
 mod log;
 mod maps;
 mod pairs;
 mod text;
+mod times;
 pub mod words;
 
 pub use clients::Clients;
 pub use datum::{Datum, cut};
-pub use events::{Events, Text};
+pub use events::{Events, Rules, Text};
 pub use pairs::{Completion, Pair};
+pub use times::Timing;
 
 use std::fmt;
 use std::io::{self, Read};
@@ -124,9 +129,14 @@ impl Log {
 
     /// Returns all events of the text, and the names of their processes.
     pub fn of(text: &Text) -> Result<(Self, Clients), FormatError> {
-        let mut log = Log { format: text.format(), events: Vec::new(), skipped: 0 };
-        let mut values = 0;
         let mut events = text.events();
+        Ok((Log::of_events(&mut events)?, events.clients))
+    }
+
+    /// Returns the remaining events of a reader.
+    pub fn of_events(events: &mut Events) -> Result<Self, FormatError> {
+        let mut log = Log { format: events.format(), events: Vec::new(), skipped: 0 };
+        let mut values = 0;
         while let Some(event) = events.next()? {
             values += event.value.size();
             if values > VALUES {
@@ -138,7 +148,7 @@ impl Log {
             log.events.push(event);
         }
         log.skipped = events.skipped;
-        Ok((log, events.clients))
+        Ok(log)
     }
 
     /// Returns the events as text in this format.

@@ -13,8 +13,8 @@ const PACKED: [(&[u8], &str); 5] = [
 ];
 
 /// Returns the text in `bytes`, without a byte order mark. It may be UTF-8 or UTF-16, with line
-/// ends of any system.
-pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FormatError> {
+/// ends of any system. Also returns the first line with bytes that are not UTF-8, which become U+FFFD.
+pub(super) fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<u64>), FormatError> {
     if bytes.len() as u64 > BYTES {
         let limit = BYTES >> 20;
         let reason = format!(
@@ -25,26 +25,31 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FormatError> {
     if let Some((_, reason)) = PACKED.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(FormatError::new(1, *reason));
     }
+    let mut damaged = None;
     let text = match bytes {
         // Recognised without a byte order mark, too, because a history begins with two ASCII
         // characters.
         [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => Cow::Owned(utf16(bytes, u16::from_le_bytes)?),
         [0xfe, 0xff, ..] | [0, 1..=0xff, ..] => Cow::Owned(utf16(bytes, u16::from_be_bytes)?),
-        _ => Cow::Borrowed(utf8(bytes)?),
+        _ => str::from_utf8(bytes).map_or_else(
+            |error| {
+                damaged = Some(line_of(bytes, error.valid_up_to()));
+                String::from_utf8_lossy(bytes)
+            },
+            Cow::Borrowed,
+        ),
     };
-    Ok(match text {
+    let text = match text {
         Cow::Borrowed(text) => with_line_ends(text.trim_start_matches('\u{feff}')),
         Cow::Owned(text) => {
             Cow::Owned(with_line_ends(text.trim_start_matches('\u{feff}')).into_owned())
         }
-    })
+    };
+    Ok((text, damaged))
 }
 
-fn utf8(bytes: &[u8]) -> Result<&str, FormatError> {
-    str::from_utf8(bytes).map_err(|error| {
-        let line = line_of(bytes, error.valid_up_to());
-        FormatError::new(line, "this line is not UTF-8 text: save the file as UTF-8")
-    })
+pub(super) fn not_utf8(line: u64) -> FormatError {
+    FormatError::new(line, "this line is not UTF-8 text: save the file as UTF-8")
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, FormatError> {
