@@ -45,7 +45,6 @@ impl Judgement {
     }
 
     /// Returns the result for an order that the search found and the replay rejected.
-    #[allow(dead_code)]
     pub(crate) fn internal_error(reason: &str) -> Self {
         let words = format!(
             "internal error: {reason}\nThis is a bug in the checker and says nothing about the history. Please report it with the file.\n"

@@ -6,6 +6,8 @@ mod judgement;
 mod object;
 mod objects;
 mod options;
+mod order;
+mod outcome;
 mod queue;
 #[cfg(feature = "replay")]
 mod replay;
@@ -17,18 +19,19 @@ mod transactions;
 #[cfg(feature = "replay")]
 pub use replay::replay;
 
-use histories::formats::{Datum, Format, FormatError, Log, Text};
+use histories::formats::{Datum, Events, FormatError, Log};
 use histories::history::linearizability::Lack;
-use judgement::{Judgement, counted, plural};
+#[allow(unused_imports)]
+use judgement::counted;
+use judgement::{Judgement, plural};
 use options::{Answer, Consistency, Model, Options};
+use outcome::Outcome;
 use std::ffi::OsString;
 use std::fs::File;
 use std::io::{self, Read, Write};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const NOTHING_SUCCEEDED: &str = "no operation succeeded, so nothing was tested";
-
-/// Exit status if the file or the options cannot be read.
-const UNREADABLE: u8 = 3;
 
 /// Executes the command with these arguments, of which the first is the name of the program, and returns the exit
 /// status. `command` is the command that people type, for messages.
@@ -39,17 +42,23 @@ pub fn run(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> u8 {
-    let options = match Options::parse(command, arguments) {
-        Ok(Answer::Check(options)) => options,
-        Ok(Answer::Help(help)) => return told(out, &help, 0),
-        Err(error) => {
-            let error = format!("error: {error}; try `{command} --help`\n");
-            return told(err, &error, UNREADABLE);
+    let arguments: Vec<OsString> = arguments.into_iter().collect();
+    // An error in an earlier option is printed as JSON, too.
+    let is_json = arguments.iter().take_while(|it| *it != "--").any(|it| it == "--json");
+    let (outcome, options) = match Options::parse(command, arguments) {
+        Ok(Answer::Check(options)) => {
+            let outcome = catch_unwind(AssertUnwindSafe(|| judge(&options, stdin)));
+            let panicked = || (Judgement::internal_error("the checker panicked"), <_>::default());
+            (outcome.unwrap_or_else(|_| Ok(panicked())), Some(options))
         }
+        Ok(Answer::Print(text)) => return told(out, &text, 0),
+        Err(error) => (Err(FormatError::new(0, format!("{error}; try `{command} --help`"))), None),
     };
-    match judge(&options, stdin) {
-        Ok(judgement) => told(out, &judgement.words, judgement.status()),
-        Err(error) => told(err, &format!("error: {error}\n"), UNREADABLE),
+    let (status, options) = (outcome::status(&outcome), options.as_ref());
+    match outcome {
+        _ if is_json => told(out, &outcome::json(&outcome, options), status),
+        Ok(_) => told(out, &outcome::words(&outcome, options), status),
+        Err(_) => told(err, &outcome::words(&outcome, options), status),
     }
 }
 
@@ -59,26 +68,30 @@ fn told(to: &mut dyn Write, text: &str, status: u8) -> u8 {
     status
 }
 
-fn judge(options: &Options, stdin: impl Read) -> Result<Judgement, String> {
-    let name = options.file.display();
-    let bytes = match options.file.as_os_str() == "-" {
+fn judge(options: &Options, stdin: impl Read) -> Outcome {
+    let Options { file, svg, .. } = options;
+    let error = |reason| FormatError::new(0, reason);
+    if let (Some(Ok(svg)), Ok(file)) =
+        (svg.as_ref().map(|svg| svg.canonicalize()), file.canonicalize())
+        && svg == file
+    {
+        return Err(error("--svg would overwrite the history: name another file".to_string()));
+    }
+    let bytes = match file.as_os_str() == "-" {
         true => bytes(stdin),
-        false => File::open(&options.file).and_then(bytes),
+        false => File::open(file).and_then(bytes),
     };
-    let bytes = bytes.map_err(|error| format!("cannot read {name}: {error}"))?;
-    let mut judgement = judged(&bytes, options).map_err(|error| match error.line {
-        0 => error.reason,
-        _ => format!("{name}, {error}"),
-    })?;
-    match (&options.svg, &judgement.svg) {
+    let bytes = bytes.map_err(|cause| error(format!("cannot read {}: {cause}", file.display())))?;
+    let (mut judgement, skipped) = order::judge(&bytes, options)?;
+    match (svg, &judgement.svg) {
         (None, _) => {}
         (Some(_), None) => judgement.words += "Nothing is drawn: this verdict has no picture.\n",
         (Some(file), Some(svg)) => {
             let written = std::fs::write(file, svg);
-            written.map_err(|error| format!("cannot write {}: {error}", file.display()))?;
+            written.map_err(|cause| error(format!("cannot write {}: {cause}", file.display())))?;
         }
     }
-    Ok(judgement)
+    Ok((judgement, skipped))
 }
 
 /// Reads the input, up to one byte more than the maximum.
@@ -88,55 +101,32 @@ fn bytes(input: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Checks the history in these bytes. An error about an option has the line 0.
-fn judged(bytes: &[u8], options: &Options) -> Result<Judgement, FormatError> {
-    let text = Text::of(bytes, options.format)?;
-    let (format, skipped, mut judgement) = match options.model {
-        _ if options.consistency == Consistency::ReadUncommitted => {
-            return Err(FormatError::new(0, "read-uncommitted is not supported"));
-        }
-        Model::ListAppend | Model::RwRegister | Model::LongFork => {
-            let mut events = text.events();
-            let judgement = transactions::judge(&mut events, options)?;
-            (text.format(), events.skipped, judgement)
-        }
-        model => {
-            let (mut log, mut clients) = Log::of(&text)?;
-            drop(text);
-            if !options.consistency.is_about_sessions() {
-                clients.divide(&mut log.events);
-            }
-            let (format, skipped) = (log.format, log.skipped);
-            let judgement = match (model, options.consistency) {
-                (Model::Set | Model::SetFull | Model::Broadcast, _) => {
-                    sets::judge(&log, &clients, options)
-                }
-                (Model::GCounter | Model::PnCounter | Model::UniqueIds, _) => {
-                    Err(FormatError::new(0, format!("--model {model} is not supported")))
-                }
-                (Model::Bank, _) => bank::judge(&log, &clients, options),
-                (Model::TotalQueue, _) => total_queue::judge(&log, &clients),
-                (_, Consistency::Linearizable | Consistency::Sequential) => {
-                    objects::judge(log, &clients, options)
-                }
-                _ => sessions::judge(log, &clients, options),
-            };
-            (format, skipped, judgement?)
-        }
-    };
-    if skipped > 0 {
-        judgement.words += &left_out(format, skipped);
+/// Checks the history that consists of these events. An error about an option has the line 0.
+fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, FormatError> {
+    let model = options.model;
+    if options.consistency == Consistency::ReadUncommitted {
+        return Err(FormatError::new(0, "read-uncommitted is not supported"));
     }
-    Ok(judgement)
-}
-
-/// Returns a text with the number of skipped lines or events. A high number may reveal a typo.
-fn left_out(format: Format, skipped: u64) -> String {
-    let what = match format {
-        Format::Log => counted(skipped, "line was", "lines were"),
-        _ => counted(skipped, "event was", "events were"),
-    };
-    format!("{what} skipped: no operation of a client.\n")
+    if matches!(model, Model::ListAppend | Model::RwRegister | Model::LongFork) {
+        return transactions::judge(events, options);
+    }
+    let mut log = Log::of_events(events)?;
+    let mut clients = std::mem::take(&mut events.clients);
+    if !options.consistency.is_about_sessions() {
+        clients.divide(&mut log.events);
+    }
+    match (model, options.consistency) {
+        (Model::Set | Model::SetFull | Model::Broadcast, _) => sets::judge(&log, &clients, options),
+        (Model::GCounter | Model::PnCounter | Model::UniqueIds, _) => {
+            Err(FormatError::new(0, format!("--model {model} is not supported")))
+        }
+        (Model::Bank, _) => bank::judge(&log, &clients, options),
+        (Model::TotalQueue, _) => total_queue::judge(&log, &clients),
+        (_, Consistency::Linearizable | Consistency::Sequential) => {
+            objects::judge(log, &clients, options)
+        }
+        _ => sessions::judge(log, &clients, options),
+    }
 }
 
 /// Returns the text for an unfinished check: it says that this is a limit of the program, and what to do instead.

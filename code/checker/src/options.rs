@@ -6,6 +6,8 @@ use std::ffi::OsString;
 use std::fmt;
 use std::path::PathBuf;
 
+const VERSION: &str = concat!("check-history ", env!("CARGO_PKG_VERSION"), "\n");
+
 const HELP: &str = "\
 Checks whether a history of operations, as Jepsen, Maelstrom and others store it, keeps a database's guarantee.
 
@@ -16,23 +18,32 @@ FILE holds the history; `-` is the standard input.
   --model MODEL          the kind of object that the operations used:
                          register, cas-register, mutex, map, queue, counter: one object, or many with a key each;
                          list-append, rw-register, long-fork: a database with transactions, as in Elle;
-                         set, set-full, broadcast, total-queue, bank: as in Jepsen and Maelstrom
+                         set, set-full, broadcast, total-queue, bank: as in Jepsen and Maelstrom;
+                         g-counter, pn-counter, unique-ids: as in Maelstrom
   --consistency NAME     the guarantee to check:
                          linearizable (default) or sequential, of any object;
                          causal, read-your-writes or monotonic-reads, of registers;
-                         serializable (default), strict-serializable, snapshot-isolation or read-committed, of
-                         transactions;
+                         serializable (default), strict-serializable, snapshot-isolation, read-committed or
+                         read-uncommitted, of transactions;
                          eventual (default) or linearizable, of set-full and broadcast
   --initial VALUE        initial value of each register, key, counter or queue, as EDN (default nil, 0 or []);
                          of a bank, the sum of all accounts (default: the sum in the first read)
   --negative             balances of a bank may be negative
   --format FORMAT        format of FILE: edn, log or json; usually recognised
+  --sort-by-time         orders the events by their `time`, not by their place in FILE
+  --allow CAUSE          goes on where the checker would give no verdict; may be repeated:
+                         field:NAME ignores a field that seems to describe the operation;
+                         skipped-lines skips lines of a log that resemble events;
+                         unordered-times trusts the order of FILE although its times go backwards;
+                         untested accepts a history in which nothing was tested
   --svg OUT.svg          draws operations around the one that has no place, or a cycle of transactions
   --budget N             gives up after N steps (default 50000000)
-  --help                 this text
+  --json                 prints the result, or the error, as one object of JSON
+  --version              prints the version
+  --help                 prints this text
 
-Exit status: 0 if the guarantee was kept; 1 if not; 2 if this is unknown, because the budget did not suffice or no
-operation succeeded; 3 if FILE cannot be read (with line and reason) or the options are wrong.
+Exit status: 0 if the guarantee was kept; 1 if not; 2 if this is unknown, because a limit was reached or nothing was
+tested; 3 if FILE is refused (with line and reason) or the options are wrong; 4 if the checker has found a bug in itself.
 
 Examples:
 
@@ -41,7 +52,7 @@ Examples:
 ";
 
 /// Options of a check.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Options {
     pub(crate) file: PathBuf,
     pub(crate) model: Model,
@@ -53,20 +64,23 @@ pub(crate) struct Options {
     pub(crate) format: Option<Format>,
     pub(crate) svg: Option<PathBuf>,
     pub(crate) budget: Option<u64>,
+    pub(crate) sorts_by_time: bool,
+    /// Fields that `--allow` names.
+    pub(crate) ignored_fields: Vec<String>,
     allowed: Vec<Cause>,
 }
 
 /// Action that the arguments select.
 pub(crate) enum Answer {
     Check(Options),
-    Help(String),
+    Print(String),
 }
 
 macro_rules! names {
     ($(#[$doc:meta])* $name:ident { $($variant:ident = $text:literal),* $(,)? }) => {
         $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub(crate) enum $name { $($variant),* }
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        pub(crate) enum $name { #[default] $($variant),* }
         impl $name {
             const ALL: &[$name] = &[$($name::$variant),*];
         }
@@ -190,8 +204,7 @@ impl Options {
     ) -> Result<Answer, lexopt::Error> {
         let mut parser = Parser::from_iter(arguments);
         let (mut file, mut model, mut consistency) = (None, None, None);
-        let (mut format, mut svg, mut budget) = (None, None, None);
-        let (mut initial, mut may_owe, mut allowed) = (None, false, Vec::new());
+        let mut options = Options::default();
         while let Some(argument) = parser.next()? {
             match argument {
                 Arg::Value(name) if file.is_none() => file = Some(PathBuf::from(name)),
@@ -199,32 +212,58 @@ impl Options {
                 Arg::Long("consistency") => {
                     consistency = Some(named(Consistency::ALL, &mut parser)?);
                 }
-                Arg::Long("initial") => initial = Some(value(&mut parser)?),
-                Arg::Long("allow") => allowed.push(named(Cause::ALL, &mut parser)?),
-                Arg::Long("negative") => may_owe = true,
-                Arg::Long("format") => format = Some(named(FormatName::ALL, &mut parser)?),
-                Arg::Long("svg") => svg = Some(PathBuf::from(parser.value()?)),
-                Arg::Long("budget") => budget = Some(parser.value()?.parse()?),
-                Arg::Short('h') | Arg::Long("help") => {
-                    return Ok(Answer::Help(HELP.replace("{command}", command)));
+                Arg::Long("initial") => options.initial = Some(value(&mut parser)?),
+                Arg::Long("negative") => options.may_owe = true,
+                Arg::Long("format") => {
+                    options.format =
+                        Format::named(&named(FormatName::ALL, &mut parser)?.to_string());
                 }
+                Arg::Long("sort-by-time") => options.sorts_by_time = true,
+                Arg::Long("allow") => options.allow(&parser.value()?.string()?)?,
+                Arg::Long("svg") => options.svg = Some(PathBuf::from(parser.value()?)),
+                Arg::Long("budget") => options.budget = Some(parser.value()?.parse()?),
+                // The caller looks for it, because it also applies to errors in the arguments.
+                Arg::Long("json") => {}
+                Arg::Short('h') | Arg::Long("help") => {
+                    return Ok(Answer::Print(HELP.replace("{command}", command)));
+                }
+                Arg::Short('V') | Arg::Long("version") => return Ok(Answer::Print(VERSION.into())),
                 other => return Err(other.unexpected()),
             }
         }
-        let file = file.ok_or("say which file to check; `-` is the standard input")?;
-        let model = model.ok_or_else(|| format!("say --model {}", list(Model::ALL)))?;
-        let consistency = consistency.unwrap_or(model.guarantees()[0]);
-        if !model.guarantees().contains(&consistency) {
-            let guarantees = list(model.guarantees());
-            return Err(format!("with --model {model}, --consistency takes {guarantees}").into());
-        }
-        if initial.is_some() && !model.has_initial() {
-            return Err(format!("with --model {model}, --initial makes no sense").into());
-        }
-        let format = format.and_then(|name: FormatName| Format::named(&name.to_string()));
-        let options =
-            Options { file, model, consistency, initial, may_owe, format, svg, budget, allowed };
+        options.file = file.ok_or("say which file to check; `-` is the standard input")?;
+        options.model = model.ok_or_else(|| format!("say --model {}", list(Model::ALL)))?;
+        options.consistency = consistency.unwrap_or(options.model.guarantees()[0]);
+        options.validate()?;
         Ok(Answer::Check(options))
+    }
+
+    /// Adds the cause or the field with this name to those that are allowed.
+    fn allow(&mut self, name: &str) -> Result<(), String> {
+        match (name.strip_prefix("field:"), Cause::ALL.iter().find(|it| it.to_string() == name)) {
+            (Some(field), _) => self.ignored_fields.push(field.to_string()),
+            (None, Some(cause)) => self.allowed.push(*cause),
+            _ => {
+                return Err(format!("--allow takes field:NAME, {}, not `{name}`", list(Cause::ALL)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Fails if options contradict each other.
+    fn validate(&self) -> Result<(), String> {
+        let model = self.model;
+        if !model.guarantees().contains(&self.consistency) {
+            let guarantees = list(model.guarantees());
+            return Err(format!("with --model {model}, --consistency takes {guarantees}"));
+        }
+        if self.initial.is_some() && !model.has_initial() {
+            return Err(format!("with --model {model}, --initial makes no sense"));
+        }
+        if self.sorts_by_time && self.allows(Cause::UnorderedTimes) {
+            return Err("choose either --sort-by-time or --allow unordered-times".into());
+        }
+        Ok(())
     }
 }
 

@@ -1,12 +1,10 @@
 //! Small files as people have them, with the expected output.
 
-use crate::command::check;
+use crate::command::checked;
 
 /// Returns the output for the file, including error messages, and the exit status.
 fn said(options: &str, input: &str) -> (String, u8) {
-    let options: Vec<&str> = ["-", "--model"].into_iter().chain(options.split(' ')).collect();
-    let (out, err, status) = check(&options, input);
-    (out + &err, status)
+    checked(options, input.as_bytes())
 }
 
 /// Checks that the output for each case begins with this text, and that the exit status is right.
@@ -185,7 +183,7 @@ fn limits_are_said_to_be_limits_with_the_way_out() {
     let history =
         "0 :invoke :write [7 1]\n1 :invoke :write [7 2]\n0 :ok :write [7 1]\n1 :ok :write [7 2]";
     let said = said("register --budget 1", history);
-    let expected = "not decided: the budget of 1 steps was used up for key 7; all other keys are linearizable\n\
+    let expected = "not decided: the budget of 1 step was used up for key 7; all other keys are linearizable\n\
                     Allow more with --budget, or check a shorter history.\n";
     assert_eq!(said, (expected.to_string(), 2));
 }

@@ -10,6 +10,15 @@ pub(crate) fn check(arguments: &[&str], input: &str) -> (String, String, u8) {
     (String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap(), status)
 }
 
+/// Returns the output and the error messages for this input, and the exit status. The options begin with the model.
+pub(crate) fn checked(options: &str, input: &[u8]) -> (String, u8) {
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let arguments =
+        ["checker", "-", "--model"].into_iter().chain(options.split(' ')).map(Into::into);
+    let status = checker::run("cargo book check", arguments, input, &mut out, &mut err);
+    (String::from_utf8([out, err].concat()).unwrap(), status)
+}
+
 /// A read returns an old value after another read has returned the new one.
 const STALE: &str = "\
 {:process 0, :type :invoke, :f :write, :value 1}
@@ -224,7 +233,7 @@ fn arguments_that_make_no_sense_are_answered_with_what_does() {
             &["-"],
             "",
             "say --model register, cas-register, mutex, map, queue, counter, list-append, rw-register, long-fork, set, set-full, \
-             broadcast, total-queue or bank; try",
+             broadcast, total-queue, bank, g-counter, pn-counter or unique-ids; try",
         ),
         (&["-", "--model", "sets"], "", "there is no `sets`: it takes register, cas-register,"),
         (&["-", "--model"], "", "missing argument for option '--model'"),
@@ -239,7 +248,7 @@ fn arguments_that_make_no_sense_are_answered_with_what_does() {
         (
             &["-", "--model", "list-append", "--consistency", "linearizable"],
             "",
-            "with --model list-append, --consistency takes serializable, strict-serializable, snapshot-isolation or read-committed",
+            "with --model list-append, --consistency takes serializable, strict-serializable, snapshot-isolation, read-committed or read-uncommitted",
         ),
     ]);
 }
@@ -271,4 +280,63 @@ fn transactions_that_are_not_what_they_began_as_are_refused() {
 #[test]
 fn help_is_what_the_programs_say() {
     golden::check("../../front/help/check.txt", &check(&["--help"], "").0);
+}
+
+#[test]
+fn the_version_is_that_of_the_package() {
+    let version = format!("check-history {}\n", env!("CARGO_PKG_VERSION"));
+    assert_eq!(check(&["--version"], ""), (version, String::new(), 0));
+}
+
+#[test]
+fn json_is_one_object_for_every_outcome() {
+    let odd = "0 :invoke :write \"\\\"\\u0001é\"\n0 :ok :write 1";
+    for (options, input, verdict, line) in [
+        ("register --consistency sequential", STALE, "valid", None),
+        ("rw-register", WRITE_SKEW, "invalid", None),
+        ("register --budget 1", STALE, "undecided", None),
+        ("register", odd, "refused", Some(2)),
+        ("nonsense", "", "refused", None),
+    ] {
+        let (words, status) = checked(options, input.as_bytes());
+        let arguments = format!("- --model {options} --json");
+        let (out, err, json_status) = check(&arguments.split(' ').collect::<Vec<_>>(), input);
+        assert_eq!((out.lines().count(), err.as_str(), json_status), (1, "", status), "{out}");
+        let json: serde_json::Value = serde_json::from_str(&out).unwrap();
+        assert_eq!((json["verdict"].as_str(), json["line"].as_u64()), (Some(verdict), line));
+        assert_eq!((&json["words"], &json["status"]), (&words.into(), &status.into()));
+        assert_eq!(
+            json["model"].as_str(),
+            options.split(' ').next().filter(|it| *it != "nonsense")
+        );
+    }
+    let (out, ..) = check(&["-", "--model", "register", "--json"], STALE);
+    golden::check("check-stale-read.json", &out);
+}
+
+#[test]
+fn long_values_and_names_are_cut() {
+    let long = "x".repeat(20_000);
+    for (model, history) in [
+        ("register", "0 :invoke :read\n0 :ok :read \"@\""),
+        ("register", "@ :invoke :read\n@ :ok :read 1"),
+        ("register", "0 :invoke :@\n0 :ok :@"),
+        ("register --consistency causal", "0 :invoke :read [@ nil]\n0 :ok :read [@ @]"),
+        ("list-append", "0 :invoke :txn [[:r @ nil]]\n0 :ok :txn [[:r @ [@]]]"),
+        ("set", "0 :invoke :read\n0 :ok :read [@]"),
+    ] {
+        let (words, status) = checked(model, history.replace('@', &long).as_bytes());
+        assert!(status % 2 == 1 && words.contains('…') && words.len() < 5_000, "{model}: {words}");
+    }
+}
+
+#[test]
+fn a_picture_never_replaces_the_history() {
+    let file = std::env::temp_dir().join(format!("history-{}.edn", std::process::id()));
+    std::fs::write(&file, STALE).unwrap();
+    let path = file.to_str().unwrap();
+    let (.., status) = check(&[path, "--model", "register", "--svg", path], "");
+    let left = std::fs::read_to_string(&file).unwrap();
+    std::fs::remove_file(&file).unwrap();
+    assert_eq!((status, left.as_str()), (3, STALE));
 }

@@ -1,6 +1,6 @@
 //! A history has the same verdict however editors, spreadsheets and other systems save the file.
 
-use crate::command::check;
+use crate::command::{check, checked};
 use std::fmt::Write as _;
 
 const EDN: &str = "{:process 0, :type :invoke, :f :write, :value 12}\n{:process 0, :type :ok, :f :write, :value 12}\n\
@@ -14,10 +14,7 @@ const LOG: &str = "INFO  jepsen.util - 0\t:invoke\t:write\t12\nINFO  jepsen.util
 
 /// Returns the output for a file with these bytes, and the exit status.
 fn judged(bytes: &[u8]) -> (String, u8) {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let arguments = ["checker", "-", "--model", "register"].map(Into::into);
-    let status = checker::run("checker", arguments, bytes, &mut out, &mut err);
-    (String::from_utf8([out, err].concat()).unwrap(), status)
+    checked("register", bytes)
 }
 
 fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {

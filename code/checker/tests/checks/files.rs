@@ -1,0 +1,29 @@
+//! The files in `tests/histories`. Each stands for a kind of history that is easy to misjudge.
+
+use crate::command::checked;
+
+/// The file, the options after `--model`, the exit status, and parts of the output. A part that begins with `!`
+/// must not occur.
+const FILES: &[(&str, &str, u8, &[&str])] = &[
+    ("unknown-field.jsonl", "register", 3, &["line 4", "unknown field `result`"]),
+    ("times-go-back.jsonl", "register", 3, &["`time` goes backwards", "sorted by client"]),
+    ("console-repeats.log", "register", 1, &["not linearizable", "`read → 2`", "line 5"]),
+    ("log-other-encoding.log", "register", 0, &["linearizable", "1 line was skipped"]),
+];
+
+#[test]
+fn each_file_gets_its_verdict() {
+    let mut wrong = String::new();
+    for (file, options, status, parts) in FILES {
+        let path = format!("{}/tests/histories/{file}", env!("CARGO_MANIFEST_DIR"));
+        let (words, actual) = checked(options, &std::fs::read(path).unwrap());
+        let fits = |part: &&str| {
+            part.strip_prefix('!').map_or(words.contains(part), |it| !words.contains(it))
+        };
+        if actual != *status || !parts.iter().all(fits) {
+            wrong +=
+                &format!("{file}: expected {status} and {parts:?}, got {actual} and\n{words}\n");
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+}
