@@ -3,15 +3,12 @@
 
 mod bank;
 mod judgement;
-mod object;
 mod objects;
 mod options;
 mod order;
 mod outcome;
-mod queue;
 #[cfg(feature = "replay")]
 mod replay;
-mod sessions;
 mod sets;
 mod total_queue;
 mod transactions;
@@ -110,6 +107,11 @@ fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, For
     if matches!(model, Model::ListAppend | Model::RwRegister | Model::LongFork) {
         return transactions::judge(events, options);
     }
+    if matches!(model, Model::Register | Model::CasRegister | Model::Map)
+        || matches!(model, Model::Mutex | Model::Queue | Model::Counter)
+    {
+        return objects::judge(events, options);
+    }
     let mut log = Log::of_events(events)?;
     let mut clients = std::mem::take(&mut events.clients);
     if !options.consistency.is_about_sessions() {
@@ -121,11 +123,7 @@ fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, For
             Err(FormatError::new(0, format!("--model {model} is not supported")))
         }
         (Model::Bank, _) => bank::judge(&log, &clients, options),
-        (Model::TotalQueue, _) => total_queue::judge(&log, &clients),
-        (_, Consistency::Linearizable | Consistency::Sequential) => {
-            objects::judge(log, &clients, options)
-        }
-        _ => sessions::judge(log, &clients, options),
+        _ => total_queue::judge(&log, &clients),
     }
 }
 

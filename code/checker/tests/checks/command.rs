@@ -170,7 +170,7 @@ fn objects_with_keys_are_judged_one_by_one() {
         out.starts_with("not linearizable: there is no place for `8: read → 1` of client 0\n"),
         "{out}"
     );
-    assert!(out.ends_with("The operation begins in line 3.\n"), "{out}");
+    assert!(out.contains("The operation begins in line 3.\n"), "{out}");
     assert_eq!(status, 1);
 }
 

@@ -26,7 +26,7 @@ fn encodings_and_line_ends_make_no_difference() {
     for text in [EDN, JSON, LOG] {
         let expected = judged(text.as_bytes());
         assert!(expected.0.contains("no place for `read → 3` of client 1\n"), "{}", expected.0);
-        assert!(expected.0.ends_with("The operation begins in line 3.\n") && expected.1 == 1);
+        assert!(expected.0.contains("The operation begins in line 3.\n") && expected.1 == 1);
         let marked = format!("\u{feff}{text}");
         for bytes in [
             marked.clone().into_bytes(),

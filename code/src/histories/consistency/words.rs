@@ -26,7 +26,8 @@ pub fn explain_of<K: Value, V: Value>(
     let told = Wording { accesses, place, client };
     match verdict {
         ConsistencyVerdict::Kept => {
-            format!("{guarantee}: of {} operations none says otherwise\n", accesses.len())
+            let s = if accesses.len() == 1 { "" } else { "s" };
+            format!("{guarantee}: of {} operation{s} none says otherwise\n", accesses.len())
         }
         ConsistencyVerdict::NotDecided(lack) => lack.explain(""),
         ConsistencyVerdict::Broken(steps) => {

@@ -88,7 +88,7 @@ fn maps_are_of_texts_or_of_lists() {
         ("0 :invoke :cas [4 1]", "line 1: the value of cas is [from to], not 1"),
         (
             "0 :invoke :pop [4 1]",
-            "line 1: a map has no operation pop, only get, put, append and cas: is it another model?",
+            "line 1: a map has no operation pop, only get, put, append, delete and cas: is it another model?",
         ),
         ("0 :invoke :get [4 nil]\n0 :ok :get [5 1]", "line 2: this is of the key 5, not 4"),
     ] {

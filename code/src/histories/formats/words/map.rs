@@ -12,44 +12,55 @@ use crate::history::sequential::Effect;
 ///
 /// The initial value under each key is `nil`. An empty text or list counts as `nil`, because stores
 /// represent an absent value in different ways.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Contents {
     map: Map<Datum, Datum>,
     kind: Kind,
 }
 
 /// Kind of the values in a map.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Kind {
     /// Lists, to which elements are appended.
     Lists,
     /// Texts, to which texts are appended.
     Texts,
     /// Any values, to which nothing is appended.
+    #[default]
     Values,
 }
 
 /// Returns the map of a log. Its values are lists if a list is put or read, or if anything but a
 /// text is appended; otherwise texts if texts are appended; otherwise any values.
 pub fn contents(log: &Log) -> Contents {
-    let mut kind = Kind::Values;
+    let mut map = Contents::default();
     for event in &log.events {
         let value = match event.value.pair() {
             Some((_, inner)) if event.key.is_none() => inner,
             _ => &event.value,
         };
-        match (event.f.as_str(), value) {
-            ("get" | "read" | "put" | "write", Datum::List(_)) => kind = Kind::Lists,
-            ("append", Datum::Text(_)) if kind == Kind::Values => kind = Kind::Texts,
-            ("append", Datum::Text(_)) => {}
-            ("append", _) if event.kind == event::Kind::Invoke => kind = Kind::Lists,
-            _ => {}
-        }
+        map.notice(&event.f, event.kind, value);
     }
-    Contents { map: Map::default(), kind }
+    map
 }
 
 impl Contents {
+    /// Adapts the kind of values to an event of the operation `f` with this value, without its key.
+    pub fn notice(&mut self, f: &str, kind: event::Kind, value: &Datum) {
+        match (f, value) {
+            ("get" | "read" | "put" | "write", Datum::List(_)) => self.kind = Kind::Lists,
+            ("append", Datum::Text(_)) if self.kind == Kind::Values => self.kind = Kind::Texts,
+            ("append", Datum::Text(_)) => {}
+            ("append", _) if kind == event::Kind::Invoke => self.kind = Kind::Lists,
+            _ => {}
+        }
+    }
+
+    /// Returns whether the values are lists.
+    pub fn has_lists(&self) -> bool {
+        self.kind == Kind::Lists
+    }
+
     /// Returns the value that `append` adds.
     fn appended(&self, value: &Datum) -> Result<Datum, String> {
         match self.kind {
@@ -92,11 +103,13 @@ impl Words for Contents {
             "get" | "read" => Ok(MapCall::Get(key)),
             "put" | "write" => Ok(MapCall::Put(key, self.content(said.value)?)),
             "append" => Ok(MapCall::Append(key, self.appended(said.value)?)),
+            "delete" if *said.value == Datum::Nil => Ok(MapCall::Put(key, Datum::Nil)),
+            "delete" => Err(format!("delete takes only a key, but has {}", said.value.shown())),
             "cas" => {
                 let (from, to) = from_to(said.value)?;
                 Ok(MapCall::Cas { key, from: self.content(&from)?, to: self.content(&to)? })
             }
-            f => Err(unknown(f, "a map", "get, put, append and cas")),
+            f => Err(unknown(f, "a map", "get, put, append, delete and cas")),
         }
     }
 

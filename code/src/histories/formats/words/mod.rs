@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | [`Register`] | `read` `nil`, result the value; `write` `v` |
 //! | [`CasRegister`] | the same, and `cas` `[from to]` |
-//! | [`Map`] | `get` (or `read`) `[k nil]`, result `[k v]`; `put` (or `write`) `[k v]`; `append` `[k v]`; `cas` `[k [from to]]` |
+//! | [`Map`] | `get` (or `read`) `[k nil]`, result `[k v]`; `put` (or `write`) `[k v]`; `append` `[k v]`; `delete` `[k nil]`; `cas` `[k [from to]]` |
 //! | [`Queue`] | `enqueue` `v`; `dequeue` `nil`, result the value, or `nil` if the queue was empty |
 //! | [`Mutex`] | `acquire` and `release`, without values |
 //! | [`Counter`] | `read` `nil`, result the number; `add` `n` |

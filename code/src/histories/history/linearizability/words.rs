@@ -27,10 +27,14 @@ pub fn explain_of<S: Sequential>(
         Linearizability::Linearizable(order) => {
             let (all, placed) = (operations.len(), order.len());
             match all - placed {
+                0 if all == 1 => "linearizable: 1 operation can be placed in one order\n".into(),
                 0 => format!("linearizable: all {all} operations can be placed in one order\n"),
-                left => format!(
-                    "linearizable: {placed} of {all} operations can be placed in one order; {left} others never returned and need not have taken effect\n"
-                ),
+                left => {
+                    let [s, others] = [all, left].map(|count| if count == 1 { "" } else { "s" });
+                    format!(
+                        "linearizable: {placed} of {all} operation{s} can be placed in one order; {left} other{others} never returned and need not have taken effect\n"
+                    )
+                }
             }
         }
         Linearizability::NotLinearizable(rejection) => {

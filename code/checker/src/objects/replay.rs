@@ -1,0 +1,162 @@
+//! Replays an order against the events of the file, before a pass is printed.
+//!
+//! This file pairs the events and executes the operations by itself. It shares nothing with the code
+//! that finds orders, so a mistake there becomes an internal error and not a false pass.
+
+use super::tape::{Id, NIL, Row, Tape};
+use histories::formats::{Datum, Kind};
+use std::collections::{BTreeMap, VecDeque};
+
+/// How the events are to be read, and what the order must respect.
+pub(crate) struct Rules<'a> {
+    /// Name of the model.
+    pub(crate) model: &'a str,
+    pub(crate) initial: Option<&'a Datum>,
+    pub(crate) has_keys: bool,
+    /// Whether `append` adds an element to a list, rather than a text to a text.
+    pub(crate) has_lists: bool,
+    /// Whether the order must respect real time, rather than the order of each client.
+    pub(crate) is_real_time: bool,
+}
+
+/// Checks an order, which names each operation by the position of its `invoke`. It names a drain once
+/// for each element, and once more for finding the queue empty.
+pub(crate) fn replay(tape: &Tape, rules: &Rules, order: &[u32]) -> Result<(), String> {
+    let ends = ends(&tape.rows);
+    let mut turns = vec![0; tape.rows.len()];
+    let mut latest: BTreeMap<Option<u32>, usize> = BTreeMap::new();
+    let mut objects: BTreeMap<Id, Object> = BTreeMap::new();
+    for at in order.iter().map(|at| *at as usize) {
+        let call = tape.rows.get(at).filter(|row| row.kind == Kind::Invoke);
+        let call = call.ok_or("the order has an event that begins no operation")?;
+        let wrong = |what: &str| Err(format!("the operation of line {} {what}", call.line));
+        let end = ends[at].map(|end| &tape.rows[end as usize]);
+        let ok = end.filter(|end| end.kind == Kind::Ok);
+        if end.is_some_and(|end| end.kind == Kind::Fail) {
+            return wrong("failed, but is in the order");
+        }
+        let latest = latest.entry((!rules.is_real_time).then_some(call.process)).or_default();
+        let returned = ends[at].filter(|_| ok.is_some()).map_or(usize::MAX, |end| end as usize);
+        if returned < *latest {
+            return wrong("comes after one that began when it had returned");
+        }
+        *latest = at.max(*latest);
+        if turns[at] == needed(tape, rules, call, ok) {
+            return wrong("is in the order too often");
+        }
+        let (key, argument) = split(tape, rules, call);
+        let result = ok.map(|ok| tape.values.get(split(tape, rules, ok).1));
+        let object = objects.entry(key).or_insert_with(|| Object::new(rules));
+        let argument = tape.values.get(argument);
+        if !object.execute(rules, tape.name(call), &argument, result.as_deref(), turns[at]) {
+            return wrong("would have another result");
+        }
+        turns[at] += 1;
+    }
+    complete(tape, rules, &ends, &turns)
+}
+
+/// Returns for each `invoke` the position of the next event of its process.
+fn ends(rows: &[Row]) -> Vec<Option<u32>> {
+    let mut next = BTreeMap::new();
+    let backwards = rows.iter().enumerate().rev();
+    let mut ends: Vec<_> = backwards.map(|(at, row)| next.insert(row.process, at as u32)).collect();
+    ends.reverse();
+    ends
+}
+
+/// Checks that every operation that succeeded has had all its turns.
+fn complete(tape: &Tape, rules: &Rules, ends: &[Option<u32>], turns: &[u32]) -> Result<(), String> {
+    for (at, call) in tape.rows.iter().enumerate().filter(|(_, row)| row.kind == Kind::Invoke) {
+        let ok = ends[at].map(|end| &tape.rows[end as usize]).filter(|end| end.kind == Kind::Ok);
+        if ok.is_some() && turns[at] != needed(tape, rules, call, ok) {
+            return Err(format!("the operation of line {} is missing, or a part of it", call.line));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the number of turns that an operation takes.
+fn needed(tape: &Tape, rules: &Rules, call: &Row, ok: Option<&Row>) -> u32 {
+    let drain = ok.filter(|_| tape.name(call) == "drain");
+    let elements = drain.map(|ok| tape.values.get(split(tape, rules, ok).1));
+    1 + elements.as_deref().and_then(Datum::list).map_or(0, |list| list.len() as u32)
+}
+
+/// Returns the key and the value of an event.
+fn split(tape: &Tape, rules: &Rules, row: &Row) -> (Id, Id) {
+    match rules.has_keys && row.key == NIL {
+        true => tape.values.pair(row.value).unwrap_or((row.value, NIL)),
+        false => (row.key, row.value),
+    }
+}
+
+/// An object of any model. Each model uses one of the fields.
+struct Object {
+    value: Datum,
+    sum: i128,
+    queue: VecDeque<Datum>,
+    is_held: bool,
+}
+
+impl Object {
+    fn new(rules: &Rules) -> Self {
+        let value = rules.initial.cloned().unwrap_or_default();
+        let sum = if let Datum::Int(sum) = value { sum.into() } else { 0 };
+        let queue = value.list().unwrap_or_default().iter().cloned().collect();
+        Object { value, sum, queue, is_held: false }
+    }
+
+    /// Executes an operation and returns whether it has this result, if that is known.
+    fn execute(
+        &mut self,
+        rules: &Rules,
+        f: &str,
+        argument: &Datum,
+        result: Option<&Datum>,
+        turn: u32,
+    ) -> bool {
+        let is_empty = |it: &Datum| match it {
+            Datum::Text(text) => text.is_empty(),
+            other => *other == Datum::Nil || other.list() == Some(&[]),
+        };
+        let same = |a: &Datum, b| a == b || (rules.model == "map" && is_empty(a) && is_empty(b));
+        match (f, argument, result) {
+            ("read", _, Some(Datum::Int(sum))) if rules.model == "counter" => {
+                return self.sum == i128::from(*sum);
+            }
+            ("read" | "get", ..) => return result.is_none_or(|read| same(&self.value, read)),
+            ("write" | "put", ..) => self.value = argument.clone(),
+            ("delete", ..) => self.value = Datum::Nil,
+            ("cas", Datum::List(pair), _) if pair.len() == 2 && same(&self.value, &pair[0]) => {
+                self.value = pair[1].clone();
+            }
+            ("append", ..) => return self.append(argument, rules.has_lists),
+            ("add", Datum::Int(amount), _) => self.sum += i128::from(*amount),
+            ("acquire" | "lock", ..) if !self.is_held => self.is_held = true,
+            ("release" | "unlock", ..) if self.is_held => self.is_held = false,
+            ("enqueue", ..) => self.queue.push_back(argument.clone()),
+            ("dequeue", ..) => {
+                let first = self.queue.pop_front().unwrap_or_default();
+                return result.is_none_or(|taken| *taken == first);
+            }
+            ("drain", _, Some(taken)) => {
+                let taken = taken.list().unwrap_or_default().get(turn as usize);
+                return self.queue.pop_front().as_ref() == taken;
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn append(&mut self, more: &Datum, has_lists: bool) -> bool {
+        match (&mut self.value, more) {
+            (Datum::List(list), _) if has_lists => list.push(more.clone()),
+            (Datum::Nil, _) if has_lists => self.value = Datum::List(vec![more.clone()]),
+            (Datum::Text(text), Datum::Text(more)) => text.push_str(more),
+            (Datum::Nil, Datum::Text(_)) => self.value = more.clone(),
+            _ => return false,
+        }
+        true
+    }
+}
