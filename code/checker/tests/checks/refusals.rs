@@ -43,6 +43,12 @@ fn a_field_that_describes_the_operation_is_refused_by_name() {
         expect("register --allow field:other", &history, 3, &format!("--allow field:{name}\n"));
     }
     expect("register", &with_fields(":gelesen 1"), 3, "`gelesen` holds 1");
+    expect(
+        "register",
+        "{:process 0, :type :invoke, :f :write, :value nil, :data 1}",
+        3,
+        "`data` holds 1",
+    );
     for name in ["client", "clientId", "thread", "pid", "proces"] {
         let history = with_fields(":value 1").replace("process", name);
         expect("register", &history, 3, &format!("line 1: the unknown field `{name}` holds 0"));
@@ -64,13 +70,26 @@ fn other_fields_are_skipped() {
         checked("register", with_fields(usual).as_bytes()),
         checked("register", with_fields(":value 1").as_bytes())
     );
-    for field in
-        ["result 1", "result nil", "client 7", "success true", "status 200", "term 4", "tags []"]
-    {
+    for field in [
+        "result 1",
+        "result nil",
+        "result :ok",
+        "client 7",
+        "success true",
+        "status 200",
+        "term 4",
+        "tags []",
+    ] {
         let name = field.split(' ').next().unwrap();
         let note = format!("The field `{name}` was ignored.\n");
         expect("register", &with_fields(&format!(":value 1, :{field}")), 0, &note);
     }
+    expect(
+        "register",
+        &with_fields(":value 1, :timestamp 5, :a 1, :b 2"),
+        0,
+        "fields `a`, `b` were",
+    );
     expect("register", &with_fields(":value 1, :time 5, :start 3"), 0, "linearizable");
     expect("register", &with_fields(":value 1, :note #\"a"), 3, "line 4: the regular expression");
 }
@@ -169,6 +188,7 @@ fn the_times_of_a_recorder_with_threads_are_accepted() {
             let f = if process == 0 { "read" } else { "write" };
             match *step % 5 {
                 0 => (*time, *value) = (now, now),
+                1 if process == 0 => events.push((*time, format!("0 invoke read nil {time}"))),
                 1 => events.push((*time, format!("{process} invoke {f} {value} {time}"))),
                 2 if process == 0 => *value = register,
                 2 => register = *value,

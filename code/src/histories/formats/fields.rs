@@ -90,7 +90,10 @@ impl Field {
     /// Returns what to write instead, if skipping the field may change the meaning of the event.
     pub(super) fn advice(&self, event: &Event, has: Present) -> Option<&'static str> {
         let parts = event.value.list().unwrap_or_default();
-        let is_repeated = self.value == event.value || parts.contains(&self.value);
+        let is_success = self.value == Datum::Bool(true) || self.value.name() == Some("ok");
+        let is_repeated = self.value == event.value
+            || parts.contains(&self.value)
+            || is_success && event.value != Datum::Nil;
         let is_ok = event.kind == Kind::Ok;
         let counts = is_ok || event.kind == Kind::Invoke;
         let outcome =
@@ -106,7 +109,7 @@ impl Field {
                 Some("arguments and results belong in `value`")
             }
             Role::Interval if !has.time => Some(INTERVAL),
-            Role::Unknown if !has.value && needs_value(event) => {
+            Role::Unknown if lacks_value(event, has) => {
                 Some("this event has no `value`, where arguments and results belong")
             }
             _ => None,
@@ -124,12 +127,14 @@ fn is_failure(value: &Datum) -> bool {
     *value == Datum::Bool(false) || starts.iter().any(|start| name.starts_with(start))
 }
 
-/// Returns whether the event is of little use without a value.
-fn needs_value(event: &Event) -> bool {
+/// Returns whether the event has no value although its operation needs one. A result may be `nil`.
+fn lacks_value(event: &Event, has: Present) -> bool {
     let names: &[&str] = match event.kind {
-        Kind::Invoke => &["write", "put", "append", "enqueue", "add", "broadcast"],
-        Kind::Ok => &["read", "get", "dequeue", "drain", "generate"],
-        Kind::Fail | Kind::Info => &[],
+        Kind::Invoke if event.value == Datum::Nil => {
+            &["write", "put", "append", "enqueue", "add", "broadcast"]
+        }
+        Kind::Ok if !has.value => &["read", "get", "dequeue", "drain", "generate"],
+        _ => &[],
     };
     names.iter().any(|name| event.f.eq_ignore_ascii_case(name))
 }

@@ -82,13 +82,15 @@ impl<'a> Maps<'a> {
         let Some(process) = clients.number(keys.process.as_ref(), line)? else {
             return Ok(Found::Other);
         };
-        let others = std::mem::take(&mut keys.others);
-        let times = others.iter().filter(|field| field.role == Role::Time);
-        let time = keys.time.or_else(|| times.map(|field| time_of(&field.value)).next()?);
+        let mut others = std::mem::take(&mut keys.others);
+        let time = keys.time.or_else(|| {
+            let at = others.iter().position(|field| field.role == Role::Time)?;
+            time_of(&others[at].value).inspect(|_| drop(others.remove(at)))
+        });
         let has = Present {
             process: keys.process.as_ref().is_some_and(|process| *process != Datum::Nil),
             value: keys.value.is_some(),
-            time: keys.time.is_some(),
+            time: time.is_some(),
         };
         let event = event(keys, &others, process, line)?;
         if self.rules.is_some() {

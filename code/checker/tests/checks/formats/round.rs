@@ -9,7 +9,7 @@ const SAMPLE: &str = r##"[{:process 0, :type :invoke, :f :txn, :value [[:r 8 nil
 {:process 0, :type :ok, :f :txn, :value [[:r 8 #{1 "x" :y}] [:append 9 {1 2, "1" nil}]]}
 {:process 2, :type :invoke, :f :cas, :value [1.5 123456789012345678901]}
 {:process 2, :type :fail, :f :cas, :value [true [\a -7]]}
-{:process 4294967295, :type :invoke, :f :odd/name, :value ()}]"##;
+{:process 4294967295, :type :invoke, :f :odd/name, :value (#"\d\"" #'a/b)}]"##;
 
 fn without_lines(log: &Log) -> Vec<Event> {
     log.events.iter().map(|event| Event { line: 0, ..event.clone() }).collect()
