@@ -1,4 +1,5 @@
-//! `cargo book check` as a program of its own, which needs no notebook: `cargo install --git URL check-history`.
+//! `cargo book check` as a program of its own, which needs no notebook:
+//! `cargo install --locked --git URL check-history`.
 
 use std::process::ExitCode;
 
