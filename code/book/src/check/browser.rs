@@ -1,6 +1,8 @@
 //! The tests in a headless browser, where there is one.
 
-use std::process::{Command, Stdio};
+use std::env;
+use std::ffi::OsStr;
+use std::process::Command;
 
 use crate::check::CheckResult;
 use crate::problem::Problem;
@@ -9,11 +11,11 @@ use crate::project::Project;
 /// Runs the browser tests with `npm`.
 pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
     let dir = project.code().join("book").join("browser");
-    if Command::new("npm").arg("--version").stdout(Stdio::null()).status().is_err() {
+    let Some(program) = npm_on(&env::var_os("PATH").unwrap_or_default()) else {
         return Ok(CheckResult::Skipped("there is no npm on the PATH".into()));
-    }
+    };
     let npm = |arguments: &[&str]| {
-        let npm = Command::new("npm").args(arguments).current_dir(&dir).output();
+        let npm = Command::new(program).args(arguments).current_dir(&dir).output();
         npm.map_err(|error| format!("cannot start npm: {error}"))
     };
     if !npm(&["ci", "--no-audit", "--no-fund"])?.status.success() {
@@ -36,4 +38,28 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
         }
     }
     Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
+}
+
+/// Returns the name under which npm starts. On Windows it is usually a batch file, and Rust adds only `.exe` by itself.
+fn npm_on(path: &OsStr) -> Option<&'static str> {
+    let starts =
+        |name: &&str| Command::new(name).arg("--version").env("PATH", path).output().is_ok();
+    ["npm", "npm.cmd"].into_iter().find(starts)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture::Fixture;
+
+    #[test]
+    fn npm_is_found_as_a_batch_file() {
+        let fixture = Fixture::new(&[]);
+        let folder = fixture.project().root();
+        #[cfg(unix)]
+        std::os::unix::fs::symlink(env!("CARGO"), folder.join("npm.cmd")).unwrap();
+        #[cfg(not(unix))]
+        std::fs::write(folder.join("npm.cmd"), "@echo 10.0.0\r\n").unwrap();
+        assert_eq!(npm_on(folder.as_os_str()), Some("npm.cmd"));
+    }
 }

@@ -52,7 +52,10 @@ impl Chromium {
     fn among(named: Option<OsString>, path: &OsString, names: &[&str]) -> Result<Self, String> {
         let folders: Vec<_> = env::split_paths(path).collect();
         // `join` ignores the folder if the name is absolute.
-        let find = |name: &Path| folders.iter().map(|dir| dir.join(name)).find(|it| it.is_file());
+        let files = |name: &Path| [name.to_owned(), name.with_extension("exe")];
+        let find = |name: &Path| {
+            folders.iter().flat_map(|dir| files(&dir.join(name))).find(|it| it.is_file())
+        };
         if let Some(named) = named.map(PathBuf::from) {
             let program = if named.is_file() { Some(named.clone()) } else { find(&named) };
             return program.map(|program| Self { program }).ok_or_else(|| {
@@ -99,8 +102,10 @@ fn option(name: &str, value: &Path) -> OsString {
 
 /// Returns the address of a file.
 fn address_of(path: &Path) -> String {
-    let mut address = String::from("file://");
-    for byte in path.display().to_string().replace('\\', "/").bytes() {
+    let path = path.display().to_string().replace('\\', "/");
+    // Without the third slash, a drive letter would stand in the place of the host.
+    let mut address = String::from(if path.starts_with('/') { "file://" } else { "file:///" });
+    for byte in path.bytes() {
         if byte.is_ascii_alphanumeric() || b"/:-_.~".contains(&byte) {
             address.push(char::from(byte));
         } else {
@@ -137,5 +142,14 @@ mod tests {
     #[test]
     fn a_path_becomes_an_address() {
         assert_eq!(address_of(Path::new("/my book/100%.html")), "file:///my%20book/100%25.html");
+        assert_eq!(address_of(Path::new(r"C:\my book\a.html")), "file:///C:/my%20book/a.html");
+    }
+
+    #[test]
+    fn a_browser_is_found_without_its_extension() {
+        let fixture = crate::fixture::Fixture::new(&[("chrome.exe", "")]);
+        let folder = fixture.project().root();
+        let found = Chromium::among(Some("chrome".into()), &folder.into(), &[]).unwrap();
+        assert_eq!(found.program, folder.join("chrome.exe"));
     }
 }
