@@ -171,6 +171,9 @@ struct Place {
 
 /// Tries the mutants of these groups, or of all. Fails if a mutant survives without a reason on record.
 pub(crate) fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result<(), String> {
+    if !cfg!(unix) {
+        return Err("mutants may loop forever, and only Linux and macOS limit their processor time; on Windows, use WSL".into());
+    }
     let groups = wanted_of(by.groups(), wanted)?;
     let reasons = reasons(project, by)?;
     let listed: Vec<_> =
