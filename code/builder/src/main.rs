@@ -18,6 +18,7 @@ use templates::{Source, TEMPLATES, Template};
 use front::project::{File, Project, clean, list_files};
 
 fn main() -> ExitCode {
+    shell::end_when_output_closes();
     let mut arguments = Parser::from_env();
     let done = match arguments.next() {
         Ok(Some(Arg::Value(command))) if command == "new" => new(arguments),
@@ -58,12 +59,14 @@ fn new(mut arguments: Parser) -> Result<(), String> {
         .ok_or_else(|| format!("where to? As in `cargo book new {0} ../my-{0}`", template.name))?;
     let folder = free_folder(&project, Path::new(folder))?;
     write(&project, template, &folder, git)?;
+    // Before the first line, because the program ends if its output is closed.
+    let is_compiled = reuse::take_over(&begun, &folder);
+    projects::remember(&project, &folder);
     println!("{} is yours to write: src/lib.rs in {}.\n", template.title, folder.display());
     println!("  cd {}\n  cargo test", typed(&folder));
-    if !reuse::take_over(&begun, &folder) {
+    if !is_compiled {
         println!("\nThe first time, that compiles the simulator and the grader, too.");
     }
-    projects::remember(&project, &folder);
     Ok(())
 }
 
@@ -194,7 +197,11 @@ fn grade(mut arguments: Parser) -> Result<(), String> {
     let target = if tests { &["own", "--features", "zoo"][..] } else { &["grade"] };
     let project = Project::find()?;
     moved::find_notebook_again(&project, &folder)?;
-    projects::remember(&project, &absolute(&folder)?);
+    let whole = absolute(&folder)?;
+    if !whole.join("target").exists() {
+        reuse::take_over(&projects::begun(&project), &whole);
+    }
+    projects::remember(&project, &whole);
     if !watch {
         let status = test(&folder, target, &options)?;
         process::exit(status.code().unwrap_or(1));
@@ -215,6 +222,9 @@ fn test(folder: &Path, target: &[&str], options: &[&str]) -> Result<process::Exi
     // Show cargo's progress, because the first compilation takes long.
     command.args(["test", "--test"]).args(target).arg("--").args(options);
     command.current_dir(folder);
+    let folder = std::path::absolute(folder).map_err(|error| format!("where are we? {error}"))?;
+    templates::compile_in_own_target(&mut command, &folder);
+    reuse::forget_other_code(&folder, &files(&folder))?;
     // This variable refers to the notebook's own tool.
     command.env_remove("CARGO_MANIFEST_DIR");
     command.status().map_err(|error| format!("cannot start cargo: {error}"))
@@ -243,6 +253,33 @@ mod tests {
         ] {
             assert_eq!(package_name(Path::new(folder)), name);
         }
+    }
+
+    /// Writes a project whose test ends with this status. All its files are older than any build.
+    fn project(folder: &Path, status: u8) {
+        let manifest = "[package]\nname = \"same\"\nedition = \"2024\"\n\
+                        [[test]]\nname = \"grade\"\nharness = false\n[workspace]\n";
+        let test = format!("fn main() {{ std::process::exit({status}) }}");
+        fs::create_dir_all(folder.join("tests")).unwrap();
+        for (name, text) in [("Cargo.toml", manifest), ("tests/grade.rs", &test)] {
+            fs::write(folder.join(name), text).unwrap();
+            let file = fs::File::options().append(true).open(folder.join(name)).unwrap();
+            file.set_modified(std::time::UNIX_EPOCH + Duration::from_secs(1 << 30)).unwrap();
+        }
+    }
+
+    #[test]
+    fn projects_of_one_name_are_graded_by_their_own_code() {
+        let class = std::env::temp_dir().join(format!("class-{}", process::id()));
+        fs::create_dir_all(class.join(".cargo")).unwrap();
+        fs::write(class.join(".cargo/config.toml"), "build.target-dir = \"shared\"\n").unwrap();
+        // The last one is unpacked over the first.
+        for (student, status) in [("first", 0), ("second", 1), ("first", 1)] {
+            project(&class.join(student), status);
+            let graded = test(&class.join(student), &["grade", "--quiet"], &[]).unwrap();
+            assert_eq!(graded.code(), Some(status.into()), "{student}");
+        }
+        fs::remove_dir_all(class).unwrap();
     }
 
     #[test]

@@ -6,6 +6,7 @@
 //! wrong code.
 
 use std::fs::{self, File};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io;
 use std::path::Path;
 
@@ -18,10 +19,6 @@ const OWN: [&str; 5] = ["mine", "grade", "own", "cluster", "live"];
 /// returns whether there was one. Cargo compares the crates with their sources and compiles
 /// outdated ones again.
 pub(crate) fn take_over(begun: &[Begun], folder: &Path) -> bool {
-    // All projects share this folder already.
-    if std::env::var_os("CARGO_TARGET_DIR").is_some() {
-        return false;
-    }
     let Some(new) = Manifest::of(folder) else { return false };
     let earlier = begun.iter().filter_map(|it| Some((&it.folder, Manifest::of(&it.folder)?)));
     let fitting = earlier.filter(|(folder, manifest)| {
@@ -29,6 +26,30 @@ pub(crate) fn take_over(begun: &[Begun], folder: &Path) -> bool {
     });
     let best = fitting.max_by_key(|(_, manifest)| manifest.notebook == new.notebook);
     best.is_some_and(|(from, manifest)| copy_compiled(from, &manifest.package, folder).is_ok())
+}
+
+/// Makes cargo compile the project's own crates again, unless the last grading was of these files with this content.
+/// Cargo misses a change if the new file is older than the last build, as the files of an archive often are.
+pub(crate) fn forget_other_code(
+    folder: &Path,
+    files: &[front::project::File],
+) -> Result<(), String> {
+    let mut hasher = DefaultHasher::new();
+    files.iter().for_each(|(path, ..)| (path, fs::read(path).ok()).hash(&mut hasher));
+    let (target, code) = (templates::own_target(folder), hasher.finish().to_string());
+    let graded = target.join("graded-code");
+    if fs::read_to_string(&graded).is_ok_and(|last| last == code) {
+        return Ok(());
+    }
+    let failed = |error| format!("cannot write in {}: {error}", target.display());
+    // Cargo has a folder for each package and its settings, with a file for each crate.
+    for entry in fs::read_dir(target.join("debug/.fingerprint")).into_iter().flatten().flatten() {
+        let is_own = |name| entry.path().join(name).exists();
+        if ["lib-mine", "test-integration-test-grade"].into_iter().any(is_own) {
+            fs::remove_dir_all(entry.path()).map_err(failed)?;
+        }
+    }
+    fs::create_dir_all(&target).and_then(|()| fs::write(graded, code)).map_err(failed)
 }
 
 /// Properties that decide whether crates compiled for one project fit another.
@@ -43,6 +64,12 @@ struct Manifest {
 impl Manifest {
     fn of(project: &Path) -> Option<Self> {
         let text = fs::read_to_string(project.join("Cargo.toml")).ok()?;
+        // Cargo would mistake a crate inside one project for that of the same name inside the other.
+        let mut paths = text.split("path = \"").skip(1).filter_map(|rest| rest.split('"').next());
+        let is_inside = |path: &str| Path::new(path).is_relative() && !path.starts_with("..");
+        if paths.any(|path| is_inside(path) && !path.ends_with(".rs")) {
+            return None;
+        }
         let line = |start: &str| text.lines().find(|line| line.starts_with(start));
         let (_, profile) = text.split_once("\n[profile.dev]\n")?;
         let (profile, _) = profile.split_once("\n[workspace]\n")?;

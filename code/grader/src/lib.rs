@@ -9,6 +9,15 @@
 //! The builder's code runs in processes of its own (`pool.rs`), which may panic, loop for ever or run
 //! out of memory. The mutants of the zoo go through the same steps (`judge.rs`), and show what they find.
 
+/// Prints a line, unless the output is closed, as by `| head -1`. The grading then goes on, because cargo would report
+/// an early end as a failed test.
+macro_rules! println {
+    ($($words:tt)*) => {{
+        use std::io::Write as _;
+        let _ = writeln!(std::io::stdout(), $($words)*);
+    }};
+}
+
 mod above;
 mod budget;
 mod explain;
@@ -18,6 +27,7 @@ mod hint;
 mod judge;
 mod limits;
 mod live;
+mod own_build;
 mod own_tests;
 mod parting;
 mod plan;
@@ -68,7 +78,7 @@ pub fn run(scenario: Scenario) -> ExitCode {
     if std::env::args_os().nth(1).is_some_and(|argument| argument == GRADE) {
         return ended(report::grade(&scenario));
     }
-    ended(program::run(&scenario))
+    ended(own_build::ensure(&[]).and_then(|()| program::run(&scenario)))
 }
 
 /// 0 if all is well, 1 if a guarantee was broken, 2 if the options are wrong.

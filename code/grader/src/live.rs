@@ -53,13 +53,8 @@ impl Live {
         // The builder may run the tests, which rebuild this program, while the picture is open.
         running::step_aside();
         println!("Compiling the live picture …");
-        let status = command.status().map_err(|error| format!("cannot start cargo: {error}"))?;
-        match status.success() {
-            true => Ok(()),
-            false => {
-                Err("the live picture ended; `cargo run -- --text` prints the run".to_string())
-            }
-        }
+        let error = shell::replace_process(&mut command);
+        Err(format!("cannot start cargo: {error}; `cargo run -- --text` prints the run"))
     }
 }
 

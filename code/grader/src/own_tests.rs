@@ -67,16 +67,13 @@ impl<S: Service> OwnTests<S> {
     /// The `main` of these tests: prints which mutants they catch. Fails if a correct solution does
     /// not pass.
     pub fn main(&self, mutants: Named, correct: Named) -> ExitCode {
+        if shell::selected_tests(&["own_tests"], std::env::args_os().skip(1)).is_empty() {
+            return ExitCode::SUCCESS;
+        }
         // The mistake of a mutant may be that it panics.
         watch::keep_panics_quiet();
-        match self.judge(mutants, correct) {
-            Ok(true) => ExitCode::SUCCESS,
-            Ok(false) => ExitCode::FAILURE,
-            Err(error) => {
-                eprintln!("error: {error}");
-                ExitCode::from(2)
-            }
-        }
+        let is_own = crate::own_build::ensure(&["--features", "zoo"]);
+        crate::ended(is_own.and_then(|()| self.judge(mutants, correct)))
     }
 
     fn judge(&self, mutants: Named, correct: Named) -> Result<bool, String> {

@@ -120,6 +120,6 @@ fn options(scenario: &Scenario) -> Result<Wanted, lexopt::Error> {
 
 fn read(file: &PathBuf) -> Result<Run, String> {
     let failed = |error: String| format!("{}: {error}", file.display());
-    let text = fs::read_to_string(file).map_err(|error| failed(error.to_string()))?;
+    let text = shell::read_text(file).map_err(|error| failed(error.to_string()))?;
     serde_json::from_str(&text).map_err(|error| failed(error.to_string()))
 }

@@ -27,6 +27,10 @@ pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
         println!("{HELP}");
         return Ok(true);
     };
+    if shell::selected_tests(&["grade"], std::env::args_os().skip(1)).is_empty() {
+        return Ok(true);
+    }
+    crate::own_build::ensure(&[])?;
     let template = Template::of_scenario(scenario.name)?;
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());
@@ -98,9 +102,14 @@ fn effort() -> Result<Option<Effort>, lexopt::Error> {
             Arg::Long("thorough") => effort = Effort::Thorough,
             Arg::Long("help") | Arg::Short('h') => return Ok(None),
             // A project's tests pass the first of these to its program. The others are options of
-            // Rust's usual tests, which people pass out of habit.
-            Arg::Long("grade" | "nocapture" | "quiet") | Arg::Short('q') => {}
-            Arg::Long("test-threads") => {
+            // Rust's usual tests, which people and test runners pass.
+            Arg::Long(
+                "grade" | "nocapture" | "no-capture" | "show-output" | "quiet" | "list" | "exact"
+                | "ignored" | "include-ignored",
+            )
+            | Arg::Short('q')
+            | Arg::Value(_) => {}
+            Arg::Long("test-threads" | "format" | "color" | "skip") => {
                 parser.value()?.string()?;
             }
             other => return Err(other.unexpected()),

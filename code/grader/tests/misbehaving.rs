@@ -10,6 +10,8 @@ use distsys::scenarios::{Run, links};
 use distsys::service::{Deliver, FifoLink, ReliableLink, SendTo};
 use distsys::spec::Violation;
 use grader::OwnTests;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 /// The kinds of misbehaviour, each with texts that the grader must print, and its exit code. The
@@ -121,33 +123,112 @@ fn main() -> ExitCode {
         }
         return grader::test(scenario);
     }
-    let program = std::env::current_exe().expect("it is running");
     let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let mut ended = ExitCode::SUCCESS;
-    for (kind, expected, code) in &KINDS[..if thorough { 11 } else { 9 }] {
+    let kinds = &KINDS[..if thorough { 11 } else { 9 }];
+    let mut names: Vec<_> = kinds.iter().map(|(kind, ..)| name_of(kind)).collect();
+    names.dedup();
+    let names: Vec<_> = names.iter().map(String::as_str).chain(OTHERS.map(|it| it.0)).collect();
+    let selected = shell::selected_tests(&names, std::env::args_os().skip(1));
+    let mut passes = true;
+    for (kind, expected, code) in kinds.iter().filter(|it| selected.contains(&&*name_of(it.0))) {
         if *kind == "memory" && !cfg!(target_os = "linux") {
             println!(
                 "skipped misbehaving_memory: only Linux keeps a process to the memory it may have"
             );
             continue;
         }
-        // The grader stores failures below the folder of the project.
-        let output = Command::new(&program)
-            .env("CARGO_MANIFEST_DIR", env!("CARGO_TARGET_TMPDIR"))
-            .env(WHICH, kind)
-            .args(kind.contains("hint").then_some("--hint"))
-            .output()
-            .expect("it can be started");
-        // On Windows, a panic names its file with backslashes.
-        let said = String::from_utf8_lossy(&output.stdout).replace('\\', "/");
-        let is_said = expected.iter().all(|expected| said.contains(expected));
-        if is_said && output.status.code() == Some(*code) {
-            println!("test misbehaving_{kind} ... ok");
-        } else {
-            println!("{said}\n{}", String::from_utf8_lossy(&output.stderr));
-            println!("test misbehaving_{kind} ... FAILED");
-            ended = ExitCode::FAILURE;
-        }
+        let mut program = again(kind, &name_of(kind));
+        program.args(kind.contains("hint").then_some("--hint"));
+        passes &= reported(&format!("misbehaving_{kind}"), says(&mut program, expected, *code));
     }
-    ended
+    for (name, test) in OTHERS.iter().filter(|(name, _)| selected.contains(name)) {
+        passes &= reported(name, test(name));
+    }
+    if passes { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// Returns the name by which a kind is selected. The hints belong to the test whose failure they explain.
+fn name_of(kind: &str) -> String {
+    format!("misbehaving_{}", kind.split(',').next().unwrap_or(kind).replace(' ', "_"))
+}
+
+/// Returns the project folder of a test, below which the grader stores failures.
+fn project(test: &str) -> PathBuf {
+    Path::new(env!("CARGO_TARGET_TMPDIR")).join(test)
+}
+
+/// Returns the command that starts this program as a project with this kind of misbehaviour.
+fn again(kind: &str, test: &str) -> Command {
+    let mut program = Command::new(std::env::current_exe().expect("it is running"));
+    program.env("CARGO_MANIFEST_DIR", project(test)).env(WHICH, kind);
+    program
+}
+
+/// Returns whether the program prints these texts and ends with this code. If not, prints its output.
+fn says(program: &mut Command, expected: &[&str], code: i32) -> bool {
+    let output = program.output().expect("it can be started");
+    // On Windows, a panic names its file with backslashes.
+    let said = String::from_utf8_lossy(&output.stdout).replace('\\', "/");
+    let is_said = expected.iter().all(|expected| said.contains(expected));
+    let passes = is_said && output.status.code() == Some(code);
+    if !passes {
+        println!("{said}\n{}", String::from_utf8_lossy(&output.stderr));
+    }
+    passes
+}
+
+fn reported(name: &str, passes: bool) -> bool {
+    println!("test {name} ... {}", if passes { "ok" } else { "FAILED" });
+    passes
+}
+
+/// A test that gets its name, and returns whether it passes.
+type Test = fn(&str) -> bool;
+
+/// The tests of a project's programs among other programs.
+const OTHERS: [(&str, Test); 4] = [
+    ("the_program_of_another_project_gives_no_grade", another_project),
+    ("tests_are_listed_and_filtered", listed),
+    ("closed_output_changes_no_result", closed),
+    ("a_run_is_replayed_from_utf_16", replayed),
+];
+
+/// This program stands for the one that cargo finds in a shared target folder. The project's own says something else.
+fn another_project(test: &str) -> bool {
+    let manifest = "[package]\nname = \"same\"\nedition = \"2024\"\nautotests = false\n[workspace]\n\
+                    [[test]]\nname = \"misbehaving\"\npath = \"tests/grade.rs\"\nharness = false\n\
+                    [features]\nzoo = []\n";
+    let own = "fn main() { println!(\"its own code\"); std::process::exit(7) }";
+    fs::create_dir_all(project(test).join("tests")).expect("it can be written");
+    for (name, text) in [("Cargo.toml", manifest), ("tests/grade.rs", own)] {
+        fs::write(project(test).join(name), text).expect("it can be written");
+    }
+    let kinds = ["nothing", "panic", "strict"];
+    kinds
+        .iter()
+        .all(|kind| says(again(kind, test).env("CARGO", env!("CARGO")), &["its own code"], 7))
+}
+
+fn listed(test: &str) -> bool {
+    [("panic", "grade"), ("strict", "own_tests")].iter().all(|(kind, name)| {
+        let list = ["--list", "--format", "terse"];
+        says(again(kind, test).args(list), &[&format!("{name}: test\n")], 0)
+            && says(again(kind, test).arg("another"), &["running 0 tests"], 0)
+            && says(again(kind, test).args(["--exact", name, "--nocapture"]), &["✗"], 1)
+    })
+}
+
+fn closed(test: &str) -> bool {
+    [("nothing", 0), ("panic", 1)].iter().all(|(kind, code)| {
+        let (_, closed) = std::io::pipe().expect("there is a pipe");
+        says(again(kind, test).stdout(closed), &[], *code)
+    })
+}
+
+fn replayed(test: &str) -> bool {
+    let run = "\u{feff}{\"version\": 2, \"subject\": \"fifo-link\", \"seed\": 7}\r\n";
+    let file = project(test).with_extension("json");
+    let bytes: Vec<u8> = run.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    fs::write(&file, bytes).expect("it can be written");
+    says(again("nothing", test).arg("--replay").arg(file), &["All guarantees are kept."], 0)
 }

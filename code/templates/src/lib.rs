@@ -18,6 +18,7 @@ mod questions;
 mod raft;
 mod registers;
 mod shared_data;
+mod target;
 mod transactions;
 
 pub use blank::blank;
@@ -27,6 +28,7 @@ use one_file::in_one_file;
 pub use progress::{note_steps, steps_passed};
 pub use project::Source;
 pub use questions::question;
+pub use target::{compile_in_own_target, own_target};
 
 /// An algorithm for builders to write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
