@@ -2,12 +2,12 @@
 
 mod collection;
 mod sqlite;
+mod times;
 mod zip;
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -18,6 +18,7 @@ use crate::project::Project;
 use crate::settings::Settings;
 use crate::tree::{Node, parse, write};
 use collection::Note;
+use times::Times;
 
 /// Name of the deck in Anki.
 const NAME: &str = "Distributed Systems, runnable";
@@ -33,25 +34,12 @@ type Pictures = BTreeMap<String, String>;
 /// Writes the deck, and returns how many cards and pictures are in it.
 pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String> {
     let settings = Settings::read(project)?;
-    let cards = cards::all(project, !settings.hides_solutions)?;
     let course = Course::read(project)?;
-    let mut pictures = Pictures::new();
-    let mut notes = Vec::new();
-    for card in &cards {
-        let mut show = |paths: &[String]| -> Result<String, String> {
-            // A word such as R2D2 looks like the name of a run.
-            let paths = paths.iter().filter(|path| project.root().join(path).is_file());
-            paths.map(|path| images(project, path, &mut pictures)).collect()
-        };
-        let (asked, explains) = shown(card);
-        let shown = [show(&asked)?, show(&explains)?];
-        let answer = with_images(&card.answer, &card.id, &mut pictures);
-        notes.push(note(&course, card, &answer, shown, settings.address.as_deref()));
-    }
+    let mut times = Times::read(project);
+    let (notes, pictures) = notes(project, &course, &settings, &mut times)?;
     let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
-    let now = i64::try_from(now).unwrap_or_default();
-    let collection = collection::collection(NAME, &chapters, &notes, now)?;
+    let collection = collection::collection(NAME, &chapters, &notes, time_of_type(&mut times))?;
+    times.remember();
     let names: BTreeMap<_, _> =
         pictures.keys().enumerate().map(|(i, name)| (i.to_string(), name)).collect();
     let mut files = vec![
@@ -63,7 +51,52 @@ pub(crate) fn write_to(project: &Project, file: &Path) -> Result<(usize, usize),
     files.extend(pictures.map(|(i, picture)| (i.to_string(), picture.into_bytes())));
     fs::write(file, zip::archive(&files))
         .map_err(|error| format!("{}: {error}", file.display()))?;
-    Ok((cards.len(), count))
+    Ok((notes.len(), count))
+}
+
+/// Records when each card last changed. Returns the name of the record if it was out of date.
+pub(crate) fn bless(project: &Project) -> Result<Option<&'static str>, String> {
+    let mut settings = Settings::read(project)?;
+    settings.hides_solutions = false;
+    let mut times = Times::read(project);
+    notes(project, &Course::read(project)?, &settings, &mut times)?;
+    time_of_type(&mut times);
+    times.record()
+}
+
+/// Returns when the note type last changed: its fields, templates and styles.
+fn time_of_type(times: &mut Times) -> i64 {
+    times.of("note-type", &collection::model(NAME, 0).to_string())
+}
+
+/// Returns the cards as notes, with their pictures.
+fn notes(
+    project: &Project,
+    course: &Course,
+    settings: &Settings,
+    times: &mut Times,
+) -> Result<(Vec<Note>, Pictures), String> {
+    let (mut notes, mut all) = (Vec::new(), Pictures::new());
+    for card in cards::all(project, !settings.hides_solutions)? {
+        let mut pictures = Pictures::new();
+        let mut show = |paths: &[String]| -> Result<String, String> {
+            // A word such as R2D2 looks like the name of a run.
+            let paths = paths.iter().filter(|path| project.root().join(path).is_file());
+            paths.map(|path| images(project, path, &mut pictures)).collect()
+        };
+        let (asked, explains) = shown(&card);
+        let shown = [show(&asked)?, show(&explains)?];
+        let answer = with_images(&card.answer, &card.id, &mut pictures);
+        let note_at = |address| note(course, &card, &answer, shown.clone(), address);
+        // The address is often known only where the notebook is published, and the styles are those of all pictures.
+        // Neither counts as a change of this card.
+        let Note { tags, fields, .. } = note_at(Some(""));
+        let drawn: Vec<_> = pictures.values().map(|picture| picture.replace(LOOKS, "")).collect();
+        let changed = times.of(&card.id, &[tags, fields.join("\n"), drawn.concat()].join("\n"));
+        notes.push(Note { changed, ..note_at(settings.address.as_deref()) });
+        all.append(&mut pictures);
+    }
+    Ok((notes, all))
 }
 
 /// Fails if the file exists and is not an earlier deck of this notebook. It may be a reader's export from Anki.
@@ -118,6 +151,7 @@ fn note(
         chapter: course.chapter_of(&card.page).map_or(0, |chapter| chapter.number),
         tags: format!("section-{section}{exercise}"),
         fields: [html(&card.question) + &asked, html(answer), explains, html(&link)],
+        changed: 0,
     }
 }
 

@@ -54,6 +54,7 @@ use templates::Template;
 const SITE: &str = "book";
 
 fn main() -> ExitCode {
+    shell::end_when_output_closes();
     match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(what) => {
@@ -216,7 +217,7 @@ fn deck(mut arguments: Parser) -> Result<(), String> {
     let (cards, pictures) = deck::write_to(&Project::find()?, &file)?;
     println!("{cards} cards and {pictures} pictures are in {}.", file.display());
     println!(
-        "In Anki, choose File, Import. A newer deck updates the cards, and Anki keeps what you have learnt."
+        "In Anki, choose File, Import. A newer deck replaces only the cards that have changed, and Anki keeps what you have learnt."
     );
     Ok(())
 }
@@ -315,18 +316,24 @@ fn bless(mut arguments: Parser) -> Result<(), String> {
         tables::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
         Ok(())
     };
+    let date_cards = || -> Result<(), String> {
+        deck::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
+        Ok(())
+    };
     match arguments.next().map_err(|error| error.to_string())? {
         None => rewrite_tables()?,
         Some(Arg::Long("outputs")) => {
             return record(&project, &externs::Externs::build(&project)?);
         }
-        Some(Arg::Long("tables")) => return rewrite_tables(),
+        Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards()),
         Some(other) => return Err(other.unexpected().to_string() + "; try `cargo book help`"),
     }
     let compiled = check::compile(&project, None)?;
     record(&project, &compiled.externs()?.with_all_of_rand(&project, "test")?)?;
     let blessed = check::run_only(&compiled, Mode::Bless);
-    blessed.map_err(|_| "a test fails, so some golden files may not be rewritten".into())
+    blessed.map_err(|_| "a test fails, so some golden files may not be rewritten")?;
+    // Cards show pictures from golden files.
+    date_cards()
 }
 
 /// Records the outputs of the snippets, and the pictures of `{{#run}}`.

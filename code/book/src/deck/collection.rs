@@ -23,17 +23,19 @@ pub(super) struct Note {
     pub(super) tags: String,
     /// HTML, in the order of `FIELDS`.
     pub(super) fields: [String; 4],
+    /// The time of its last change, in seconds. Anki replaces a note only by a later one.
+    pub(super) changed: i64,
 }
 
-/// Returns the database with the notes, in a deck for each chapter. `changed` is the time of the deck, in seconds: Anki
-/// updates notes that have an earlier one.
+/// Returns the database with the notes, in a deck for each chapter. `changed` is the time of the last change to
+/// the note type, in seconds.
 pub(super) fn collection(
     name: &str,
     chapters: &[(u32, &str)],
     notes: &[Note],
     changed: i64,
 ) -> Result<Vec<u8>, String> {
-    let (rows, cards) = rows(notes, changed);
+    let (rows, cards) = rows(notes);
     let tables = [
         Table {
             name: "col",
@@ -79,7 +81,7 @@ pub(super) fn collection(
 type Rows = Vec<(i64, Vec<Value>)>;
 
 /// Returns the rows of the notes, and those of their cards, which are new and in the order of the course.
-fn rows(notes: &[Note], changed: i64) -> (Rows, Rows) {
+fn rows(notes: &[Note]) -> (Rows, Rows) {
     let mut ids = BTreeMap::new();
     for (due, note) in (1..).zip(notes) {
         let mut id = id_of(&note.guid);
@@ -93,13 +95,29 @@ fn rows(notes: &[Note], changed: i64) -> (Rows, Rows) {
         let texts = [format!(" {tags} "), fields.join(SEPARATOR), fields[0].clone()];
         let [tags, all, first] = texts.map(Value::Text);
         let guid = Value::Text(guid.clone());
-        let numbers = [IDS, changed, -1].map(Value::Integer);
+        let numbers = [IDS, note.changed, -1].map(Value::Integer);
         let rest = [tags, all, first, 0.into(), 0.into(), "".into()];
         (id, [Value::Null, guid].into_iter().chain(numbers).chain(rest).collect())
     });
     let cards = ids.iter().map(|(&id, &(due, note))| {
-        let numbers =
-            [id, IDS + i64::from(note.chapter), 0, changed, -1, 0, 0, due, 0, 0, 0, 0, 0, 0, 0, 0];
+        let numbers = [
+            id,
+            IDS + i64::from(note.chapter),
+            0,
+            note.changed,
+            -1,
+            0,
+            0,
+            due,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+        ];
         let numbers = numbers.map(Value::Integer);
         (id, [Value::Null].into_iter().chain(numbers).chain(["".into()]).collect())
     });
@@ -148,7 +166,7 @@ fn deck(id: i64, name: &str, changed: i64) -> Json {
 }
 
 /// Returns the note type: its fields, and the templates for both sides of a card.
-fn model(name: &str, changed: i64) -> Json {
+pub(super) fn model(name: &str, changed: i64) -> Json {
     let fields = FIELDS.iter().enumerate().map(|(i, field)| {
         json!({ "name": field, "ord": i, "font": "Arial", "size": 20, "rtl": false, "sticky": false, "media": [] })
     });

@@ -5,7 +5,7 @@ use std::process::Command;
 use super::*;
 use crate::fixture::Fixture;
 
-/// Imports the deck, answers a card, imports a newer deck, and prints the collection.
+/// Imports the deck, answers a card, edits another and the styles, imports a newer deck, and prints the collection.
 const IMPORT: &str = r#"
 import os, sys, tempfile
 from anki.collection import Collection, ImportAnkiPackageOptions, ImportAnkiPackageRequest
@@ -19,13 +19,26 @@ for deck in sys.argv[1:]:
         card.start_timer()
         states = collection._backend.get_scheduling_states(card.id)
         collection.sched.answer_card(collection.sched.build_answer(card=card, states=states, rating=3))
+        own = collection.get_note(collection.find_notes("bird")[0])
+        own["Answer"] += "Mine."
+        own.add_tag("mine")
+        collection.update_note(own)
+        style = own.note_type()
+        style["css"] += "/* mine */"
+        collection.models.update_dict(style)
+        # The learner did this long before the second deck was built.
+        collection.db.execute("update notes set mod = 1500000000 where id = ?", own.id)
+        collection.db.execute("update notetypes set mtime_secs = 1500000000")
+        collection.close()
+        collection = Collection(os.path.join(folder, "collection.anki2"))
 notes = [collection.get_note(id) for id in collection.find_notes("")]
 media = set(os.listdir(collection.media.dir()))
 named = {name for note in notes for name in collection.media.files_in_str(note.mid, note["Picture"])}
 assert named == media, named ^ media
 assert collection.fix_integrity()[1], "the collection is damaged"
 learnt = len(collection.find_cards("-is:new"))
-print(len(notes), len(media), learnt, notes[0]["Answer"])
+changed, own = sorted(notes, key=lambda note: "bird" in note["Answer"])
+print(len(notes), len(media), learnt, changed["Answer"], own["Answer"], own.has_tag("mine"), "mine" in own.note_type()["css"])
 "#;
 
 #[test]
@@ -78,32 +91,65 @@ fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
     assert_eq!(write_to(fixture.project(), &deck), Ok((1, 1)));
 }
 
+/// Returns a new copy of a notebook with two cards: this answer to the first, and this record of times.
+fn notebook(answer: &str, record: &str) -> Fixture {
+    let page = format!(
+        "# 1.1 A\n\n## Trees\n\nTrees have roots.\n\n{{{{#include ../../code/tests/golden/R1.html}}}}\n\n\
+         ## Check yourself\n\n<details class=\"check\">\n<summary>What has roots?</summary>\n\n{answer}\n\n</details>\n\n\
+         <details class=\"check\">\n<summary>What flies?</summary>\n\nA bird.\n\n</details>\n"
+    );
+    Fixture::new(&[
+        ("book.toml", ""),
+        ("src/ch01-introduction/1.1-about-distributed-systems.md", &page),
+        (
+            "code/tests/golden/R1.html",
+            "<figure><svg class=\"run-svg\" width=\"9\"><path/></svg></figure>",
+        ),
+        ("code/book/card-times.txt", record),
+    ])
+}
+
+/// Returns the record of a notebook with this answer that was blessed in 2001.
+fn old_record(answer: &str) -> String {
+    let notebook = notebook(answer, "");
+    let file = notebook.project().root().join(bless(notebook.project()).unwrap().unwrap());
+    let record = fs::read_to_string(file).unwrap();
+    record.lines().map(|line| format!("1000000000 {}\n", line.split_once(' ').unwrap().1)).collect()
+}
+
+#[test]
+fn only_a_changed_card_gets_a_new_time_at_any_address() {
+    let record = old_record("A tree.");
+    for (answer, address, kept) in [
+        ("A tree.", None, [true, true]),
+        ("A tree.", Some("https://me.org/notes"), [true, true]),
+        ("Every tree.", None, [false, true]),
+    ] {
+        let notebook = notebook(answer, &record);
+        let project = notebook.project();
+        let (course, mut settings) =
+            (Course::read(project).unwrap(), Settings::read(project).unwrap());
+        settings.address = address.map(str::to_owned);
+        let mut times = Times::read(project);
+        let (notes, _) = notes(project, &course, &settings, &mut times).unwrap();
+        assert_eq!(Vec::from_iter(notes.iter().map(|note| note.changed == 1_000_000_000)), kept);
+        assert_eq!(time_of_type(&mut times), 1_000_000_000);
+    }
+}
+
 #[test]
 #[ignore = "needs Anki"]
 fn anki_imports_the_deck_and_updates_it_without_forgetting() {
-    let page = |answer: &str| {
-        format!(
-            "# 1.1 A\n\n## Trees\n\nTrees have roots.\n\n{{{{#include ../../code/tests/golden/R1.html}}}}\n\n\
-             ## Check yourself\n\n<details class=\"check\">\n<summary>What has roots?</summary>\n\n{answer}\n\n</details>\n"
-        )
-    };
-    let path = "src/ch01-introduction/1.1-about-distributed-systems.md";
-    let picture = "<figure><svg class=\"run-svg\" width=\"9\"><path/></svg></figure>";
-    let mut decks = Vec::new();
-    let (old, new) = (page("A tree."), page("Every tree."));
-    let fixtures = [&old, &new].map(|page| {
-        Fixture::new(&[("book.toml", ""), (path, page), ("code/tests/golden/R1.html", picture)])
-    });
-    for fixture in &fixtures {
+    let record = old_record("A tree.");
+    let fixtures = ["A tree.", "Every tree."].map(|answer| notebook(answer, &record));
+    let decks = fixtures.each_ref().map(|fixture| {
         let deck = fixture.project().root().join(FILE);
-        assert_eq!(write_to(fixture.project(), &deck), Ok((1, 1)));
-        decks.push(deck);
-        // The times of notes are whole seconds.
-        std::thread::sleep(std::time::Duration::from_millis(1100));
-    }
+        assert_eq!(write_to(fixture.project(), &deck), Ok((2, 1)));
+        deck
+    });
     let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
     let output = Command::new(python).args(["-c", IMPORT]).args(decks).output().unwrap();
     let said = String::from_utf8_lossy(&output.stdout);
     let error = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(said.trim(), "1 1 1 <p>Every tree.</p>", "{error}");
+    assert_eq!(said.trim(), "2 1 1 <p>Every tree.</p> <p>A bird.</p>Mine. True True", "{error}");
 }
