@@ -9,6 +9,13 @@ function reviewSaved(progress, challenges) {
     return `${JSON.stringify({ what: REVIEW_FILE, ...progress, challenges }, null, 1)}\n`;
 }
 
+/** Decodes a file in UTF-8, or in UTF-16 as PowerShell writes it. @param {Uint8Array} bytes */
+function reviewText(bytes) {
+    const isLittle = bytes[0] === 0xff || bytes[1] === 0;
+    const isBig = bytes[0] === 0xfe || bytes[0] === 0;
+    return new TextDecoder(isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8").decode(bytes);
+}
+
 /**
  * Parses a progress file. Throws a descriptive error if it is invalid.
  * @param {string} text
@@ -51,17 +58,19 @@ function reviewRead(text) {
 }
 
 /**
- * Merges imported progress into the local progress. For each question, the more recently reviewed state wins.
- * @param {Progress} here @param {Progress} there
+ * Merges imported progress into the local progress. For each question, the more recently reviewed state wins. A time in
+ * the future comes from a wrong clock, and counts as the oldest.
+ * @param {Progress} here @param {Progress} there @param {number} now
  */
-function reviewMerge(here, there) {
+function reviewMerge(here, there, now) {
+    const trusted = (/** @type {number} */ time) => (time <= now + REVIEW_SKEW ? time : 0);
     here.read = { ...there.read, ...here.read };
     here.solved = { ...there.solved, ...here.solved };
     here.labs = { ...there.labs, ...here.labs };
-    const asked = (/** @type {Known | undefined} */ known) => (known ? Date.parse(known.last_review ?? "") || 0 : -1);
+    const asked = (/** @type {Known | undefined} */ known) => (known ? trusted(Date.parse(known.last_review ?? "")) : -1);
     for (const [id, known] of Object.entries(there.cards)) {
         if (asked(known) > asked(here.cards[id])) here.cards[id] = known;
     }
-    if ((there.last?.at ?? 0) > (here.last?.at ?? 0)) here.last = there.last;
+    if (trusted(there.last?.at ?? -1) > trusted(here.last?.at ?? -1)) here.last = there.last;
     here.next = 0;
 }

@@ -18,10 +18,25 @@ class Review {
         this.asked = 0;
         /** The timer that runs while no question is due. */
         this.timer = 0;
-        fill(root, this.box, this.message, this.footer());
+        /** The state of the current question when it was asked, as JSON. @type {string | undefined} */
+        this.before = undefined;
+        this.keeping = make("div", { class: "review-keeping" });
+        fill(root, this.box, this.message, this.keeping, this.footer());
+        addEventListener("notebook-progress", () => this.showKeeping());
+        this.showKeeping();
         // A reader comes back to a page that was left open.
         document.addEventListener("visibilitychange", () => this.timer && !document.hidden && this.go());
         void this.go();
+    }
+
+    /** Says if the progress is not stored, and reminds the reader to save it if it is. */
+    showKeeping() {
+        const text = !notebookProgress.keeps() ? notebookProgress.NOT_KEPT
+            : notebookProgress.needsSaving() ? "Browsers may delete your progress: Safari does so after as little as a week without a visit. Keep a copy in a file."
+            : "";
+        // A button that is replaced loses the focus.
+        if ((this.keeping.firstChild?.textContent ?? "") === text) return;
+        fill(this.keeping, text !== "" && make("p", {}, text), notebookProgress.needsSaving() && button("Save a copy", () => this.save()));
     }
 
     /** Asks the next question, or says when there will be one. */
@@ -35,6 +50,7 @@ class Review {
         if (progress.next !== next) notebookProgress.set((progress) => { progress.next = next; });
         if (due.length === 0) return this.rest(next);
         const [item] = due;
+        this.before = JSON.stringify(progress.cards[item.id]);
         const left = make("p", { class: "review-left" }, `${this.sectionOf(item)} · ${due.length === 1 ? "the last question for now" : `${due.length} questions left`}`);
         if (item.card) this.ask(left, item, item.card);
         else if (item.fresh) await this.askFresh(left, item, item.fresh);
@@ -143,9 +159,13 @@ class Review {
     /** @param {{ id: string }} item @param {number} grade */
     answer({ id }, grade) {
         const now = Date.now();
-        this.asked += 1;
-        notebookProgress.set(({ cards }) => { cards[id] = this.schedule.after(cards[id], now)[grade]; });
-        fill(this.message, notebookProgress.keeps() ? "" : "This browser keeps nothing for this page, so your answers are forgotten when you leave it.");
+        const isOpen = JSON.stringify(notebookProgress.get().cards[id]) === this.before;
+        if (isOpen) {
+            this.asked += 1;
+            notebookProgress.set(({ cards }) => { cards[id] = this.schedule.after(cards[id], now)[grade]; });
+            notebookProgress.protect();
+        }
+        fill(this.message, isOpen ? "" : "You have already answered that question in another tab, so only the first answer counts.");
         void this.go();
     }
 
@@ -163,8 +183,9 @@ class Review {
         return make("details", { class: "review-file" },
             make("summary", {}, "Your progress as a file"),
             make("p", {}, "What you have read, solved and answered stays in this browser, and is sent nowhere. With a file you can take it to another browser."),
+            make("p", {}, "The notebook asks your browser to keep it, but the browser may refuse. The progress also belongs to this address: at another one, even if only the port differs, the notebook starts empty until you load the file there."),
             make("div", { class: "review-row" },
-                button("Save to a file", () => { this.save(); say("Your browser has saved the file notebook-progress.json."); }),
+                button("Save to a file", () => this.save()),
                 button("Load from a file", () => file.click()),
                 button("Forget all of it", forget)),
             file);
@@ -175,6 +196,8 @@ class Review {
         const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
         make("a", { href, download: "notebook-progress.json" }).click();
         setTimeout(() => URL.revokeObjectURL(href), 60_000);
+        notebookProgress.noteSaved();
+        fill(this.message, "Your browser has saved the file notebook-progress.json.");
     }
 
     /** @param {HTMLInputElement} input */
@@ -182,8 +205,9 @@ class Review {
         const [file] = input.files ?? [];
         if (!file) return;
         try {
-            const { progress, challenges } = reviewRead(await file.text());
-            notebookProgress.set((here) => reviewMerge(here, progress));
+            const { progress, challenges } = reviewRead(reviewText(new Uint8Array(await file.arrayBuffer())));
+            notebookProgress.set((here) => reviewMerge(here, progress, Date.now()));
+            notebookProgress.protect();
             notebookProgress.meet(challenges);
             fill(this.message, `${file.name} is loaded: ${Object.keys(progress.read).length} sections read, ${Object.keys(progress.solved).length} exercises solved, ${Object.keys(progress.cards).length} questions answered.`);
             void this.go();

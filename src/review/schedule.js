@@ -5,6 +5,8 @@
 const REVIEW_NEW = 20;
 /** The time by which a forgotten question may be repeated early if no other question is due. */
 const REVIEW_EARLY = 20 * 60_000;
+/** The time by which the clocks of two devices may differ without one of them counting as wrong. */
+const REVIEW_SKEW = 86_400_000;
 /** The grades from worst to best, with their FSRS numbers. @type {[number, string][]} */
 const REVIEW_GRADES = [[1, "Forgotten"], [2, "Hard"], [3, "Good"], [4, "Easy"]];
 
@@ -29,7 +31,9 @@ class ReviewSchedule {
         const today = new Date(now).toDateString();
         const begun = Object.values(cards).filter(({ first }) => new Date(first).toDateString() === today).length;
         const fresh = asked.filter(({ id }) => !(id in cards)).slice(0, Math.max(0, REVIEW_NEW - begun));
-        const due = known.filter(({ id }) => this.when(cards[id]) <= now);
+        // A question that was answered in the future was scheduled by a wrong clock, and might never be due.
+        const isAhead = (/** @type {Known} */ known) => Date.parse(known.last_review ?? "") > now + REVIEW_SKEW;
+        const due = known.filter(({ id }) => this.when(cards[id]) <= now || isAhead(cards[id]));
         const all = [...due, ...fresh];
         if (all.length > 0) return all;
         return known.filter(({ id }) => cards[id].scheduled_days === 0 && this.when(cards[id]) <= now + REVIEW_EARLY);
@@ -62,8 +66,14 @@ class ReviewSchedule {
      */
     after(known, now) {
         const date = new Date(now);
-        const card = known ?? FSRS.createEmptyCard(date);
-        const outcomes = this.fsrs.repeat(card, date);
+        // FSRS refuses a review that comes before the last one.
+        const card = known && Date.parse(known.last_review ?? "") > now ? { ...known, last_review: date.toISOString() } : known;
+        let outcomes = this.fsrs.repeat(FSRS.createEmptyCard(date), date);
+        try {
+            if (card) outcomes = this.fsrs.repeat(card, date);
+        } catch {
+            // FSRS cannot have produced this state, so the question starts as a new one.
+        }
         // Dates become strings, as in the browser's storage.
         const kept = (/** @type {unknown} */ card) => ({ ...JSON.parse(JSON.stringify(card)), first: known?.first ?? now });
         return Object.fromEntries(REVIEW_GRADES.map(([grade]) => [grade, kept(outcomes[grade].card)]));

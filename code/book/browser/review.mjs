@@ -305,10 +305,14 @@ export async function testReview({ open, test, each, barriers }) {
         await visit(page, LESSON);
         await page.getByLabel("I have read this section").check();
         await page.locator("#mdbook-sidebar a.active .progress-mark").waitFor();
+        await page.getByText("This browser does not store your progress").waitFor();
         await visit(page, "review");
         await page.getByText("There is nothing to ask yet").waitFor();
+        await page.getByText("This browser does not store your progress").waitFor();
         assert.deepEqual(troubles.filter((trouble) => !/blocked/.test(trouble)), []);
     });
+
+    await testKeeping({ open, test });
 
     await each(["light", "navy"], (theme) =>
         test(`review: all can read it, and it fits a phone (${theme})`, async () => {
@@ -321,6 +325,100 @@ export async function testReview({ open, test, each, barriers }) {
             assert.ok(content <= screen, `${content} pixels on ${screen}`);
         }),
     );
+}
+
+/**
+ * Progress among browsers that delete it, wrong clocks, and other tabs.
+ * @param {{ open: Open, test: Test }} tools
+ */
+async function testKeeping({ open, test }) {
+    /** Opens the review of a reader who has read one section. */
+    const begin = async () => {
+        const opened = await open(LESSON);
+        await opened.page.clock.setFixedTime(START);
+        await opened.page.getByLabel("I have read this section").check();
+        await visit(opened.page, "review");
+        return opened;
+    };
+    /** @param {Page} page @param {Buffer} buffer */
+    const load = async (page, buffer) => {
+        await page.getByLabel("File with your progress").setInputFiles({ name: "mine.json", mimeType: "application/json", buffer });
+        await page.getByText("mine.json is loaded").waitFor();
+    };
+    /** Returns the stored progress as the text of a file. @param {Page} page @param {object} [changes] to each question */
+    const asFile = async (page, changes) => {
+        const progress = await remembered(page);
+        const cards = Object.fromEntries(Object.entries(progress.cards).map(([id, known]) => [id, { ...known, ...changes }]));
+        return JSON.stringify({ what: "progress in Distributed Systems, runnable", ...progress, cards, challenges: {} });
+    };
+
+    await test("progress: the browser is asked to keep it, and the reader is reminded to save it at most once a week", async () => {
+        const { page } = await begin();
+        await page.evaluate(() => {
+            navigator.storage.persist = async () => Boolean(document.body.dataset.asked = "yes");
+        });
+        await answerAll(page, () => "Good");
+        assert.equal(await page.locator("body").getAttribute("data-asked"), "yes");
+        const save = page.getByRole("button", { name: "Save a copy" });
+        const downloads = page.waitForEvent("download");
+        await save.click();
+        assert.deepEqual(JSON.parse(await readFile(await (await downloads).path(), "utf8")).cards, (await remembered(page)).cards);
+        for (const [day, reminders] of [[6, 0], [60, 1]]) {
+            await page.clock.setFixedTime(START + day * DAY);
+            await page.reload();
+            assert.equal((await answerAll(page, () => "Good")).length, 4);
+            assert.equal(await save.count(), reminders, `day ${day}`);
+        }
+        await visit(page, "introduction");
+        await page.getByRole("link", { name: "Save your progress to a file" }).waitFor();
+    });
+
+    await test("review: questions can be graded after the clock was set back", async () => {
+        const { page, troubles } = await begin();
+        await answerAll(page, () => "Easy");
+        await page.clock.setFixedTime(START - 400 * DAY);
+        await page.reload();
+        assert.equal((await answerAll(page, () => "Good")).length, 4);
+        assert.deepEqual(Object.values((await remembered(page)).cards).map(({ reps }) => reps), [2, 2, 2, 2]);
+        assert.deepEqual(troubles, []);
+    });
+
+    await test("review: a file from the future can be graded, and replaces no real answer", async () => {
+        const { page } = await begin();
+        await answerAll(page, () => "Easy");
+        const { cards } = await remembered(page);
+        const future = Buffer.from(await asFile(page, { due: "2020-01-01T00:00:00Z", last_review: "2099-01-01T00:00:00Z", stability: 0 }));
+        await load(page, future);
+        assert.deepEqual((await remembered(page)).cards, cards);
+        const { page: other, troubles } = await begin();
+        await load(other, future);
+        assert.equal((await answerAll(other, () => "Good")).length, 4);
+        assert.deepEqual(troubles, []);
+    });
+
+    await test("review: a question that is answered in two tabs counts once", async () => {
+        const { page } = await begin();
+        const other = await page.context().newPage();
+        await other.goto(page.url());
+        for (const tab of [page, other]) await tab.getByRole("button", { name: "Show the answer" }).click();
+        await page.getByRole("button", { name: "Good" }).click();
+        await other.waitForFunction(() => localStorage.getItem("notebook-progress")?.includes("last_review"));
+        await other.getByRole("button", { name: "Easy" }).click();
+        assert.deepEqual(Object.values((await remembered(other)).cards).map(({ reps }) => reps), [1]);
+        await other.getByText("already answered that question in another tab").waitFor();
+    });
+
+    await test("progress: a file is loaded as PowerShell saves it", async () => {
+        const { page } = await begin();
+        await answerAll(page, () => "Easy");
+        const text = `\ufeff${await asFile(page)}`;
+        for (const buffer of [Buffer.from(text), Buffer.from(text, "utf16le"), Buffer.from(text.slice(1), "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
+            const { page: other } = await open("review");
+            await other.clock.setFixedTime(START);
+            await load(other, buffer);
+            assert.deepEqual((await remembered(other)).cards, (await remembered(page)).cards);
+        }
+    });
 }
 
 /**

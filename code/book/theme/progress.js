@@ -87,7 +87,40 @@ const notebookProgress = (() => {
         get();
         return isKept;
     };
-    return { get, set, challenges, meet, keeps, nothing };
+
+    let hasAsked = false;
+    /** Asks the browser, once, not to delete the progress by itself. Firefox asks the reader, so this must follow a click. */
+    const protect = () => {
+        if (hasAsked) return;
+        hasAsked = true;
+        navigator.storage?.persist?.().catch(() => false);
+    };
+
+    /** The key of the time at which the progress was last saved to a file. */
+    const SAVED = "notebook-progress-saved";
+    const WEEK = 7 * 86_400_000;
+    /** Notes that the progress is in a file now. */
+    const noteSaved = () => {
+        try {
+            localStorage.setItem(SAVED, String(Date.now()));
+        } catch {
+            // Without browser storage, there is no reminder either.
+        }
+        dispatchEvent(new Event("notebook-progress"));
+    };
+
+    /** Returns whether there is progress that no file has, unless one was saved within the last week. */
+    const needsSaving = () => {
+        if (!keeps()) return false;
+        const { read, solved, cards } = get();
+        const saved = Number(localStorage.getItem(SAVED));
+        const times = [...Object.values(read), ...Object.values(solved).map(({ at }) => at), ...Object.values(cards).map((known) => Date.parse(known.last_review ?? ""))];
+        return Math.abs(Date.now() - saved) > WEEK && times.some((time) => time > saved || saved > Date.now());
+    };
+
+    /** The notice for a browser that does not store the progress. */
+    const NOT_KEPT = "This browser does not store your progress, so it is forgotten when you leave this page.";
+    return { get, set, challenges, meet, keeps, nothing, protect, noteSaved, needsSaving, NOT_KEPT };
 })();
 
 (() => {
@@ -156,11 +189,17 @@ const notebookProgress = (() => {
     const tick = (text, is, change) => {
         const box = document.createElement("input");
         box.type = "checkbox";
-        box.addEventListener("change", () => notebookProgress.set((progress) => change(progress, box.checked)));
+        const notice = element("span", "progress-notice");
+        notice.setAttribute("role", "status");
+        box.addEventListener("change", () => {
+            notebookProgress.set((progress) => change(progress, box.checked));
+            notebookProgress.protect();
+            notice.textContent = notebookProgress.keeps() ? "" : ` ${notebookProgress.NOT_KEPT}`;
+        });
         const show = () => { box.checked = is(notebookProgress.get()); };
         addEventListener("notebook-progress", show);
         show();
-        return element("p", "progress-tick", element("label", "", box, ` ${text}`));
+        return element("p", "progress-tick", element("label", "", box, ` ${text}`), notice);
     };
 
     /** @param {Progress} progress @param {boolean} is */
@@ -192,7 +231,7 @@ const notebookProgress = (() => {
         let timer = 0;
         const look = () => {
             const now = Date.now();
-            if (isShown) spent += now - since;
+            if (isShown) spent += Math.max(0, now - since);
             since = now;
             isShown = !document.hidden;
             clearTimeout(timer);
@@ -292,6 +331,12 @@ const notebookProgress = (() => {
             review.href = new URL("review.html", root).href;
             review.textContent = next !== null && next <= Date.now() ? "The review has questions for you." : "Review";
             parts.push(element("p", "", `${counts.join(", ")}. `, review));
+        }
+        if (notebookProgress.needsSaving()) {
+            const save = document.createElement("a");
+            save.href = new URL("review.html", root).href;
+            save.textContent = "Save your progress to a file";
+            parts.push(element("p", "", save, ", because browsers may delete it."));
         }
         start.replaceChildren(...parts);
         start.hidden = parts.length === 0;

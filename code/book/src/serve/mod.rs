@@ -109,13 +109,22 @@ fn listen(
         let notebook = Arc::new(notebook(port)?);
         if let Ok(server) = start(&notebook) {
             if port != DEFAULT_PORT {
-                println!("Port {DEFAULT_PORT} is taken: using {port}.");
+                println!("{}", moved_to(port));
             }
             return Ok((notebook, server));
         }
     }
     let last = DEFAULT_PORT + PORTS_TO_TRY;
     Err(format!("the ports {DEFAULT_PORT} to {last} are all taken; choose one with --port"))
+}
+
+/// Returns the message for a server that does not get the default port.
+fn moved_to(port: u16) -> String {
+    format!(
+        "Port {DEFAULT_PORT} is taken: using {port}.\n\
+         Your browser keeps your progress for each port separately, so the progress of port {DEFAULT_PORT} does not show here.\n\
+         It is back when you use port {DEFAULT_PORT} again, and the page Review can save it to a file for another port."
+    )
 }
 
 /// Returns a port that is free now.
