@@ -283,7 +283,8 @@ fn a_rebound_name_gets_no_page_and_so_no_token() {
     for host in [
         "evil.example",
         &format!("evil.example:{port}"),
-        "127.0.0.1:1",
+        "localhost.evil.example:4000",
+        "127.0.0.10",
         "",
         &format!("127.0.0.1:{port}.evil.example"),
     ] {
@@ -294,11 +295,16 @@ fn a_rebound_name_gets_no_page_and_so_no_token() {
         assert!(!answer.body.contains("token"), "{host}");
     }
     assert_eq!(site.send("GET / HTTP/1.0\r\n\r\n").status, 400);
-    let host = format!("localhost:{port}");
-    assert_eq!(
-        site.send(&format!("GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")).status,
-        200
-    );
+}
+
+#[test]
+fn its_own_names_get_the_page_at_a_forwarded_port_too() {
+    let site = Site::start(patient());
+    let own = format!("localhost:{}", site.port);
+    for host in [&own, "localhost:4000", "127.0.0.1:4000", "[::1]:4000", "localhost"] {
+        let request = format!("GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
+        assert_eq!(site.send(&request).status, 200, "{host}");
+    }
 }
 
 #[test]

@@ -16,7 +16,7 @@ pub(crate) fn is_wanted() -> bool {
 /// Answers questions until standard input ends.
 pub(crate) fn work(chapter: &Chapter) {
     grader::limit_this_process();
-    for question in std::io::stdin().lines().map_while(Result::ok) {
+    for question in shell::questions() {
         println!("{MARK}{}", lab::answer(chapter, &question));
     }
 }

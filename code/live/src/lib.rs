@@ -19,6 +19,7 @@ use std::process::ExitCode;
 /// Runs the program `live` of a project; for its `main`. `own` creates the scenario with the
 /// project's nodes.
 pub fn run(own: fn() -> Scenario) -> ExitCode {
+    shell::end_when_output_closes();
     let chapter = project::chapter(own);
     if engine::is_wanted() {
         engine::work(&chapter);

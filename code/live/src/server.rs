@@ -30,7 +30,7 @@ pub(crate) fn serve(chapter: Chapter, options: &Options) -> Result<(), String> {
         0 => free_port().map_err(|error| format!("no port is free: {error}"))?,
         port => port,
     };
-    let (guard, first) = (Guard::new(port)?, options.run.clone());
+    let (guard, first) = (Guard::new()?, options.run.clone());
     let (engine, builds) = (engine::of_this_program()?, Builds::default());
     let site = Arc::new(Site { chapter, engine, builds, guard, first });
     let asked = Arc::clone(&site);

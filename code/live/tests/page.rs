@@ -55,11 +55,7 @@ impl Program {
     }
 
     fn post(&self, host: &str, origin: &str, token: &str, body: &str) -> (u16, String) {
-        self.send(&format!(
-            "POST /ask HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{origin}\r\nX-Notebook-Token: {token}\r\n\
-             Content-Type: application/json\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}",
-            body.len()
-        ))
+        self.send(&request(host, origin, token, body))
     }
 
     /// Asks a question as the page does.
@@ -85,6 +81,15 @@ impl Drop for Program {
         self.child.kill().unwrap();
         self.child.wait().unwrap();
     }
+}
+
+/// Returns the request with a question.
+fn request(host: &str, origin: &str, token: &str, body: &str) -> String {
+    format!(
+        "POST /ask HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{origin}\r\nX-Notebook-Token: {token}\r\n\
+         Content-Type: application/json\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}",
+        body.len()
+    )
 }
 
 fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
@@ -217,4 +222,33 @@ fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
     assert!(built.is_file() && !files.contains(&built), "{files:?}");
     drop(program);
     fs::remove_dir_all(project).unwrap();
+}
+
+#[test]
+fn a_run_without_end_ends_when_the_server_is_killed() {
+    let mut program = Program::start(|command| {
+        command.env("HASTY_LOOPS", "1").env("LIVE_PATIENCE", "600").stderr(Stdio::piped());
+    });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let request = request(&program.host, &program.host, &program.token, &question.to_string());
+    let mut page = TcpStream::connect(&program.host).unwrap();
+    page.write_all(request.as_bytes()).unwrap();
+    let mut errors = BufReader::new(program.child.stderr.take().unwrap()).lines();
+    let looping = errors.next().unwrap().unwrap();
+    assert!(looping.ends_with("loops"), "{looping}");
+    drop(program);
+    // The pipe ends when the last process that can write to it has ended.
+    let (ended, end) = std::sync::mpsc::channel();
+    std::thread::spawn(move || ended.send(errors.count()));
+    assert!(end.recv_timeout(std::time::Duration::from_secs(60)).is_ok(), "{looping} on");
+}
+
+#[test]
+fn a_page_at_a_forwarded_port_may_ask() {
+    let program = Program::start(|_| {});
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let ask = |host, origin| program.post(host, origin, &program.token, &question.to_string()).0;
+    assert_eq!(ask("localhost:4000", "localhost:4000"), 200);
+    assert_eq!(ask("localhost:4000", "localhost:4001"), 403);
+    assert_eq!(ask("example.org:4000", "example.org:4000"), 421);
 }

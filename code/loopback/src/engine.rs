@@ -1,5 +1,6 @@
 //! The process that runs the nodes of a live lab on this machine. It reads questions of the page as lines and
-//! answers each with a line. A process that does not answer in time is replaced.
+//! answers each with a line. A process that does not answer in time is replaced. It reads with `shell::questions`, so that
+//! it ends with the server, even in an endless loop.
 
 use std::env;
 use std::io::{BufRead, BufReader, Write};
@@ -56,7 +57,7 @@ impl Engine {
 
 impl Process {
     fn start(mut command: Command) -> Result<Self, String> {
-        command.stdin(Stdio::piped()).stdout(Stdio::piped());
+        command.env(shell::WITH_PARENT, "1").stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = command.spawn().map_err(|error| {
             format!("the program that runs your nodes cannot be started: {error}")
         })?;

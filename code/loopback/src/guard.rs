@@ -4,7 +4,8 @@
 //! request comes from this machine. Only the notebook's own pages have the token, which is new at
 //! every start and is stored nowhere else. A page of another site cannot read the token, because
 //! the server sends no CORS headers. It cannot get it under a host name of its own either (DNS
-//! rebinding), because the server answers only to its own names.
+//! rebinding), because the server answers only to its own names. It accepts them with any port,
+//! because SSH, containers and editors forward it to another one.
 //!
 //! There is no protection against other programs of the reader, which could do the same without the
 //! server, or against other users of the same machine, who can request a page from 127.0.0.1. On a
@@ -14,6 +15,9 @@ use oxhttp::model::HeaderMap;
 
 /// Header in which a page sends its token.
 const TOKEN_HEADER: &str = "X-Notebook-Token";
+
+/// Names of this machine, which no other site can have.
+const NAMES: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 
 /// Rejection of a request.
 #[derive(Debug)]
@@ -26,18 +30,13 @@ pub struct Refusal {
 
 /// Access control of a server, by its own names and its token.
 pub struct Guard {
-    hosts: [String; 2],
     token: String,
 }
 
 impl Guard {
-    /// Creates the guard of the server on this port, with a new token.
-    pub fn new(port: u16) -> Result<Self, String> {
-        let host = |name: &str| match port {
-            80 => name.to_owned(),
-            port => format!("{name}:{port}"),
-        };
-        Ok(Guard { hosts: [host("127.0.0.1"), host("localhost")], token: random_hex()? })
+    /// Creates a guard with a new token.
+    pub fn new() -> Result<Self, String> {
+        Ok(Guard { token: random_hex()? })
     }
 
     /// Returns the token, which the server puts into its pages.
@@ -47,9 +46,10 @@ impl Guard {
 
     /// Rejects a request whose `Host` is not one of the server's own names. Returns the name.
     pub fn check_host<'a>(&self, headers: &'a HeaderMap) -> Result<&'a str, Refusal> {
-        only(headers, "Host").filter(|host| self.hosts.iter().any(|own| own == host)).ok_or(
-            Refusal { status: 421, reason: "this server answers to 127.0.0.1 and localhost only" },
-        )
+        only(headers, "Host").filter(|host| is_own(host)).ok_or(Refusal {
+            status: 421,
+            reason: "this server answers to 127.0.0.1 and localhost only",
+        })
     }
 
     /// Accepts only requests with JSON from a page that this server has served. All others may not
@@ -72,6 +72,13 @@ impl Guard {
         }
         Ok(())
     }
+}
+
+/// Returns whether this is a name of this machine, with or without a port.
+fn is_own(host: &str) -> bool {
+    let is_port = |rest: &str| rest.strip_prefix(':').is_some_and(|it| it.parse::<u16>().is_ok());
+    let mut rests = NAMES.iter().filter_map(|name| host.strip_prefix(name));
+    rests.any(|rest| rest.is_empty() || is_port(rest))
 }
 
 /// Returns the value of a header that occurs exactly once.

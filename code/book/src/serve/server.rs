@@ -58,7 +58,7 @@ impl Notebook {
     pub(crate) fn new(setup: Setup) -> Result<Self, String> {
         Ok(Notebook {
             port: setup.port,
-            guard: Guard::new(setup.port)?,
+            guard: Guard::new()?,
             labs: Labs::new(Arc::clone(&setup.compile_run)),
             evaluator: Evaluator::new(setup)?,
             pages: RwLock::default(),

@@ -40,7 +40,7 @@ pub(super) fn answer_questions(
     let usual = if is_shrunk { subject.usual } else { first };
     SHOWN.get_or_init(|| Subject { usual, scenario: subject.scenario });
     let chapter = chapter(lab);
-    for question in std::io::stdin().lines().map_while(Result::ok) {
+    for question in shell::questions() {
         let answer = || lab::answer(&chapter, &opening_at(&address, question));
         let answer = catch_unwind(AssertUnwindSafe(answer)).unwrap_or_else(|panic| {
             json!({ "error": format!("The code panics: {}", message(&*panic)) }).to_string()

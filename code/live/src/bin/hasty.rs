@@ -35,7 +35,10 @@ impl Layer for Hasty {
         ctx: &mut Context<Self>,
     ) {
         // A project's code may loop forever, as this does if the variable is set.
-        while std::env::var_os("HASTY_LOOPS").is_some() {}
+        if std::env::var_os("HASTY_LOOPS").is_some() {
+            eprintln!("process {} loops", std::process::id());
+            while std::hint::black_box(true) {}
+        }
         println!("message {number} came");
         ctx.deliver(from, msg);
     }
