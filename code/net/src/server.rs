@@ -338,7 +338,7 @@ impl<N: Real, D: ClientProtocol<N>> Server<N, D> {
             let entry = encode(&self.host.stores)?;
             self.disk.append(&entry).map_err(|error| {
                 format!(
-                    "cannot store: {error}; the node stops, because it can no longer keep its guarantees"
+                    "cannot store on its disk: {error}; the node stops, because it can no longer keep its guarantees"
                 )
             })?;
             self.host.stores.clear();

@@ -10,6 +10,7 @@
 mod batches;
 mod datagrams;
 mod disk;
+mod history;
 mod hosts;
 mod listener;
 mod maelstrom;
@@ -107,5 +108,15 @@ fn help_is_what_the_programs_say() {
         let output = std::process::Command::new(program).arg("--help").output().unwrap();
         let said = String::from_utf8(output.stdout).unwrap().replace("\r\n", "\n");
         assert_eq!(said, text.replace("\r\n", "\n"), "write this into code/front/help");
+    }
+}
+
+#[test]
+fn closed_output_ends_the_programs_quietly() {
+    for program in [env!("CARGO_BIN_EXE_cluster"), env!("CARGO_BIN_EXE_maelstrom")] {
+        let (_, closed) = std::io::pipe().unwrap();
+        let mut program = std::process::Command::new(program);
+        let output = program.arg("--help").stdout(closed).output().unwrap();
+        assert_eq!(String::from_utf8_lossy(&output.stderr), "");
     }
 }

@@ -145,3 +145,58 @@ fn copy(from: &Path, to: &Path) {
         copy(&entry.path(), &to.join(entry.file_name()));
     }
 }
+
+/// Returns the output of a program that gets these bytes as its input.
+fn output_for(program: &mut Command, input: &[u8]) -> String {
+    let mut process = program.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    process.stdin.take().unwrap().write_all(input).unwrap();
+    String::from_utf8(process.wait_with_output().unwrap().stdout).unwrap()
+}
+
+#[test]
+fn commands_are_read_as_powershell_saves_them() {
+    let script = "\u{feff}put x 41\r\nget x\r\n";
+    let utf16: Vec<u8> = script.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for input in [script.as_bytes(), &utf16] {
+        let (folder, mut cluster) =
+            (Folder::new("saved"), Command::new(env!("CARGO_BIN_EXE_cluster")));
+        let said = output_for(cluster.args(["raft", "--nodes", "1", "--dir"]).arg(&*folder), input);
+        assert!(said.lines().any(|line| line == "41"), "{said}");
+    }
+}
+
+#[test]
+fn a_node_whose_disk_is_full_is_named_with_its_disk() {
+    let folder = Folder::new("full");
+    let mut cluster = super::cluster("raft", 1, &folder, &[]);
+    let node = distsys::layer::NodeId(0);
+    cluster.kill(node);
+    cluster.restart(node, &["--room".to_string(), "1000".to_string()]).unwrap();
+    let mut client = Session::start(&["raft", "--client"], &folder);
+    let said = client.say(&[&format!("put x {}", "a".repeat(2000))]);
+    assert!(said.contains("the result is unknown") && !said.contains("buffer"), "{said}");
+    while cluster.is_up(node) {
+        std::thread::yield_now();
+    }
+    let said = client.say(&["get x"]);
+    assert!(said.contains("no node answers; A has stopped: cannot store on its disk"), "{said}");
+}
+
+/// A limit on the size of files stands in for the full disk, which the result of the put does not fit on.
+#[test]
+#[cfg(unix)]
+fn a_result_that_does_not_fit_on_the_disk_leaves_its_operation_open() {
+    let folder = Folder::new("no-room");
+    let _cluster = super::cluster("raft", 1, &folder, &[]);
+    let mut client = Command::new("sh");
+    client.args(["-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" raft --client --dir \"$1\""]);
+    client.arg(env!("CARGO_BIN_EXE_cluster")).arg(&*folder);
+    // The limit is 512 or 1024 bytes, depending on the shell.
+    let script = format!("put x {}\nput y {}\n", "a".repeat(300), "b".repeat(200));
+    let said = output_for(&mut client, script.as_bytes());
+    assert!(said.contains("history.json: the disk is full; the operation may have"), "{said}");
+    let script = b"get x\nget y\n";
+    let mut reader = Command::new(env!("CARGO_BIN_EXE_cluster"));
+    output_for(reader.args(["raft", "--client", "--dir"]).arg(&*folder), script);
+    assert_eq!(judged(&folder).linearizable, Some(true));
+}

@@ -4,7 +4,7 @@
 use super::{Folder, cluster, done, judged, pair, thorough};
 use distsys::layer::NodeId;
 use net::cluster::client::Client;
-use net::cluster::soak::soak;
+use net::cluster::soak::{Report, soak};
 use std::fs;
 use std::time::Duration;
 
@@ -35,4 +35,16 @@ fn a_disk_that_forgets_is_found_out() {
     done(&mut client, "get", &pair("x", None));
     let report = judged(&folder);
     assert_eq!((report.linearizable, report.lost), (Some(false), 1), "{report}");
+}
+
+#[test]
+fn a_history_that_is_not_decided_is_no_violation() {
+    let outcome = |linearizable, lost| {
+        let outcome = Report { linearizable, lost, ..Report::default() }.outcome();
+        outcome.map_err(|failure| (failure.status, failure.message.contains("did not keep")))
+    };
+    assert_eq!(outcome(Some(true), 0), Ok(()));
+    assert_eq!(outcome(None, 0), Err((2, false)));
+    assert_eq!(outcome(None, 1), Err((1, true)));
+    assert_eq!(outcome(Some(false), 0), Err((1, true)));
 }

@@ -12,6 +12,7 @@ Usage: cargo book maelstrom WORKLOAD [--try] [--nodes N] [--partition]
 ";
 
 fn main() -> ExitCode {
+    shell::end_when_output_closes();
     match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -46,9 +47,23 @@ fn run() -> Result<(), String> {
         return Ok(());
     };
     if !tries {
-        return serve(&workload, Box::new(std::io::stdin()), &mut std::io::stdout().lock());
+        return serve(&workload, Box::new(std::io::stdin()), &mut Printer);
     }
     try_out(&workload, nodes, partition)
+}
+
+/// Standard output by way of `print!`, so that the program ends quietly when the output is closed.
+struct Printer;
+
+impl std::io::Write for Printer {
+    fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
+        print!("{}", String::from_utf8_lossy(bytes));
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> std::io::Result<()> {
+        std::io::stdout().flush()
+    }
 }
 
 /// Runs one workload, or all of them, and prints how many messages each took.

@@ -1,49 +1,14 @@
-//! A client of a cluster, and the history that all clients write together.
+//! A client of a cluster.
 
+pub use super::history::History;
 use super::key_value::line;
 use crate::wire::{Hello, MOST_BETWEEN_NODES, greet, put_frame, read_frame};
 use contract::layer::NodeId;
 use histories::formats::{Datum, Event, Format, Kind, Log};
-use std::fs::{File, OpenOptions};
-use std::io::{self, Seek as _, Write as _};
+use std::io::{self, Write as _};
 use std::net::{SocketAddr, TcpStream};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
-
-/// History of all clients of a cluster, including clients in other processes. A client writes down
-/// an operation before it asks for it, and the answer when it arrives, each with a single append.
-/// The order of the lines is therefore one in which the events can have happened.
-#[derive(Debug)]
-pub struct History {
-    file: File,
-    folder: PathBuf,
-}
-
-impl History {
-    /// Opens the history in this folder, and creates it if there is none.
-    pub fn open(folder: &Path) -> Result<Self, String> {
-        let file = append(&folder.join("history.json"));
-        let file = file
-            .map_err(|error| format!("cannot write a history in {}: {error}", folder.display()))?;
-        Ok(History { file, folder: folder.to_path_buf() })
-    }
-
-    fn write(&self, line: &str) -> io::Result<()> {
-        (&self.file).write_all(format!("{line}\n").as_bytes())
-    }
-
-    /// Returns a number that no client had before. Each call appends a byte to a file, whose length
-    /// is the number.
-    fn number(&self) -> io::Result<u32> {
-        let mut file = append(&self.folder.join("clients"))?;
-        file.write_all(b".")?;
-        Ok(file.stream_position()? as u32)
-    }
-}
-
-fn append(path: &Path) -> io::Result<File> {
-    OpenOptions::new().append(true).create(true).open(path)
-}
 
 /// Result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +23,8 @@ pub struct Outcome {
 #[derive(Debug)]
 pub struct Client {
     history: History,
-    process: u32,
+    /// Its number in the history; none while its last operation is open there.
+    process: Option<u32>,
     addresses: Vec<SocketAddr>,
     /// Node that the client asks.
     pub node: NodeId,
@@ -73,20 +39,16 @@ impl Client {
     /// Creates a client of the cluster at these addresses, whose history is in `folder`.
     pub fn new(addresses: Vec<SocketAddr>, folder: &Path) -> Result<Self, String> {
         let history = History::open(folder)?;
-        let process = history.number().map_err(|error| format!("cannot count clients: {error}"))?;
+        let process = Some(history.number().map_err(|error| error.to_string())?);
         Ok(Client { history, process, addresses, node: NodeId(0), connection: None })
     }
 
     /// Asks for an operation, waits for the result, and writes both to the history.
     pub fn ask(&mut self, f: &str, value: Datum) -> io::Result<Outcome> {
-        let event = Event {
-            line: 0,
-            process: self.process,
-            kind: Kind::Invoke,
-            f: f.to_string(),
-            key: None,
-            value,
-        };
+        let process = self.process.map_or_else(|| self.history.number(), Ok)?;
+        self.process = Some(process);
+        let event =
+            Event { line: 0, process, kind: Kind::Invoke, f: f.to_string(), key: None, value };
         let question = line(event.clone());
         if let Err(error) = self.connect() {
             // The operation never reached a node, so it does not belong in the history.
@@ -94,6 +56,8 @@ impl Client {
             return Ok(Outcome { kind: Kind::Fail, value });
         }
         self.history.write(&question)?;
+        // An operation without a result stays open in the history, so its process can do nothing more there.
+        self.process = None;
         let answer = self.exchange(&question).and_then(|answer| {
             let log = Log::read(answer.as_bytes(), Some(Format::Json)).map_err(io::Error::other)?;
             log.events.into_iter().next().ok_or_else(|| io::ErrorKind::InvalidData.into())
@@ -101,15 +65,17 @@ impl Client {
         let answer = answer.unwrap_or_else(|error| {
             // The operation may have happened, may still happen, or may never happen.
             self.connection = None;
-            let value = Datum::Text(error.to_string());
+            let value = Datum::Text(match error.kind() {
+                io::ErrorKind::UnexpectedEof => format!("node {} hung up", self.node),
+                _ => error.to_string(),
+            });
             Event { kind: Kind::Info, value, ..event }
         });
         let Event { kind, value, .. } = answer.clone();
-        self.history.write(&line(answer))?;
-        if kind == Kind::Info {
-            // The operation stays open in the history, so its process can do nothing more there.
-            self.process = self.history.number()?;
-        }
+        self.history.write(&line(answer)).map_err(|error| {
+            io::Error::new(error.kind(), format!("{error}; the operation may have taken effect"))
+        })?;
+        self.process = (kind != Kind::Info).then_some(process);
         Ok(Outcome { kind, value })
     }
 

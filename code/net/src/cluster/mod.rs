@@ -3,6 +3,7 @@
 pub mod algorithms;
 pub mod client;
 pub mod drawing;
+mod history;
 pub mod key_value;
 pub mod options;
 pub mod processes;
@@ -12,6 +13,7 @@ pub mod proxy;
 pub mod shared_map;
 pub mod soak;
 pub mod speed;
+mod trouble;
 pub mod two_phase;
 pub mod view;
 
@@ -36,23 +38,46 @@ pub fn main(
     algorithms: &[Algorithm],
     arguments: impl IntoIterator<Item = OsString>,
 ) -> Result<(), String> {
+    command(algorithms, arguments).map_err(|failure| failure.message)
+}
+
+/// The end of a command that did not succeed.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The exit status: 2 if a history could not be decided, and otherwise 1.
+    pub status: u8,
+    /// The reason.
+    pub message: String,
+}
+
+impl<T: Into<String>> From<T> for Failure {
+    fn from(message: T) -> Self {
+        Failure { status: 1, message: message.into() }
+    }
+}
+
+fn command(
+    algorithms: &[Algorithm],
+    arguments: impl IntoIterator<Item = OsString>,
+) -> Result<(), Failure> {
     let Some(options) = Options::parse(algorithms, arguments)? else {
         print!("{}", help(algorithms));
         return Ok(());
     };
     let algorithm = algorithms.iter().find(|it| it.name == options.algorithm);
     let algorithm = algorithm.ok_or("there is no such algorithm")?;
-    match &options.task {
+    let done = match &options.task {
         Task::Node(one) => node(algorithm, &options, one),
         Task::Client => {
             let folder = options.folder.clone().ok_or("say where the cluster runs: --dir DATA")?;
             prompt::client(&addresses_in(&folder)?, &folder)
         }
         Task::Prompt => prompt::cluster(start(this_program()?, &options)?),
-        Task::Soak(seconds) => break_it(&options, *seconds),
+        Task::Soak(seconds) => return break_it(&options, *seconds),
         Task::Speed => speed::report(&this_program()?, &options),
         Task::Draw(picture) => draw(algorithm, &options, picture),
-    }
+    };
+    Ok(done?)
 }
 
 /// Starts a cluster of processes of this program on this machine, and returns it with the folder of
@@ -82,20 +107,18 @@ fn this_program() -> Result<PathBuf, String> {
 }
 
 /// Injects faults into a cluster for `seconds`, and checks the history of its clients.
-fn break_it(options: &Options, seconds: u64) -> Result<(), String> {
+fn break_it(options: &Options, seconds: u64) -> Result<(), Failure> {
     if options.algorithm != "raft" {
-        return Err("--soak works for raft only".to_string());
+        return Err("--soak works for raft only".into());
     }
     let (mut cluster, folder) = start(this_program()?, options)?;
     let time = Duration::from_secs(seconds);
     let seed = std::process::id().into();
-    let report = soak::soak(&mut cluster, &folder, time, seed)?;
+    let report = soak::soak(&mut cluster, &folder, time, seed)
+        .map_err(|error| trouble::with_disk(error, &folder))?;
     println!("{report}");
     println!("The history is in {}.", folder.join("history.json").display());
-    match (report.linearizable, report.lost) {
-        (Some(true), 0) => Ok(()),
-        _ => Err("the cluster did not keep its guarantees".to_string()),
-    }
+    report.outcome()
 }
 
 /// Draws a recorded run, and reports whether the simulator repeats it exactly.

@@ -71,7 +71,8 @@ pub struct Cluster {
 impl Cluster {
     /// Starts all nodes and waits until they listen. `program` is the path of this program.
     pub fn start(program: PathBuf, plan: Plan) -> Result<Self, String> {
-        let cannot = |error: io::Error| format!("cannot start the cluster: {error}");
+        let folder = plan.folder.display().to_string();
+        let cannot = |error: io::Error| format!("cannot start the cluster in {folder}: {error}");
         let began = plan.take_folder()?;
         let addresses = free_addresses(plan.nodes).map_err(cannot)?;
         let links_to_all = |_| addresses.iter().map(|&to| Link::new(to)).collect::<Result<_, _>>();
@@ -144,7 +145,8 @@ impl Cluster {
             if !self.is_up(node) {
                 let log = fs::read_to_string(self.folder(node).join("log")).unwrap_or_default();
                 let last = log.lines().last().unwrap_or("it says nothing");
-                return Err(format!("{node} has ended: {}", last.trim_start_matches("error: ")));
+                let ended = format!("{node} has ended: {}", last.trim_start_matches("error: "));
+                return Err(super::trouble::with_disk(ended, &self.plan.folder));
             }
             if begin.elapsed() > TO_START {
                 return Err(format!("{node} does not listen after {} seconds", TO_START.as_secs()));

@@ -17,11 +17,13 @@ pub use std::process::ExitCode;
 
 /// Runs these algorithms as `cargo book cluster` does. For the `main` of a program.
 pub fn run(algorithms: &[Algorithm]) -> ExitCode {
-    match super::main(algorithms, std::env::args_os()) {
+    shell::end_when_output_closes();
+    match super::command(algorithms, std::env::args_os()) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("error: {error}");
-            ExitCode::FAILURE
+        Err(super::Failure { status, message }) => {
+            // The log of a node may be on a full disk.
+            crate::log::say(format_args!("error: {message}"));
+            ExitCode::from(status)
         }
     }
 }

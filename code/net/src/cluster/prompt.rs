@@ -3,10 +3,11 @@
 use super::client::{Client, Outcome};
 use super::key_value::asked;
 use super::processes::Cluster;
+use super::trouble::explained;
 use super::view::{self, facts, leader, table};
 use contract::layer::NodeId;
 use histories::formats::{Datum, Kind};
-use std::io::{BufRead as _, IsTerminal as _, Write as _, stdin, stdout};
+use std::io::{IsTerminal as _, Write as _, stdin, stdout};
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
@@ -40,14 +41,18 @@ fn commands(
     folder: &Path,
 ) -> Result<(), String> {
     let mut client = Client::new(addresses.to_vec(), folder)?;
-    let mut lines = stdin().lock().lines();
+    let unreadable = |error| format!("cannot read commands: {error}");
+    let mut lines = match stdin().is_terminal() {
+        true => Box::new(stdin().lines()),
+        false => shell::lines(stdin().lock()).map_err(unreadable)?,
+    };
     loop {
         if stdin().is_terminal() {
             print!("> ");
             let _ = stdout().flush();
         }
         let Some(line) = lines.next() else { return Ok(()) };
-        let line = line.map_err(|error| format!("cannot read commands: {error}"))?;
+        let line = line.map_err(unreadable)?;
         let words: Vec<_> = line.split_whitespace().collect();
         let answer = match (words.as_slice(), &mut cluster) {
             ([], _) => continue,
@@ -65,8 +70,8 @@ fn commands(
             }
             (["kill" | "restart" | "cut" | "heal", ..], Some(cluster)) => fault(cluster, &words),
             (["at", node, words @ ..], _) if !words.is_empty() => node_of(node, addresses.len())
-                .and_then(|node| operation(&mut client, Some(node), words, addresses.len())),
-            (words, _) => operation(&mut client, None, words, addresses.len()),
+                .and_then(|node| operation(&mut client, Some(node), words, folder)),
+            (words, _) => operation(&mut client, None, words, folder),
         };
         match answer {
             Ok(answer) => println!("{answer}"),
@@ -113,8 +118,9 @@ fn operation(
     client: &mut Client,
     at: Option<NodeId>,
     words: &[&str],
-    nodes: usize,
+    folder: &Path,
 ) -> Result<String, String> {
+    let nodes = client.nodes() as usize;
     let (f, value) = if words[0].starts_with('{') {
         let event = asked(&words.join(" "))?;
         (event.f, event.value)
@@ -123,11 +129,14 @@ fn operation(
     };
     let node = match at {
         Some(node) => node,
-        None => best(client, nodes)?,
+        None => best(client, nodes).map_err(|error| explained(error, folder, nodes))?,
     };
     client.turn_to(node);
     let outcome = client.ask(&f, value).map_err(|error| error.to_string())?;
-    Ok(in_short(&f, &outcome))
+    let said = in_short(&f, &outcome);
+    // A refused compare-and-set has a value, and is a regular answer.
+    let is_answered = outcome.kind == Kind::Ok || outcome.value.pair().is_some();
+    Ok(if is_answered { said } else { explained(said, folder, nodes) })
 }
 
 /// Returns the result of an operation as a short text for people.

@@ -1,6 +1,7 @@
 //! Stress test: clients load a cluster while nodes are killed, links are cut and disks fill up;
 //! then the history is checked.
 
+use super::Failure;
 use super::client::Client;
 use super::processes::Cluster;
 use contract::layer::NodeId;
@@ -39,6 +40,21 @@ pub struct Report {
     pub linearizable: Option<bool>,
     /// Explanation by the checker.
     pub verdict: String,
+}
+
+impl Report {
+    /// Fails unless the history shows that the cluster kept its guarantees.
+    pub fn outcome(&self) -> Result<(), Failure> {
+        match (self.linearizable, self.lost) {
+            (Some(true), 0) => Ok(()),
+            (None, 0) => {
+                let message = "undecided: no acknowledged append was lost, but the checker gave up on the history; \
+                               `cargo book check` can try it with a larger --budget";
+                Err(Failure { status: 2, message: message.to_string() })
+            }
+            _ => Err("the cluster did not keep its guarantees".into()),
+        }
+    }
 }
 
 impl fmt::Display for Report {

@@ -34,7 +34,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use simulator::PacketId;
 use std::collections::BTreeMap;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{BufReader, Read, Write};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
 use std::time::Duration;
 
@@ -149,7 +149,8 @@ fn run<N: Real, D: ClientProtocol<N>>(
     let (sender, messages) = sync_channel(256);
     let clock = Clock::new(None);
     std::thread::spawn(move || {
-        for line in BufReader::new(input).lines().map_while(Result::ok) {
+        for line in shell::lines(BufReader::new(input)).into_iter().flatten().map_while(Result::ok)
+        {
             if sender.send((clock.now(), line)).is_err() {
                 return;
             }

@@ -1,0 +1,33 @@
+//! The causes on this machine for which nodes do not answer.
+
+use contract::layer::NodeId;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::Path;
+
+/// The size of the file that tests whether a disk has room. Nodes fail before the very last block is used.
+const PROBE: usize = 64 << 10;
+
+/// Adds to the message about a failure what the cluster's folder shows about its cause.
+pub(super) fn explained(message: String, folder: &Path, nodes: usize) -> String {
+    let stopped = NodeId::all(nodes as u32).filter_map(|node| {
+        let log = fs::read_to_string(folder.join(node.to_string()).join("log")).ok()?;
+        // A node that has started again has written more lines.
+        Some(format!("{node} has stopped: {}", log.lines().last()?.strip_prefix("error: ")?))
+    });
+    stopped.fold(with_disk(message, folder), |all, cause| all + "; " + &cause)
+}
+
+/// Adds to a message that the folder's disk is full, if it is. The nodes cannot say so, because their logs are on the same
+/// disk.
+pub(super) fn with_disk(message: String, folder: &Path) -> String {
+    let probe = folder.join(format!("probe-{}", std::process::id()));
+    let written = fs::write(&probe, vec![1; PROBE]);
+    let _ = fs::remove_file(probe);
+    match written.map_err(|error| error.kind()) {
+        Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => {
+            format!("{message}; the disk of {} is full: make room there", folder.display())
+        }
+        _ => message,
+    }
+}
