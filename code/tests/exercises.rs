@@ -98,6 +98,19 @@ fn what_json_prints_can_be_replayed() {
     assert!(String::from_utf8_lossy(&refused.stderr).contains("holds no run"));
 }
 
+#[test]
+fn a_run_is_replayed_as_powershell_saves_it() {
+    let printed = format!("\u{feff}{}", text(&run("ex04_fifo_link", &["--json"])));
+    let file = std::env::temp_dir().join(format!("distsys-saved-{}.json", std::process::id()));
+    for bytes in [printed.encode_utf16().flat_map(u16::to_le_bytes).collect(), printed.into_bytes()]
+    {
+        std::fs::write(&file, bytes).unwrap();
+        let replayed = run_file(&file);
+        assert!(replayed.status.success(), "{}", String::from_utf8_lossy(&replayed.stderr));
+    }
+    std::fs::remove_file(&file).unwrap();
+}
+
 fn run_file(file: &Path) -> Output {
     run("ex04_fifo_link", &["--replay", file.to_str().unwrap()])
 }

@@ -81,5 +81,5 @@ fn read(file: &Path) -> Result<Recording, String> {
     if bytes.len() as u64 > BYTES {
         return Err(format!("it has more than {} MiB", BYTES >> 20));
     }
-    Recording::read(&bytes)
+    Recording::read(shell::decode(bytes).map_err(|error| error.to_string())?.as_bytes())
 }

@@ -41,6 +41,16 @@ fn a_recording_is_replayed_plain_and_gzipped() {
 }
 
 #[test]
+fn a_recording_is_replayed_as_powershell_saves_it() {
+    let marked = format!("\u{feff}{RECORDING}");
+    let utf16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [marked.as_bytes(), &utf16, &gzipped(&utf16)] {
+        let (_, err, status) = replay("saved.json", bytes);
+        assert_eq!(status, 0, "{err}");
+    }
+}
+
+#[test]
 fn an_edit_that_does_not_fit_is_named_by_its_number() {
     let (out, _, status) = replay("misfit.json", RECORDING.replace("[0, 1,", "[2, 1,").as_bytes());
     assert_eq!(

@@ -208,7 +208,7 @@ impl Options {
 /// Returns the runs in a file, of which there is at least one.
 pub(crate) fn runs_in_file(file: &Path) -> Result<Vec<Run>, String> {
     let name = file.display();
-    let text = std::fs::read_to_string(file).map_err(|e| format!("cannot read {name}: {e}"))?;
+    let text = shell::read_text(file).map_err(|e| format!("cannot read {name}: {e}"))?;
     let runs = runs_in(&text).map_err(|e| format!("{name} is no run: {e}"))?;
     if runs.is_empty() { Err(format!("{name} holds no run")) } else { Ok(runs) }
 }

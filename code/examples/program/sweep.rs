@@ -35,6 +35,7 @@ struct Options {
 }
 
 fn main() -> ExitCode {
+    shell::end_when_output_closes();
     match sweep() {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
@@ -56,8 +57,7 @@ fn sweep() -> Result<bool, String> {
         files => {
             let mut parts = files.iter().map(|file| {
                 let cannot = |what: String| format!("{}: {what}", file.display());
-                let text =
-                    std::fs::read_to_string(file).map_err(|error| cannot(error.to_string()))?;
+                let text = shell::read_text(file).map_err(|error| cannot(error.to_string()))?;
                 serde_json::from_str::<Sweep>(&text).map_err(|error| cannot(error.to_string()))
             });
             let first = parts.next().ok_or("say which files to merge")??;

@@ -56,6 +56,9 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
         program.arg(command);
     }
     program.args(arguments);
+    if command == "lab" {
+        process::exit(crate::compile::print(program)?);
+    }
     become_program(program)
 }
 

@@ -134,3 +134,14 @@ fn a_reader_that_stops_early_ends_the_program_quietly() {
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && !said.contains("panicked"), "{said}");
 }
+
+#[test]
+fn closed_output_ends_a_command_quietly() {
+    for arguments in [&["help"][..], &["exercise"], &["new"]] {
+        let (_, closed) = std::io::pipe().expect("there is a pipe");
+        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        front.args(arguments).env("CARGO_TERM_QUIET", "true").stdout(closed);
+        let output = front.output().expect("it starts");
+        assert_eq!(String::from_utf8_lossy(&output.stderr), "", "{arguments:?}");
+    }
+}

@@ -89,8 +89,8 @@ pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Na
 /// Reads the file. Without one, no question has a name yet.
 fn read(project: &Project) -> Result<Vec<Name>, String> {
     let Ok(text) = fs::read(project.root().join(FILE)) else { return Ok(Vec::new()) };
-    let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&text);
-    let value: Value = serde_json::from_slice(text).map_err(|error| format!("{FILE}: {error}"))?;
+    let text = shell::decode(text).map_err(|error| format!("{FILE}: {error}"))?;
+    let value: Value = serde_json::from_str(&text).map_err(|error| format!("{FILE}: {error}"))?;
     let name = |(id, entry): (&String, &Value)| {
         entry["question"].is_string().then(|| Name { id: id.clone(), entry: entry.clone() })
     };

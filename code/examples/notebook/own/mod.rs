@@ -139,6 +139,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Runs the program of the example: shows a run, and searches for one that breaks a guarantee. `--help` lists the
     /// options.
     pub fn main(self) -> ExitCode {
+        shell::end_when_output_closes();
         crate::end(self.subject().and_then(command::run))
     }
 
