@@ -91,7 +91,8 @@ impl<'a> Text<'a> {
             clock: Clock::new(rules.map(|rules| rules.timing).unwrap_or_default()),
             clients: Clients::default(),
             skipped: self.sorted.as_ref().map_or(0, |(_, skipped)| *skipped),
-            is_empty: true,
+            finals: Vec::new(),
+            count: 0,
         }
     }
 }
@@ -107,7 +108,11 @@ pub struct Events<'a> {
     pub clients: Clients,
     /// Number of lines or maps skipped so far.
     pub skipped: u64,
-    is_empty: bool,
+    /// Positions of the events so far that have `:final? true`, Jepsen's mark for the reads after a
+    /// test has settled.
+    pub finals: Vec<u64>,
+    /// Number of events so far.
+    count: u64,
 }
 
 enum Source<'a> {
@@ -130,14 +135,17 @@ impl Events<'_> {
             };
             match found? {
                 Some(Found::Event(event, time)) => {
-                    self.is_empty = false;
+                    if matches!(&self.source, Source::Maps(maps) if maps.is_final) {
+                        self.finals.push(self.count);
+                    }
+                    self.count += 1;
                     if let (Some(time), None) = (time, &self.places) {
                         self.clock.observe(&event, time)?;
                     }
                     return Ok(Some(event));
                 }
                 Some(Found::Other) => self.skipped += 1,
-                None if self.is_empty => return Err(self.no_operation()),
+                None if self.count == 0 => return Err(self.no_operation()),
                 None => return Ok(None),
             }
         }

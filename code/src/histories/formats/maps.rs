@@ -16,6 +16,8 @@ pub(super) struct Maps<'a> {
     close: Option<u8>,
     /// The place of the last event.
     pub(super) place: Place,
+    /// Whether the last event has `:final? true`.
+    pub(super) is_final: bool,
     /// Names of skipped fields.
     pub(super) unknown: Vec<String>,
 }
@@ -29,13 +31,14 @@ struct Keys {
     key: Option<Datum>,
     value: Option<Datum>,
     time: Option<Time>,
+    is_final: bool,
     others: Vec<Field>,
 }
 
 impl<'a> Maps<'a> {
     pub(super) fn new(text: &'a str, notation: Notation, rules: Option<&'a Rules>) -> Self {
         let (reader, place) = (Reader::new(text, 1, notation), Place { byte: 0, line: 1 });
-        Maps { reader, rules, close: None, place, unknown: Vec::new() }
+        Maps { reader, rules, close: None, place, is_final: false, unknown: Vec::new() }
     }
 
     /// Returns the event at this place.
@@ -82,6 +85,7 @@ impl<'a> Maps<'a> {
         let Some(process) = clients.number(keys.process.as_ref(), line)? else {
             return Ok(Found::Other);
         };
+        self.is_final = keys.is_final;
         let mut others = std::mem::take(&mut keys.others);
         let time = keys.time.or_else(|| {
             let at = others.iter().position(|field| field.role == Role::Time)?;
@@ -120,6 +124,7 @@ impl<'a> Maps<'a> {
                 }
                 None => match (name, reader.datum()?) {
                     ("time", time) if time_of(&time).is_some() => keys.time = time_of(&time),
+                    ("final?", value) => keys.is_final = value == Datum::Bool(true),
                     (_, value) => {
                         keys.others.push(Field {
                             name: cut(name, 60),
