@@ -1,10 +1,36 @@
-//! A bank: transfers move money between accounts, and all reads must find the same sum. The rules
-//! are those of Jepsen's test `bank`.
+//! A bank: transfers move money between accounts, and all reads must find the same sum.
+//!
+//! The rules are those of Jepsen's test `bank`. Snapshot isolation implies them, but they do not prove it.
 
-use crate::options::Options;
-use crate::{Judgement, some_of};
-use histories::formats::{Clients, Completion, Datum, FormatError, Log, Pair};
-use std::collections::BTreeSet;
+use crate::judgement::{Judgement, counted, plural};
+use crate::options::{Consistency, Options};
+use crate::tally::{Anomaly, Tally};
+use crate::workload::{Object, Op, Workload, whole_number};
+use histories::formats::{Clients, Datum, FormatError, Log};
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+const NIL_BALANCE: Anomaly = Anomaly { name: "nil-balance", unit: "read" };
+const WRONG_ACCOUNTS: Anomaly = Anomaly { name: "wrong-accounts", unit: "read" };
+const WRONG_TOTAL: Anomaly = Anomaly { name: "wrong-total", unit: "read" };
+const NEGATIVE_BALANCE: Anomaly = Anomaly { name: "negative-balance", unit: "read" };
+
+const NO_READ: &str = "no read succeeded, so nothing was tested";
+
+/// A read that returned.
+struct Read<'a> {
+    op: &'a Op<'a>,
+    /// Accounts in sorted order, and the balance of each; `None` is nil.
+    accounts: Vec<Cow<'a, Datum>>,
+    balances: Vec<Option<i128>>,
+}
+
+impl Read<'_> {
+    fn total(&self) -> Option<i128> {
+        self.balances.iter().copied().sum()
+    }
+}
 
 /// Checks the reads of all accounts.
 pub(crate) fn judge(
@@ -12,105 +38,189 @@ pub(crate) fn judge(
     clients: &Clients,
     options: &Options,
 ) -> Result<Judgement, FormatError> {
-    let total = match &options.initial {
-        Some(Datum::Int(total)) => Some((i128::from(*total), None)),
-        Some(other) => {
-            let reason = format!("--initial of a bank is the sum of all accounts, not {other}");
-            return Err(FormatError::new(0, reason));
-        }
-        None => None,
-    };
-    let mut bank = Bank { total, accounts: None, may_owe: options.may_owe };
-    let (mut reads, mut wrong) = (0, Vec::new());
-    for pair in log.pairs_of(clients)? {
-        if let Some((balances, line)) = balances(&pair)? {
-            reads += 1;
-            wrong.extend(bank.error(balances, line));
-        }
-    }
-    Ok(match wrong.len() {
-        _ if reads == 0 => Judgement::undecided("no read succeeded, so nothing was tested"),
-        0 => {
-            let total = bank.total.map(|(total, _)| total).unwrap_or_default();
-            let words =
-                format!("kept: each of {reads} reads finds {total} in all accounts together\n");
-            Judgement::of(words, true)
-        }
-        number => {
-            let all = some_of(wrong.into_iter().map(|line| format!("\n  {line}")), number);
-            Judgement::of(format!("not kept: {number} of {reads} reads are wrong{all}\n"), false)
-        }
-    })
-}
-
-/// A balance for each account, and the line of the read that found them.
-type Balances<'a> = (&'a [(Datum, Datum)], u64);
-
-/// Returns the result of a read; `None` for a transfer, and for a read that did not succeed.
-fn balances<'a>(pair: &Pair<'a>) -> Result<Option<Balances<'a>>, FormatError> {
-    let f = pair.invoke.f.to_ascii_lowercase();
-    match (f.as_str(), pair.completion) {
-        ("read", Completion::Ok(event, _)) => match &event.value {
-            Datum::Map(balances) => Ok(Some((balances, event.line))),
-            other => {
-                let what = other.shown();
-                let reason = format!(
-                    "a read of a bank gives a balance for each account, as in {{0 10, 1 90}}, not {what}"
-                );
-                Err(FormatError::new(event.line, reason))
-            }
+    let initial = options.initial.as_ref().map(|initial| {
+        whole_number(initial).ok_or_else(|| {
+            let what = initial.shown();
+            FormatError::new(
+                0,
+                format!("--initial of a bank is the sum of all accounts, not {what}"),
+            )
+        })
+    });
+    let initial = initial.transpose()?;
+    let workload = Workload {
+        model: options.model,
+        writes: &["transfer"],
+        reads: &["read"],
+        ignored: &[],
+        looks_keyed: |_, key, value| {
+            key.list().is_none() && matches!(value, Datum::Map(_) | Datum::List(_))
         },
-        ("read" | "transfer", _) => Ok(None),
+    };
+    let objects = workload.objects(&log.pairs_of(clients)?)?;
+    let (mut tally, mut all, mut wrong, mut totals) = (Tally::default(), 0, 0, Vec::new());
+    for (key, bank) in &objects.by_key {
+        tally.key = *key;
+        let returned = bank.reads.iter().filter(|op| op.returned.is_some());
+        let reads = returned.map(read).collect::<Result<Vec<_>, _>>()?;
+        if let Some(reason) = untested(bank, &reads, initial) {
+            tally.untested(reason);
+        }
+        let Some(expected) = Expected::of(&reads, initial) else { continue };
+        all += reads.len();
+        wrong += reads.iter().filter(|read| expected.count(read, options, &mut tally)).count();
+        totals.push(expected.total);
+    }
+    if objects.by_key.is_empty() {
+        tally.untested(NO_READ);
+    }
+    Ok(judgement(tally, (wrong, all), &totals, options))
+}
+
+fn judgement(
+    mut tally: Tally,
+    (wrong, all): (usize, usize),
+    totals: &[i128],
+    options: &Options,
+) -> Judgement {
+    use Consistency::{Serializable, SnapshotIsolation, StrictSerializable};
+    if wrong > 0 {
+        let headline = format!("{wrong} of {} wrong", counted(all, "read is", "reads are"));
+        return tally.not_kept(&headline, &[SnapshotIsolation, Serializable, StrictSerializable]);
+    }
+    tally.note(
+        "Snapshot isolation implies that, but is not proved: the balances were not compared with the transfers.",
+    );
+    let total = match totals {
+        [total, others @ ..] if others.iter().all(|other| other == total) => total.to_string(),
+        _ => "the sum of its key".to_string(),
+    };
+    let reads = if all == 1 { "the only read".into() } else { format!("each of {all} reads") };
+    let signs = if options.may_owe { "" } else { ", and no negative balance" };
+    tally.kept(&format!("{reads} finds {total} in all accounts together{signs}"), options)
+}
+
+/// Parses the result of a read: a map, a list of balances, or a list of pairs of an account and its balance.
+fn read<'a>(op: &'a Op<'a>) -> Result<Read<'a>, FormatError> {
+    let mut entries: Vec<(Cow<Datum>, &Datum)> = match op.value {
+        Datum::Map(entries) => entries.iter().map(|(at, it)| (Cow::Borrowed(at), it)).collect(),
+        Datum::List(rows) if rows.iter().all(|row| row.pair().is_some()) => {
+            rows.iter().filter_map(Datum::pair).map(|(at, it)| (Cow::Borrowed(at), it)).collect()
+        }
+        Datum::List(balances) => (0..).map(|at| Cow::Owned(Datum::Int(at))).zip(balances).collect(),
         _ => {
+            return Err(op.unexpected(
+                "a read of a bank gives a balance for each account, as in {0 10, 1 90} or [10 90]",
+            ));
+        }
+    };
+    entries.sort();
+    let mut balances = Vec::new();
+    for (account, balance) in &entries {
+        let number = whole_number(balance);
+        if number.is_none() && **balance != Datum::Nil {
+            let (account, balance) = (account.shown(), balance.shown());
             let reason = format!(
-                "a bank has no operation {f}, only transfer and read: is it another model?"
+                "the account {account} holds {balance}, but a balance is a whole number of 64 bits"
             );
-            Err(FormatError::new(pair.invoke.line, reason))
+            return Err(FormatError::new(op.line(), reason));
         }
+        balances.push(number);
+    }
+    Ok(Read { op, accounts: entries.into_iter().map(|(account, _)| account).collect(), balances })
+}
+
+/// Returns the reason why these reads test nothing, if there is one.
+fn untested(bank: &Object, reads: &[Read], initial: Option<i128>) -> Option<&'static str> {
+    let Some(end) = reads.iter().filter_map(|read| read.op.returned).max() else {
+        return Some(NO_READ);
+    };
+    let has_moved = bank.writes.iter().any(|it| it.returned.is_some() && it.invoked < end)
+        || reads.iter().any(|read| read.balances != reads[0].balances);
+    if reads.iter().all(|read| read.accounts.is_empty()) {
+        Some("no read found an account, so nothing was tested")
+    } else if reads.len() == 1 && initial.is_none() {
+        Some("only one read succeeded, so its sum was not tested: give the sum with --initial")
+    } else {
+        (!has_moved).then_some("no transfer succeeded before the last read, so nothing was tested")
     }
 }
 
-/// Expected result of every read.
-struct Bank<'a> {
-    /// Sum of all accounts, and the line of the read that found it.
-    total: Option<(i128, Option<u64>)>,
-    accounts: Option<BTreeSet<&'a Datum>>,
-    may_owe: bool,
+/// Expected result of every read. One wrong read must not make the others look wrong, so the majority decides.
+struct Expected<'a> {
+    accounts: &'a [Cow<'a, Datum>],
+    /// Line of the first read with these accounts.
+    line: u64,
+    total: i128,
+    /// Number of reads that find this sum and the line of the first, unless `--initial` gives the sum.
+    support: Option<(usize, u64)>,
 }
 
-impl<'a> Bank<'a> {
-    /// Returns the mistake in these balances, if there is one.
-    fn error(&mut self, balances: &'a [(Datum, Datum)], line: u64) -> Option<String> {
-        let found: BTreeSet<&Datum> = balances.iter().map(|(account, _)| account).collect();
-        let known = self.accounts.get_or_insert_with(|| found.clone());
-        let sum: Option<i128> = balances.iter().map(|(_, balance)| number(balance)).sum();
-        let Some(sum) = sum else {
-            let (account, balance) = balances.iter().find(|(_, it)| number(it).is_none())?;
-            return Some(format!(
-                "line {line}: the account {account} holds {balance}, which is no whole number"
-            ));
+impl<'a> Expected<'a> {
+    fn of(reads: &'a [Read], initial: Option<i128>) -> Option<Self> {
+        let (accounts, _, line) = most_common(reads.iter().map(|it| (&it.accounts[..], it.op)))?;
+        let complete = reads.iter().filter(|read| read.accounts == accounts);
+        let common = most_common(complete.filter_map(|read| Some((read.total()?, read.op))));
+        let (total, support) = match (initial, common) {
+            (None, Some((total, count, line))) => (total, Some((count, line))),
+            _ => (initial.unwrap_or_default(), None),
         };
-        let (expected, first) = *self.total.get_or_insert((sum, Some(line)));
-        if let Some(other) = found.symmetric_difference(known).next() {
-            return Some(format!("line {line}: the account {other} is not in every read"));
+        Some(Expected { accounts, line, total, support })
+    }
+
+    /// Counts the first anomaly of the read, and returns whether it has one.
+    fn count(&self, read: &Read, options: &Options, tally: &mut Tally) -> bool {
+        let line = read.op.line();
+        let find = |is: fn(&Option<i128>) -> bool| read.balances.iter().position(is);
+        let holds = |at: usize| {
+            let balance = read.balances[at].map_or("nil".to_string(), |it| it.to_string());
+            format!("in line {line}, the account {} holds {balance}", read.accounts[at].shown())
+        };
+        if let Some(at) = find(Option::is_none) {
+            tally.count(NIL_BALANCE, &[line], || holds(at));
+        } else if read.accounts != self.accounts {
+            tally.count(WRONG_ACCOUNTS, &[line], || self.other_accounts(read));
+        } else if let Some(total) = read.total().filter(|total| *total != self.total) {
+            tally.count(WRONG_TOTAL, &[line], || self.other_total(line, total));
+        } else if let Some(at) = find(|it| *it < Some(0)).filter(|_| !options.may_owe) {
+            tally.count(NEGATIVE_BALANCE, &[line], || holds(at) + " (--negative allows that)");
+        } else {
+            return false;
         }
-        if sum != expected {
-            let of = first.map(|first| format!(", as in line {first}")).unwrap_or_default();
-            return Some(format!(
-                "line {line}: all accounts hold {sum} together, not {expected}{of}"
-            ));
-        }
-        let owes = balances.iter().find(|(_, balance)| number(balance) < Some(0));
-        let (account, balance) = owes.filter(|_| !self.may_owe)?;
-        Some(format!("line {line}: the account {account} holds {balance} (--negative allows that)"))
+        true
+    }
+
+    fn other_accounts(&self, read: &Read) -> String {
+        let same = read.accounts.iter().zip(self.accounts).take_while(|(a, b)| a == b).count();
+        let (verb, account) = match (read.accounts.get(same), self.accounts.get(same)) {
+            (Some(found), expected) if expected.is_none_or(|it| found < it) => {
+                ("has the extra", found)
+            }
+            _ => ("lacks the", &self.accounts[same]),
+        };
+        let (line, account, other) = (read.op.line(), account.shown(), self.line);
+        format!("the read of line {line} {verb} account {account}, unlike that of line {other}")
+    }
+
+    fn other_total(&self, line: u64, total: i128) -> String {
+        let source = self.support.map_or(String::new(), |(count, first)| {
+            let reads = plural(count, "read");
+            format!(
+                " as in {reads}, from line {first} on (only --initial can tell which sum is right)"
+            )
+        });
+        format!("in line {line}, all accounts hold {total} together, not {}{source}", self.total)
     }
 }
 
-fn number(balance: &Datum) -> Option<i128> {
-    match balance {
-        Datum::Int(balance) => Some((*balance).into()),
-        // Some programs write every number as text.
-        Datum::Text(balance) => balance.trim().parse().ok(),
-        _ => None,
+/// Returns the value that most reads have, their number, and the line of the first. The earlier value wins a tie.
+fn most_common<'a, T: Ord>(
+    values: impl Iterator<Item = (T, &'a Op<'a>)>,
+) -> Option<(T, usize, u64)> {
+    let mut counts = BTreeMap::new();
+    for (value, op) in values {
+        counts.entry(value).or_insert((0, Reverse(op.invoked), op.line())).0 += 1;
     }
+    let (value, (count, _, line)) = counts.into_iter().max_by_key(|(_, support)| *support)?;
+    Some((value, count, line))
 }

@@ -2,16 +2,21 @@
 //! `check-history`. Also contains `cargo book replay`.
 
 mod bank;
+mod counters;
 mod judgement;
 mod objects;
 mod options;
 mod order;
+mod origins;
 mod outcome;
 #[cfg(feature = "replay")]
 mod replay;
 mod sets;
+mod tally;
 mod total_queue;
 mod transactions;
+mod unique_ids;
+mod workload;
 
 #[cfg(feature = "replay")]
 pub use replay::replay;
@@ -118,12 +123,15 @@ fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, For
         clients.divide(&mut log.events);
     }
     match (model, options.consistency) {
-        (Model::Set | Model::SetFull | Model::Broadcast, _) => sets::judge(&log, &clients, options),
-        (Model::GCounter | Model::PnCounter | Model::UniqueIds, _) => {
-            Err(FormatError::new(0, format!("--model {model} is not supported")))
+        (Model::Set | Model::SetFull | Model::Broadcast, _) => {
+            sets::judge(&log, &clients, &events.finals, options)
         }
+        (Model::GCounter | Model::PnCounter, _) => {
+            counters::judge(&log, &clients, &events.finals, options)
+        }
+        (Model::UniqueIds, _) => unique_ids::judge(&log, &clients, options),
         (Model::Bank, _) => bank::judge(&log, &clients, options),
-        _ => total_queue::judge(&log, &clients),
+        _ => total_queue::judge(&log, &clients, options),
     }
 }
 

@@ -27,7 +27,7 @@ FILE holds the history; `-` is the standard input.
                          read-uncommitted, of transactions;
                          eventual (default) or linearizable, of set-full and broadcast
   --initial VALUE        initial value of each register, key, counter or queue, as EDN (default nil, 0 or []);
-                         of a bank, the sum of all accounts (default: the sum in the first read)
+                         of a bank, the sum of all accounts (default: the sum that most reads find)
   --negative             balances of a bank may be negative
   --format FORMAT        format of FILE: edn, log or json; usually recognised
   --sort-by-time         orders the events by their `time`, not by their place in FILE
@@ -244,7 +244,10 @@ impl Options {
             (Some(field), _) => self.ignored_fields.push(field.to_string()),
             (None, Some(cause)) => self.allowed.push(*cause),
             _ => {
-                return Err(format!("--allow takes field:NAME, {}, not `{name}`", list(Cause::ALL)));
+                return Err(format!(
+                    "--allow takes field:NAME, {}, not `{name}`",
+                    list(Cause::ALL)
+                ));
             }
         }
         Ok(())

@@ -1,267 +1,242 @@
-//! Sets and broadcasts: an element that was added must be in the last read, or in all reads from some moment on.
+//! Sets that only grow, and broadcasts: the last read must contain every element that was in the set when it began.
 //!
-//! The rules are those of Jepsen's checkers `set` and `set-full`. The only difference is that a read of an element that
-//! was never added is always wrong here.
+//! The rules for lost elements are those of Jepsen's checkers `set` and `set-full`. Unlike there, every element of
+//! every read needs an add that did not fail and had begun, every read with `:final? true` counts as a last
+//! read, and "linearizable" means that an order exists.
 
+mod linearizable;
+mod replay;
+
+use crate::judgement::{Judgement, counted, plural};
 use crate::options::{Consistency, Model, Options};
-use crate::{Judgement, some_of};
-use histories::formats::{Clients, Completion, Datum, Event, FormatError, Log, Pair};
-use histories::numbers::Numbered;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::origins::{Element, Origins};
+use crate::tally::{Anomaly, Tally};
+use crate::workload::{Object, Op, Workload, elements};
+use histories::formats::{Clients, Datum, FormatError, Log};
 
-/// Element that a client tried to add.
-struct Element {
-    /// Line of the first attempt, and its position among all events.
-    line: u64,
-    invoked: u64,
-    /// Position from which the element was known to be in the set: the end of the attempt, or of the first read that
-    /// saw it.
-    known: Option<u64>,
-    /// Whether an attempt succeeded.
-    is_acknowledged: bool,
-    /// Positions where the last read began that saw the element, and the last that did not.
-    present: Option<u64>,
-    absent: Option<u64>,
-}
+const LOST: Anomaly = Anomaly { name: "lost", unit: "element" };
+const DUPLICATE: Anomaly = Anomaly { name: "duplicate", unit: "read" };
 
 /// A read that returned.
-struct Read {
-    line: u64,
-    invoked: u64,
-    returned: u64,
-    elements: BTreeSet<u32>,
+struct Read<'a> {
+    op: &'a Op<'a>,
+    /// Numbers of its elements, sorted, each once.
+    elements: Vec<usize>,
+    /// An element that the result lists more than once.
+    repeated: Option<usize>,
+}
+
+impl Read<'_> {
+    fn has(&self, element: usize) -> bool {
+        self.elements.binary_search(&element).is_ok()
+    }
 }
 
 /// History of one set.
-#[derive(Default)]
-struct History {
-    elements: BTreeMap<u32, Element>,
-    reads: Vec<Read>,
+struct Set<'a> {
+    adds: &'a [Op<'a>],
+    origins: Origins<'a>,
+    /// Reads in the order in which they began.
+    reads: Vec<Read<'a>>,
 }
 
-/// Checks the history of a set, or of a set for each key.
+/// Numbers for the verdict, summed over all keys.
+#[derive(Default)]
+struct Counts {
+    added: usize,
+    /// Elements in the last read.
+    kept: usize,
+    /// Acknowledged elements that the last read lacks. Unless they are lost, it began too early for them.
+    late: usize,
+    /// Reads of a broadcast that list a message more than once.
+    repeating: usize,
+    /// Whether an add began after the last read.
+    is_unsettled: bool,
+}
+
+/// Checks the history of a set, or of a set for each key. `marks` are the positions of the events with `:final? true`.
 pub(crate) fn judge(
     log: &Log,
     clients: &Clients,
+    marks: &[u64],
     options: &Options,
 ) -> Result<Judgement, FormatError> {
-    let mut names = Numbered::with_room_for(0);
-    let sets = histories_of(&log.pairs_of(clients)?, &mut names, options.model)?;
-    let mut told = Findings { names: &names, lines: Vec::new(), read: 0, stable: 0, added: 0 };
-    for (key, set) in sets {
-        let of = key.map(|key| format!(" (key {key})")).unwrap_or_default();
-        told.added += set.elements.len();
-        match options.model {
-            Model::Set => told.last_read(&of, set),
-            _ => told.all_reads(&of, set, options.consistency == Consistency::Linearizable),
+    let (pairs, workload) = (log.pairs_of(clients)?, workload(options.model));
+    let objects = workload.objects(&pairs)?;
+    let is_linearizable = options.consistency == Consistency::Linearizable;
+    let (mut tally, mut counts, mut order) = (Tally::default(), Counts::default(), Vec::new());
+    for (key, object) in &objects.by_key {
+        tally.key = *key;
+        let mut set = Set::of(object)?;
+        set.count_kept(options.model, &mut tally, &mut counts);
+        let lost = set.count_lost(options.model, marks, &mut tally);
+        set.origins.count_impossible(workload.writes[0], &mut tally);
+        set.count_duplicates(options.model, &mut tally, &mut counts);
+        if is_linearizable {
+            order.extend(linearizable::check(&mut set, &lost, &mut tally));
         }
     }
-    Ok(told.judgement(options.model))
+    if objects.by_key.is_empty() {
+        tally.untested(NO_READ);
+    }
+    if is_linearizable && tally.is_empty() {
+        order.sort_unstable();
+        let order: Vec<usize> = order.into_iter().map(|place| place.operation).collect();
+        if let Err(reason) = replay::replay(&pairs, &order, objects.has_keys_in_values) {
+            return Ok(Judgement::internal_error(&reason));
+        }
+        let operations = plural(order.len(), "operation");
+        tally.note(&format!("linearizable: an order of {operations} explains every read"));
+    }
+    Ok(counts.judgement(tally, options))
 }
 
-type Sets<'a> = BTreeMap<Option<&'a Datum>, History>;
+const NO_READ: &str = "no read succeeded, so nothing was tested";
 
-/// Returns the histories of the sets by key. If there are keys, a read returns a key and a list.
-fn histories_of<'a>(
-    pairs: &[Pair<'a>],
-    names: &mut Numbered<&'a Datum>,
-    model: Model,
-) -> Result<Sets<'a>, FormatError> {
-    let keyed = |value: &'a Datum| match value.pair() {
-        Some((Datum::List(_) | Datum::Set(_), _)) | None => None,
-        Some((key, inner @ (Datum::List(_) | Datum::Set(_) | Datum::Nil))) => Some((key, inner)),
-        Some(_) => None,
-    };
-    let has_keys = pairs.iter().any(|pair| match pair.completion {
-        Completion::Ok(event, _) => event.f == "read" && keyed(&event.value).is_some(),
-        _ => false,
-    });
-    let mut sets: Sets = BTreeMap::new();
-    for pair in pairs {
-        let invoke = pair.invoke;
-        let split = |value: &'a Datum| match value.pair() {
-            _ if invoke.key.is_some() => (invoke.key.as_ref(), value),
-            Some((key, value)) if has_keys => (Some(key), value),
-            _ => (None, value),
-        };
-        match invoke.f.to_ascii_lowercase().as_str() {
-            "add" | "broadcast" => {
-                let (key, value) = split(&invoke.value);
-                let element = names.number(value).0;
-                sets.entry(key).or_default().add(element, pair);
+fn workload(model: Model) -> Workload {
+    Workload {
+        model,
+        writes: if model == Model::Broadcast {
+            &["broadcast", "add"]
+        } else {
+            &["add", "broadcast"]
+        },
+        reads: &["read"],
+        // Maelstrom first tells the nodes their neighbours.
+        ignored: &["topology"],
+        looks_keyed: |_, key, value| elements(key).is_none() && elements(value).is_some(),
+    }
+}
+
+impl<'a> Set<'a> {
+    fn of(object: &'a Object<'a>) -> Result<Self, FormatError> {
+        let mut origins = Origins::of(&object.writes);
+        let mut reads = Vec::new();
+        for op in object.reads.iter().filter(|op| op.returned.is_some()) {
+            let values: &[Datum] = elements(op.value)
+                .ok_or_else(|| op.unexpected("a read of a set gives a list or a set"))?;
+            let numbers = values.iter().map(|value| origins.read(value, op));
+            let mut elements = numbers.collect::<Result<Vec<_>, _>>()?;
+            elements.sort_unstable();
+            let repeated = elements.windows(2).find(|two| two[0] == two[1]).map(|two| two[0]);
+            elements.dedup();
+            reads.push(Read { op, elements, repeated });
+        }
+        Ok(Set { adds: &object.writes, origins, reads })
+    }
+
+    /// Returns the last read: for `set` the last to return, and otherwise the last to begin.
+    fn last_read(&self, model: Model) -> Option<&Read<'a>> {
+        match model {
+            Model::Set => self.reads.iter().max_by_key(|read| read.op.returned),
+            _ => self.reads.last(),
+        }
+    }
+
+    /// Counts the elements of the last read, or records that it tests nothing.
+    fn count_kept(&self, model: Model, tally: &mut Tally, counts: &mut Counts) {
+        counts.added += self.origins.written;
+        let Some(last) = self.last_read(model) else { return tally.untested(NO_READ) };
+        if last.elements.is_empty() {
+            let line = last.op.line();
+            tally.untested(format!(
+                "no element was added before the last read (line {line}), so nothing was tested"
+            ));
+        }
+        counts.kept += last.elements.len();
+        let elements = self.origins.elements.iter().enumerate();
+        let absent = elements.filter(|(number, _)| !last.has(*number));
+        counts.late += absent.filter(|(_, element)| element.acknowledged.is_some()).count();
+        counts.is_unsettled |= self.adds.last().is_some_and(|add| add.invoked > last.op.invoked);
+    }
+
+    /// Counts the elements that the last read or a marked one lacks although they were in the set when it began, and
+    /// returns for each element whether it is one of them.
+    fn count_lost(&self, model: Model, marks: &[u64], tally: &mut Tally) -> Vec<bool> {
+        let elements = &self.origins.elements;
+        let last = self.last_read(model).map(|read| read.op.index);
+        let is_final = |read: &&Read| Some(read.op.index) == last || read.op.is_among(marks);
+        let mut lost = vec![false; elements.len()];
+        let mut left: Vec<usize> =
+            (0..lost.len()).filter(|it| elements[*it].is_possible()).collect();
+        // If one read may lack an element, so may all earlier reads. Each element is thus missed only once.
+        for read in self.reads.iter().rev().filter(is_final) {
+            let absent;
+            (left, absent) = left.into_iter().partition(|number| read.has(*number));
+            for number in absent {
+                let element = &elements[number];
+                let witness =
+                    if model == Model::Set { element.acknowledged } else { witness(element) };
+                let Some(witness) = witness.filter(|it| it.returned_before(read.op.invoked)) else {
+                    continue;
+                };
+                lost[number] = true;
+                let lines @ [.., line] = [witness.line(), read.op.invoked.line, read.op.line()];
+                let which = if Some(read.op.index) == last { "the last" } else { "a final" };
+                tally.count_value(LOST, element.value, &lines, |value| {
+                    format!("{}, but {which} read (line {line}) lacks it", known(value, witness))
+                });
             }
-            "read" => {
-                let Completion::Ok(event, returned) = pair.completion else { continue };
-                let (key, value) = split(&event.value);
-                let elements = elements(value, event.line, names)?;
-                let (line, invoked) = (event.line, pair.invoked);
-                sets.entry(key).or_default().reads.push(Read { line, invoked, returned, elements });
-            }
-            // Maelstrom first tells the nodes their neighbours.
-            "topology" => {}
-            _ => return Err(unknown(model, invoke)),
         }
-    }
-    Ok(sets)
-}
-
-fn unknown(model: Model, Event { f, line, .. }: &Event) -> FormatError {
-    let has = if model == Model::Broadcast { "broadcast" } else { "add" };
-    let reason = format!("{model} has no operation {f}, only {has} and read: is it another model?");
-    FormatError::new(*line, reason)
-}
-
-/// Returns the elements in the result of a read.
-fn elements<'a>(
-    value: &'a Datum,
-    line: u64,
-    names: &mut Numbered<&'a Datum>,
-) -> Result<BTreeSet<u32>, FormatError> {
-    match value {
-        Datum::List(content) | Datum::Set(content) => {
-            Ok(content.iter().map(|element| names.number(element).0).collect())
-        }
-        other => {
-            let what = other.shown();
-            let reason = format!("a read of a set gives a list or a set, not {what}");
-            Err(FormatError::new(line, reason))
-        }
-    }
-}
-
-impl History {
-    fn add(&mut self, element: u32, pair: &Pair) {
-        let returned = match pair.completion {
-            Completion::Ok(_, returned) => Some(returned),
-            _ => None,
-        };
-        let element = self.elements.entry(element).or_insert(Element {
-            line: pair.invoke.line,
-            invoked: pair.invoked,
-            known: None,
-            is_acknowledged: false,
-            present: None,
-            absent: None,
-        });
-        element.is_acknowledged |= returned.is_some();
-        element.known = [element.known, returned].into_iter().flatten().min();
+        lost
     }
 
-    /// Finds for each element the last read that saw it, and the last that did not. If a later read missed an element,
-    /// it does not matter whether earlier ones did; so each element is examined once for each read that contains it.
-    fn sort_reads(&mut self) {
-        self.reads.sort_by_key(|read| std::cmp::Reverse(read.invoked));
+    /// Counts the reads that list an element twice. A broadcast may deliver a message more than once.
+    fn count_duplicates(&self, model: Model, tally: &mut Tally, counts: &mut Counts) {
         for read in &self.reads {
-            for element in &read.elements {
-                let Some(element) = self.elements.get_mut(element) else { continue };
-                element.present = element.present.max(Some(read.invoked));
-                element.known = [element.known, Some(read.returned)].into_iter().flatten().min();
+            let Some(element) = read.repeated else { continue };
+            if model == Model::Broadcast {
+                counts.repeating += 1;
+                continue;
             }
-        }
-        let mut seen_so_far: BTreeSet<u32> = self.elements.keys().copied().collect();
-        for read in &self.reads {
-            let missed: Vec<u32> = seen_so_far.difference(&read.elements).copied().collect();
-            for number in missed {
-                seen_so_far.remove(&number);
-                let Some(element) = self.elements.get_mut(&number) else { continue };
-                // A read that began before the element was added proves nothing.
-                element.absent = Some(read.invoked).filter(|read| *read > element.invoked);
-            }
+            let (value, line) = (self.origins.elements[element].value, read.op.line());
+            tally.count(DUPLICATE, &[line], || {
+                format!("the read of line {line} lists {} more than once", value.shown())
+            });
         }
     }
 }
 
-/// Mistakes in the history, and counts for the result.
-struct Findings<'a> {
-    names: &'a Numbered<&'a Datum>,
-    lines: Vec<String>,
-    /// Number of reads.
-    read: usize,
-    /// Number of elements that were in the set in the end.
-    stable: usize,
-    added: usize,
+/// Returns the first operation to show that the element is in the set: an acknowledged add, or a read.
+fn witness<'a>(element: &Element<'a>) -> Option<&'a Op<'a>> {
+    element.acknowledged.into_iter().chain(element.read).min_by_key(|op| op.returned)
 }
 
-impl Findings<'_> {
-    fn say(&mut self, what: &str, of: &str, elements: &[(u32, u64)]) {
-        if !elements.is_empty() {
-            let name = |(element, line): &(u32, u64)| {
-                format!("{} (line {line})", self.names.value(*element))
-            };
-            let all = some_of(elements.iter().map(name), elements.len());
-            self.lines.push(format!("{what}{of}: {all}"));
-        }
+/// Describes how an operation showed that the value is in the set.
+fn known(value: &str, witness: &Op) -> String {
+    match (witness.name, witness.line()) {
+        ("read", line) => format!("{value} is read in line {line}"),
+        (name, line) => format!("the {name} of {value} is acknowledged in line {line}"),
     }
+}
 
-    /// Reports the elements that were never added, each with the first read that saw it.
-    fn unexpected(&mut self, of: &str, set: &History, reads: &[Read]) {
-        let mut unexpected = BTreeMap::new();
-        for read in reads {
-            for element in read.elements.iter().filter(|it| !set.elements.contains_key(it)) {
-                let first = unexpected.entry(*element).or_insert(read.line);
-                *first = read.line.min(*first);
-            }
+impl Counts {
+    fn judgement(&self, mut tally: Tally, options: &Options) -> Judgement {
+        if self.repeating > 0 {
+            let reads = counted(self.repeating, "read lists", "reads list");
+            tally.note(&format!("{reads} a message more than once, which a broadcast may do."));
         }
-        let unexpected: Vec<_> = unexpected.into_iter().collect();
-        self.say("read, but added by nobody", of, &unexpected);
-    }
-
-    /// Checks that the last read saw all acknowledged elements.
-    fn last_read(&mut self, of: &str, mut set: History) {
-        set.reads.sort_by_key(|read| read.returned);
-        let Some(last) = set.reads.pop() else { return };
-        self.read += 1;
-        self.stable += last.elements.iter().filter(|it| set.elements.contains_key(it)).count();
-        let lost = set
-            .elements
-            .iter()
-            .filter(|(element, add)| add.is_acknowledged && !last.elements.contains(element));
-        let lost: Vec<_> = lost.map(|(element, add)| (*element, add.line)).collect();
-        self.say(&format!("lost: added, but not in the last read (line {})", last.line), of, &lost);
-        self.unexpected(of, &set, &[last]);
-    }
-
-    /// Checks that all elements known to be in the set stayed there and, if the set must be linearizable, that later
-    /// reads saw them at once.
-    fn all_reads(&mut self, of: &str, mut set: History, is_linearizable: bool) {
-        set.sort_reads();
-        self.read += set.reads.len();
-        let all = || set.elements.iter();
-        let missed =
-            |it: &Element| it.absent.is_some_and(|absent| it.known.is_some_and(|at| at < absent));
-        let is_lost = |it: &Element| missed(it) && it.present < it.absent;
-        self.stable +=
-            all().filter(|(_, it)| it.present.is_some() && it.present > it.absent).count();
-        let place = |(element, it): (&u32, &Element)| (*element, it.line);
-        let lost: Vec<_> = all().filter(|(_, it)| is_lost(it)).map(place).collect();
-        let stale = all().filter(|(_, it)| is_linearizable && missed(it) && !is_lost(it));
-        let stale: Vec<_> = stale.map(place).collect();
-        self.say("lost: known to be there, but missing in later reads", of, &lost);
-        self.say("stale: known to be there, but missing in a read that began later", of, &stale);
-        let reads = std::mem::take(&mut set.reads);
-        self.unexpected(of, &set, &reads);
-    }
-
-    fn judgement(self, model: Model) -> Judgement {
-        let (added, stable) = (self.added, self.stable);
-        if !self.lines.is_empty() {
-            let lines: String = self.lines.iter().map(|line| format!("  {line}\n")).collect();
-            return Judgement::of(
-                format!("not kept: of {added} elements some are not as they should be\n{lines}"),
-                false,
-            );
+        if self.is_unsettled && tally.has(LOST) && options.consistency == Consistency::Eventual {
+            tally.note("The test went on after the last read, so the lost elements may only be late: end it with a pause and final reads.");
         }
-        if self.read == 0 {
-            return Judgement::undecided("no read succeeded, so nothing was tested");
+        let added = plural(self.added, "element");
+        if tally.has_only(&linearizable::ANOMALIES) && !tally.is_empty() {
+            let headline = "no element was lost, but no order of the operations explains the reads";
+            return tally.not_kept(headline, &[Consistency::Linearizable]);
         }
-        if stable == 0 && model != Model::Set {
-            return Judgement::undecided("no element was ever read, so nothing was tested");
+        if !tally.is_empty() {
+            let all = [Consistency::Eventual, Consistency::Linearizable];
+            let rules_out = if options.model == Model::Set { &all[..1] } else { &all[..] };
+            return tally
+                .not_kept(&format!("the reads do not match the adds of {added}"), rules_out);
         }
-        Judgement::of(
-            format!(
-                "kept: {stable} of {added} elements were there in the end, and none was lost\n"
-            ),
-            true,
-        )
+        if self.late > 0 {
+            let late = counted(self.late, "element was", "elements were");
+            tally.note(&format!("Not tested: {late} acknowledged after the last read began."));
+        }
+        let were = if self.kept == 1 { "was" } else { "were" };
+        let headline =
+            format!("{} of {added} {were} there in the end, and none was lost", self.kept);
+        tally.kept(&headline, options)
     }
 }

@@ -1,90 +1,140 @@
-//! A queue that may deliver in any order, and more than once, but must not lose an element:
-//! Jepsen's checker `total-queue`.
+//! A queue that may deliver in any order, and more than once, but must not lose an element.
+//!
+//! The idea is that of Jepsen's checker `total-queue`. Unlike there, an element counts as lost only if it cannot still
+//! be in the queue, and no operation with an unknown outcome can have taken it.
 
-use crate::{Judgement, some_of};
-use histories::formats::{Clients, Completion, Datum, FormatError, Log};
-use std::collections::BTreeMap;
+use crate::judgement::{Judgement, plural};
+use crate::options::{Consistency, Options};
+use crate::origins::Origins;
+use crate::tally::{Anomaly, Tally};
+use crate::workload::{Object, Op, Workload, elements};
+use histories::formats::{Clients, Datum, FormatError, Log};
 
-/// Counts of the operations on one element.
-#[derive(Default)]
-struct Thing {
-    line: u64,
-    attempts: u64,
-    enqueued: u64,
-    dequeued: u64,
+const LOST: Anomaly = Anomaly { name: "lost", unit: "element" };
+
+/// Counts of the operations with one value.
+#[derive(Clone, Default)]
+struct Traffic<'a> {
+    /// Enqueues that did not fail.
+    possible: usize,
+    acknowledged: usize,
+    /// Enqueues that were acknowledged before the queue was last found empty, and the last of them.
+    due: usize,
+    last_due: Option<&'a Op<'a>>,
+    out: usize,
+    /// A drain that returned the value in a set, which does not show how often it came out.
+    in_set: Option<&'a Op<'a>>,
 }
 
 /// Checks that every element that went in also came out.
-pub(crate) fn judge(log: &Log, clients: &Clients) -> Result<Judgement, FormatError> {
-    let mut things: BTreeMap<&Datum, Thing> = BTreeMap::new();
-    let mut out = 0;
-    for pair in log.pairs_of(clients)? {
-        let invoke = pair.invoke;
-        let answer = match pair.completion {
-            Completion::Ok(event, _) => Some(event),
-            _ => None,
-        };
-        let took = match (invoke.f.to_ascii_lowercase().as_str(), answer) {
-            ("enqueue", answer) => {
-                let thing = things.entry(&invoke.value).or_default();
-                thing.line = if thing.attempts == 0 { invoke.line } else { thing.line };
-                thing.attempts += 1;
-                thing.enqueued += u64::from(answer.is_some());
-                continue;
-            }
-            ("drain", None) if pair.completion == Completion::Unknown => {
-                let reason = "the elements of this drain are unknown, and so are the lost ones";
-                return Err(FormatError::new(invoke.line, reason));
-            }
-            ("dequeue" | "drain", None) => continue,
-            ("dequeue", Some(event)) => std::slice::from_ref(&event.value),
-            ("drain", Some(event)) => event.value.list().unwrap_or_default(),
-            (f, _) => {
-                let reason = format!(
-                    "a queue has no operation {f}, only enqueue, dequeue and drain: is it another model?"
-                );
-                return Err(FormatError::new(invoke.line, reason));
-            }
-        };
-        let line = answer.map_or(invoke.line, |event| event.line);
-        for value in took.iter().filter(|value| **value != Datum::Nil) {
-            let thing = things.entry(value).or_default();
-            thing.line = if thing.attempts + thing.dequeued == 0 { line } else { thing.line };
-            thing.dequeued += 1;
-            out += 1;
-        }
+pub(crate) fn judge(
+    log: &Log,
+    clients: &Clients,
+    options: &Options,
+) -> Result<Judgement, FormatError> {
+    let workload = Workload {
+        model: options.model,
+        writes: &["enqueue"],
+        reads: &["dequeue", "drain"],
+        ignored: &[],
+        looks_keyed: |name, key, value| match name {
+            "drain" => elements(key).is_none() && elements(value).is_some(),
+            _ => *value == Datum::Nil,
+        },
+    };
+    let objects = workload.objects(&log.pairs_of(clients)?)?;
+    let (mut tally, mut acknowledged, mut repeated) = (Tally::default(), 0, 0);
+    let mut missing = 0;
+    for (key, queue) in &objects.by_key {
+        tally.key = *key;
+        let traffic = check(queue, &mut tally)?;
+        acknowledged += traffic.iter().map(|it| it.acknowledged).sum::<usize>();
+        missing += traffic.iter().map(|it| it.acknowledged.saturating_sub(it.out)).sum::<usize>();
+        repeated += traffic.iter().filter(|it| it.possible > 0 && it.out > it.possible).count();
     }
-    Ok(told(&things, out))
+    if objects.by_key.is_empty() {
+        tally.untested(NOTHING);
+    }
+    if repeated > 0 {
+        let elements = plural(repeated, "element");
+        tally.note(&format!("{elements} came out more often than enqueued, which is allowed."));
+    }
+    if !tally.is_empty() {
+        let headline = "the elements taken out are not those put in";
+        return Ok(tally.not_kept(headline, &[Consistency::Eventual]));
+    }
+    let (out, all) = (acknowledged - missing, plural(acknowledged, "acknowledged element"));
+    Ok(tally.kept(&format!("{out} of {all} came out, and none is known to be lost"), options))
 }
 
-/// Returns the verdict for these counts.
-fn told(things: &BTreeMap<&Datum, Thing>, out: u64) -> Judgement {
-    let named = |is: &dyn Fn(&Thing) -> bool| {
-        let these = things.iter().filter(|(_, thing)| is(thing));
-        these.map(|(value, thing)| format!("{value} (line {})", thing.line)).collect::<Vec<_>>()
-    };
-    let lost = named(&|thing| thing.dequeued < thing.enqueued);
-    let unexpected = named(&|thing| thing.attempts == 0);
-    let twice = named(&|thing| thing.attempts > 0 && thing.dequeued > thing.attempts);
-    let mut lines = String::new();
-    for (what, all) in [
-        ("lost: went in, but never came out", &lost),
-        ("came out, but never went in", &unexpected),
-        ("came out more often than it went in, which is allowed", &twice),
-    ] {
-        if !all.is_empty() {
-            lines += &format!("  {what}: {}\n", some_of(all.iter().cloned(), all.len()));
+const NOTHING: &str = "nothing went in and came out, so nothing was tested";
+
+/// Checks one queue, and returns the counts of its values.
+fn check<'a>(queue: &'a Object<'a>, tally: &mut Tally) -> Result<Vec<Traffic<'a>>, FormatError> {
+    let mut origins = Origins::of(&queue.writes);
+    let mut traffic = vec![Traffic::default(); origins.written];
+    let returned = || queue.reads.iter().filter(|read| read.returned.is_some());
+    for read in returned() {
+        let values = match read.name {
+            "drain" => elements(read.value)
+                .ok_or_else(|| read.unexpected("a drain gives a list or a set of elements"))?,
+            _ => std::slice::from_ref(read.value),
+        };
+        let is_set = read.name == "drain" && matches!(read.value, Datum::Set(_));
+        for value in values.iter().filter(|value| **value != Datum::Nil) {
+            let Some(traffic) = traffic.get_mut(origins.read(value, read)?) else { continue };
+            traffic.out += 1;
+            traffic.in_set = traffic.in_set.or(is_set.then_some(read));
         }
     }
-    let all = things.values().filter(|thing| thing.enqueued > 0).count();
-    if !lost.is_empty() || !unexpected.is_empty() {
-        Judgement::of(
-            format!("not kept: the elements taken out are not those put in\n{lines}"),
-            false,
-        )
-    } else if all == 0 || out == 0 {
-        Judgement::undecided("nothing went in and came out, so nothing was tested")
-    } else {
-        Judgement::of(format!("kept: all {all} things that went in came out\n{lines}"), true)
+    let emptied = returned().rfind(|read| read.name == "drain" || *read.value == Datum::Nil);
+    for write in &queue.writes {
+        let traffic = &mut traffic[origins.number(write.value)];
+        traffic.possible += usize::from(!write.failed);
+        traffic.acknowledged += usize::from(write.returned.is_some());
+        if emptied.is_some_and(|emptied| write.returned_before(emptied.invoked)) {
+            (traffic.due, traffic.last_due) = (traffic.due + 1, Some(write));
+        }
+    }
+    if let Some(drain) = traffic.iter().find_map(|it| it.in_set.filter(|_| it.out < it.due)) {
+        return Err(drain.unexpected("a value was enqueued twice, so a drain must give a list"));
+    }
+    count_lost(queue, emptied, &traffic, tally);
+    origins.count_impossible("enqueue", tally);
+    Ok(traffic)
+}
+
+/// Counts the lost elements, or records why the history cannot show whether any was lost. `emptied` is the last
+/// operation that left the queue empty.
+fn count_lost(queue: &Object, emptied: Option<&Op>, traffic: &[Traffic], tally: &mut Tally) {
+    let overdue: usize = traffic.iter().map(|it| it.due.saturating_sub(it.out)).sum();
+    let missing: usize = traffic.iter().map(|it| it.acknowledged.saturating_sub(it.out)).sum();
+    let unknown: Vec<&Op> =
+        queue.reads.iter().filter(|read| read.returned.is_none() && !read.failed).collect();
+    let drain = unknown.iter().find(|read| read.name == "drain");
+    let elements = plural(missing, "acknowledged element");
+    if let Some(emptied) = emptied.filter(|_| drain.is_none() && overdue > unknown.len()) {
+        let though = match unknown.len() {
+            0 => String::new(),
+            number => format!(" (dequeues with unknown results explain at most {number})"),
+        };
+        let lost = traffic.iter().filter(|it| it.out < it.due);
+        for write in lost.filter_map(|it| it.last_due) {
+            let lines @ [ended, empty] = [write.line(), emptied.line()];
+            tally.count_value(LOST, write.value, &lines, |value| format!(
+                "the enqueue of {value} is acknowledged in line {ended}, and the queue is empty in line {empty}, but the element never comes out{though}"
+            ));
+        }
+    } else if let Some(read) = drain.or(unknown.first()).filter(|_| overdue > 0) {
+        let (name, line) = (read.name, read.invoked.line);
+        tally.untested(format!(
+            "{elements} never came out, but the result of the {name} of line {line} is unknown, so no loss is certain"
+        ));
+    } else if missing > 0 {
+        tally.untested(format!(
+            "{elements} may still be in the queue: end the test with a drain, or with a dequeue that returns nil"
+        ));
+    } else if traffic.iter().all(|it| it.out == 0) {
+        tally.untested(NOTHING);
     }
 }

@@ -286,8 +286,8 @@ fn balances_may_be_written_as_texts() {
         (
             "bank",
             &bank.replace("1 15", "1 15.5"),
-            1,
-            "not kept: 1 of 2 reads are wrong\n  line 4: the account 1 holds 15.5, which is no whole number",
+            3,
+            "error: -, line 4: the account 1 holds 15.5, but a balance is a whole number",
         ),
     ]);
 }

@@ -5,6 +5,16 @@ use crate::command::checked;
 /// The file, the options after `--model`, the exit status, and parts of the output. A part that begins with `!`
 /// must not occur.
 const FILES: &[(&str, &str, u8, &[&str])] = &[
+    (
+        "set-impossible-element.edn",
+        "set-full --consistency linearizable",
+        1,
+        &["not kept", "future-read"],
+    ),
+    ("nothing-tested.edn", "set", 2, &["not decided", "nothing was tested"]),
+    ("total-queue-drain.edn", "total-queue", 0, &["kept: 2 of 2"]),
+    ("set-read-nil.edn", "broadcast", 0, &["kept: 1 of 1"]),
+    ("bank-first-read-wrong.edn", "bank", 1, &["1 of 4 reads are wrong", "in line 2", "--initial"]),
     ("unknown-field.jsonl", "register", 3, &["line 4", "unknown field `result`"]),
     ("times-go-back.jsonl", "register", 3, &["`time` goes backwards", "sorted by client"]),
     ("console-repeats.log", "register", 1, &["not linearizable", "`read → 2`", "line 5"]),

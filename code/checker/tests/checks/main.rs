@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may")]
 
 mod cases;
+mod collections;
 mod command;
 mod consistency;
 #[path = "../../../tests/effort.rs"]

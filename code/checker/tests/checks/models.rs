@@ -85,9 +85,9 @@ fn a_set_keeps_what_was_added() {
     // An element without an add is reported with the first read that saw it.
     let unexpected = SET.replace("[1]", "[1 3]").replace("[1 2]", "[1 2 3]");
     let (said, _, status) = check(&["-", "--model", "set-full"], &unexpected);
-    assert!(status == 1 && said.contains("3 (line 4)"), "{said}");
+    assert!(status == 1 && said.contains("the read of line 4 returns 3"), "{said}");
     let keyed = "0 :invoke :add [a 1]\n0 :ok :add [a 1]\n0 :invoke :read [a nil]\n0 :ok :read [a [1]]\n\
-                 0 :invoke :read [b nil]\n0 :ok :read [b []]";
+                 0 :invoke :add [b 2]\n0 :ok :add [b 2]\n0 :invoke :read [b nil]\n0 :ok :read [b [2]]";
     compare("set-full", keyed, ("[a [1]]", "[a []]"), "not kept");
 }
 
