@@ -2,7 +2,7 @@
 
 use crate::options::Model;
 use histories::formats::{Completion, Datum, FormatError, Pair};
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
 /// Names of the operations of a model, and the form of their values.
@@ -148,7 +148,7 @@ impl Workload {
     /// too, so a result does not count if it consists of values that were written.
     fn first_keyed(&self, pairs: &[Pair]) -> Option<u64> {
         let writes = pairs.iter().filter(|pair| named(self.writes, pair).is_some());
-        let written: HashSet<&Datum> = writes.map(|pair| &pair.invoke.value).collect();
+        let written: BTreeSet<&Datum> = writes.map(|pair| &pair.invoke.value).collect();
         let is_keyed = |pair: &&Pair| {
             let Some(name) = named(self.reads, pair) else { return false };
             let result = result(pair).filter(|result| !written.contains(result));
@@ -257,13 +257,18 @@ pub(crate) fn whole_number(value: &Datum) -> Option<i128> {
 
 /// Types of the values that were written.
 pub(crate) struct Forms<'a> {
-    types: HashSet<Discriminant<Datum>>,
+    types: Vec<Discriminant<Datum>>,
     first: Option<Op<'a>>,
 }
 
 impl<'a> Forms<'a> {
     pub(crate) fn of(writes: &[Op<'a>]) -> Self {
-        let types = writes.iter().map(|write| discriminant(write.value)).collect();
+        let mut types = Vec::new();
+        for kind in writes.iter().map(|write| discriminant(write.value)) {
+            if !types.contains(&kind) {
+                types.push(kind);
+            }
+        }
         Forms { types, first: writes.first().copied() }
     }
 

@@ -72,6 +72,10 @@ fn every_element_of_a_set_needs_an_add_that_can_have_happened() {
             ],
         );
     }
+}
+
+#[test]
+fn a_broadcast_may_repeat_a_message_or_deliver_it_late() {
     all(
         "broadcast",
         &[
