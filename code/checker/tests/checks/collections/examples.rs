@@ -49,6 +49,17 @@ fn every_element_of_a_set_needs_an_add_that_can_have_happened() {
                     1,
                     "invented, 2 elements: 2, 3; for example, the read of line 4 returns 2",
                 ),
+            ],
+        );
+    }
+}
+
+#[test]
+fn the_last_read_of_a_set_has_each_earlier_element_once() {
+    for options in ["set", "set-full", "set-full --consistency linearizable"] {
+        all(
+            options,
+            &[
                 (
                     "add 1; read > [1 1]",
                     1,
