@@ -106,25 +106,17 @@ fn a_partition_loses_nothing() {
     }
 }
 
-/// Runs the script that the page tells readers to write. Maelstrom starts it in another folder.
-#[cfg(unix)]
+/// Starts a node as Maelstrom does for the command on the page: with the words after the program, in another folder.
 #[test]
-fn the_script_on_the_page_finds_the_program_from_another_folder() {
+fn the_command_on_the_page_starts_a_node() {
     use std::io::Write as _;
     use std::process::{Command, Stdio};
 
     let page = include_str!("../../../src/for-real/maelstrom.md");
-    let begin = page.find("cat > lin-kv.sh").unwrap();
-    let end = "chmod +x lin-kv.sh\n";
-    let script = &page[begin..begin + page[begin..].find(end).unwrap() + end.len()];
-    let folder = super::Folder::new("maelstrom-script");
-    let built = folder.join("code/target/release");
-    std::fs::create_dir_all(&built).unwrap();
-    std::os::unix::fs::symlink(PROGRAM, built.join("maelstrom")).unwrap();
-    let written = Command::new("sh").args(["-c", script]).current_dir(&*folder).status().unwrap();
-    assert!(written.success());
-
-    let mut node = Command::new(folder.join("lin-kv.sh"));
+    let (_, command) = page.split_once(" --bin code/target/release/maelstrom ").unwrap();
+    let arguments = command.split_whitespace().take_while(|word| !word.starts_with(['-', '\\']));
+    let mut node = Command::new(PROGRAM);
+    node.args(arguments);
     node.current_dir(std::env::temp_dir()).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut node = node.spawn().unwrap();
     let body = json!({ "type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0"] });
