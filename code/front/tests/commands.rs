@@ -89,8 +89,9 @@ fn a_project_finds_a_notebook_that_has_moved() {
     assert!(book(&["new", "fifo-link", path]).status.success());
     let file = folder.join("Cargo.toml");
     let manifest = std::fs::read_to_string(&file).expect("it is written");
-    let code = concat!(env!("CARGO_MANIFEST_DIR"), "/../").replace("/front/../", "");
-    let old = manifest.replace(&code, "/gone/code");
+    let code = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("it is code/front");
+    // As TOML writes it: a backslash is doubled.
+    let old = manifest.replace(format!("{code:?}").trim_matches('"'), "/gone/code");
     assert!(old.contains("\"/gone/code/grader\""), "{old}");
     std::fs::write(&file, old).expect("it can be written");
     std::fs::remove_file(folder.join("src/lib.rs")).expect("it is there");
