@@ -23,6 +23,12 @@ pub(super) fn checked(history: &History, mut judgement: Judgement, options: &Opt
         _ => ("read", "write"),
     };
     if !ops().any(observes) {
+        if ops().chain(history.groups.iter().flat_map(|group| &group.failed)).all(changes)
+            && !ops().any(|op| matches!(op.call, Call::Acquire | Call::Release))
+        {
+            judgement.words += &format!("There is no {read}, so no result was tested.\n");
+            return judgement;
+        }
         return judgement.untested(&format!("no {read} succeeded, so nothing was tested"), options);
     }
     let untested: Vec<&Group> =
