@@ -15,10 +15,18 @@ const FILES: &[(&str, &str, u8, &[&str])] = &[
     ("total-queue-drain.edn", "total-queue", 0, &["kept: 2 of 2"]),
     ("set-read-nil.edn", "broadcast", 0, &["kept: 1 of 1"]),
     ("bank-first-read-wrong.edn", "bank", 1, &["1 of 4 reads are wrong", "in line 2", "--initial"]),
+    ("drain-leaves-elements.edn", "queue", 1, &["not linearizable", "still in the queue"]),
+    ("mutex-with-values.edn", "mutex", 3, &["line 3", "has the value \"b\""]),
+    ("long-queue.edn", "queue", 0, &["linearizable: all 572 operations"]),
     ("unknown-field.jsonl", "register", 3, &["line 4", "unknown field `result`"]),
     ("times-go-back.jsonl", "register", 3, &["`time` goes backwards", "sorted by client"]),
     ("console-repeats.log", "register", 1, &["not linearizable", "`read → 2`", "line 5"]),
-    ("log-other-encoding.log", "register", 0, &["linearizable", "1 line was skipped"]),
+    (
+        "log-other-encoding.log",
+        "register",
+        0,
+        &["linearizable", "There is no read", "1 line was skipped"],
+    ),
 ];
 
 #[test]
