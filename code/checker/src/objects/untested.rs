@@ -23,9 +23,7 @@ pub(super) fn checked(history: &History, mut judgement: Judgement, options: &Opt
         _ => ("read", "write"),
     };
     if !ops().any(observes) {
-        if ops().chain(history.groups.iter().flat_map(|group| &group.failed)).all(changes)
-            && !ops().any(|op| matches!(op.call, Call::Acquire | Call::Release))
-        {
+        if has_only_writes(history) {
             judgement.words += &format!("There is no {read}, so no result was tested.\n");
             return judgement;
         }
@@ -51,6 +49,12 @@ pub(super) fn checked(history: &History, mut judgement: Judgement, options: &Opt
         );
     }
     judgement
+}
+
+/// Returns whether no client even tried to observe the state.
+fn has_only_writes(history: &History) -> bool {
+    let mut all = history.groups.iter().flat_map(|group| group.ops.iter().chain(&group.failed));
+    history.model != Model::Mutex && all.all(changes)
 }
 
 /// Returns whether the operation succeeded with a result that depends on the state.
