@@ -11,6 +11,7 @@ use figures::history::{svg, window_of};
 use histories::history::linearizability::{
     Budget, Linearizability, Point, VerdictOf, explain_of, linearizable,
 };
+use std::borrow::Cow;
 
 /// What is known about each key without a search.
 pub(super) struct Direct<'a> {
@@ -50,11 +51,15 @@ impl<'a> Direct<'a> {
 
     /// Returns an order of all keys. Otherwise returns the search that found none, unless a key is
     /// known to be broken.
-    pub(super) fn order(&mut self, budget: Budget) -> Result<Vec<Placed>, Option<Box<Search>>> {
+    pub(super) fn order(&mut self, budget: Budget) -> Result<Vec<Placed>, Option<Box<Search<'a>>>> {
         if !self.broken.is_empty() {
             return Err(None);
         }
-        let search = Search::of(self.history, merged(self.open.iter().copied()), budget);
+        let ops = match self.open[..] {
+            [only] => Cow::Borrowed(&only.ops[..]),
+            _ => merged(self.open.iter().copied()).into(),
+        };
+        let search = Search::of(self.history, ops, budget);
         let Linearizability::Linearizable(points) = &search.verdict else {
             return Err(Some(Box::new(search)));
         };
@@ -86,7 +91,8 @@ impl<'a> Direct<'a> {
         let steps = budget.steps / self.open.len().max(1) as u64;
         let mut undecided = 0;
         while let Some(group) = self.open.last().copied() {
-            let search = Search::of(self.history, group.ops.clone(), Budget { steps, ..budget });
+            let search =
+                Search::of(self.history, Cow::Borrowed(&group.ops), Budget { steps, ..budget });
             self.note(&search);
             self.open.pop_if(|last| last.key == group.key);
             undecided += usize::from(matches!(search.verdict, Linearizability::NotDecided(_)));
@@ -96,14 +102,14 @@ impl<'a> Direct<'a> {
 }
 
 /// A finished search.
-pub(super) struct Search {
-    ops: Vec<Op>,
+pub(super) struct Search<'a> {
+    ops: Cow<'a, [Op]>,
     operations: Operations,
     verdict: VerdictOf<History>,
 }
 
-impl Search {
-    fn of(history: &History, ops: Vec<Op>, budget: Budget) -> Self {
+impl<'a> Search<'a> {
+    fn of(history: &History, ops: Cow<'a, [Op]>, budget: Budget) -> Self {
         let operations = Operations::of(history, &ops);
         let verdict = linearizable(history, &operations.list, budget);
         Search { ops, operations, verdict }
@@ -111,7 +117,7 @@ impl Search {
 
     /// Returns the search that would have found this order.
     fn with(history: &History, order: &[Placed]) -> Self {
-        let ops = history.all();
+        let ops = Cow::from(history.all());
         let operations = Operations::of(history, &ops);
         let returns = operations.list.iter().filter_map(|operation| operation.returned);
         let mut returns: Vec<u64> = returns.map(|at| at.position).collect();
@@ -212,7 +218,7 @@ fn refuted(direct: &Direct, options: &Options) -> Judgement {
     if let Some(group) = group.filter(|it| options.svg.is_some() || it.ops.len() <= MOST_EXPLAINED)
     {
         let budget = if options.svg.is_some() { all } else { short };
-        let search = Search::of(history, group.ops.clone(), budget);
+        let search = Search::of(history, Cow::Borrowed(&group.ops), budget);
         match search.verdict {
             Linearizability::NotLinearizable(_) => return rejected(history, &search, options),
             Linearizability::NotDecided(_) => {}
