@@ -15,6 +15,7 @@ mod formats;
 #[allow(dead_code, unreachable_pub, reason = "others need all of it")]
 mod golden;
 mod models;
+mod objects;
 mod refusals;
 mod saved;
 mod txn;

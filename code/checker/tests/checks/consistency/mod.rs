@@ -2,7 +2,7 @@
 //! agreement with brute force.
 
 mod agreement;
-mod brute;
+pub(crate) mod brute;
 mod examples;
 
 use histories::basics::OpId;
