@@ -2,7 +2,7 @@
 //! violation of a weaker one refutes them.
 
 use super::anomalies::Anomalies;
-use super::history::History;
+use super::history::{History, Op};
 use super::linearizability::Direct;
 use super::object::Operations;
 use super::{budget, replayed, sessions};
@@ -17,7 +17,7 @@ pub(super) fn judge(history: &History, options: &Options) -> Result<Judgement, F
     let level = options.consistency;
     let mut direct = Direct::of(history, budget(options));
     // Without a result there is nothing to prove, but the file may still have to be refused.
-    if history.groups.iter().flat_map(|group| &group.ops).any(|op| op.is_ok())
+    if history.groups.iter().flat_map(|group| &group.ops).any(Op::is_ok)
         && let Ok(order) = direct.order(budget(options))
     {
         let order: Vec<u32> = order.iter().map(|placed| placed.invoked).collect();

@@ -111,8 +111,11 @@ fn reads(op: &Op) -> bool {
 
 fn value(op: &Op) -> Option<i64> {
     match op.call {
-        Call::Write(it) | Call::Cas(_, it) | Call::Append(it) => Some(it),
-        Call::Add(it) | Call::Enqueue(it) => Some(it),
+        Call::Write(it)
+        | Call::Cas(_, it)
+        | Call::Append(it)
+        | Call::Add(it)
+        | Call::Enqueue(it) => Some(it),
         _ => None,
     }
 }
