@@ -26,7 +26,7 @@ use histories::history::linearizability::Lack;
 #[allow(unused_imports)]
 use judgement::counted;
 use judgement::{Judgement, plural};
-use options::{Answer, Consistency, Model, Options};
+use options::{Answer, Model, Options};
 use outcome::Outcome;
 use std::ffi::OsString;
 use std::fs::File;
@@ -106,9 +106,6 @@ fn bytes(input: impl Read) -> io::Result<Vec<u8>> {
 /// Checks the history that consists of these events. An error about an option has the line 0.
 fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, FormatError> {
     let model = options.model;
-    if options.consistency == Consistency::ReadUncommitted {
-        return Err(FormatError::new(0, "read-uncommitted is not supported"));
-    }
     if matches!(model, Model::ListAppend | Model::RwRegister | Model::LongFork) {
         return transactions::judge(events, options);
     }

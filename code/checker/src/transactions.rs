@@ -1,172 +1,174 @@
 //! Histories of transactions: serializability, and weaker guarantees.
 
+mod shown;
+
+use crate::judgement::{Finding, Judgement, plural};
 use crate::options::{Consistency, Model, Options};
-use crate::{Judgement, NOTHING_SUCCEEDED, lacking};
+use crate::{NOTHING_SUCCEEDED, lacking};
 use figures::cycle;
-use histories::formats::words::{Data, Numbered, Reader};
+use histories::formats::words::{Numbered, Reader};
 use histories::formats::{Datum, Events, FormatError};
 use histories::txn::{
-    self, Action, Ambiguous, Anomaly, Isolated, Isolation, Level, Outcome, Serializability, Store,
-    Transaction, check, explain, isolated,
+    self, Action, Ambiguous, Anomaly, Guarantee, Outcome, Phenomenon, Proof, Report, Store,
 };
+use shown::{Names, call};
 
-/// Result of the check of a guarantee.
-enum Result<K, V> {
-    Kept(String),
-    Broken(Anomaly<K, V>, String),
-    NotDecided(histories::history::linearizability::Lack),
-}
+/// Each level, the weakest first, with its option and the words for a history that satisfies it.
+const LEVELS: [(Guarantee, Consistency, &str); 5] = [
+    (Guarantee::ReadUncommitted, Consistency::ReadUncommitted, "read uncommitted"),
+    (Guarantee::ReadCommitted, Consistency::ReadCommitted, "read committed"),
+    (Guarantee::SnapshotIsolation, Consistency::SnapshotIsolation, "snapshot isolated"),
+    (Guarantee::Serializable, Consistency::Serializable, "serializable"),
+    (Guarantee::StrictSerializable, Consistency::StrictSerializable, "strictly serializable"),
+];
 
 /// Checks the transactions of a file. Stores only numbers for their values, because lists are long
 /// and repeat the same values.
-pub(crate) fn judge(
-    events: &mut Events,
-    options: &Options,
-) -> std::result::Result<Judgement, FormatError> {
+pub(crate) fn judge(events: &mut Events, options: &Options) -> Result<Judgement, FormatError> {
     let store = match options.model {
         Model::ListAppend => Store::Lists,
         _ => Store::Registers,
     };
+    let level = LEVELS.into_iter().find(|level| level.1 == options.consistency);
+    let (guarantee, _, adjective) = level.expect("the options allow only levels of transactions");
     let mut reader = Reader::new(store, options.initial.clone());
     while let Some(event) = events.next()? {
         reader.read(event, &events.clients)?;
     }
-    let read = reader.end(options.consistency == Consistency::StrictSerializable)?;
-    let Numbered { transactions, lines, data } = &read;
-    let result = verdict(store, transactions, data, options).map_err(|ambiguous| {
-        let [first, second] = ambiguous.writers.map(|writer| lines[writer]);
-        let (key, value) = (data.get(ambiguous.key), data.get(ambiguous.value));
-        let reason = format!(
-            "{value} is written to {key} a second time, after line {first}: which of them a read saw cannot be told"
-        );
-        FormatError::new(second, reason)
-    })?;
-    Ok(match result {
-        Result::Kept(_) if transactions.iter().all(|it| it.outcome != Outcome::Committed) => {
-            Judgement::undecided(NOTHING_SUCCEEDED)
+    let read = reader.end(guarantee == Guarantee::StrictSerializable)?;
+    let steps = options.budget.unwrap_or(txn::STEPS);
+    let report = txn::judge(store, guarantee, &read.transactions, steps);
+    let names =
+        Names { store, read: &read, initial: options.initial.as_ref().unwrap_or(&Datum::Nil) };
+    Ok(match report.map_err(|error| ambiguous(&error, &read))? {
+        Report::Holds(proof) => tested(kept(guarantee, adjective, &proof), &read, options),
+        Report::Broken { findings, holds } => broken(adjective, &findings, holds, &names, options),
+        Report::NotDecided(lack) => {
+            Judgement { words: lacking(lack, &[], options), ..Judgement::default() }
         }
-        Result::Kept(words) => Judgement::of(words, true),
-        Result::NotDecided(lack) => {
-            Judgement { words: lacking(lack, &[], options), verdict: None, ..Judgement::default() }
-        }
-        Result::Broken(anomaly, words) => broken(store, &read, &anomaly, words, options),
+        Report::InternalError(reason) => Judgement::internal_error(&reason),
+        other => Judgement::internal_error(&format!("{other:?}")),
     })
 }
 
-/// Returns the result for an anomaly, with its transactions.
+fn ambiguous(error: &Ambiguous<u32, u32>, read: &Numbered) -> FormatError {
+    let [first, second] = error.writers.map(|writer| read.lines[writer]);
+    let [key, value] = [error.key, error.value].map(|number| read.data.get(number).shown());
+    let reason = format!(
+        "{value} is written to {key} a second time, after line {first}: which of them a read saw cannot be told"
+    );
+    FormatError::new(second, reason)
+}
+
+/// Returns the pass for a proof that was replayed.
+fn kept(guarantee: Guarantee, adjective: &str, proof: &Proof) -> Judgement {
+    let all = match proof.commits.len() {
+        1 => "the 1 transaction has".to_string(),
+        number => format!("all {number} transactions have"),
+    };
+    let words = match guarantee {
+        Guarantee::Serializable | Guarantee::StrictSerializable => {
+            let first: Vec<String> = proof.commits.iter().take(12).map(|it| call(*it)).collect();
+            let more = if proof.commits.len() > first.len() { ", …" } else { "" };
+            format!("{adjective}: {all} an order\nFor example {}{more}.\n", first.join(", "))
+        }
+        Guarantee::SnapshotIsolation => {
+            format!("{adjective}: {all} an order of starts and commits\n")
+        }
+        _ => format!("{adjective}: {all} an order of writes that fits the reads\n"),
+    };
+    Judgement::of(words, true)
+}
+
+/// Withdraws a pass if no read could have shown an anomaly, and qualifies it if no read saw a write.
+fn tested(mut pass: Judgement, read: &Numbered, options: &Options) -> Judgement {
+    let committed = || read.transactions.iter().filter(|it| it.outcome == Outcome::Committed);
+    let reads = || {
+        committed().flat_map(|it| &it.actions).filter_map(|action| match action {
+            Action::Read(_, content) => Some(content),
+            Action::Write(..) => None,
+        })
+    };
+    if committed().next().is_none() {
+        pass.words = pass.words.lines().take(1).map(|line| format!("{line}\n")).collect();
+        return pass.untested(NOTHING_SUCCEEDED, options);
+    }
+    if reads().next().is_none() {
+        return pass
+            .untested("no committed transaction has a read, so nothing was tested", options);
+    }
+    if reads().all(Vec::is_empty) {
+        pass.words += "No read saw any write, so this says little about the database.\n";
+    }
+    pass
+}
+
+/// Returns the report of all findings, of which the first rules out most.
 fn broken(
-    store: Store,
-    Numbered { transactions, lines, data }: &Numbered,
-    anomaly: &Anomaly<Datum, Datum>,
-    mut words: String,
+    adjective: &str,
+    findings: &[txn::Finding<u32, u32>],
+    holds: Option<Guarantee>,
+    names: &Names,
     options: &Options,
 ) -> Judgement {
-    let text = |index: usize| {
-        let transaction = transactions[index].translate(&|number| data.get(*number).clone());
-        written(store, &transaction)
-    };
-    for index in txn::involved(anomaly) {
-        words += &format!("{}, line {}: {}\n", call(index), lines[index], text(index));
+    let mut judgement = Judgement::of(String::new(), false);
+    for finding in findings {
+        let words = described(finding, names);
+        judgement.words += &match judgement.findings.is_empty() {
+            true => format!("not {adjective}: {words}"),
+            false => format!("\nAlso: {words}"),
+        };
+        let lines = finding.involved().into_iter().map(|index| names.read.lines[index]).collect();
+        let (kind, count) = (finding.kind.name().to_string(), finding.count);
+        judgement.findings.push(Finding { kind, count, lines, words });
     }
-    let title = words.lines().next().unwrap_or_default();
-    let svg = match anomaly {
-        Anomaly::Cycle(edges) if options.svg.is_some() => {
-            Some(cycle::svg(title, &txn::steps(store, edges, call, text)))
-        }
-        _ => None,
-    };
-    Judgement { words, verdict: Some(false), svg, ..Judgement::default() }
-}
-
-/// Checks the guarantee, and returns the result with the names in the file.
-fn verdict(
-    store: Store,
-    transactions: &[Transaction<u32, u32>],
-    data: &Data,
-    options: &Options,
-) -> std::result::Result<Result<Datum, Datum>, Ambiguous<u32, u32>> {
-    let name = |number: &u32| data.get(*number).clone();
-    let steps = options.budget.unwrap_or(txn::STEPS);
-    let (level, guarantee) = match options.consistency {
-        Consistency::SnapshotIsolation => {
-            return weaker(store, Isolation::SnapshotIsolation, transactions, &name, steps);
-        }
-        Consistency::ReadCommitted => {
-            return weaker(store, Isolation::ReadCommitted, transactions, &name, steps);
-        }
-        Consistency::StrictSerializable => (Level::StrictSerializable, "strictly serializable"),
-        _ => (Level::Serializable, "serializable"),
-    };
-    let verdict = check(store, level, transactions, steps)?.translate(&name);
-    let words = explain(store, guarantee, &verdict, call);
-    Ok(match verdict {
-        Serializability::Serializable(_) => Result::Kept(words),
-        Serializability::NotSerializable(anomaly) => Result::Broken(anomaly, words),
-        Serializability::NotDecided(lack) => Result::NotDecided(lack),
-    })
-}
-
-/// Like [`verdict`], for a guarantee weaker than serializability.
-fn weaker(
-    store: Store,
-    isolation: Isolation,
-    transactions: &[Transaction<u32, u32>],
-    name: &impl Fn(&u32) -> Datum,
-    steps: u64,
-) -> std::result::Result<Result<Datum, Datum>, Ambiguous<u32, u32>> {
-    let guarantee = match isolation {
-        Isolation::SnapshotIsolation => "snapshot isolated",
-        Isolation::ReadCommitted => "read committed",
-    };
-    let (anomaly, is_guessed) = match isolated(store, isolation, transactions, steps)? {
-        Isolated::Kept(all) => {
-            let words = format!("{guarantee}: of {all} transactions none says otherwise\n");
-            return Ok(Result::Kept(words));
-        }
-        Isolated::NotDecided(lack) => return Ok(Result::NotDecided(lack)),
-        Isolated::Broken(anomaly) => (anomaly, false),
-        Isolated::NoOrder(cycle) => (Anomaly::Cycle(cycle), true),
-    };
-    let verdict = Serializability::NotSerializable(anomaly).translate(name);
-    let mut words = explain(store, guarantee, &verdict, call);
-    if is_guessed {
-        words += "  Every other order of the writes leads to such a cycle, too.\n";
+    let weakest = findings[0].rules_out;
+    judgement.rules_out = levels(|level| level >= weakest);
+    let open = levels(|level| level < weakest && Some(level) > holds);
+    let gap = if findings.len() > 1 { "\n" } else { "" };
+    if let Some((_, level, _)) = LEVELS.iter().find(|level| Some(level.0) == holds) {
+        judgement.words += &format!("{gap}The history satisfies {level}.\n");
     }
-    Ok(match verdict {
-        Serializability::NotSerializable(anomaly) => Result::Broken(anomaly, words),
-        _ => Result::Kept(words),
-    })
-}
-
-/// Returns the name of a transaction.
-fn call(index: usize) -> String {
-    format!("T{}", index + 1)
-}
-
-/// Maximum number of characters that are shown of a transaction.
-const SHOWN: usize = 400;
-
-/// Returns a transaction in the notation of files.
-fn written(store: Store, transaction: &Transaction<Datum, Datum>) -> String {
-    let actions = transaction.actions.iter().map(|action| match (action, store) {
-        (Action::Read(key, content), Store::Lists) => {
-            format!("[:r {key} {}]", Datum::List(content.clone()))
-        }
-        (Action::Read(key, content), Store::Registers) => {
-            format!("[:r {key} {}]", content.first().unwrap_or(&Datum::Nil))
-        }
-        (Action::Write(key, value), Store::Lists) => format!("[:append {key} {value}]"),
-        (Action::Write(key, value), Store::Registers) => format!("[:w {key} {value}]"),
-    });
-    let actions: Vec<String> = actions.collect();
-    let outcome = match transaction.outcome {
-        Outcome::Committed => "",
-        Outcome::Aborted => " (failed)",
-        Outcome::Unknown => " (its end is not known)",
-    };
-    let actions = actions.join(" ");
-    match actions.char_indices().nth(SHOWN) {
-        Some((end, _)) => format!("{}…{outcome}", &actions[..end]),
-        None => actions + outcome,
+    if !open.is_empty() {
+        judgement.words += &format!("Not decided: {}.\n", open.join(", "));
     }
+    if let (Anomaly::Cycle(edges), Some(_)) = (names.finding(&findings[0]).example, &options.svg) {
+        let title = judgement.words.lines().next().unwrap_or_default();
+        let steps = txn::steps(names.store, &edges, call, |index| names.transaction(index));
+        judgement.svg = Some(cycle::svg(title, &steps));
+    }
+    judgement
+}
+
+/// Returns the options for these levels.
+fn levels(is_wanted: impl Fn(Guarantee) -> bool) -> Vec<String> {
+    LEVELS.iter().filter(|level| is_wanted(level.0)).map(|level| level.1.to_string()).collect()
+}
+
+/// Returns the name of a finding, its example, its count, and the levels that it rules out.
+fn described(finding: &txn::Finding<u32, u32>, names: &Names) -> String {
+    let named = names.finding(finding);
+    let mut words = named.title() + "\n";
+    for sentence in named.sentences(names.store, call) {
+        words += &format!("  {sentence}\n");
+    }
+    for index in finding.involved() {
+        let (line, text) = (names.read.lines[index], names.transaction(index));
+        words += &format!("{}, line {line}: {text}\n", call(index));
+    }
+    let count = match (finding.kind, &finding.example) {
+        (Phenomenon::NoOrder, _) => String::new(),
+        (_, Anomaly::Cycle(_)) => format!("At least {}. ", plural(finding.count, "such cycle")),
+        (Phenomenon::IncompatibleOrder, _) => {
+            format!("At least {}. ", plural(finding.count, "such read"))
+        }
+        _ => format!("{}. ", plural(finding.count, "such read")),
+    };
+    let levels = levels(|level| level >= finding.rules_out);
+    let levels = match levels.split_last() {
+        _ if levels.len() == LEVELS.len() => "every level".to_string(),
+        Some((last, before @ [_, ..])) => format!("{} and {last}", before.join(", ")),
+        _ => levels.concat(),
+    };
+    format!("{words}{count}This rules out {levels}.\n")
 }

@@ -103,7 +103,7 @@ const ENDS: &str = "\
 #[test]
 fn transactions_may_leave_out_what_goes_without_saying() {
     all(&[
-        ("list-append", PLAIN, 1, "not serializable: write skew (G2)\n"),
+        ("list-append", PLAIN, 1, "not serializable: write skew (G2-item)\n"),
         ("list-append", ENDS, 1, "not serializable: circular information flow (G1c)\n"),
         (
             "list-append --consistency strict-serializable",
@@ -192,8 +192,9 @@ fn limits_are_said_to_be_limits_with_the_way_out() {
 fn a_transaction_that_reads_its_own_later_write_is_told_so() {
     let history = "0 :invoke :txn [[:r :x nil] [:w :x 2]]\n0 :ok :txn [[:r :x 2] [:w :x 2]]";
     let said = said("rw-register", history);
-    let expected = "not serializable: a read of what it wrote itself, but later\n  T1 read 2 from :x.\n  \
-                    T1 wrote 2 there only after that.\nT1, line 1: [:r :x 2] [:w :x 2]\n";
+    let expected = "not serializable: a read of what it wrote itself, but later (future-read)\n  T1 read 2 from :x.\n  \
+                    T1 wrote 2 there only after that.\nT1, line 1: [:r :x 2] [:w :x 2]\n\
+                    1 such read. This rules out every level.\n";
     assert_eq!(said, (expected.to_string(), 1));
 }
 

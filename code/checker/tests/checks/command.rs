@@ -257,7 +257,10 @@ fn arguments_that_make_no_sense_are_answered_with_what_does() {
 fn transactions_that_are_not_what_they_began_as_are_refused() {
     let begins = "0 :invoke :txn [[:r x nil] [:append x 1]]\n";
     for (end, error) in [
-        ("0 :ok :txn [[:r x []]]", "line 2: this is not the transaction that began in line 1"),
+        (
+            "0 :ok :txn [[:r x []]]",
+            "line 2: this is not the transaction that began in line 1: the number of its parts is 1, not 2",
+        ),
         (
             "0 :ok :txn [[:r x 5] [:append x 1]]",
             "line 2: a list is read, not 5: is it rw-register?",

@@ -1,7 +1,7 @@
 //! Search for cycles, the most serious ones first.
 
 use super::edge::{Edge, Kind};
-use super::graph::Graph;
+use super::graph::{Graph, Link};
 use crate::basics::Value;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -10,50 +10,26 @@ const TRIED: usize = 1_000;
 /// Number of edges after which no other beginning is tried, once a cycle is found.
 const LOOKED: u64 = 1 << 24;
 /// Marks a transaction outside all strongly connected components.
-const NONE: u32 = u32::MAX;
-
-/// Kinds of cycles to look for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Wanted {
-    /// Cycles of write-write and write-read edges.
-    Flow,
-    /// Also cycles with read-write edges, as long as no two of these follow each other.
-    Apart,
-    /// All cycles without real-time edges.
-    Any,
-    /// Also cycles with real-time edges.
-    Timed,
-}
+pub(super) const NONE: u32 = u32::MAX;
 
 /// Returns a short cycle of the most serious kind. Cycles without real-time edges come before those with them. In both
 /// groups, cycles of write-write edges come first, then those with write-read edges, then those with one read-write
 /// edge, then those with several.
 pub(super) fn worst<K: Value + Ord, V: Value + Ord>(
     graph: &Graph<K, V>,
-    wanted: Wanted,
 ) -> Option<Vec<Edge<K, V>>> {
     // Most histories have no cycle, and then one pass is enough.
-    let is_wanted = |kind: &Kind<&K, &V>| match kind {
-        Kind::WriteWrite(..) | Kind::WriteRead(..) => true,
-        Kind::ReadWrite(..) => wanted != Wanted::Flow,
-        Kind::RealTime => wanted == Wanted::Timed,
-    };
-    let all = View { graph, is_wanted: &is_wanted, is_apart: wanted == Wanted::Apart };
-    all.knots().first()?;
+    View { graph, is_wanted: &|_| true, is_apart: false }.knots().first()?;
     let found = [false, true].into_iter().find_map(|real_time| {
-        let time = move |kind: &Kind<&K, &V>| real_time && matches!(kind, Kind::RealTime);
-        let writes = move |kind: &Kind<&K, &V>| matches!(kind, Kind::WriteWrite(..)) || time(kind);
-        let flow = move |kind: &Kind<&K, &V>| matches!(kind, Kind::WriteRead(..)) || writes(kind);
-        let all = move |kind: &Kind<&K, &V>| matches!(kind, Kind::ReadWrite(..)) || flow(kind);
+        let time = move |link: &Link<K, V>| real_time && matches!(link.kind, Kind::RealTime);
+        let writes = move |it: &Link<K, V>| matches!(it.kind, Kind::WriteWrite(..)) || time(it);
+        let flow = move |it: &Link<K, V>| matches!(it.kind, Kind::WriteRead(..)) || writes(it);
+        let all = move |it: &Link<K, V>| matches!(it.kind, Kind::ReadWrite(..)) || flow(it);
         let writes = View { graph, is_wanted: &writes, is_apart: false };
         let flow = View { graph, is_wanted: &flow, is_apart: false };
+        let all = View { graph, is_wanted: &all, is_apart: false };
         let found = writes.cycle().or_else(|| flow.cycle());
-        if found.is_some() || wanted == Wanted::Flow {
-            return found;
-        }
-        let found = with_one_overwritten(&flow, &View { graph, is_wanted: &all, is_apart: false });
-        let is_apart = wanted == Wanted::Apart;
-        found.or_else(|| View { graph, is_wanted: &all, is_apart }.cycle())
+        found.or_else(|| with_one_overwritten(&flow, &all)).or_else(|| all.cycle())
     });
     let links = of_one_key(graph, found?);
     Some(links.into_iter().map(|link| graph.edge(link)).collect())
@@ -61,7 +37,10 @@ pub(super) fn worst<K: Value + Ord, V: Value + Ord>(
 
 /// Replaces the edges of a cycle of two transactions with a read-write edge by edges of one key, if there are any,
 /// because they show a lost update. Returns all other cycles unchanged.
-fn of_one_key<K: Value + Ord, V: Value + Ord>(graph: &Graph<K, V>, links: Vec<u32>) -> Vec<u32> {
+pub(super) fn of_one_key<K: Value + Ord, V: Value + Ord>(
+    graph: &Graph<K, V>,
+    links: Vec<u32>,
+) -> Vec<u32> {
     let overwrites = |link: &u32| matches!(graph.link(*link).kind, Kind::ReadWrite(..));
     let [first, second] = links.as_slice() else { return links };
     if !links.iter().any(overwrites) {
@@ -87,10 +66,7 @@ fn with_one_overwritten<K: Value + Ord, V: Value + Ord>(
     all: &View<K, V>,
 ) -> Option<Vec<u32>> {
     let graph = flow.graph;
-    let mut knot_of = vec![NONE; graph.len()];
-    for (number, knot) in (0..).zip(all.knots()) {
-        knot.into_iter().for_each(|node| knot_of[node as usize] = number);
-    }
+    let knot_of = all.knot_of();
     let overwritten = graph.numbers().filter(|link| {
         let link = graph.link(*link);
         let [from, to] = [link.from, link.to].map(|node| knot_of[node as usize]);
@@ -109,12 +85,12 @@ fn with_one_overwritten<K: Value + Ord, V: Value + Ord>(
     cycles.flatten().min_by_key(Vec::len)
 }
 
-/// Selection of the edges. Each transaction is one place. If no two read-write edges may follow each other
+/// Selection of the edges. Each transaction is one place. If no two anti-dependencies may follow each other
 /// (`is_apart`), it is two places: one is reached by such an edge, the other by any other edge.
-struct View<'g, 'a, K, V> {
-    graph: &'g Graph<'a, K, V>,
-    is_wanted: &'g dyn Fn(&Kind<&'a K, &'a V>) -> bool,
-    is_apart: bool,
+pub(super) struct View<'g, 'a, K, V> {
+    pub(super) graph: &'g Graph<'a, K, V>,
+    pub(super) is_wanted: &'g dyn Fn(&Link<'a, K, V>) -> bool,
+    pub(super) is_apart: bool,
 }
 
 impl<K: Value + Ord, V: Value + Ord> View<'_, '_, K, V> {
@@ -128,9 +104,8 @@ impl<K: Value + Ord, V: Value + Ord> View<'_, '_, K, V> {
         let node = place >> u32::from(self.is_apart);
         let number = *self.graph.from(node).get(next)?;
         let link = self.graph.link(number);
-        let overwrites = matches!(link.kind, Kind::ReadWrite(..));
-        let is_open =
-            (self.is_wanted)(&link.kind) && !(self.is_apart && overwrites && place & 1 == 1);
+        let overwrites = link.is_anti();
+        let is_open = (self.is_wanted)(link) && !(self.is_apart && overwrites && place & 1 == 1);
         Some(match (is_open, self.is_apart) {
             (false, _) => Err(()),
             (true, false) => Ok((link.to, number)),
@@ -183,6 +158,15 @@ impl<K: Value + Ord, V: Value + Ord> View<'_, '_, K, V> {
         knots
     }
 
+    /// Returns the number of the strongly connected component of each place, or [`NONE`].
+    pub(super) fn knot_of(&self) -> Vec<u32> {
+        let mut knot_of = vec![NONE; self.len()];
+        for (number, knot) in (0..).zip(self.knots()) {
+            knot.into_iter().for_each(|place| knot_of[place as usize] = number);
+        }
+        knot_of
+    }
+
     /// Returns a short cycle.
     fn cycle(&self) -> Option<Vec<u32>> {
         let mut knot = self.knots().into_iter().next()?;
@@ -213,16 +197,17 @@ struct Reached {
 }
 
 /// Searches for shortest paths with a limit on the work.
-struct Ways<'v, 'g, 'a, K, V> {
+pub(super) struct Ways<'v, 'g, 'a, K, V> {
     view: &'v View<'g, 'a, K, V>,
     reached: Vec<Reached>,
     searches: u32,
-    looked: u64,
+    /// Number of edges that all searches have looked at.
+    pub(super) looked: u64,
     has_found: bool,
 }
 
 impl<'v, 'g, 'a, K: Value + Ord, V: Value + Ord> Ways<'v, 'g, 'a, K, V> {
-    fn through(view: &'v View<'g, 'a, K, V>) -> Self {
+    pub(super) fn through(view: &'v View<'g, 'a, K, V>) -> Self {
         let reached = vec![Reached::default(); view.len()];
         Ways { view, reached, searches: 0, looked: 0, has_found: false }
     }
@@ -235,12 +220,21 @@ impl<'v, 'g, 'a, K: Value + Ord, V: Value + Ord> Ways<'v, 'g, 'a, K, V> {
         to: u32,
         is_in: &dyn Fn(u32) -> bool,
     ) -> Option<Option<Vec<u32>>> {
-        if self.has_found && self.looked > LOOKED {
-            return None;
-        }
+        (!self.has_found || self.looked <= LOOKED).then(|| self.shortest(from, to, is_in, u64::MAX))
+    }
+
+    /// Returns the links on a shortest path of at least one link. Gives up after looking at about `limit` edges.
+    pub(super) fn shortest(
+        &mut self,
+        from: u32,
+        to: u32,
+        is_in: &dyn Fn(u32) -> bool,
+        limit: u64,
+    ) -> Option<Vec<u32>> {
+        let end = self.looked.saturating_add(limit);
         self.searches += 1;
         let mut open = VecDeque::from([from]);
-        while let Some(place) = open.pop_front() {
+        while let Some(place) = open.pop_front().filter(|_| self.looked < end) {
             for next in 0.. {
                 let Some(step) = self.view.step(place, next) else { break };
                 self.looked += 1;
@@ -252,12 +246,12 @@ impl<'v, 'g, 'a, K: Value + Ord, V: Value + Ord> Ways<'v, 'g, 'a, K, V> {
                 *reached = Reached { link, before: place, search: self.searches };
                 if target == to {
                     self.has_found = true;
-                    return Some(Some(self.back(from, to)));
+                    return Some(self.back(from, to));
                 }
                 open.push_back(target);
             }
         }
-        Some(None)
+        None
     }
 
     /// Returns the path that led to `to`.

@@ -24,3 +24,16 @@ pub enum Kind<K, V> {
     /// The first transaction ended before the second began.
     RealTime,
 }
+
+/// Returns the cycle with one edge for each run of real-time edges.
+pub(super) fn joined<K, V>(mut cycle: Vec<Edge<K, V>>) -> Vec<Edge<K, V>> {
+    let is_timed = |edge: &Edge<K, V>| matches!(edge.kind, Kind::RealTime);
+    cycle.dedup_by(|next, edge| {
+        let is_run = is_timed(edge) && is_timed(next);
+        if is_run {
+            edge.to = next.to;
+        }
+        is_run
+    });
+    cycle
+}

@@ -1,23 +1,25 @@
 //! Graph of the order between transactions.
 
 use super::edge::{Edge, Kind};
-use super::observed::{Observed, Read, Writes};
-use super::{Anomaly, Seen, Store, Transaction};
+use super::observed::{Observed, Read};
+use super::writes::Writes;
+use super::{Store, Transaction};
 use crate::basics::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
 /// Edges between the transactions that happened.
 pub(super) struct Graph<'a, K, V> {
-    transactions: &'a [Transaction<K, V>],
+    pub(super) transactions: &'a [Transaction<K, V>],
     happened: &'a [usize],
     links: Vec<Link<'a, K, V>>,
     /// Numbers of the links, sorted by the transaction where they begin, and the position of each transaction's first
     /// link.
     sorted: Vec<u32>,
     begins: Vec<u32>,
-    /// Whether edges were left out because there were too many.
+    /// Whether read-write or real-time edges were left out because there were too many.
     pub(super) is_full: bool,
+    has_real_time: bool,
 }
 
 /// Edge that takes less memory.
@@ -25,6 +27,15 @@ pub(super) struct Link<'a, K, V> {
     pub(super) from: u32,
     pub(super) to: u32,
     pub(super) kind: Kind<&'a K, &'a V>,
+    /// Whether it is a read-write edge whose reader also writes to the key.
+    pub(super) is_rewritten: bool,
+}
+
+impl<K, V> Link<'_, K, V> {
+    /// Returns whether snapshot isolation lets the two transactions overlap: the first only read the key.
+    pub(super) fn is_anti(&self) -> bool {
+        matches!(self.kind, Kind::ReadWrite(..)) && !self.is_rewritten
+    }
 }
 
 /// Maximum number of edges, which take about 200 MiB …
@@ -32,23 +43,40 @@ const EDGES: usize = 1 << 22;
 /// … and additional edges for each transaction.
 const EACH: usize = 16;
 
-type Found<K, V> = Result<(), Box<Anomaly<K, V>>>;
-
 impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
-    pub(super) fn new(transactions: &'a [Transaction<K, V>], happened: &'a [usize]) -> Self {
-        let (links, sorted, begins) = (Vec::new(), Vec::new(), Vec::new());
-        Graph { transactions, happened, links, sorted, begins, is_full: false }
+    /// Creates the graph with the edges that follow from the reads.
+    pub(super) fn of(
+        store: Store,
+        transactions: &'a [Transaction<K, V>],
+        seen: &'a Observed<'a, K, V>,
+        writes: &Writes<'a, K, V>,
+    ) -> Self {
+        let (links, sorted, begins, is_full, has_real_time) = Default::default();
+        let happened = &seen.happened;
+        let mut graph =
+            Graph { transactions, happened, links, sorted, begins, is_full, has_real_time };
+        match store {
+            Store::Lists => graph.add_lists(seen, writes),
+            Store::Registers => graph.add_registers(seen),
+        }
+        graph.sort();
+        graph
     }
 
-    fn add(&mut self, from: usize, to: usize, kind: Kind<&'a K, &'a V>) {
-        self.is_full |= self.links.len() == EDGES + EACH * self.transactions.len();
-        if from != to && !self.is_full {
-            self.links.push(Link { from: from as u32, to: to as u32, kind });
+    fn add(&mut self, from: usize, to: usize, kind: Kind<&'a K, &'a V>, is_rewritten: bool) {
+        if from != to {
+            self.links.push(Link { from: from as u32, to: to as u32, kind, is_rewritten });
         }
     }
 
-    /// Prepares the graph for queries. Must be called after all edges were added.
-    pub(super) fn sort(&mut self) {
+    /// Returns whether there is room for this many edges of a kind whose number can be quadratic.
+    fn has_room(&mut self, more: usize) -> bool {
+        self.is_full |= self.links.len() + more > EDGES + EACH * self.transactions.len();
+        !self.is_full
+    }
+
+    /// Prepares the graph for queries.
+    fn sort(&mut self) {
         self.begins = vec![0; self.transactions.len() + 1];
         for link in &self.links {
             self.begins[link.from as usize + 1] += 1;
@@ -87,7 +115,7 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
 
     /// Returns the edge with this number, with copies of its key and values.
     pub(super) fn edge(&self, number: u32) -> Edge<K, V> {
-        let Link { from, to, kind } = self.link(number);
+        let Link { from, to, kind, .. } = self.link(number);
         let kind = match *kind {
             Kind::WriteWrite(key, before, after) => {
                 Kind::WriteWrite(key.clone(), before.clone(), after.clone())
@@ -122,34 +150,18 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
         order
     }
 
-    /// Adds the edges that follow from the reads.
-    pub(super) fn add_versions(
-        &mut self,
-        store: Store,
-        seen: &Observed<'a, K, V>,
-        writes: &Writes<'a, K, V>,
-    ) -> Found<K, V> {
-        match store {
-            Store::Lists => self.add_lists(seen, writes),
-            Store::Registers => self.add_registers(seen),
-        }
-    }
-
     /// Adds the edges for lists, whose contents show the order of the writes.
-    fn add_lists(&mut self, seen: &Observed<'a, K, V>, writes: &Writes<'a, K, V>) -> Found<K, V> {
+    fn add_lists(&mut self, seen: &Observed<'a, K, V>, writes: &Writes<'a, K, V>) {
         let mut reads: BTreeMap<&K, Vec<&Read<'a, K, V>>> = BTreeMap::new();
         for read in &seen.reads {
             reads.entry(read.key).or_default().push(read);
         }
-        for (&key, written) in &seen.written {
+        for &key in seen.written.keys() {
             let reads = reads.get(key).map(Vec::as_slice).unwrap_or_default();
-            let longest = longest(reads)?;
+            let longest = seen.longest.get(key).copied().unwrap_or_default();
             let writers = longest.iter().filter_map(|value| writes.writer(key, value));
             let known: Vec<(usize, &'a V)> = writers.zip(longest).collect();
-            let shown: BTreeSet<&V> = longest.iter().collect();
-            // Values that were never read came after all that were read.
-            let unseen = written.iter().filter(|(_, value)| !shown.contains(value));
-            let unseen: Vec<(usize, &'a V)> = unseen.copied().collect();
+            let unseen = seen.unseen(key);
             for pair in known.windows(2) {
                 self.add_write_write(key, pair[0], pair[1]);
             }
@@ -160,11 +172,10 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
                 self.add_read(read, known.get(read.content.len()..).unwrap_or_default(), &unseen);
             }
         }
-        Ok(())
     }
 
     fn add_write_write(&mut self, key: &'a K, first: (usize, &'a V), second: (usize, &'a V)) {
-        self.add(first.0, second.0, Kind::WriteWrite(key, first.1, second.1));
+        self.add(first.0, second.0, Kind::WriteWrite(key, first.1, second.1), false);
     }
 
     /// Adds the edges of a read: from the transaction that wrote its last value, and to those that wrote next.
@@ -176,29 +187,25 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
     ) {
         let Read { reader, key, content, writer, .. } = *read;
         if let (Some(writer), Some(value)) = (writer, content.last()) {
-            self.add(writer, reader, Kind::WriteRead(key, value));
+            self.add(writer, reader, Kind::WriteRead(key, value), false);
         }
         let next = if later.is_empty() { unseen } else { &later[..1] };
-        if self.is_full {
+        if read.is_late || !self.has_room(next.len()) {
             return;
         }
         for &(writer, value) in next {
-            self.add(reader, writer, Kind::ReadWrite(key, value));
+            self.add(reader, writer, Kind::ReadWrite(key, value), read.own.is_some());
         }
     }
 
     /// Adds the edges for registers: they are empty at first, and a transaction that read a value and then wrote
     /// another wrote the later one.
-    fn add_registers(&mut self, seen: &Observed<'a, K, V>) -> Found<K, V> {
-        let mut wrote: BTreeMap<(usize, &K), &V> = BTreeMap::new();
-        for (key, written) in &seen.written {
-            wrote.extend(written.iter().map(|&(writer, value)| ((writer, *key), value)));
-        }
+    fn add_registers(&mut self, seen: &Observed<'a, K, V>) {
         // For each writer and key, the transactions that overwrote its value; without a writer, those that overwrote
         // the initial content.
         let mut next: BTreeMap<_, Vec<(usize, &'a V)>> = BTreeMap::new();
-        for read in seen.reads.iter().filter(|read| !read.is_late) {
-            if let Some(&value) = wrote.get(&(read.reader, read.key)) {
+        for read in seen.reads.iter().filter(|read| read.writes_later) {
+            if let Some(value) = read.own {
                 next.entry((read.writer, read.key)).or_default().push((read.reader, value));
                 if let (Some(writer), Some(before)) = (read.writer, read.content.last()) {
                     self.add_write_write(read.key, (writer, before), (read.reader, value));
@@ -212,77 +219,13 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
             };
             self.add_read(read, &[], later.map(Vec::as_slice).unwrap_or_default());
         }
-        Ok(())
-    }
-
-    /// Returns the graph with more edges: the writes to each key come in the order of these places of their
-    /// transactions.
-    pub(super) fn with_versions(&self, seen: &Observed<'a, K, V>, places: &[u32]) -> Self {
-        let (transactions, happened) = (self.transactions, self.happened);
-        let mut graph = Graph::new(transactions, happened);
-        graph.links.extend(self.links.iter().map(|link| Link { kind: link.kind.clone(), ..*link }));
-        // For each key and writer, the next write; without a writer, the first write.
-        let mut next: BTreeMap<(&K, Option<usize>), (usize, &'a V)> = BTreeMap::new();
-        for (&key, written) in &seen.written {
-            let mut versions = written.clone();
-            versions.sort_by_key(|(writer, _)| places[*writer]);
-            let before =
-                std::iter::once(None).chain(versions.iter().map(|(writer, _)| Some(*writer)));
-            next.extend(before.zip(&versions).map(|(before, version)| ((key, before), *version)));
-            for pair in versions.windows(2) {
-                graph.add_write_write(key, pair[0], pair[1]);
-            }
-        }
-        for read in &seen.reads {
-            if let Some(&(writer, value)) = next.get(&(read.key, read.writer)) {
-                graph.add(read.reader, writer, Kind::ReadWrite(read.key, value));
-            }
-        }
-        graph.sort();
-        graph
-    }
-
-    /// Returns the place of each transaction in an order along the wanted edges and the `pairs`, in which the first
-    /// transaction comes before the second. Otherwise, transactions that ended earlier come first. Returns `None` if
-    /// there is a cycle.
-    pub(super) fn places(
-        &self,
-        is_wanted: impl Fn(&Kind<&'a K, &'a V>) -> bool,
-        pairs: &[(usize, usize)],
-    ) -> Option<Vec<u32>> {
-        let mut after: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        let mut waits = vec![0u32; self.transactions.len()];
-        for &(first, second) in pairs {
-            after.entry(first).or_default().push(second);
-            waits[second] += 1;
-        }
-        for link in self.links.iter().filter(|link| is_wanted(&link.kind)) {
-            waits[link.to as usize] += 1;
-        }
-        let ended = |index: usize| {
-            let transaction = &self.transactions[index];
-            Reverse((transaction.returned.unwrap_or(u64::MAX), index))
-        };
-        let free = self.happened.iter().filter(|index| waits[**index] == 0);
-        let mut free: BinaryHeap<_> = free.map(|index| ended(*index)).collect();
-        let (mut places, mut count) = (vec![0; self.transactions.len()], 0);
-        while let Some(Reverse((_, index))) = free.pop() {
-            places[index] = count;
-            count += 1;
-            let links = self.from(index as u32).iter().map(|number| self.link(*number));
-            let links = links.filter(|link| is_wanted(&link.kind)).map(|link| link.to as usize);
-            for to in links.chain(after.get(&index).into_iter().flatten().copied()) {
-                waits[to] -= 1;
-                if waits[to] == 0 {
-                    free.push(ended(to));
-                }
-            }
-        }
-        (count as usize == self.happened.len()).then_some(places)
     }
 
     /// Adds an edge from each transaction that ended before another began, unless other such edges imply it.
     pub(super) fn add_real_time(&mut self) {
+        if std::mem::replace(&mut self.has_real_time, true) {
+            return;
+        }
         // At the same position, beginnings come before ends, so that the transactions overlap.
         let mut events: Vec<(u64, bool, usize)> = Vec::new();
         for &index in self.happened {
@@ -296,12 +239,12 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
         let mut ended: BTreeSet<usize> = BTreeSet::new();
         let mut found: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
         for (_, ends, index) in events {
-            if self.is_full {
-                return;
+            if !self.has_room(ended.len()) {
+                break;
             }
             if !ends {
                 for &before in &ended {
-                    self.add(before, index, Kind::RealTime);
+                    self.add(before, index, Kind::RealTime, false);
                 }
                 found.insert(index, ended.clone());
             } else {
@@ -310,24 +253,6 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
                 ended.insert(index);
             }
         }
-    }
-}
-
-/// Returns the longest of the lists that were read, if all others are prefixes of it.
-fn longest<'a, K: Value, V: Value>(
-    reads: &[&Read<'a, K, V>],
-) -> Result<&'a [V], Box<Anomaly<K, V>>> {
-    let Some(longest) = reads.iter().max_by_key(|read| read.content.len()) else { return Ok(&[]) };
-    match reads.iter().find(|read| !longest.content.starts_with(read.content)) {
-        None => Ok(longest.content),
-        Some(other) => {
-            let seen = |read: &Read<K, V>| Seen {
-                reader: read.reader,
-                key: read.key.clone(),
-                content: read.content.to_vec(),
-                of: None,
-            };
-            Err(Box::new(Anomaly::Incompatible(seen(other), seen(longest))))
-        }
+        self.sort();
     }
 }

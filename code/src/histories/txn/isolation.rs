@@ -4,15 +4,8 @@
 //! also forbids cycles with read-write edges, unless two of these follow each other: then both transactions may have
 //! worked on old snapshots (Fekete and others 2005; Cerone and Gotsman 2018). It therefore allows write skew, but no
 //! lost update.
-//!
-//! If the order of the writes to a key is not known, several orders are tried (`versions.rs`).
 
-use super::cycles::{Wanted, worst};
-use super::edge::Edge;
-use super::graph::Graph;
-use super::observed::{Observed, Writes};
-use super::versions::{Found, search};
-use super::{Ambiguous, Anomaly, Store, Transaction};
+use super::{Ambiguous, Anomaly, Edge, Guarantee, Phenomenon, Report, Store, Transaction, judge};
 use crate::basics::Value;
 use crate::history::linearizability::Lack;
 
@@ -40,38 +33,31 @@ pub enum Isolated<K, V> {
 }
 
 /// Checks whether the transactions satisfy the guarantee. Gives up after examining about `steps` edges.
+/// [`judge`] gives a fuller report.
+///
+/// # Panics
+///
+/// If the order that the search finds fails its replay, which is a bug of the checker.
 pub fn isolated<K: Value + Ord, V: Value + Ord>(
     store: Store,
     isolation: Isolation,
     transactions: &[Transaction<K, V>],
     steps: u64,
 ) -> Result<Isolated<K, V>, Ambiguous<K, V>> {
-    let writes = Writes::of(transactions)?;
-    let sees_own = isolation == Isolation::SnapshotIsolation;
-    let seen = match Observed::of(store, transactions, &writes, sees_own) {
-        Ok(seen) => seen,
-        Err(anomaly) => return Ok(Isolated::Broken(*anomaly)),
+    let guarantee = match isolation {
+        Isolation::ReadCommitted => Guarantee::ReadCommitted,
+        Isolation::SnapshotIsolation => Guarantee::SnapshotIsolation,
     };
-    let mut graph = Graph::new(transactions, &seen.happened);
-    let versions = graph.add_versions(store, &seen, &writes);
-    if let Err(anomaly) = versions {
-        return Ok(Isolated::Broken(*anomaly));
-    }
-    graph.sort();
-    let wanted = if sees_own { Wanted::Apart } else { Wanted::Flow };
-    if let Some(cycle) = worst(&graph, wanted) {
-        return Ok(Isolated::Broken(Anomaly::Cycle(cycle)));
-    }
-    if graph.is_full {
-        return Ok(Isolated::NotDecided(Lack::Bytes));
-    }
-    Ok(match isolation {
-        // Any order of the writes along the edges will do.
-        Isolation::ReadCommitted => Isolated::Kept(seen.happened.len()),
-        Isolation::SnapshotIsolation => match search(&graph, &seen, Wanted::Apart, steps) {
-            Found::Order(_) => Isolated::Kept(seen.happened.len()),
-            Found::Nothing(cycle) => Isolated::NoOrder(cycle),
-            Found::OutOfSteps => Isolated::NotDecided(Lack::Steps),
-        },
+    Ok(match judge(store, guarantee, transactions, steps)? {
+        Report::Holds(proof) => Isolated::Kept(proof.commits.len()),
+        Report::Broken { mut findings, .. } => {
+            let worst = findings.swap_remove(0);
+            match (worst.kind, worst.example) {
+                (Phenomenon::NoOrder, Anomaly::Cycle(cycle)) => Isolated::NoOrder(cycle),
+                (_, anomaly) => Isolated::Broken(anomaly),
+            }
+        }
+        Report::NotDecided(lack) => Isolated::NotDecided(lack),
+        Report::InternalError(reason) => panic!("internal error of the checker: {reason}"),
     })
 }

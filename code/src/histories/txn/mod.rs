@@ -21,14 +21,14 @@
 //! - **lists**, to which transactions append: the content of a list shows the order of its writes.
 //!   All edges are known, so without a cycle any order along the edges will do.
 //! - **registers**: the value that a transaction read before it wrote came before its own; the
-//!   order of other writes is not known. If the known edges have no cycle, all orders of the writes
-//!   are tried (`orders.rs`), within a budget, because the problem is NP-complete. A refutation
+//!   order of other writes is not known. If the known edges have no cycle, the orders of the writes
+//!   are searched (`search.rs`), within a budget, because the problem is NP-complete. A refutation
 //!   that needs this search has no name in the literature, since names depend on the order.
 //!
-//! Before all that, the transactions are executed in the order in which they began (`witness.rs`).
-//! If this gives their results, the history is serializable.
+//! Every order that is found is replayed against the transactions before it counts (`proof.rs`).
 //!
-//! Weaker guarantees forbid fewer cycles (`isolation.rs`).
+//! [`check`] decides serializability and returns one anomaly. [`judge`] also knows the weaker
+//! levels, which forbid fewer cycles, and reports every kind of anomaly that it finds (`survey.rs`).
 //!
 //! A transaction whose outcome is unknown counts only if another transaction read one of its
 //! writes.
@@ -37,28 +37,37 @@
 //! ANSI SQL isolation levels" (1995) for lost update and the skews; Kingsbury and Alvaro, "Elle:
 //! inferring isolation anomalies from experimental observations" (2020) for the method.
 
+mod chains;
 mod cycles;
 mod edge;
+mod finding;
 mod graph;
 mod isolation;
+mod judge;
 mod observed;
 mod orders;
+mod proof;
+mod search;
 #[cfg(feature = "runs")]
 mod stamped;
+mod survey;
+mod topological;
 mod translate;
-mod versions;
-mod witness;
 mod words;
+mod writes;
 
 pub use edge::{Edge, Kind};
+pub use finding::{Finding, Guarantee, Phenomenon};
 pub use isolation::{Isolated, Isolation, isolated};
+pub use judge::{Report, judge};
+pub use proof::Proof;
 #[cfg(feature = "runs")]
 pub use stamped::{anomaly, of_operations};
 pub use words::{explain, involved, name, steps};
 
 use crate::basics::Value;
 use crate::history::linearizability::Lack;
-use cycles::Wanted;
+use search::Found;
 
 /// Kind of store that transactions use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -145,7 +154,9 @@ pub enum Anomaly<K, V> {
     Internal(Seen<K, V>),
     /// A list contains the same element twice.
     Duplicate(Seen<K, V>),
-    /// Two transactions read lists of which neither is a prefix of the other.
+    /// Two transactions read lists of which neither is a prefix of the other, or two reads of one
+    /// transaction disagree. If [`Seen::of`] is given, the second is no read but the appends of one
+    /// transaction up to that value, which the first does not show in this order.
     Incompatible(Seen<K, V>, Seen<K, V>),
     /// Every order of the writes leads to a cycle.
     NoOrder {
@@ -199,42 +210,46 @@ pub struct Ambiguous<K, V> {
 pub const STEPS: u64 = 50_000_000;
 
 /// Checks whether the transactions satisfy the guarantee. Gives up after about `steps` steps.
+///
+/// # Panics
+///
+/// If the order that the search finds fails its replay, which is a bug of the checker.
 pub fn check<K: Value + Ord, V: Value + Ord>(
     store: Store,
     level: Level,
     transactions: &[Transaction<K, V>],
     steps: u64,
 ) -> Result<Serializability<K, V>, Ambiguous<K, V>> {
-    let writes = observed::Writes::of(transactions)?;
-    let observed = match observed::Observed::of(store, transactions, &writes, true) {
-        Ok(observed) => observed,
-        Err(anomaly) => return Ok(Serializability::NotSerializable(*anomaly)),
+    let writes = writes::Writes::of(transactions)?;
+    let seen = observed::Observed::of(store, transactions, &writes, false);
+    if let Some(first) = seen.findings.0.first() {
+        return Ok(Serializability::NotSerializable(first.example.clone()));
+    }
+    let is_timed = level == Level::StrictSerializable;
+    let guarantee = if is_timed { Guarantee::StrictSerializable } else { Guarantee::Serializable };
+    let replay = |order: &[usize]| {
+        let proof = Proof { guarantee, commits: order.to_vec(), snapshots: Vec::new() };
+        proof.replay(store, transactions)
     };
-    if let Some(in_turn) = witness::in_turn(store, transactions, &observed.happened) {
+    let mut in_turn = seen.happened.clone();
+    in_turn.sort_by_key(|&index| transactions[index].invoked);
+    if replay(&in_turn).is_ok() {
         return Ok(Serializability::Serializable(in_turn));
     }
-    let mut graph = graph::Graph::new(transactions, &observed.happened);
-    if let Err(anomaly) = graph.add_versions(store, &observed, &writes) {
-        return Ok(Serializability::NotSerializable(*anomaly));
+    let mut graph = graph::Graph::of(store, transactions, &seen, &writes);
+    if is_timed {
+        graph.add_real_time();
     }
-    let wanted = match level {
-        Level::Serializable => Wanted::Any,
-        Level::StrictSerializable => {
-            graph.add_real_time();
-            Wanted::Timed
-        }
+    let verdict = match cycles::worst(&graph) {
+        Some(cycle) => Serializability::NotSerializable(Anomaly::Cycle(cycle)),
+        None if graph.is_full => Serializability::NotDecided(Lack::Bytes),
+        None => match search::search(store, &graph, &seen, (guarantee, is_timed), steps) {
+            Found::Order(proof) => Serializability::Serializable(proof.commits),
+            _ => orders::search(&graph, &seen, steps, |order| replay(order).is_ok()),
+        },
     };
-    graph.sort();
-    if let Some(cycle) = cycles::worst(&graph, wanted) {
-        return Ok(Serializability::NotSerializable(Anomaly::Cycle(cycle)));
+    if let Serializability::Serializable(order) = &verdict {
+        replay(order).unwrap_or_else(|reason| panic!("internal error of the checker: {reason}"));
     }
-    if graph.is_full {
-        return Ok(Serializability::NotDecided(Lack::Bytes));
-    }
-    if store == Store::Lists {
-        return Ok(Serializability::Serializable(graph.order()));
-    }
-    let nearly_right = versions::of_long(&graph, &observed, wanted, steps);
-    let searched = || orders::search(transactions, &graph, &observed, steps);
-    Ok(nearly_right.map_or_else(searched, Serializability::Serializable))
+    Ok(verdict)
 }

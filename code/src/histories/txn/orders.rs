@@ -1,8 +1,9 @@
-//! Search for the order of writes to registers where it is not known.
+//! Search for the order of writes to registers that draws all consequences of each choice. It needs quadratic memory,
+//! so it runs only if `search.rs` finds no order, to name the write that does not fit.
 
 use super::graph::Graph;
 use super::observed::Observed;
-use super::{Anomaly, Clash, Serializability, Store, Transaction, witness};
+use super::{Anomaly, Clash, Serializability};
 use crate::basics::Value;
 use crate::consistency::order::Order;
 use crate::history::linearizability::Lack;
@@ -14,10 +15,10 @@ const BYTES: usize = 512 << 20;
 /// Searches for an order in which every read sees the last write before it. Tries the order of the
 /// file first.
 pub(super) fn search<K: Value + Ord, V: Value + Ord>(
-    transactions: &[Transaction<K, V>],
     graph: &Graph<K, V>,
     seen: &Observed<K, V>,
     mut steps: u64,
+    fits: impl Fn(&[usize]) -> bool,
 ) -> Serializability<K, V> {
     let problem = Problem::of(seen);
     if Order::bytes(problem.transactions.len()) > BYTES {
@@ -42,7 +43,7 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
             }
             Settled::Open(a, b) => {
                 let guess = problem.line_up(&order);
-                if witness::explains_results(Store::Registers, transactions, &guess) {
+                if fits(&guess) {
                     return Serializability::Serializable(guess);
                 }
                 let (first, second) = (a.min(b), a.max(b));

@@ -1,7 +1,9 @@
 //! Conversion of keys and values: the checker is faster with numbers, and people want to read the
 //! names in the file.
 
-use super::{Action, Ambiguous, Anomaly, Clash, Edge, Kind, Seen, Serializability, Transaction};
+use super::{
+    Action, Ambiguous, Anomaly, Clash, Edge, Finding, Kind, Seen, Serializability, Transaction,
+};
 
 impl<T> Transaction<T, T> {
     /// Returns the transaction with converted keys and values.
@@ -30,6 +32,16 @@ impl<T> Serializability<T, T> {
             }
             Serializability::NotDecided(lack) => Serializability::NotDecided(*lack),
         }
+    }
+}
+
+impl<T> Finding<T, T> {
+    /// Returns the finding with converted keys and values.
+    pub fn translate<U>(&self, to: &impl Fn(&T) -> U) -> Finding<U, U> {
+        let Finding { kind, rules_out, count, is_filtered, .. } = *self;
+        let (example, rewritten) = (translated(&self.example, to), self.rewritten.clone());
+        let alternative = self.alternative.iter().map(|it| edge(it, to)).collect();
+        Finding { kind, rules_out, count, example, alternative, rewritten, is_filtered }
     }
 }
 

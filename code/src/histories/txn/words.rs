@@ -1,11 +1,12 @@
 //! Verdicts as text.
 
 use super::edge::{Edge, Kind};
-use super::{Anomaly, Clash, Seen, Serializability, Store};
+use super::{Anomaly, Clash, Finding, Phenomenon, Seen, Serializability, Store};
 use crate::basics::Value;
 use crate::consistency::CycleStep;
 
-/// Returns the name of an anomaly in the literature, with Adya's short name if there is one.
+/// Returns the name of an anomaly in the literature, with Adya's short name if there is one. G2
+/// stands for any cycle with several read-write edges; [`Finding::title`] tells these apart.
 pub fn name<K: Value, V: Value>(anomaly: &Anomaly<K, V>) -> &'static str {
     match anomaly {
         Anomaly::Cycle(edges) => of_cycle(edges),
@@ -15,6 +16,9 @@ pub fn name<K: Value, V: Value>(anomaly: &Anomaly<K, V>) -> &'static str {
         Anomaly::Internal(Seen { of: Some(_), .. }) => "a read of what it wrote itself, but later",
         Anomaly::Internal(_) => "a transaction that does not see its own writes",
         Anomaly::Duplicate(_) => "a write that took effect twice",
+        Anomaly::Incompatible(one, other) if one.reader == other.reader && one.of.is_none() => {
+            "a transaction whose reads disagree"
+        }
         Anomaly::Incompatible(..) => "incompatible orders",
         Anomaly::NoOrder { .. } => "no order of the writes fits",
     }
@@ -116,6 +120,54 @@ pub fn steps<K: Value, V: Value>(
     edges.iter().map(step).collect()
 }
 
+impl<K: Value, V: Value> Finding<K, V> {
+    /// Returns the description of the anomaly with its short name, such as `write skew (G2-item)`.
+    pub fn title(&self) -> String {
+        let (name, description, _) = self.kind.row();
+        let edges = if let Anomaly::Cycle(edges) = &self.example { edges.as_slice() } else { &[] };
+        let reads = edges.iter().filter(|edge| matches!(edge.kind, Kind::WriteRead(..))).count();
+        match self.kind {
+            Phenomenon::LostUpdate => format!("{description} (G-single)"),
+            Phenomenon::G2Item if edges.len() == 2 => format!("write skew ({name})"),
+            Phenomenon::GNonadjacent if (edges.len(), reads) == (4, 2) => {
+                format!("long fork ({name})")
+            }
+            Phenomenon::IncompatibleOrder | Phenomenon::NoOrder => description.to_string(),
+            _ => format!("{description} ({name})"),
+        }
+    }
+
+    /// Returns the example as sentences. `call` returns the name of a transaction.
+    pub fn sentences(&self, store: Store, call: impl Fn(usize) -> String) -> Vec<String> {
+        let told = Wording { store, call: &call };
+        let mut sentences = told.sentences(&self.example);
+        if self.kind == Phenomenon::NoOrder {
+            let indented = |sentence: String| format!("  {sentence}");
+            let first = self.alternative.iter().map(|edge| indented(told.edge(edge)));
+            let mut all = vec![
+                "The reads leave the order of some writes open, but every order leads to a cycle. One order gives:"
+                    .to_string(),
+            ];
+            all.extend(first.chain(["Another gives:".to_string()]));
+            all.extend(sentences.into_iter().map(indented));
+            return all;
+        }
+        if let Anomaly::Cycle(edges) = &self.example
+            && self.kind != Phenomenon::LostUpdate
+            && edges.iter().filter(|edge| matches!(edge.kind, Kind::ReadWrite(..))).count() > 1
+        {
+            sentences.extend(self.rewritten.iter().filter_map(|at| told.rewritten(&edges[*at])));
+        }
+        if self.is_filtered {
+            sentences.push("Values of transactions that did not commit are left out here.".into());
+        }
+        sentences
+    }
+}
+
+/// Maximum number of values that are shown of a list.
+const SHOWN: usize = 24;
+
 struct Wording<'a> {
     store: Store,
     call: &'a dyn Fn(usize) -> String,
@@ -145,10 +197,7 @@ impl Wording<'_> {
                 let but = format!("{} wrote {} only once.", self.writer(seen), value_of(seen));
                 vec![self.read(seen), but]
             }
-            Anomaly::Incompatible(one, other) => {
-                let neither = "Neither can have become the other by appending.".to_string();
-                vec![self.read(one), self.read(other), neither]
-            }
+            Anomaly::Incompatible(one, other) => self.incompatible(one, other),
             Anomaly::NoOrder { tried: 1, clash } => {
                 let known = "The order that the reads require already has a cycle.".to_string();
                 vec![known, self.clash(clash)]
@@ -162,6 +211,35 @@ impl Wording<'_> {
         }
     }
 
+    fn incompatible<K: Value, V: Value>(
+        &self,
+        one: &Seen<K, V>,
+        other: &Seen<K, V>,
+    ) -> Vec<String> {
+        if let (Some(_), [.., first, second]) = (&other.of, other.content.as_slice()) {
+            let how = if one.content.contains(first) { "before" } else { "without" };
+            let but = format!(
+                "{} appended {first:?} and then {second:?}, but the read has {second:?} {how} {first:?}.",
+                self.writer(other)
+            );
+            return vec![self.read(one), but];
+        }
+        let but = match one.reader == other.reader {
+            true => "Its own writes do not explain the difference.",
+            false => "Neither can have become the other by appending.",
+        };
+        let mut sentences = vec![self.read(one), self.read(other), but.to_string()];
+        if one.content.len().max(other.content.len()) > SHOWN {
+            let mut pairs = (1..).zip(one.content.iter().zip(&other.content));
+            if let Some((place, (a, b))) = pairs.find(|(_, (a, b))| a != b) {
+                sentences.push(format!(
+                    "Element {place} is {a:?} in the first and {b:?} in the second."
+                ));
+            }
+        }
+        sentences
+    }
+
     /// Returns why a read contradicts the transaction's own writes.
     fn against_own_writes<K: Value, V: Value>(&self, seen: &Seen<K, V>) -> String {
         match seen.of {
@@ -171,6 +249,15 @@ impl Wording<'_> {
                 format!("{reader} wrote {value} there only after that.")
             }
         }
+    }
+
+    /// Returns why a read-write edge whose reader also writes to the key does not count for the name.
+    fn rewritten<K: Value, V: Value>(&self, edge: &Edge<K, V>) -> Option<String> {
+        let Kind::ReadWrite(key, _) = &edge.kind else { return None };
+        let (from, to) = ((self.call)(edge.from), (self.call)(edge.to));
+        Some(format!(
+            "{from} wrote to {key:?}, too: either before {to}, so that its read is not needed for the cycle, or it lost {to}'s update."
+        ))
     }
 
     fn clash<K: Value>(&self, Clash { key, writer, reader, other }: &Clash<K>) -> String {
@@ -204,6 +291,11 @@ impl Wording<'_> {
         let content = match (self.store, seen.content.as_slice()) {
             (Store::Registers, []) => "nothing".to_string(),
             (Store::Registers, [value]) => format!("{value:?}"),
+            (_, content) if content.len() > SHOWN => {
+                let (first, last) = (&content[..SHOWN / 4], &content[content.len() - SHOWN / 2..]);
+                let [first, last] = [first, last].map(|part| format!("{part:?}"));
+                format!("{}, …, {}", &first[..first.len() - 1], &last[1..])
+            }
             (_, content) => format!("{content:?}"),
         };
         format!("{} read {content} from {:?}.", (self.call)(seen.reader), seen.key)

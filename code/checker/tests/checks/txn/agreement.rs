@@ -2,22 +2,12 @@
 
 use crate::effort;
 use crate::golden;
-use crate::txn::brute::{History, carry_out, holds};
-use histories::txn::{Action, Level, Outcome, STEPS, Serializability, Store, Transaction, check};
+use crate::txn::brute::{State, carry_out, holds};
+use crate::txn::database::{Draws, History};
+use histories::txn::{
+    Action, Guarantee, Level, Outcome, STEPS, Serializability, Store, Transaction, check,
+};
 use std::collections::BTreeMap;
-
-/// Random numbers that are the same in every run.
-pub(crate) struct Draws(pub(crate) u64);
-
-impl Draws {
-    fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut mixed = self.0;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ (mixed >> 31)) % bound
-    }
-}
 
 /// Returns a history of transactions that are executed action by action or one by one. Some of
 /// their reads return the content from some writes ago.
@@ -26,12 +16,12 @@ pub(crate) fn sample(store: Store, draws: &mut Draws) -> History {
     let interleaved = draws.below(2) == 0;
     let staleness = draws.below(4);
     let mut history: History = (0..number).map(|_| empty(draws)).collect();
-    let mut lengths: Vec<u64> = (0..number).map(|_| 1 + draws.below(3)).collect();
+    let mut lengths: Vec<usize> = (0..number).map(|_| 1 + draws.below(3)).collect();
     let mut states: States = vec![BTreeMap::new()];
     let (mut clock, mut who) = (0, 0);
     while lengths.iter().any(|&left| left > 0) {
         if interleaved || lengths[who] == 0 {
-            who = draws.below(number) as usize;
+            who = draws.below(number);
         }
         let Some(left) = lengths[who].checked_sub(1) else { continue };
         lengths[who] = left;
@@ -40,7 +30,7 @@ pub(crate) fn sample(store: Store, draws: &mut Draws) -> History {
         }
         let action = action(store, staleness, &mut states, draws);
         history[who].actions.push(action);
-        clock += 1 + draws.below(2);
+        clock += 1 + draws.below(2) as u64;
         history[who].returned = Some(clock).filter(|_| left == 0);
     }
     for transaction in &mut history {
@@ -53,11 +43,16 @@ pub(crate) fn sample(store: Store, draws: &mut Draws) -> History {
 }
 
 /// Content of each key after each write.
-type States = Vec<BTreeMap<u8, Vec<u32>>>;
+type States = Vec<State>;
 
 /// Returns a write of a new value, or a read of the current content or that from some writes ago.
-fn action(store: Store, staleness: u64, states: &mut States, draws: &mut Draws) -> Action<u8, u32> {
-    let key = draws.below(2) as u8;
+fn action(
+    store: Store,
+    staleness: usize,
+    states: &mut States,
+    draws: &mut Draws,
+) -> Action<u32, u32> {
+    let key = draws.below(2) as u32;
     if draws.below(2) == 0 {
         let write = Action::Write(key, states.len() as u32);
         let alone = Transaction { actions: vec![write.clone()], ..empty(&mut Draws(0)) };
@@ -65,13 +60,13 @@ fn action(store: Store, staleness: u64, states: &mut States, draws: &mut Draws) 
         states.push(carry_out(store, &alone, state).unwrap());
         write
     } else {
-        let back = if draws.below(2) == 0 { draws.below(staleness + 1) as usize } else { 0 };
+        let back = if draws.below(2) == 0 { draws.below(staleness + 1) } else { 0 };
         let state = &states[states.len() - 1 - back.min(states.len() - 1)];
         Action::Read(key, state.get(&key).cloned().unwrap_or_default())
     }
 }
 
-fn empty(draws: &mut Draws) -> Transaction<u8, u32> {
+fn empty(draws: &mut Draws) -> Transaction<u32, u32> {
     let outcome = match draws.below(12) {
         0 => Outcome::Aborted,
         1 => Outcome::Unknown,
@@ -86,9 +81,13 @@ fn agrees(store: Store, level: Level) {
     let samples = effort::seeds(10_000, 1_000_000);
     let mut draws = Draws(1);
     let mut fine = 0;
+    let guarantee = match level {
+        Level::Serializable => Guarantee::Serializable,
+        Level::StrictSerializable => Guarantee::StrictSerializable,
+    };
     for _ in 0..samples {
         let history = sample(store, &mut draws);
-        let expected = holds(store, level, &history);
+        let expected = holds(store, guarantee, &history);
         match check(store, level, &history, STEPS).unwrap() {
             Serializability::Serializable(order) => {
                 assert!(expected, "{store:?} {level:?} {history:#?}");

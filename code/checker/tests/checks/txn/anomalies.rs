@@ -1,7 +1,7 @@
 //! The anomalies of the literature, each with a correct history that is very similar.
 
 use crate::golden;
-use crate::txn::{at_once, in_turn, judged};
+use crate::txn::{at_once, in_turn, judged, reported};
 use figures::cycle::figure;
 use histories::txn::{Anomaly, Level, STEPS, Serializability, Store, check, steps};
 use std::collections::BTreeSet;
@@ -155,7 +155,7 @@ fn what_is_said_of_each_is_as_the_page_shows_it() {
             example += &format!("T{number}  {transaction}\n");
         }
         example += "\n";
-        example += &judged(*store, Level::Serializable, &at_once(wrong));
+        example += &reported(*store, Level::Serializable, &at_once(wrong));
         let name = name.split(" (").next().unwrap().replace(' ', "-");
         // The page shows the first example with each name.
         let name = format!("txn-{name}-{kind}.txt");
@@ -186,7 +186,7 @@ fn a_cycle_is_drawn() {
 #[test]
 fn what_real_time_adds_is_as_the_page_shows_it() {
     let history = in_turn(&["w x 1", "r x"]);
-    let said = judged(Store::Registers, Level::StrictSerializable, &history);
+    let said = reported(Store::Registers, Level::StrictSerializable, &history);
     golden::check("txn-real-time.txt", &format!("T1  w x 1\nT2  r x\n\n{said}"));
 }
 

@@ -49,7 +49,9 @@ fn all_at_once(texts: Vec<String>) -> Vec<Transaction<String, u32>> {
 
 #[test]
 fn hard_histories_of_registers_end_with_the_budget() {
-    let transactions = reads_before_writes(60);
+    // Each read must move between two writes.
+    let writes = (0..60).map(|i| format!("w x {i}"));
+    let transactions = all_at_once(writes.chain((0..60).map(|i| format!("r x {i}"))).collect());
     let verdict = check(Store::Registers, Level::Serializable, &transactions, 100).unwrap();
     assert_eq!(verdict, Serializability::NotDecided(Lack::Steps));
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();

@@ -1,12 +1,21 @@
-//! Serializability: anomalies, each with a similar correct history, and agreement with brute force.
+//! Transactions: anomalies, each with a similar correct history, and agreement with brute force.
 
 mod agreement;
 mod anomalies;
 mod brute;
+mod damage;
+mod damaged;
+#[path = "../../../../benches/transactions/database.rs"]
+mod database;
+mod files;
 mod inference;
 mod isolation;
+mod names;
+mod proofs;
 
-use histories::txn::{Action, Level, Outcome, STEPS, Store, Transaction, check, explain};
+use histories::txn::{
+    Action, Guarantee, Level, Outcome, Report, STEPS, Store, Transaction, check, explain, judge,
+};
 
 type Keys = &'static str;
 
@@ -57,4 +66,16 @@ fn judged(store: Store, level: Level, transactions: &[Transaction<String, u32>])
         Level::StrictSerializable => "strictly serializable",
     };
     explain(store, guarantee, &verdict, |index| format!("T{}", index + 1))
+}
+
+/// Returns the first anomaly that `judge` reports, as text.
+fn reported(store: Store, level: Level, transactions: &[Transaction<String, u32>]) -> String {
+    let (guarantee, adjective) = match level {
+        Level::Serializable => (Guarantee::Serializable, "serializable"),
+        Level::StrictSerializable => (Guarantee::StrictSerializable, "strictly serializable"),
+    };
+    let report = judge(store, guarantee, transactions, STEPS).unwrap();
+    let Report::Broken { findings, .. } = report else { panic!("{report:?}") };
+    let sentences = findings[0].sentences(store, |index| format!("T{}", index + 1));
+    format!("not {adjective}: {}\n  {}\n", findings[0].title(), sentences.join("\n  "))
 }

@@ -4,7 +4,7 @@ use super::objects::{NEVER, something};
 use crate::formats::{Clients, Datum, Event, FormatError, Kind, Log};
 use crate::history::linearizability::tables;
 use crate::txn::{Action, Outcome, Store, Transaction};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Transactions of a log, with their lines in the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,6 +80,15 @@ fn place(action: &Action<u32, u32>) -> (u32, Option<u32>) {
     }
 }
 
+/// Returns how the end of a transaction differs from its beginning, apart from the values that were read.
+fn difference(asked: &[Action<u32, u32>], told: &[Action<u32, u32>]) -> Option<String> {
+    match asked.iter().zip(told).position(|(asked, told)| place(asked) != place(told)) {
+        Some(part) => Some(format!("part {} has another operation, key or value", part + 1)),
+        None if asked.len() == told.len() => None,
+        None => Some(format!("the number of its parts is {}, not {}", told.len(), asked.len())),
+    }
+}
+
 impl Reader {
     /// Creates a reader for transactions on such a store, each key of which has the initial value
     /// `first`.
@@ -95,6 +104,11 @@ impl Reader {
         let at = self.events;
         self.events += 1;
         let process = clients.call(event.process);
+        if let Some(key) = event.key.as_ref().filter(|_| event.f == "txn") {
+            let key = key.shown();
+            let reason = format!("a transaction names its keys in its parts, not as :key {key}");
+            return Err(FormatError::new(event.line, reason));
+        }
         if event.kind == Kind::Invoke {
             return self.begin(event, &process, at);
         }
@@ -150,20 +164,30 @@ impl Reader {
                 format!("{kind} of {f}, but process {process} asked for {asked} in line {began}");
             return Err(FormatError::new(line, reason));
         }
-        match kind {
-            Kind::Fail => self.read.transactions[begun.index].outcome = Outcome::Aborted,
-            Kind::Info | Kind::Invoke => {}
-            Kind::Ok => {
-                let actions = self.actions(event)?;
-                if !begun.asked.iter().map(place).eq(actions.iter().map(place)) {
-                    let reason = format!("this is not the transaction that began in line {began}");
-                    return Err(FormatError::new(line, reason));
-                }
-                let (outcome, returned) = (Outcome::Committed, Some(at));
-                self.read.transactions[begun.index] =
-                    Transaction { actions, outcome, invoked: begun.at, returned };
+        let another = |how: String| {
+            let reason = format!("this is not the transaction that began in line {began}: {how}");
+            Err(FormatError::new(line, reason))
+        };
+        if kind != Kind::Ok {
+            // The value may be an error, or only the part that was executed.
+            let asked: BTreeSet<_> = begun.asked.iter().map(place).collect();
+            let told = self.actions(event).unwrap_or_default();
+            let new = told.iter().position(|it| is_write(it) && !asked.contains(&place(it)));
+            if let Some(part) = new {
+                return another(format!("part {} is a write that was not asked for", part + 1));
             }
+            if kind == Kind::Fail {
+                self.read.transactions[begun.index].outcome = Outcome::Aborted;
+            }
+            return Ok(());
         }
+        let actions = self.actions(event)?;
+        if let Some(how) = difference(&begun.asked, &actions) {
+            return another(how);
+        }
+        let (outcome, returned) = (Outcome::Committed, Some(at));
+        self.read.transactions[begun.index] =
+            Transaction { actions, outcome, invoked: begun.at, returned };
         Ok(())
     }
 
@@ -178,7 +202,7 @@ impl Reader {
         }
     }
 
-    /// Adds a transaction that has only an end in the file.
+    /// Adds a transaction that has only an end in the file. Real time does not order it.
     fn alone(&mut self, event: Event, at: u64) -> Result<(), FormatError> {
         let (line, kind) = (event.line, event.kind);
         let outcome = match kind {
@@ -189,7 +213,7 @@ impl Reader {
         let is_told = kind == Kind::Ok || event.value.list().is_some();
         let mut actions = if is_told { self.actions(event)? } else { Vec::new() };
         actions.retain(|action| kind == Kind::Ok || is_write(action));
-        self.push(Transaction { actions, outcome, invoked: at, returned: Some(at) }, line);
+        self.push(Transaction { actions, outcome, invoked: at, returned: None }, line);
         Ok(())
     }
 
@@ -239,7 +263,9 @@ impl Reader {
             Some(value) => value,
             // Before its end, a read has no value.
             None if is_read && kind != Kind::Ok => Datum::Nil,
-            None => return Err(format!("[{f} {key}] has no value: is it nil?")),
+            None => {
+                return Err(format!("[{} {}] has no value: is it nil?", f.shown(), key.shown()));
+            }
         };
         if is_read {
             let content = self.content(value)?;
@@ -262,6 +288,7 @@ impl Reader {
             ("w" | "write", Store::Registers) => {
                 something(name, &value, NEVER)?;
                 if Some(&value) == self.first.as_ref() {
+                    let (key, value) = (key.shown(), value.shown());
                     return Err(format!(
                         "{value} is written to {key}, which holds it at first: which of them a read saw cannot be told"
                     ));
