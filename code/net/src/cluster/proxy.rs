@@ -4,7 +4,7 @@ use crate::datagrams::receive;
 use std::io;
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream, UdpSocket};
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 /// Link in one direction. Forwards everything that arrives at its address to the node behind it.
 #[derive(Debug)]
@@ -18,8 +18,9 @@ pub struct Link {
 struct Shared {
     to: SocketAddr,
     cut: AtomicBool,
-    /// Both ends of every forwarded connection.
-    open: Mutex<Vec<TcpStream>>,
+    /// Both ends of every forwarded connection. The references are weak, so that a connection
+    /// that has ended is closed: only then does every system tell its sender.
+    open: Mutex<Vec<Weak<TcpStream>>>,
 }
 
 impl Link {
@@ -40,7 +41,7 @@ impl Link {
     pub fn cut(&self, cut: bool) {
         self.shared.cut.store(cut, Relaxed);
         if cut {
-            for stream in self.shared.open().drain(..) {
+            for stream in self.shared.open().drain(..).filter_map(|it| it.upgrade()) {
                 let _ = stream.shutdown(Shutdown::Both);
             }
         }
@@ -53,20 +54,21 @@ impl Link {
 }
 
 impl Shared {
-    fn open(&self) -> std::sync::MutexGuard<'_, Vec<TcpStream>> {
+    fn open(&self) -> std::sync::MutexGuard<'_, Vec<Weak<TcpStream>>> {
         self.open.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Forwards a connection, in one direction only, because nodes answer on connections of their
     /// own.
-    fn pass(self: &Arc<Self>, mut from: TcpStream) {
+    fn pass(self: &Arc<Self>, from: TcpStream) {
         if self.cut.load(Relaxed) {
             return;
         }
         let shared = Arc::clone(self);
         std::thread::spawn(move || {
-            let Ok(mut to) = TcpStream::connect(shared.to) else { return };
+            let Ok(to) = TcpStream::connect(shared.to) else { return };
             let _ = to.set_nodelay(true);
+            let (from, to) = (Arc::new(from), Arc::new(to));
             {
                 let mut open = shared.open();
                 // A cut since the connection began found nothing to break, so the connection ends here.
@@ -74,10 +76,10 @@ impl Shared {
                     return;
                 }
                 // Forget connections that have ended.
-                open.retain(|stream| stream.peer_addr().is_ok());
-                open.extend([from.try_clone(), to.try_clone()].into_iter().flatten());
+                open.retain(|stream| stream.strong_count() > 0);
+                open.extend([&from, &to].map(Arc::downgrade));
             }
-            let _ = io::copy(&mut from, &mut to);
+            let _ = io::copy(&mut &*from, &mut &*to);
             let _ = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
         });
     }
