@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{CheckResult, coverage, lessons, links, registry, tidy};
+use super::{coverage, lessons, links, registry, tidy};
 use crate::cards::{self, Card};
 use crate::course::{Course, Exercises, LESSONS, is_lesson, is_of_the_course};
 use crate::fixture::Fixture;
