@@ -5,7 +5,6 @@
 //! its outcome is unknown. The line is overwritten with blanks, because shortening the file could remove a line that
 //! another client has just appended.
 
-use crate::log::say;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
@@ -68,10 +67,10 @@ impl History {
         let text = String::from_utf8_lossy(&unfinished);
         if !text.trim().is_empty() {
             self.blank(start, unfinished.len())?;
-            say(format_args!(
+            eprintln!(
                 "note: removed an unfinished line from {}; its operation was never sent, or has an unknown result: {text}",
                 self.path.display()
-            ));
+            );
         }
         if written < line.len() {
             self.blank(end, written)?;
