@@ -87,6 +87,7 @@ fn each_workload_keeps_its_guarantee_with_many_clients() {
         "echo",
         "unique-ids",
         "broadcast",
+        "gossip",
         "g-set",
         "pn-counter",
         "kafka",
@@ -95,6 +96,30 @@ fn each_workload_keeps_its_guarantee_with_many_clients() {
     ] {
         drive(Path::new(PROGRAM), workload, 3, false)
             .unwrap_or_else(|error| panic!("{workload}: {error}"));
+    }
+}
+
+/// The nodes are the real ones, but `sed` changes what they answer.
+#[cfg(target_os = "linux")]
+#[test]
+fn the_driver_rejects_nodes_that_lie() {
+    let folder = super::Folder::new("liars");
+    let invented = r#"s/"\(messages\|value\)":\[[0-9]*/"\1":[777/"#;
+    for (workload, lie, found) in [
+        ("broadcast", invented, "nobody added"),
+        ("gossip", invented, "nobody added"),
+        ("g-set", invented, "nobody added"),
+        ("unique-ids", r#"s/"id":"[^"]*"/"id":"same"/"#, "two are the same"),
+        ("kafka", "s/send_ok/error/", "nothing was tested"),
+    ] {
+        // A child writes the script: a file that this process has open for writing could not be started.
+        let script = format!("#!/bin/sh\n'{PROGRAM}' \"$1\" | sed -u '{lie}'\n");
+        let liar = folder.join(workload);
+        let mut write = std::process::Command::new("sh");
+        write.args(["-c", r#"printf %s "$1" > "$0" && chmod +x "$0""#]).arg(&liar).arg(script);
+        assert!(write.status().unwrap().success());
+        let error = drive(&liar, workload, 3, false).unwrap_err();
+        assert!(error.contains(found), "{workload}: {error}");
     }
 }
 

@@ -97,26 +97,25 @@ fn request(workload: &str, number: u32) -> Value {
 
 fn check(driver: &mut Driver, workload: &str, log: &[(Value, Value)]) -> Result<(), String> {
     let expect = |holds: bool, what: &str| if holds { Ok(()) } else { Err(what.to_string()) };
+    let done = || log.iter().filter(|(_, answer)| answer["type"] != "error");
+    expect(done().count() > 0, "no request succeeded, so nothing was tested")?;
     match workload {
         "echo" => {
             let same = log.iter().all(|(asked, answer)| asked["echo"] == answer["echo"]);
             expect(same, "an echo differs")
         }
         "unique-ids" => {
-            let ids: BTreeSet<_> = log.iter().map(|(_, answer)| answer["id"].to_string()).collect();
-            expect(ids.len() == log.len(), "two names are the same")
+            let ids = done().map(|(_, answer)| &answer["id"]).filter(|id| !id.is_null());
+            let ids: BTreeSet<_> = ids.map(Value::to_string).collect();
+            expect(ids.len() == log.len(), "a name is missing, or two are the same")
         }
-        "broadcast" => reads(driver, &|answer| {
-            answer["messages"].as_array().is_some_and(|all| all.len() == log.len())
-        }),
-        // Gossip reaches most nodes most of the time, and guarantees no more.
-        "gossip" => Ok(()),
-        "g-set" => reads(driver, &|answer| {
-            answer["value"].as_array().is_some_and(|all| all.len() == log.len())
-        }),
+        "broadcast" => sets(driver, "messages", log.len(), log.len()),
+        // Gossip guarantees nothing, but a node that misses half of the messages is not just unlucky.
+        "gossip" => sets(driver, "messages", log.len(), log.len() / 2),
+        "g-set" => sets(driver, "value", log.len(), log.len()),
         "pn-counter" | "g-counter" => {
             let sum: i64 = log.iter().filter_map(|(asked, _)| asked["delta"].as_i64()).sum();
-            reads(driver, &|answer| answer["value"] == sum)
+            reads(driver, &|answer| Ok(answer["value"] == sum))
         }
         "kafka" => logs(driver, log),
         "lin-kv" => {
@@ -130,13 +129,33 @@ fn check(driver: &mut Driver, workload: &str, log: &[(Value, Value)]) -> Result<
     }
 }
 
-/// Reads at all nodes until every answer is right.
-fn reads(driver: &mut Driver, is_right: &dyn Fn(&Value) -> bool) -> Result<(), String> {
+/// Checks that every node comes to hold at least `least` of the numbers below `added`, and nothing else.
+fn sets(driver: &mut Driver, field: &str, added: usize, least: usize) -> Result<(), String> {
+    reads(driver, &|answer| {
+        let Some(read) = answer[field].as_array() else { return Ok(false) };
+        let known = read.iter().filter_map(Value::as_u64).filter(|it| *it < added as u64);
+        if known.collect::<BTreeSet<_>>().len() < read.len() {
+            return Err(format!("a node has an element twice, or one that nobody added: {answer}"));
+        }
+        Ok(read.len() >= least)
+    })
+}
+
+/// Reads at all nodes until every answer is final. `is_final` fails for an answer that is never right.
+fn reads(
+    driver: &mut Driver,
+    is_final: &dyn Fn(&Value) -> Result<bool, String>,
+) -> Result<(), String> {
     let begin = Instant::now();
     loop {
         let read = |node| (node, json!({ "type": "read" }));
-        let answers = driver.ask_all((0..driver.nodes()).map(read).collect())?;
-        match answers.iter().find(|answer| !is_right(answer)) {
+        let mut behind = None;
+        for answer in driver.ask_all((0..driver.nodes()).map(read).collect())? {
+            if !is_final(&answer)? {
+                behind = Some(answer);
+            }
+        }
+        match behind {
             None => return Ok(()),
             Some(wrong) if begin.elapsed() > TO_SETTLE => {
                 return Err(format!("a node still says {wrong}"));
