@@ -131,14 +131,23 @@ impl Section {
     /// `results.json`.
     pub fn finish(self, name: &str) -> Result<(), String> {
         print!("{self}");
-        if !std::env::args().any(|argument| argument == "--record") {
+        let verdict = self.verdict();
+        if std::env::args().any(|argument| argument == "--record") {
+            let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("results.json");
+            let mut report = Report::read(&path)?;
+            report.0.insert(name.to_string(), self);
+            report.write(&path)?;
+        } else {
             println!("not recorded: call with --record");
-            return Ok(());
         }
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("results.json");
-        let mut report = Report::read(&path)?;
-        report.0.insert(name.to_string(), self);
-        report.write(&path)
+        verdict
+    }
+
+    /// Fails if a target is missed.
+    fn verdict(&self) -> Result<(), String> {
+        let missed = self.targets.iter().filter(|target| !target.is_met());
+        let missed: Vec<_> = missed.map(|target| target.claim.as_str()).collect();
+        if missed.is_empty() { Ok(()) } else { Err(format!("missed: {}", missed.join("; "))) }
     }
 }
 
@@ -160,7 +169,8 @@ impl Target {
     /// Whether it is as wanted.
     pub fn is_met(&self) -> bool {
         match self.wanted {
-            Wanted::AtMost(most) => self.ratio <= most,
+            // A ratio of 0 means that one of the two was not measured.
+            Wanted::AtMost(most) => 0.0 < self.ratio && self.ratio <= most,
             Wanted::AtLeast(least) => self.ratio >= least,
         }
     }
@@ -230,4 +240,23 @@ fn three_digits(value: f64) -> f64 {
     }
     let scale = 10_f64.powi((2 - value.abs().log10().floor() as i32).max(0));
     (value * scale).round() / scale
+}
+
+#[cfg(test)]
+mod verdicts {
+    use super::*;
+
+    #[test]
+    fn a_target_that_is_missed_or_was_not_measured_fails_the_benchmark() {
+        let verdict = |ours, theirs| {
+            let figures = [("ours", ours), ("theirs", theirs)];
+            let figures = figures.map(|(name, value)| Figure::new(name, "s", vec![value]));
+            let mut section = Section::new("", "", figures.into());
+            section.claim("at most twice", "ours", "theirs", Wanted::AtMost(2.0));
+            section.verdict()
+        };
+        assert_eq!(verdict(3.0, 2.0), Ok(()));
+        assert_eq!(verdict(5.0, 2.0), Err("missed: at most twice".into()));
+        assert!(verdict(5.0, 0.0).is_err());
+    }
 }
