@@ -8,6 +8,7 @@ use net::disk::{Care, Disk};
 use net::listener::In;
 use net::server::{Options, start};
 use std::sync::mpsc::sync_channel;
+use std::time::{Duration, Instant};
 
 #[test]
 fn sixty_four_requests_take_no_more_writes_than_one() {
@@ -25,12 +26,14 @@ fn sixty_four_requests_take_no_more_writes_than_one() {
         began: None,
     };
     let (inside, mut turn) = start("raft", raft(1), MapProtocol::default(), &options).unwrap();
+    let begin = Instant::now();
     // The node takes its first turn when all questions are in its queue.
     let mut ask = |question: &str, clients: usize| {
         let (client, answers) = sync_channel(clients);
         (0..clients).for_each(|_| inside.put(In::Ask(question.into(), client.clone())).unwrap());
         let mut all = Vec::new();
         while all.len() < clients {
+            assert!(begin.elapsed() < Duration::from_secs(60), "the node is stuck");
             turn().unwrap();
             all.extend(answers.try_iter());
         }
