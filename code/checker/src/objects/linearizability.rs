@@ -167,7 +167,7 @@ pub(super) fn judge(history: &History, options: &Options) -> Judgement {
         None => refuted(&direct, options),
     };
     if judgement.verdict == Some(false) {
-        let undecided = direct.search_each(budget(options));
+        let undecided = direct.search_each(short(options));
         judgement.words += &failing(history, &direct.broken, undecided);
         direct.anomalies.report(history, Consistency::Linearizable, &mut judgement);
     }
@@ -202,6 +202,11 @@ fn rejected(history: &History, search: &Search, options: &Options) -> Judgement 
     Judgement { svg, ..Judgement::of(words, false) }
 }
 
+/// Returns the budget of the searches that only add to a verdict that is already known.
+fn short(options: &Options) -> Budget {
+    Budget { steps: budget(options).steps.min(1_000_000), bytes: 32 << 20 }
+}
+
 /// Maximum number of operations of a broken key that are searched only for a better explanation.
 const MOST_EXPLAINED: usize = 10_000;
 
@@ -212,12 +217,10 @@ fn refuted(direct: &Direct, options: &Options) -> Judgement {
     let Some(op) = direct.anomalies.culprit() else {
         return Judgement::internal_error("a key is said to be broken, but has no anomaly");
     };
-    let all = budget(options);
-    let short = Budget { steps: all.steps.min(1_000_000), bytes: 32 << 20 };
     let group = direct.broken.iter().find(|group| group.key == op.key);
     if let Some(group) = group.filter(|it| options.svg.is_some() || it.ops.len() <= MOST_EXPLAINED)
     {
-        let budget = if options.svg.is_some() { all } else { short };
+        let budget = if options.svg.is_some() { budget(options) } else { short(options) };
         let search = Search::of(history, Cow::Borrowed(&group.ops), budget);
         match search.verdict {
             Linearizability::NotLinearizable(_) => return rejected(history, &search, options),
