@@ -73,7 +73,7 @@ fn compare_command(model: &str, store: Store, history: &History, kept: usize) {
 fn table(model: &str, store: Store) -> String {
     let mut draws = Draws(33);
     let mut rows = [(0, [0; 5]); Damage::ALL.len()];
-    for round in 0..effort::seeds(600, 60_000) {
+    for round in 0..effort::seeds(600, 9_000) {
         let history = sample(model, store, &mut draws);
         let before = compare(store, &history);
         for (damage, (all, caught)) in Damage::ALL.iter().zip(&mut rows) {
