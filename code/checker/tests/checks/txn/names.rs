@@ -29,11 +29,12 @@ pub(crate) fn verify(store: Store, history: &History, findings: &[Finding<u32, u
     let Some((is_timed, named)) = findings.iter().filter_map(rank).min() else { return };
     let orders =
         selections(history).into_iter().flat_map(|it| graphs(store, history, &it, is_timed));
+    let ranks: Vec<usize> = orders.map(|edges| worst(&edges, history.len())).collect();
     // If no order fits the reads, the writes themselves form a cycle.
-    let mildest = orders.map(|edges| worst(&edges, history.len())).max().unwrap_or(0);
+    let mildest = ranks.iter().copied().max().unwrap_or(0);
     // Where writes have no known order, different cycles may be to blame in different orders.
-    let is_exact = !is_timed && findings.iter().all(|it| it.kind != Phenomenon::NoOrder);
-    let is_right = mildest == named || (mildest < named && (!is_exact || named > 2));
+    let is_open = ranks.len() > 1 && (is_timed || named > 2 || count(Phenomenon::NoOrder) > 0);
+    let is_right = mildest == named || (mildest < named && is_open);
     assert!(is_right, "{:?}, but {findings:?} of {history:?}", CYCLES.get(mildest));
 }
 
