@@ -95,6 +95,7 @@ impl<'a> Reader<'a> {
                     self.at += 2;
                     self.nested(Self::skip)?;
                 }
+                Some(first @ b'!'..=b'~') => return Ok(Some(first)),
                 first => match rest.chars().next().filter(|c| is_blank(*c)) {
                     Some(blank) => self.at += blank.len_utf8(),
                     None => return Ok(first),
@@ -285,7 +286,10 @@ impl<'a> Reader<'a> {
                 || is_json && c == ':'
         };
         let rest = self.rest();
-        let token = &rest[..rest.find(ends).unwrap_or(rest.len())];
+        // Most tokens consist of these bytes only, which need no decoding.
+        let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b':' && !is_json;
+        let plain = rest.bytes().take_while(is_plain).count();
+        let token = &rest[..rest[plain..].find(ends).map_or(rest.len(), |more| plain + more)];
         self.at += token.len();
         token
     }
