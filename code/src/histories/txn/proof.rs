@@ -63,6 +63,16 @@ impl Proof {
         Ok(())
     }
 
+    /// Returns how many commits the transaction at this place of the order may see.
+    fn snapshot_at(&self, place: usize) -> Option<usize> {
+        match self.guarantee {
+            Guarantee::SnapshotIsolation => {
+                self.snapshots.get(place).copied().filter(|it| *it <= place)
+            }
+            _ => Some(place),
+        }
+    }
+
     /// Checks that each read saw committed writes, and that no two writers of a key overlap.
     fn with_committed_reads<K: Ord, V: Ord>(
         &self,
@@ -72,11 +82,7 @@ impl Proof {
         let (mut logs, mut versions) = (Logs::<K, V>::new(), BTreeSet::new());
         for (place, &index) in self.commits.iter().enumerate() {
             let transaction = &transactions[index];
-            let snapshot = match self.guarantee {
-                Guarantee::SnapshotIsolation => self.snapshots.get(place).copied(),
-                _ => Some(place),
-            };
-            let snapshot = snapshot.filter(|it| *it <= place).ok_or((index, "has no start"))?;
+            let snapshot = self.snapshot_at(place).ok_or((index, "has no start"))?;
             let mut own: BTreeMap<&K, Vec<&V>> = BTreeMap::new();
             for action in &transaction.actions {
                 match action {
