@@ -36,23 +36,7 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     let pages = Page::all(project)?;
     let mut summary = Summary::default();
     let sum = &mut summary;
-    sum.add("registry", || registry::check(project, &pages));
-    sum.add("coverage", || coverage::check(project, &pages));
-    sum.add("tables", || {
-        tables::check(project).map(|(fresh, stale)| CheckResult::Counted(fresh, stale))
-    });
-    sum.add("includes", || Ok(includes(project, &pages)));
-    sum.add("diagrams", || {
-        let (passed, problems) = diagrams::check(project, &pages);
-        Ok(CheckResult::Counted(passed, problems))
-    });
-    sum.add("runs on the pages", || {
-        let (passed, problems) = crate::runs::check(project, &pages);
-        Ok(CheckResult::Counted(passed, problems))
-    });
-    sum.add("links", || links::check(project, &pages));
-    sum.add("lengths of the lessons", || Ok(lessons::check(project, &pages)));
-    sum.add("tidy", || tidy::check(project, &pages));
+    check_pages(project, &pages, sum);
     sum.add("oldest Rust", || oldest::check(project));
     sum.add("mdbook build", || rendered::check(project, &pages));
     hidden_solutions(project, sum, mode == Mode::Thorough);
@@ -94,6 +78,27 @@ pub(crate) fn run(project: &Project, mode: Mode) -> Result<(), String> {
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
     summary.end()
+}
+
+/// Makes the checks that only read the pages and the sources.
+fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
+    sum.add("registry", || registry::check(project, pages));
+    sum.add("coverage", || coverage::check(project, pages));
+    sum.add("tables", || {
+        tables::check(project).map(|(fresh, stale)| CheckResult::Counted(fresh, stale))
+    });
+    sum.add("includes", || Ok(includes(project, pages)));
+    sum.add("diagrams", || {
+        let (passed, problems) = diagrams::check(project, pages);
+        Ok(CheckResult::Counted(passed, problems))
+    });
+    sum.add("runs on the pages", || {
+        let (passed, problems) = crate::runs::check(project, pages);
+        Ok(CheckResult::Counted(passed, problems))
+    });
+    sum.add("links", || links::check(project, pages));
+    sum.add("lengths of the lessons", || Ok(lessons::check(project, pages)));
+    sum.add("tidy", || tidy::check(project, pages));
 }
 
 /// Checks a copy with hidden solutions, PDFs included, and nothing else.

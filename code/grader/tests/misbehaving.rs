@@ -132,9 +132,8 @@ fn main() -> ExitCode {
     let mut passes = true;
     for (kind, expected, code) in kinds.iter().filter(|it| selected.contains(&&*name_of(it.0))) {
         if *kind == "memory" && !cfg!(target_os = "linux") {
-            println!(
-                "skipped misbehaving_memory: only Linux keeps a process to the memory it may have"
-            );
+            // Only Linux keeps a process to the memory that it may have.
+            println!("test misbehaving_memory ... ignored, needs Linux");
             continue;
         }
         let mut program = again(kind, &name_of(kind));
