@@ -68,7 +68,7 @@ pub(crate) fn judge(
     for (key, object) in &objects.by_key {
         tally.key = *key;
         let mut set = Set::of(object)?;
-        set.count_kept(options.model, &mut tally, &mut counts);
+        set.count_kept(&mut tally, &mut counts);
         let lost = set.count_lost(options.model, marks, &mut tally);
         set.origins.count_impossible(workload.writes[0], &mut tally);
         set.count_duplicates(options.model, &mut tally, &mut counts);
@@ -125,18 +125,10 @@ impl<'a> Set<'a> {
         Ok(Set { adds: &object.writes, origins, reads })
     }
 
-    /// Returns the last read: for `set` the last to return, and otherwise the last to begin.
-    fn last_read(&self, model: Model) -> Option<&Read<'a>> {
-        match model {
-            Model::Set => self.reads.iter().max_by_key(|read| read.op.returned),
-            _ => self.reads.last(),
-        }
-    }
-
     /// Counts the elements of the last read, or records that it tests nothing.
-    fn count_kept(&self, model: Model, tally: &mut Tally, counts: &mut Counts) {
+    fn count_kept(&self, tally: &mut Tally, counts: &mut Counts) {
         counts.added += self.origins.written;
-        let Some(last) = self.last_read(model) else { return tally.untested(NO_READ) };
+        let Some(last) = self.reads.last() else { return tally.untested(NO_READ) };
         if last.elements.is_empty() {
             let line = last.op.line();
             tally.untested(format!(
@@ -154,8 +146,13 @@ impl<'a> Set<'a> {
     /// returns for each element whether it is one of them.
     fn count_lost(&self, model: Model, marks: &[u64], tally: &mut Tally) -> Vec<bool> {
         let elements = &self.origins.elements;
-        let last = self.last_read(model).map(|read| read.op.index);
-        let is_final = |read: &&Read| Some(read.op.index) == last || read.op.is_among(marks);
+        let last = self.reads.last().map(|read| read.op.index);
+        // Jepsen's `set` looks at the last read to return, which need not be the last to begin.
+        let slowest = self.reads.iter().max_by_key(|read| read.op.returned);
+        let slowest = slowest.filter(|_| model == Model::Set).map(|read| read.op.index);
+        let is_final = |read: &&Read| {
+            [last, slowest].contains(&Some(read.op.index)) || read.op.is_among(marks)
+        };
         let mut lost = vec![false; elements.len()];
         let mut left: Vec<usize> =
             (0..lost.len()).filter(|it| elements[*it].is_possible()).collect();

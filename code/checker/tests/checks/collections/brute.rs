@@ -62,8 +62,8 @@ impl Object<'_> {
 
     fn set(&self, options: &str) -> (bool, bool) {
         let is_full = options != "set";
-        let last =
-            self.reads.iter().max_by_key(|read| if is_full { read.began } else { read.ended });
+        let last = self.reads.iter().max_by_key(|read| read.began);
+        let slowest = self.reads.iter().max_by_key(|read| read.ended).filter(|_| !is_full);
         let is_complete = |read: &&Op| {
             let earlier = self.all.iter().filter(|op| precedes(op, read));
             let mut known = earlier.flat_map(|op| match op.argument {
@@ -76,7 +76,7 @@ impl Object<'_> {
         let is_a_set = |read: &&Op| BTreeSet::from_iter(&read.result).len() == read.result.len();
         let holds = match options.ends_with("linearizable") {
             true => has_order(&[&self.writes[..], &self.reads[..]].concat(), &BTreeSet::new()),
-            false => self.has_origins() && marked.chain(last).all(is_complete),
+            false => self.has_origins() && marked.chain(last).chain(slowest).all(is_complete),
         };
         let are_sets = options.starts_with("broadcast") || self.reads.iter().all(is_a_set);
         (holds && are_sets, last.is_some_and(|read| !read.result.is_empty()))

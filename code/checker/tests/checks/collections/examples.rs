@@ -29,6 +29,11 @@ fn all(options: &str, cases: &[(&str, u8, &str)]) {
 }
 
 #[test]
+fn a_slow_read_does_not_hide_a_loss() {
+    all("set", &[("add 1; 1 :invoke :read nil; add 2; read > [1]; 1 :ok :read [1]", 1, "lost")]);
+}
+
+#[test]
 fn every_element_of_a_set_needs_an_add_that_can_have_happened() {
     for options in ["set", "set-full", "set-full --consistency linearizable"] {
         all(
