@@ -30,11 +30,12 @@ struct Counter<'a> {
 }
 
 /// Checks the history of a counter, or of a counter for each key. `marks` are the positions of the events with
-/// `:final? true`.
+/// `:final? true`, and `early` of those with `:final? false`.
 pub(crate) fn judge(
     log: &Log,
     clients: &Clients,
     marks: &[u64],
+    early: &[u64],
     options: &Options,
 ) -> Result<Judgement, FormatError> {
     let (model, looks_keyed) = (options.model, |_: &str, _: &_, _: &_| true);
@@ -46,7 +47,7 @@ pub(crate) fn judge(
     for (key, object) in &objects.by_key {
         tally.key = *key;
         let counter = Counter::of(object, model)?;
-        let last = counter.final_reads(object, marks);
+        let last = counter.final_reads(object, marks, early);
         (reads, finals) = (reads + counter.reads.len(), finals + last.len());
         if last.is_empty() {
             tally.untested(NO_FINAL_READ);
@@ -92,12 +93,12 @@ impl<'a> Counter<'a> {
 
     /// Returns the marked reads or, in a file without marks, the last read of each client. Only reads that began after
     /// every add had succeeded, or had begun if its outcome is unknown, are final.
-    fn final_reads(&self, object: &Object, marks: &[u64]) -> Vec<Counted<'a>> {
+    fn final_reads(&self, object: &Object, marks: &[u64], early: &[u64]) -> Vec<Counted<'a>> {
         let quiet = self.adds.iter().map(|(add, _)| add.returned.unwrap_or(add.invoked)).max();
         let last: BTreeMap<u32, usize> =
             object.reads.iter().map(|read| (read.process, read.index)).collect();
         let is_last = |read: &Op| match marks {
-            [] => last[&read.process] == read.index,
+            [] => last[&read.process] == read.index && !read.is_among(early),
             _ => read.is_among(marks),
         };
         let is_final = |read: &Op| is_last(read) && Some(read.invoked) > quiet;

@@ -124,7 +124,7 @@ fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, For
             sets::judge(&log, &clients, &events.finals, options)
         }
         (Model::GCounter | Model::PnCounter, _) => {
-            counters::judge(&log, &clients, &events.finals, options)
+            counters::judge(&log, &clients, &events.finals, &events.non_finals, options)
         }
         (Model::UniqueIds, _) => unique_ids::judge(&log, &clients, options),
         (Model::Bank, _) => bank::judge(&log, &clients, options),

@@ -24,9 +24,9 @@ FILE holds the history; `-` is the standard input.
                          linearizable (default) or sequential, of any object;
                          causal, read-your-writes or monotonic-reads, of registers;
                          serializable (default), strict-serializable, snapshot-isolation, read-committed or
-                         read-uncommitted, of transactions;
+                         read-uncommitted, of list-append and rw-register; long-fork has only snapshot-isolation;
                          eventual (default) or linearizable, of set-full and broadcast
-  --initial VALUE        initial value of each register, key, counter or queue, as EDN (default nil, 0 or []);
+  --initial VALUE        initial value of each register, key of a map, counter or queue, as EDN (default nil, 0 or []);
                          of a bank, the sum of all accounts (default: the sum that most reads find)
   --negative             balances of a bank may be negative
   --format FORMAT        format of FILE: edn, log or json; usually recognised

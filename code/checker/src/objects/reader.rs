@@ -156,6 +156,12 @@ impl Reader {
         }
         // A mutex may answer with a value of its own, such as a fencing token.
         let is_token = self.history.model == Model::Mutex && argument == NIL;
+        if is_token && *tape.values.get(value) == Datum::Bool(false) {
+            let f = tape.name(&row);
+            return Err(here(format!(
+                "{f} returns false: if it took no effect, its type is `fail`"
+            )));
+        }
         if value == NIL || value == argument || is_token {
             return Ok(NIL);
         }

@@ -26,6 +26,9 @@ fn a_field_that_describes_the_operation_is_refused_by_name() {
         "ret 2",
         "returnValue 2",
         "valeu 2",
+        "got 2",
+        "account 7",
+        "time_ns \"10:00:03\"",
         "k 7",
         "kye 7",
         "key-name 7",
@@ -42,6 +45,10 @@ fn a_field_that_describes_the_operation_is_refused_by_name() {
         expect(&format!("register --allow field:{name}"), &history, 0, "linearizable");
         expect("register --allow field:other", &history, 3, &format!("--allow field:{name}\n"));
     }
+}
+
+#[test]
+fn a_field_that_stands_in_for_a_missing_one_is_refused_by_name() {
     expect("register", &with_fields(":gelesen 1"), 3, "`gelesen` holds 1");
     expect(
         "register",
@@ -257,4 +264,20 @@ fn bytes_of_another_encoding_are_refused_only_in_an_operation() {
     let (words, status) =
         checked("register", b"{:process 0, :type :invoke, :f :write, :value \"\xe9\"}");
     assert!(status == 3 && words.contains("line 1: this line is not UTF-8"), "{words}");
+}
+
+#[test]
+fn a_lock_that_was_not_granted_is_not_taken_for_one_that_was() {
+    let history = "0 :invoke :acquire nil\n0 :ok :acquire true\n1 :invoke :acquire nil\n1 :ok :acquire false\n";
+    expect("mutex", history, 3, "line 4: acquire returns false");
+}
+
+#[test]
+fn a_read_that_says_that_it_is_not_final_may_be_stale() {
+    let history =
+        "{:process 0 :type :invoke :f :add :value 5} {:process 0 :type :ok :f :add :value 5}
+        {:process 1 :type :invoke :f :read} {:process 1 :type :ok :f :read :value 0 :final? false}
+        {:process 2 :type :invoke :f :read} {:process 2 :type :ok :f :read :value 5}";
+    expect("g-counter", history, 0, "kept");
+    expect("g-counter", &history.replace(" :final? false", ""), 1, "wrong-final-read");
 }

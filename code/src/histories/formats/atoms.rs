@@ -32,7 +32,7 @@ fn number(token: &str) -> Option<Datum> {
         return Some(Datum::Other(format!("{number:?}")));
     }
     let fits = |c: char| c.is_ascii_hexdigit() || "+-./NMx".contains(c);
-    token.chars().all(fits).then(|| Datum::Other(token.to_string()))
+    token.chars().all(fits).then(|| Datum::Other(whole.to_string()))
 }
 
 /// Returns the character whose digits follow `\u` at the start of `text`, and their length.

@@ -92,6 +92,7 @@ impl<'a> Text<'a> {
             clients: Clients::default(),
             skipped: self.sorted.as_ref().map_or(0, |(_, skipped)| *skipped),
             finals: Vec::new(),
+            non_finals: Vec::new(),
             count: 0,
         }
     }
@@ -111,6 +112,8 @@ pub struct Events<'a> {
     /// Positions of the events so far that have `:final? true`, Jepsen's mark for the reads after a
     /// test has settled.
     pub finals: Vec<u64>,
+    /// The same for `:final? false`.
+    pub non_finals: Vec<u64>,
     /// Number of events so far.
     count: u64,
 }
@@ -135,8 +138,14 @@ impl Events<'_> {
             };
             match found? {
                 Some(Found::Event(event, time)) => {
-                    if matches!(&self.source, Source::Maps(maps) if maps.is_final) {
-                        self.finals.push(self.count);
+                    match &self.source {
+                        Source::Maps(Maps { is_final: Some(true), .. }) => {
+                            self.finals.push(self.count)
+                        }
+                        Source::Maps(Maps { is_final: Some(false), .. }) => {
+                            self.non_finals.push(self.count)
+                        }
+                        _ => {}
                     }
                     self.count += 1;
                     if let (Some(time), None) = (time, &self.places) {

@@ -43,12 +43,14 @@ impl Role {
             "type" | "kind" | "event" | "phase" | "status" | "outcome" => return Role::Type,
             "f" | "fn" | "func" | "function" | "op" | "operation" | "method" | "action" | "cmd"
             | "command" => return Role::F,
-            "key" | "k" | "keys" | "register" | "reg" | "object" | "obj" | "variable" | "var" => {
+            "key" | "k" | "keys" | "register" | "reg" | "object" | "obj" | "variable" | "var"
+            | "account" | "item" | "row" | "cell" | "resource" => {
                 return Role::Key;
             }
             "value" | "v" | "val" | "values" | "result" | "results" | "res" | "output" | "out"
             | "ret" | "return" | "returned" | "response" | "reply" | "read" | "input" | "arg"
-            | "args" | "argument" | "arguments" | "expected" | "old" | "new" => return Role::Value,
+            | "args" | "argument" | "arguments" | "expected" | "old" | "new" | "got" | "seen"
+            | "observed" | "actual" | "answer" | "rows" | "found" => return Role::Value,
             "ok" | "success" | "succeeded" | "applied" | "committed" | "swapped" => {
                 return Role::Success;
             }
@@ -56,7 +58,8 @@ impl Role {
         }
         match without(&["timens", "timeus", "timems", "timestamp", "time", "at", "ns", "us", "ms"])
         {
-            "time" | "timestamp" | "ts" => Role::Time,
+            "time" | "timens" | "timeus" | "timems" | "timestamp" | "ts" | "t" | "when"
+            | "created" | "logged" => Role::Time,
             "start" | "started" | "begin" | "call" | "invoke" | "invoked" | "end" | "ended"
             | "finish" | "finished" | "return" | "returned" | "complete" | "completed" => {
                 Role::Interval
@@ -108,6 +111,7 @@ impl Field {
             Role::Value if counts && !is_repeated => {
                 Some("arguments and results belong in `value`")
             }
+            Role::Time if !has.time => Some("a time is a number or an ISO 8601 date"),
             Role::Interval if !has.time => Some(INTERVAL),
             Role::Unknown if lacks_value(event, has) => {
                 Some("this event has no `value`, where arguments and results belong")

@@ -16,8 +16,8 @@ pub(super) struct Maps<'a> {
     close: Option<u8>,
     /// The place of the last event.
     pub(super) place: Place,
-    /// Whether the last event has `:final? true`.
-    pub(super) is_final: bool,
+    /// The value of `:final?` in the last event.
+    pub(super) is_final: Option<bool>,
     /// Names of skipped fields.
     pub(super) unknown: Vec<String>,
 }
@@ -31,14 +31,14 @@ struct Keys {
     key: Option<Datum>,
     value: Option<Datum>,
     time: Option<Time>,
-    is_final: bool,
+    is_final: Option<bool>,
     others: Vec<Field>,
 }
 
 impl<'a> Maps<'a> {
     pub(super) fn new(text: &'a str, notation: Notation, rules: Option<&'a Rules>) -> Self {
         let (reader, place) = (Reader::new(text, 1, notation), Place { byte: 0, line: 1 });
-        Maps { reader, rules, close: None, place, is_final: false, unknown: Vec::new() }
+        Maps { reader, rules, close: None, place, is_final: None, unknown: Vec::new() }
     }
 
     /// Returns the event at this place.
@@ -124,7 +124,7 @@ impl<'a> Maps<'a> {
                 }
                 None => match (name, reader.datum()?) {
                     ("time", time) if time_of(&time).is_some() => keys.time = time_of(&time),
-                    ("final?", value) => keys.is_final = value == Datum::Bool(true),
+                    ("final?" | "final", value) => keys.is_final = Some(value == Datum::Bool(true)),
                     (_, value) => {
                         keys.others.push(Field {
                             name: cut(name, 60),

@@ -132,13 +132,14 @@ fn a_history_that_could_not_have_failed_does_not_pass() {
     let some = "0 write [a 1]; 0 read [a nil] -> [a 1]; 0 write [b 1]; 0 write [c 1] !";
     all(&[
         ("register", "0 write 1; 1 read !", 2, "no read succeeded, so nothing was tested"),
-        ("register --consistency causal", "0 write 1", 2, "no read succeeded"),
-        ("register --allow untested", "0 write 1", 0, "linearizable: 1 operation can"),
+        ("register --consistency causal", "0 write 1; 1 read ?", 2, "no read succeeded"),
+        ("register", "0 write 1", 0, "There is no read, so no result was tested."),
+        ("register --allow untested", "0 write 1; 1 read !", 0, "linearizable: 1 operation can"),
         ("register", "0 write 1 !; 1 read", 2, "no write succeeded, so nothing was tested"),
         ("register", "0 write 1 ?; 1 read -> 1", 0, "all 2 operations"),
         ("register", "0 read", 0, "There is no write, so only the initial state was tested."),
         ("register", some, 0, "Nothing was tested for 2 of 3 keys"),
-        ("queue", "0 enqueue 1", 2, "no dequeue or drain succeeded"),
+        ("queue", "0 enqueue 1; 1 dequeue !", 2, "no dequeue or drain succeeded"),
         ("counter", "0 add 1 ?; 1 read -> 0", 2, "no add succeeded"),
     ]);
 }
