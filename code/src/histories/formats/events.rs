@@ -140,10 +140,10 @@ impl Events<'_> {
                 Some(Found::Event(event, time)) => {
                     match &self.source {
                         Source::Maps(Maps { is_final: Some(true), .. }) => {
-                            self.finals.push(self.count)
+                            self.finals.push(self.count);
                         }
                         Source::Maps(Maps { is_final: Some(false), .. }) => {
-                            self.non_finals.push(self.count)
+                            self.non_finals.push(self.count);
                         }
                         _ => {}
                     }

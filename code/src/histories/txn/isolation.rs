@@ -33,7 +33,7 @@ pub enum Isolated<K, V> {
 }
 
 /// Checks whether the transactions satisfy the guarantee. Gives up after examining about `steps` edges.
-/// [`judge`] gives a fuller report.
+/// [`judge()`] gives a fuller report.
 ///
 /// # Panics
 ///

@@ -13,7 +13,7 @@ use Guarantee::{
 };
 use std::collections::BTreeMap;
 
-/// Result of [`judge`].
+/// Result of [`judge()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Report<K, V> {

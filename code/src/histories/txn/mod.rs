@@ -27,7 +27,7 @@
 //!
 //! Every order that is found is replayed against the transactions before it counts (`proof.rs`).
 //!
-//! [`check`] decides serializability and returns one anomaly. [`judge`] also knows the weaker
+//! [`check`] decides serializability and returns one anomaly. [`judge()`] also knows the weaker
 //! levels, which forbid fewer cycles, and reports every kind of anomaly that it finds (`survey.rs`).
 //!
 //! A transaction whose outcome is unknown counts only if another transaction read one of its
