@@ -9,7 +9,7 @@ use simulator::erased::{AnyValue, Erased};
 use simulator::fault::in_order;
 use simulator::hand::{Hand, Move, PendingEvent};
 use simulator::trace::{Text, Trace};
-use simulator::{Script, World};
+use simulator::{EventId, Script, World};
 
 /// Run that is controlled step by step, for any algorithm.
 pub trait AnyWorld {
@@ -107,7 +107,9 @@ impl Opened {
         let plan = run.plan(nodes.len() as u32);
         let requests = workload.len() as u32;
         let last_fault = in_order(&plan).last().map(|(at, _)| *at);
-        let planned = workload.iter().map(|(at, ..)| *at).chain(last_fault).max().unwrap_or(0);
+        let moved = (0..requests).filter_map(|it| run.script.timers.get(&EventId::Request(it)));
+        let asked = workload.iter().map(|(at, ..)| at).chain(moved);
+        let planned = asked.copied().chain(last_fault).max().unwrap_or(0);
         // Added last, so that faults come after requests of the same time.
         let script = Script { faults: None, ..run.script.clone() };
         let mut world = World::new(run.seed, nodes).with_menu(&run.menu()).with_script(script);

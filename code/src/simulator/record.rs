@@ -19,12 +19,15 @@ impl Script {
     /// Durations of timers are approximate if the clock of the node drifts.
     pub fn recorded(&self, trace: &Trace<Text>, faults: Vec<(Time, Fault)>) -> Script {
         let settled = self.settled(trace, faults);
+        let mut timers = timers(trace);
+        let moved = self.timers.iter().filter(|(event, _)| matches!(event, EventId::Request(_)));
+        timers.extend(moved.map(|(request, at)| (request.clone(), *at)));
         Script {
             calm: true,
             fates: fates(trace),
             forged: forged(trace),
             choices: choices(trace, settled.faults.as_deref().unwrap_or_default()),
-            timers: timers(trace),
+            timers,
             ..settled
         }
     }

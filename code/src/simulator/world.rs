@@ -5,7 +5,7 @@ use crate::adversary::Adversary;
 use crate::agenda::Agenda;
 use crate::clock::LocalClock;
 pub use crate::error::RunError;
-use crate::event::PacketId;
+use crate::event::{EventId, PacketId};
 use crate::fault::Fault;
 use crate::forge::{Forging, Mutator};
 use crate::host::Host;
@@ -151,6 +151,7 @@ impl<N: Node> World<N> {
         let ordinal = self.requests;
         self.requests += 1;
         if !self.script.without.contains(&ordinal) {
+            let at = self.script.timers.get(&EventId::Request(ordinal)).map_or(at, |at| *at);
             self.agenda.enter(at.max(self.now), Pending::Request { node, ordinal, request });
         }
         ordinal
