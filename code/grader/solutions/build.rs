@@ -1,0 +1,106 @@
+//! Makes a module of each solution, and of each solution with each of its patches. `src/lib.rs` describes the files.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+use templates::{TEMPLATES, Template};
+
+type Failed = Box<dyn Error>;
+
+/// A solution, or a solution with a patch.
+struct Variant {
+    template: &'static Template,
+    /// The path of the solution or the patch, below this package and without its extension.
+    name: String,
+    /// The file with the whole source.
+    file: PathBuf,
+    /// The lines of the patch above its first hunk.
+    head: String,
+}
+
+fn main() -> Result<(), Failed> {
+    let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    println!("cargo::rerun-if-changed=.");
+    let mut variants = Vec::new();
+    for template in TEMPLATES {
+        if env::var_os(format!("CARGO_FEATURE_{}", template.feature().to_uppercase())).is_some() {
+            for file in files(&here.join(template.name), "rs") {
+                variants.extend(with_patches(template, file, &out)?);
+            }
+        }
+    }
+    let modules: String = variants.iter().map(Variant::module).collect();
+    let entries: String = variants.iter().map(|variant| variant.entry(&here)).collect();
+    let list = format!("/// All solutions.\npub const SOLUTIONS: &[Solution] = &[\n{entries}];\n");
+    fs::write(out.join("solutions.rs"), modules + &list)?;
+    Ok(fs::write(out.join("tests.rs"), variants.iter().map(Variant::test).collect::<String>())?)
+}
+
+/// Returns the files in a folder that have this extension, in order.
+fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    let mut files: Vec<_> =
+        entries.filter(|path| path.extension().is_some_and(|it| it == extension)).collect();
+    files.sort();
+    files
+}
+
+fn read(file: &Path) -> Result<String, Failed> {
+    Ok(fs::read_to_string(file)?.replace("\r\n", "\n"))
+}
+
+fn with_patches(
+    template: &'static Template,
+    file: PathBuf,
+    out: &Path,
+) -> Result<Vec<Variant>, Failed> {
+    let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    let (name, source) = (format!("{}/{}", template.name, stem(&file)), read(&file)?);
+    let patches = files(&file.with_extension(""), "patch");
+    let mut variants = vec![Variant { template, name: name.clone(), file, head: String::new() }];
+    for patch in patches {
+        let (name, text) = (format!("{name}/{}", stem(&patch)), read(&patch)?);
+        let (head, diff) = text.split_at(text.find("--- a/").ok_or(format!("{name}: no diff"))?);
+        let patched = diffy::apply(&source, &diffy::Patch::from_str(diff)?);
+        let file = out.join(format!("{}.rs", identifier(&name)));
+        fs::write(&file, patched.map_err(|error| format!("{name}: {error}"))?)?;
+        variants.push(Variant { template, name, file, head: head.to_string() });
+    }
+    Ok(variants)
+}
+
+fn identifier(name: &str) -> String {
+    name.replace(['/', '-'], "_")
+}
+
+impl Variant {
+    fn field(&self, name: &str) -> Option<&str> {
+        self.head.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": "))
+    }
+
+    fn module(&self) -> String {
+        let allowed = match self.head.is_empty() {
+            true => "dead_code, unreachable_pub",
+            false => "warnings, unreachable_pub, clippy::all, clippy::pedantic",
+        };
+        format!("#[allow({allowed})]\n#[path = {:?}]\nmod {};\n", self.file, identifier(&self.name))
+    }
+
+    fn entry(&self, here: &Path) -> String {
+        let Variant { template, name, file, .. } = self;
+        let unreached = read(&here.join(format!("{name}.unreached"))).unwrap_or_default();
+        format!(
+            "Solution {{ name: {name:?}, template: {:?}, file: {file:?}, faulty: {:?}, unreached: &{:?}, \
+             scenario: || {{ use distsys::scenarios::*; {} }} }},\n",
+            template.name,
+            self.field("Function"),
+            unreached.lines().collect::<Vec<_>>(),
+            template.made_of(&identifier(name)),
+        )
+    }
+
+    fn test(&self) -> String {
+        format!("#[test]\nfn {}() {{ check({:?}) }}\n", identifier(&self.name), self.name)
+    }
+}

@@ -1,0 +1,28 @@
+//! Solutions that were written from a project's README and the literature, without sight of the worked solution or the
+//! grader, and realistic mistakes in them. They measure the grader. Their authors are language models.
+//!
+//! - `TEMPLATE/NAME.rs` is a correct `src/lib.rs` of a project.
+//! - `TEMPLATE/NAME/CHANGE.patch` changes it. If the lines above the diff have one that reads `Function: NAME`, the change
+//!   is a mistake in that function. Otherwise the result is correct, too.
+//! - `NAME.unreached` and `CHANGE.unreached` list the situations that the design of a correct solution rules out.
+
+use distsys::scenarios::Scenario;
+
+/// A solution, correct or with one mistake.
+#[derive(Clone, Copy, Debug)]
+pub struct Solution {
+    /// The path of the solution or its patch, such as `raft/paper/blank-entry`.
+    pub name: &'static str,
+    /// The name of its template.
+    pub template: &'static str,
+    /// The file with its source.
+    pub file: &'static str,
+    /// The function with the mistake; `None` if the solution is correct.
+    pub faulty: Option<&'static str>,
+    /// The names of the situations that its design rules out.
+    pub unreached: &'static [&'static str],
+    /// Makes its scenario, as the program of a project does.
+    pub scenario: fn() -> Scenario,
+}
+
+include!(concat!(env!("OUT_DIR"), "/solutions.rs"));

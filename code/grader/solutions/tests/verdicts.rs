@@ -1,0 +1,31 @@
+//! The grader accepts every correct solution, and rejects every mistake without `--thorough`. There is a test for each.
+
+use grader::{Effort, Failure, Grade, Here, Why, grade, watched};
+use solutions::SOLUTIONS;
+use templates::Template;
+
+include!(concat!(env!("OUT_DIR"), "/tests.rs"));
+
+fn check(name: &str) {
+    let solution = SOLUTIONS.iter().find(|it| it.name == name).expect("it is listed");
+    let template = Template::named(solution.template).expect("it has a template");
+    let scenario = watched((solution.scenario)());
+    // A correct solution goes through all runs, which takes long.
+    let is_quick = solution.faulty.is_none() && std::env::var_os("DISTSYS_THOROUGH").is_none();
+    let effort = if is_quick { Effort::Quick } else { Effort::Usual };
+    let mut here = Here { scenario: &scenario, threads: 1 };
+    let graded = grade(template, &scenario, effort, &mut here, &mut |_, _, _| {});
+    let Grade { failure, situations } = graded.expect("it can be graded");
+    if solution.faulty.is_some() {
+        let Failure { step, why, .. } = failure.expect("a mistake is rejected");
+        println!("{name}: step {}, {why:?}", step + 1);
+        return assert!(matches!(why, Why::Broken(_)), "{why:?}");
+    }
+    if let Some(Failure { step, run, why }) = failure {
+        let report = run.report(&scenario).expect("it can be run");
+        panic!("step {} rejects it: {why:?}\n{:?}\n{run:?}", step + 1, report.broken());
+    }
+    let unreached: Vec<_> = situations.iter().filter(|(_, is_reached)| !is_reached).collect();
+    assert_eq!(unreached.iter().map(|(it, _)| it.name).collect::<Vec<_>>(), solution.unreached);
+    assert!(unreached.iter().all(|(it, _)| !it.unless.is_empty()), "all designs can get there");
+}
