@@ -2,11 +2,12 @@
 //! the functions to look at, and the worked solution in the same run.
 
 use crate::explain::functions;
+use crate::failed::page;
 use crate::failure::{self, FOLDER, StoredFailure};
 use crate::focus::{SCREEN, focus};
 use crate::limits;
 use crate::parting::Parting;
-use crate::report::{capitalised, is_coloured, page};
+use crate::report::{capitalised, is_coloured};
 use crate::shown::{Shown, for_terminal};
 use crate::task::{Answer, Task, carry_out};
 use crate::watch::SAME_AGAIN;

@@ -19,8 +19,11 @@ macro_rules! println {
 }
 
 mod above;
+mod assumptions;
 mod budget;
+mod director;
 mod explain;
+mod failed;
 mod failure;
 mod focus;
 mod hint;
@@ -36,13 +39,15 @@ mod pool;
 mod program;
 mod report;
 mod shown;
+mod smallest;
 mod source;
 mod task;
+mod trials;
 mod watch;
 
 pub use budget::Cost;
 pub use explain::{Explained, explain};
-pub use judge::{Failure, OnStep, Why, judge, judge_again, judged};
+pub use judge::{Failure, Grade, OnStep, Why, grade, judge, judged};
 pub use live::{last_failure, limit_this_process};
 pub use own_tests::{Named, OwnTests};
 pub use parting::Parting;
@@ -50,6 +55,7 @@ pub use plan::{Effort, Plan};
 pub use player::{Here, Limited, Player};
 pub use shown::Shown;
 pub use task::{Answer, Task};
+pub use trials::Situation;
 pub use watch::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, watched};
 
 use distsys::scenarios::{Scenario, scenarios};

@@ -4,7 +4,7 @@ use distsys::scenarios::{Run, Scenario};
 
 /// Seconds of CPU time for a run with fewer than [`REQUESTS`] requests, a hundred times what a
 /// worked solution needs.
-const SECONDS: u64 = 5;
+pub(crate) const SECONDS: u64 = 5;
 const REQUESTS: u64 = 50;
 /// Seconds of CPU time for making a run smaller. If they are not enough, the run stays as it is.
 pub(crate) const SECONDS_TO_SHRINK: u64 = 60;

@@ -1,13 +1,20 @@
 //! Assigns runs to the steps of a template.
 
+use crate::assumptions::fair;
+use crate::trials::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{Fault, Script};
+use std::collections::HashSet;
 use templates::{Runs, Template};
 
-/// All runs in which a scenario is graded.
+/// All runs in which a scenario is graded. They depend on the template and the effort alone, and their timers are fair.
 pub struct Plan {
-    /// The runs in the order in which they are tried, each with its class.
+    /// The situations into which the nodes are steered first, each with its number of runs.
+    pub situations: Vec<(&'static Situation, u64)>,
+    /// The other runs in the order in which they are tried, each with its class.
     pub runs: Vec<(Runs, Run)>,
+    /// The short runs of which every small change is tried.
+    pub scenes: Vec<Run>,
 }
 
 /// The number of seeds for runs without faults.
@@ -38,35 +45,35 @@ impl Effort {
 impl Plan {
     /// Returns the runs for a scenario made from this template.
     pub fn of(template: &Template, scenario: &Scenario, effort: Effort) -> Result<Plan, String> {
+        let trials = Trials::of(template.name);
+        let scenes: Vec<_> = (trials.scenes)(scenario).into_iter().map(fair).collect();
         let mut runs = Vec::new();
         let plain = (0..CALM_SEEDS).map(|seed| Run::new(scenario, seed));
-        for run in scenario.scenes().into_iter().chain(plain) {
+        for run in scenes.iter().cloned().chain(plain) {
             let idle = (0..scenario.requests_of(&run)?).collect();
             let script = Script { without: idle, ..run.script.clone() };
             runs.push((Runs::Idle, run.clone().with_script(script)));
             runs.push((Runs::Calm, run));
         }
-        let seeds = effort.of(template.seeds);
         let (scripts, drawn): (Vec<_>, Vec<_>) =
-            scenario.hunts().into_iter().partition(|run| run.script.calm);
-        let drawn = (0..seeds).flat_map(|seed| drawn.iter().map(move |run| run.with_seed(seed)));
-        for run in known(template.scenario)? {
-            let run = Run { subject: scenario.name.to_string(), ..run };
+            (trials.hunts)(scenario).into_iter().partition(|run| run.script.calm);
+        let seeds = 0..effort.of(template.seeds);
+        let drawn = seeds.flat_map(|seed| drawn.iter().map(move |run| run.with_seed(seed)));
+        let single = known(template.scenario)?.into_iter().chain(scripts);
+        for run in single.chain((trials.once)(scenario)).chain(drawn) {
+            let run = fair(Run { subject: scenario.name.to_string(), ..run });
             let nodes = scenario.parameters(&run.parameters)?.nodes();
-            runs.push((worst(&run, nodes), run));
+            runs.extend(run.endings(nodes).into_iter().map(|run| (worst(&run, nodes), run)));
         }
-        for run in scripts.into_iter().chain(drawn) {
-            let nodes = scenario.parameters(&run.parameters)?.nodes();
-            for run in run.endings(nodes) {
-                runs.push((worst(&run, nodes), run));
-            }
-        }
-        Ok(Plan { runs })
+        let mut seen = HashSet::new();
+        runs.retain(|run| seen.insert(run.clone()));
+        let count = |situation: &'static Situation| (situation, effort.of(situation.runs));
+        Ok(Plan { situations: trials.situations.iter().map(count).collect(), runs, scenes })
     }
 }
 
-/// Returns the smallest runs in which the mutants of this scenario break a guarantee. They reveal
-/// the same mistake in a solution at once.
+/// Returns the smallest runs in which the mutants of this scenario break a guarantee. Their faults
+/// often reveal the same mistake in a solution at once.
 fn known(scenario: &str) -> Result<Vec<Run>, String> {
     let runs = include_str!("../../tests/golden/grader-runs.txt").lines();
     let runs = runs.map(|line| serde_json::from_str(line).map_err(|error| error.to_string()));

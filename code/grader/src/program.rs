@@ -1,14 +1,18 @@
 //! The program of a project: runs the nodes, and draws the run.
 
-use crate::judge::counted;
+use crate::assumptions::{excuse, is_faultless};
+use crate::judge::judged;
 use crate::live::Live;
-use crate::report::{is_coloured, print_run};
-use crate::{hint, limits, watch};
+use crate::report::{capitalised, is_coloured, print_run};
+use crate::task::is_about_the_code;
+use crate::{ANSWERS, LEADS, hint, limits, watch};
 use distsys::draw::{svg, terminal};
-use distsys::scenarios::{Run, Scenario};
+use distsys::scenarios::{Guarantee, Run, Scenario};
+use distsys::spec::Kind;
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 use std::path::PathBuf;
+use templates::Template;
 
 const HELP: &str = "\
 Usage: cargo run -- [OPTION…]
@@ -56,11 +60,13 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
     limits::allow(limits::seconds_for(scenario, &run));
     let report = run.report(scenario)?;
     let mut trace = report.trace.clone();
-    let counted = counted(scenario, &run)?;
-    let mut verdicts = report.verdicts.iter();
-    let broken = verdicts.find_map(|(guarantee, violation)| {
-        Some((guarantee, violation.as_ref().filter(|_| counted.contains(&guarantee.name))?))
-    });
+    let for_good = run.broken_for_good(scenario)?;
+    let mut broken = None;
+    for (guarantee, violation) in report.verdicts.iter().rev() {
+        if for_good.contains(&guarantee.name) && applies(scenario, &run, guarantee)? {
+            broken = violation.as_ref().map(|violation| (guarantee, violation)).or(broken);
+        }
+    }
     let last = broken.and_then(|(_, violation)| violation.records.iter().max());
     if let Some(last) = last {
         trace.records.truncate(*last as usize + 1);
@@ -71,18 +77,40 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
             .map_err(|error| format!("cannot write {}: {error}", file.display()))?;
         println!("\nThe run is drawn in {}.", file.display());
     }
-    match broken {
-        None if !report.promised => {
-            println!(
-                "\nMore goes wrong in this run than the algorithm must cope with: nothing is guaranteed."
-            );
-        }
-        None => println!("\nAll guarantees are kept."),
-        Some((guarantee, violation)) => {
-            println!("\nNot as guaranteed ({}): {}.", guarantee.says, violation.explanation);
+    match (broken, &report.error) {
+        (Some((guarantee, violation)), _) => println!(
+            "\n{}\nThe broken guarantee: {} ({})",
+            capitalised(&violation.explanation),
+            guarantee.says,
+            guarantee.name
+        ),
+        (None, Some(error)) => println!("\nThe run could not be finished: {error}."),
+        (None, None) => println!("\n{}", kept(scenario, &run)?),
+    }
+    Ok(broken.is_none() && report.error.is_none())
+}
+
+/// Whether a run that belongs to no step must keep this guarantee.
+fn applies(scenario: &Scenario, run: &Run, guarantee: &Guarantee) -> Result<bool, String> {
+    if [ANSWERS, LEADS].contains(guarantee) {
+        let steps = Template::of_scenario(scenario.name).map_or(&[][..], |it| it.steps);
+        let mut names = steps.iter().flat_map(|step| judged(step, scenario));
+        if !is_faultless(run) || !names.any(|name| name == guarantee.name) {
+            return Ok(false);
         }
     }
-    Ok(broken.is_none())
+    Ok(is_about_the_code(guarantee.name) || excuse(scenario, run, guarantee.kind)?.is_none())
+}
+
+/// Returns the verdict on a run that breaks no guarantee which applies to it.
+fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
+    Ok(match [excuse(scenario, run, Kind::Safety)?, excuse(scenario, run, Kind::Liveness)?] {
+        [Some(reason), _] => format!("No guarantee applies to this run: {reason}."),
+        [None, Some(reason)] => {
+            format!("All safety guarantees are kept. Progress is not judged: {reason}.")
+        }
+        [None, None] => "All guarantees are kept.".to_string(),
+    })
 }
 
 fn options(scenario: &Scenario) -> Result<Wanted, lexopt::Error> {

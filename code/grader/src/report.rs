@@ -1,11 +1,8 @@
 //! Grades a builder's scenario, and prints the results.
 
-use crate::failure::{self, FOLDER, StoredFailure};
-use crate::judge::{Failure, Why, judge_again, order};
 use crate::pool::Pool;
-use crate::task::{Answer, Task};
-use crate::{Effort, Explained, Parting, SAME_AGAIN, Shown, budget};
-use distsys::scenarios::{Run, Scenario};
+use crate::{Effort, Grade, Situation, budget, failed, failure};
+use distsys::scenarios::Scenario;
 use lexopt::{Arg, Parser, ValueExt};
 use std::collections::BTreeSet;
 use std::io::{IsTerminal, Write, stdout};
@@ -34,41 +31,32 @@ pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
     let template = Template::of_scenario(scenario.name)?;
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());
-    let (all, failure) = steps(template, scenario, effort, &mut pool)?;
+    let (all, Grade { failure, situations }) = steps(template, scenario, effort, &mut pool)?;
     let Some(failure) = failure else {
         failure::forget();
-        println!("\nYour solution kept every guarantee in {all} runs.");
-        if let Some((runs, bug)) = luck(scenario.name) {
-            println!(
-                "That is no proof: some mistakes show only in rare runs. Of those that we know, chance needs the most runs, \
-                 {runs}, for this one: \"{bug}\". These runs show no sign of it in your solution."
-            );
-        }
+        println!(
+            "\nYour solution kept every guarantee in {all} runs. That is no proof: some mistakes show only in rare runs."
+        );
+        println!("{}", reach(&situations));
         println!("{}", budget::compared(scenario, |task| pool.ask(task).0)?);
         if effort != Effort::Thorough {
             println!("To try twenty times as many runs: cargo test -- --thorough");
         }
         return Ok(true);
     };
-    explain(template, scenario, &mut pool, &failure)?;
+    failed::explain(template, scenario, &mut pool, &failure)?;
     Ok(false)
 }
 
-/// Tries the steps, and prints the result of each. Returns the number of runs and the failure.
+/// Tries the steps, and prints the result of each. Returns the number of runs, too.
 fn steps(
     template: &Template,
     scenario: &Scenario,
     effort: Effort,
     pool: &mut Pool,
-) -> Result<(usize, Option<Failure>), String> {
-    // A builder who works on a step that has failed needs its result first.
-    let last = StoredFailure::read().ok().map(|kept| (kept.step, kept.run));
-    let order = order(template, last.as_ref().map(|(step, _)| *step));
-    if let Some((step, _)) = last.as_ref().filter(|_| !order.is_sorted()) {
-        println!("Step {} failed last time, so it does not wait for its turn.\n", step + 1);
-    }
-    let (mut all, mut counted, mut tried) = (0, BTreeSet::new(), 0);
-    announce(template, &order, tried);
+) -> Result<(usize, Grade), String> {
+    let (mut all, mut counted) = (0, BTreeSet::new());
+    announce(template, 0);
     let mut told = |step: usize, runs, passed| {
         // Steps that judge the same runs count them only once.
         if counted.insert(template.steps[step].runs) {
@@ -76,22 +64,32 @@ fn steps(
         }
         let mark = if passed { paint("32", "✓") } else { paint("31", "✗") };
         println!("{mark} {}. {:<28} {runs:>5} runs", step + 1, template.steps[step].name);
-        tried += 1;
         if passed {
-            announce(template, &order, tried);
+            announce(template, step + 1);
         }
     };
-    let failure = judge_again(template, scenario, effort, last.as_ref(), pool, &mut told)?;
-    let passed = failure.as_ref().map_or(template.steps.len(), |failure| failure.step);
+    let grade = crate::grade(template, scenario, effort, pool, &mut told)?;
+    let passed = grade.failure.as_ref().map_or(template.steps.len(), |failure| failure.step);
     note_steps(&failure::project(), passed, template.steps.len());
-    Ok((all, failure))
+    Ok((all, grade))
 }
 
-/// Returns the known mistake for which random runs take longest to show it, after the number of
-/// runs that this takes. The tests measure both.
-fn luck(scenario: &str) -> Option<(&'static str, &'static str)> {
-    let mut lines = include_str!("../../tests/golden/grader-luck.txt").lines();
-    lines.find_map(|line| line.strip_prefix(scenario)?.strip_prefix('|')?.split_once('|'))
+/// Lists the situations that the nodes have come through, and those into which no script brought them.
+fn reach(situations: &[(&Situation, bool)]) -> String {
+    let (reached, missed): (Vec<_>, Vec<_>) = situations.iter().partition(|(_, reached)| *reached);
+    let mut text = String::new();
+    if !reached.is_empty() {
+        text += "\nIt was steered into these situations, and showed no sign of a mistake there:\n";
+        text.extend(reached.iter().map(|(situation, _)| format!("  {}\n", situation.name)));
+    }
+    if !missed.is_empty() {
+        text += "\nThese situations were not reached. That is no failure, but nothing is known about them:\n";
+        text.extend(missed.iter().map(|(Situation { name, unless, .. }, _)| match *unless {
+            "" => format!("  {name}\n"),
+            unless => format!("  {name} (this cannot happen {unless})\n"),
+        }));
+    }
+    text
 }
 
 /// Reads the effort from the options; `None` if they ask for help.
@@ -119,15 +117,15 @@ fn effort() -> Result<Option<Effort>, lexopt::Error> {
 }
 
 /// Prints on a terminal which step is running. Its result overwrites this line.
-fn announce(template: &Template, order: &[usize], place: usize) {
-    if let Some(&step) = order.get(place).filter(|_| stdout().is_terminal()) {
-        print!("… {}. {}\r", step + 1, template.steps[step].name);
+fn announce(template: &Template, number: usize) {
+    if let Some(step) = template.steps.get(number).filter(|_| stdout().is_terminal()) {
+        print!("… {}. {}\r", number + 1, step.name);
         let _ = stdout().flush();
     }
 }
 
 /// Returns the text in this colour, if the output shows colours.
-fn paint(colour: &str, text: &str) -> String {
+pub(crate) fn paint(colour: &str, text: &str) -> String {
     match is_coloured() {
         true => format!("\x1b[{colour}m{text}\x1b[0m"),
         false => text.to_string(),
@@ -136,91 +134,6 @@ fn paint(colour: &str, text: &str) -> String {
 
 pub(crate) fn is_coloured() -> bool {
     stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none()
-}
-
-fn explain(
-    template: &'static Template,
-    scenario: &Scenario,
-    pool: &mut Pool,
-    failure: &Failure,
-) -> Result<(), String> {
-    let step = &template.steps[failure.step];
-    println!("\n{}. {}: {}", failure.step + 1, step.name, step.wanted);
-    let Explained { run, shown, ask, functions } = match &failure.why {
-        Why::Broken(_) => crate::explain(template, pool, failure, is_coloured())?,
-        Why::Died(how) => died(template, pool, &failure.run, how),
-        Why::Unfit(error) => {
-            println!("\n  {error}");
-            return Ok(());
-        }
-    };
-    println!("\n  {}\n", paint("1", &capitalised(&shown.explanation)));
-    if let Why::Broken(guarantee) = &failure.why {
-        let says = scenario.promises.iter().find(|it| it.name == guarantee).map(|it| it.says);
-        println!(
-            "  Guaranteed was: {} ({guarantee})\n",
-            says.unwrap_or("the same run is the same again")
-        );
-    }
-    for line in shown.terminal.lines() {
-        println!("  {line}");
-    }
-    StoredFailure::of(failure, run).write()?;
-    failure::write("run.svg", &shown.svg)?;
-    let is_wavering = failure.why == Why::Broken(SAME_AGAIN.name.to_string());
-    println!("\n{}", where_to_look(&shown, &functions, is_wavering));
-    println!("Ask yourself: {ask}\n");
-    println!("  The picture       {FOLDER}/run.svg");
-    println!("  The run again     cargo run -- --replay {FOLDER}/run.json");
-    println!("  A hint            cargo run -- --hint");
-    println!("  The page          {}", page(template));
-    Ok(())
-}
-
-/// Describes the line and the functions to look at.
-fn where_to_look(shown: &Shown, functions: &[String], is_wavering: bool) -> String {
-    let names: Vec<_> = functions.iter().map(|name| format!("`{name}`")).collect();
-    let names = names.join(" or ");
-    let Some((Parting { line, mine, worked, .. }, event)) = &shown.parting else {
-        return match names.is_empty() {
-            true => format!("The last event before that: {}", shown.last_event),
-            false => format!("Most mistakes of this kind are in {names}."),
-        };
-    };
-    let line = if line.is_empty() { String::new() } else { format!(" ({})", paint("1", line)) };
-    let why = match mine.is_empty() && worked.is_empty() {
-        true => "This was the last event",
-        false if is_wavering => "Here your node did something else the second time",
-        false => "Here your node does something else than the worked solution, for the first time",
-    };
-    format!("Look at {names}{line}. {why}:\n  {event}\n")
-}
-
-/// Returns the template's page in the notebook, with the command for its solution.
-pub(crate) fn page(template: &Template) -> String {
-    format!("{}.html (cargo book solution {})", template.page, template.name)
-}
-
-/// Explains a run that could not be completed: walks through it again, and shows the events before
-/// the last one.
-fn died(template: &Template, pool: &mut Pool, run: &Run, how: &str) -> Explained {
-    let (_, walked) = pool.ask(&Task::Walk(run.clone()));
-    let last = match walked.last() {
-        Some(Answer::Next(event)) => event.clone(),
-        _ => "its start".to_string(),
-    };
-    let events = Some(walked.len().saturating_sub(1));
-    let (template, run) = (template.name.to_string(), run.clone());
-    let (guarantee, colour) = (String::new(), is_coloured());
-    let show = Task::Show { template, run: run.clone(), guarantee, events, colour };
-    let shown = match pool.ask(&show).0 {
-        Answer::Shown(shown) => *shown,
-        _ => Shown::default(),
-    };
-    let explanation = format!("{how} The last event was {last}");
-    let ask = "What does your code repeat, or keep, when that event comes?";
-    let shown = Shown { explanation, parting: None, ..shown };
-    Explained { run, shown, ask, functions: Vec::new() }
 }
 
 /// Prints the run. If it is long, prints only its end if something goes wrong there, and otherwise

@@ -1,11 +1,13 @@
 //! Tasks for a player, and their answers. Both are plain data, so that they can be sent between processes.
 
 use crate::budget::{Cost, cost};
+use crate::limits;
 use crate::shown::{Show, Shown};
+use crate::smallest::smallest;
+use crate::trials::Trials;
 use crate::watch::{NO_PANIC, SAME_AGAIN};
-use crate::{limits, worked};
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::{self, Systematic};
+use distsys::search::Systematic;
 use distsys::sim::Move;
 use serde::{Deserialize, Serialize};
 use templates::Template;
@@ -19,6 +21,15 @@ pub enum Task {
         run: Run,
         /// Whether it is played a second time, and compared.
         twice: bool,
+    },
+    /// Steers the nodes into a situation, and finds the guarantees that the run breaks.
+    Steer {
+        /// The name of the template.
+        template: String,
+        /// The index of the situation among those of the template.
+        situation: usize,
+        /// The number of the run.
+        number: u64,
     },
     /// Searches small variations of the run, fewest changes first, for one that breaks a given guarantee.
     Vary {
@@ -62,6 +73,15 @@ pub enum Task {
 pub enum Answer {
     /// The run breaks these guarantees.
     Broken(Vec<String>),
+    /// The result of a script.
+    Steered {
+        /// The run that the script has made.
+        run: Run,
+        /// Whether it has reached the situation.
+        is_reached: bool,
+        /// The guarantees that it breaks.
+        broken: Vec<String>,
+    },
     /// The first failing run, if any, with the guarantees that it breaks; and the number of runs tried.
     Found(Option<(Run, Vec<String>)>, usize),
     /// The smallest run.
@@ -83,10 +103,11 @@ pub enum Answer {
 }
 
 impl Task {
-    /// Returns the time limit in seconds. When variations are tried, each run has its own limit.
+    /// Returns the time limit in seconds. When several runs are tried, each run has its own limit.
     pub(crate) fn seconds(&self, scenario: &Scenario) -> u64 {
         match self {
             Task::Shrink { .. } | Task::Measure => limits::SECONDS_TO_SHRINK,
+            Task::Steer { .. } => limits::SECONDS,
             Task::Vary { run, .. }
             | Task::Play { run, .. }
             | Task::Show { run, .. }
@@ -106,8 +127,13 @@ impl Answer {
 pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(Answer)) -> Answer {
     let done = match task {
         Task::Play { run, twice } => play(scenario, &run, twice),
+        Task::Steer { template, situation, number } => {
+            steer(scenario, &template, situation, number, tell)
+        }
         Task::Vary { run, most, judged } => vary(scenario, &run, most, &judged, tell),
-        Task::Shrink { template, run, guarantee } => shrink(scenario, &template, &run, &guarantee),
+        Task::Shrink { template, run, guarantee } => {
+            smallest(scenario, &template, &run, &guarantee).map(Answer::Smallest)
+        }
         Task::Show { template, run, guarantee, events, colour } => Template::named(&template)
             .and_then(|template| {
                 let (run, guarantee) = (&run, guarantee.as_str());
@@ -125,6 +151,21 @@ fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
         broken.push(SAME_AGAIN.name);
     }
     Ok(Answer::Broken(broken.into_iter().map(str::to_string).collect()))
+}
+
+fn steer(
+    scenario: &Scenario,
+    template: &str,
+    situation: usize,
+    number: u64,
+    tell: &mut dyn FnMut(Answer),
+) -> Result<Answer, String> {
+    let situations = Trials::of(template).situations;
+    let situation = situations.get(situation).ok_or("there is no such situation")?;
+    let (run, is_reached) = situation.steer(scenario, number, tell)?;
+    tell(Answer::Trying(run.clone()));
+    let broken = run.broken_for_good(scenario)?.into_iter().map(str::to_string).collect();
+    Ok(Answer::Steered { run, is_reached, broken })
 }
 
 fn vary(
@@ -146,22 +187,6 @@ fn vary(
         }
     }
     Ok(Answer::Found(None, tried))
-}
-
-fn shrink(
-    scenario: &Scenario,
-    template: &str,
-    run: &Run,
-    guarantee: &str,
-) -> Result<Answer, String> {
-    // A panic or nondeterminism is a bug in any run, so no comparison with the worked solution is needed.
-    let small = match is_about_the_code(guarantee) {
-        true => search::shrink(scenario, run, guarantee),
-        false => {
-            search::shrink_beside(scenario, &worked(Template::named(template)?)?, run, guarantee)
-        }
-    };
-    small.map(|small| Answer::Smallest(small.run))
 }
 
 fn walk(scenario: &Scenario, run: &Run, tell: &mut dyn FnMut(Answer)) -> Result<Answer, String> {

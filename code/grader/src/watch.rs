@@ -2,7 +2,7 @@
 
 use distsys::facts::Fact;
 use distsys::node::{NodeId, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario, scenarios};
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
@@ -37,8 +37,11 @@ pub const LEADS: Guarantee = Guarantee {
 };
 
 /// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and
-/// [`LEADS`].
-pub fn watched(scenario: Scenario) -> Scenario {
+/// [`LEADS`]. The faults to be tolerated are those of the template, whichever model the nodes declare.
+pub fn watched(mut scenario: Scenario) -> Scenario {
+    if let Some(worked) = scenarios().iter().find(|worked| worked.name == scenario.name) {
+        scenario.model = worked.model;
+    }
     scenario.with_worlds(&[NO_PANIC, ANSWERS, LEADS], |open| {
         match catch_unwind(AssertUnwindSafe(open)) {
             Ok(Ok(world)) => Ok(Box::new(Watched { world, panicked: None })),

@@ -4,7 +4,7 @@
 use crate::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
-use grader::{Effort, Failure, Plan, Why, judged, watched};
+use grader::{Answer, Effort, Failure, Here, Plan, Player, Task, Why, judged, watched};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -200,7 +200,6 @@ fn the_grader_rejects_every_mutant() {
         assert!(is_rejected(found, template, mutant), "{}: not any more at that step", mutant.name);
     }
     golden::check("grader-zoo.md", &table(&known));
-    golden::check("grader-luck.txt", &luck(&known));
 }
 
 /// Returns whether the mutant breaks the guarantee in the recorded run, and the grader tries that
@@ -209,33 +208,29 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
     let scenario = watched(mutant.scenario().expect("it is built"));
     let Some(step) = template.steps.get(found.step - 1) else { return false };
     let plan = Plan::of(template, &scenario, Effort::Usual).expect("there is one");
-    let is_tried = matches!(step.runs, Runs::Changes(_))
-        || plan.runs.contains(&(step.runs, found.run.clone()));
+    let is_steered = || {
+        let of_the_step =
+            plan.situations.iter().enumerate().filter(|(_, (it, _))| it.class == step.runs);
+        let tasks = of_the_step.flat_map(|(situation, (_, runs))| {
+            (0..*runs).map(move |number| Task::Steer {
+                template: template.name.into(),
+                situation,
+                number,
+            })
+        });
+        let is_it =
+            |answer: &Answer| matches!(answer, Answer::Steered { run, .. } if *run == found.run);
+        let mut here = Here { scenario: &scenario, threads: 1 };
+        here.play(tasks.collect(), &is_it).last().is_some_and(is_it)
+    };
+    let is_tried = match step.runs {
+        Runs::Changes(_) => !found.run.script.calm,
+        class => plan.runs.contains(&(class, found.run.clone())) || is_steered(),
+    };
     let broken = found.run.broken_for_good(&scenario).expect("it can be run");
     is_tried
         && judged(step, &scenario).contains(&found.guarantee)
         && broken.contains(&&*found.guarantee)
-}
-
-/// Returns the text that the grader shows after a success: for each template, the mutant that
-/// random runs find last, and the number of runs that this takes.
-fn luck(known: &BTreeMap<String, Found>) -> String {
-    let mut luck = String::new();
-    for template in TEMPLATES.iter().filter(|template| template.scenario != LONG) {
-        let found = all().filter(|(of, _)| of.name == template.name);
-        let found = found.map(|(_, mutant)| (known[mutant.name].seeds.unwrap_or(u64::MAX), mutant));
-        // Takes the last mutant if several need the same number of seeds.
-        let Some((seeds, mutant)) = found.max_by_key(|(seeds, _)| *seeds) else { continue };
-        let (_, drawn) = hunts(&mutant.scenario().expect("it is built"));
-        let runs = |seeds| golden::thousands(seeds * drawn.len() as u64);
-        let runs = match seeds {
-            u64::MAX => format!("more than {}", runs(SEEDS[2])),
-            seeds => runs(seeds),
-        };
-        writeln!(luck, "{}|{runs}|{}", template.scenario, mutant.bug)
-            .expect("a text takes everything");
-    }
-    luck
 }
 
 /// The grader plays every solution in the smallest run of every mutant, except for Raft: these runs

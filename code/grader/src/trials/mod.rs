@@ -1,0 +1,102 @@
+//! The runs in which the solutions of each template are tried.
+//!
+//! None of them may rely on how a solution names or sets its timers, on what its packets look like, or on what it
+//! stores when. A situation that takes more than luck is therefore steered by a [`Director`].
+
+mod beyond_raft;
+mod broadcasts;
+mod commits;
+mod links;
+mod raft;
+mod registers;
+mod shared_data;
+
+use crate::director::{Director, Halt, Steered};
+use crate::task::Answer;
+use distsys::scenarios::{Run, Scenario};
+use templates::Runs;
+
+/// The runs of a template. The plan makes their timers fair.
+#[derive(Clone, Copy)]
+pub(crate) struct Trials {
+    /// Short runs without faults. They are tried as they are, without their requests, and with every small change.
+    pub(crate) scenes: fn(&Scenario) -> Vec<Run>,
+    /// Runs that are tried with [`templates::Template::seeds`] seeds; calm ones with one.
+    pub(crate) hunts: fn(&Scenario) -> Vec<Run>,
+    /// Runs that are tried once, such as large ones.
+    pub(crate) once: fn(&Scenario) -> Vec<Run>,
+    /// Situations into which the nodes are steered.
+    pub(crate) situations: &'static [Situation],
+    /// Whether safety depends on clocks that are as exact as the nodes assume.
+    pub(crate) trusts_clocks: bool,
+}
+
+impl Trials {
+    /// The runs of the scenario itself.
+    pub(crate) const USUAL: Trials = Trials {
+        scenes: Scenario::scenes,
+        hunts: Scenario::hunts,
+        once: |_| Vec::new(),
+        situations: &[],
+        trusts_clocks: false,
+    };
+
+    /// Returns the runs of the template with this name.
+    pub(crate) fn of(name: &str) -> Trials {
+        let topics = [
+            raft::trials,
+            beyond_raft::trials,
+            commits::trials,
+            registers::trials,
+            shared_data::trials,
+            links::trials,
+            broadcasts::trials,
+        ];
+        topics.iter().find_map(|trials| trials(name)).unwrap_or(Trials::USUAL)
+    }
+}
+
+/// A state of affairs in which a certain mistake shows, and which chance hardly ever brings about.
+#[derive(Clone, Copy, Debug)]
+pub struct Situation {
+    /// The situation in a clause, as in "a node restarts after it has voted".
+    pub name: &'static str,
+    /// The designs that never get there, in a clause that begins with "if"; empty if all can.
+    pub unless: &'static str,
+    /// The class of its runs, which decides the steps that judge them.
+    pub class: Runs,
+    /// The number of its runs. The seed of each leaves another remainder when divided by this.
+    pub(crate) runs: u64,
+    /// The parameters of the scenario.
+    pub(crate) parameters: &'static [(&'static str, u64)],
+    /// The script. It calls [`Director::reached`] if it gets there.
+    pub(crate) script: fn(&mut Director) -> Steered,
+}
+
+/// The number of seeds with which a script tries to reach its situation, for one run.
+const TRIES: u64 = 6;
+
+impl Situation {
+    /// Returns the run with this number, and whether it reaches the situation.
+    pub(crate) fn steer(
+        &self,
+        scenario: &Scenario,
+        number: u64,
+        tell: &mut dyn FnMut(Answer),
+    ) -> Result<(Run, bool), String> {
+        let first = number / self.runs * self.runs * TRIES + number % self.runs;
+        let mut seeds = (0..TRIES).map(|attempt| first + attempt * self.runs).peekable();
+        while let Some(seed) = seeds.next() {
+            let mut director = Director::new(scenario, self.parameters, seed, tell)?;
+            let halt = (self.script)(&mut director).err();
+            if let Some(Halt::Unfit(error)) = halt {
+                return Err(format!("the script \"{}\" does not fit: {error}", self.name));
+            }
+            let (run, is_reached) = director.end();
+            if is_reached || halt == Some(Halt::Stuck) || seeds.peek().is_none() {
+                return Ok((run, is_reached));
+            }
+        }
+        Err(format!("the script \"{}\" was not tried", self.name))
+    }
+}
