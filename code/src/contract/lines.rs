@@ -3,6 +3,7 @@
 
 use crate::layer::{Effect, Layer};
 use std::any::type_name;
+use std::backtrace::Backtrace;
 use std::cell::Cell;
 use std::fmt::Debug;
 use std::panic::Location;
@@ -30,6 +31,7 @@ pub struct Noted {
 thread_local! {
     static NOTES: Cell<Option<Vec<Noted>>> = const { Cell::new(None) };
     static LISTENS: Cell<bool> = const { Cell::new(false) };
+    static STACKS: Cell<Option<Vec<Backtrace>>> = const { Cell::new(None) };
 }
 
 /// Runs `act`. Returns its result and all effects that layers asked for on this thread meanwhile. Must not be
@@ -40,6 +42,13 @@ pub fn noted<T>(act: impl FnOnce() -> T) -> (T, Vec<Noted>) {
     let result = act();
     LISTENS.set(false);
     (result, NOTES.take().unwrap_or_default())
+}
+
+/// Does the same as [`noted`], and also returns the call stack of each effect.
+pub fn traced<T>(act: impl FnOnce() -> T) -> (T, Vec<(Noted, Backtrace)>) {
+    STACKS.set(Some(Vec::new()));
+    let (result, notes) = noted(act);
+    (result, notes.into_iter().zip(STACKS.take().unwrap_or_default()).collect())
 }
 
 /// Records an effect, if the caller runs inside [`noted`].
@@ -61,4 +70,8 @@ fn add(layer: &'static str, effect: &dyn Debug, place: &'static Location<'static
     let mut notes = NOTES.take().unwrap_or_default();
     notes.push(Noted { layer, effect: format!("{effect:?}"), line });
     NOTES.set(Some(notes));
+    if let Some(mut stacks) = STACKS.take() {
+        stacks.push(Backtrace::force_capture());
+        STACKS.set(Some(stacks));
+    }
 }
