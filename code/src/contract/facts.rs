@@ -31,7 +31,8 @@ pub const ROLE: &str = "role";
 pub const LEADER: &str = "leader";
 /// The term that a node believes to be current.
 pub const TERM: &str = "term";
-/// The entries of a node's log.
+/// The entries of a node's log, as a [`FactValue::List`]. Each reads `MESSAGE/TERM`, with the message
+/// as `{:?}` prints it: `"a1"/2`. A blank entry has any other text there, as in `blank/2`.
 pub const LOG: &str = "log";
 /// Number of log entries that a node knows to be committed.
 pub const COMMIT_LENGTH: &str = "commit length";

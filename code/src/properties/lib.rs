@@ -27,6 +27,7 @@ pub(crate) mod logs;
 #[cfg(feature = "histories")]
 pub mod quorums;
 pub mod raft;
+mod raft_deliveries;
 mod raft_progress;
 #[cfg(feature = "histories")]
 pub mod registers;

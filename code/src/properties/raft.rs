@@ -1,14 +1,13 @@
 //! Guarantees of Raft (Ongaro and Ousterhout 2014, figure 3; notes, section 6.2). They are checked
 //! on the observable facts of the nodes: role, term, log and commit length.
 
-use crate::logs::{Moment, State, at_every_change, listed, message_of, spelled, term_of};
+use crate::logs::{State, at_every_change, listed, spelled, term_of};
 use crate::{Verdict, Violation, ms};
-use contract::layer::Value;
 use contract::node::{NodeId, PerNode};
-use contract::service::{Broadcast, Deliver};
-use simulator::trace::{Terms, Trace, What};
+use simulator::trace::{Terms, Trace};
 use std::collections::BTreeMap;
 
+pub use crate::raft_deliveries::{deliveries, fifo};
 pub use crate::raft_progress::{no_needless_election, progress};
 
 // ANCHOR: election_safety
@@ -110,24 +109,32 @@ pub fn state_machine_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
     })
 }
 
-/// Committed entries never change: an entry that a node considers committed stays in its
-/// log, and stays committed.
+/// Committed entries never change: an entry that a node has considered committed stays in its log.
+/// The node may forget that it is committed, as it does in the paper when it restarts.
 pub fn committed_stays<V: Terms>(trace: &Trace<V>) -> Verdict {
+    // For each node, the state in which it had committed most.
+    let mut most = PerNode::new(trace.nodes, State::default());
     at_every_change(trace, |moment| {
-        let (before, now) = (moment.before, moment.now());
-        if now.committed().starts_with(before.committed()) {
-            return Ok(());
+        let (before, now) = (most[moment.node], moment.now());
+        let kept = &now.log[..before.committed().len().min(now.log.len())];
+        // Entries that a crash has taken away are a matter for `committed_is_kept`.
+        let is_lost = moment.before.role == "down" && before.committed().starts_with(kept);
+        if !is_lost && kept != before.committed() {
+            return Err(Violation {
+                explanation: format!(
+                    "node {} had committed {}, and at {} its log has {} in their place",
+                    moment.node,
+                    listed(before.committed()),
+                    ms(now.at),
+                    listed(kept)
+                ),
+                records: vec![before.record, now.record],
+            });
         }
-        Err(Violation {
-            explanation: format!(
-                "at {} node {} had committed {}, and then {}",
-                ms(now.at),
-                moment.node,
-                listed(before.committed()),
-                listed(now.committed())
-            ),
-            records: vec![before.record, now.record],
-        })
+        if is_lost || now.committed().len() > kept.len() {
+            most[moment.node] = now;
+        }
+        Ok(())
     })
 }
 
@@ -155,106 +162,4 @@ pub fn committed_is_kept<V: Terms>(trace: &Trace<V>) -> Verdict {
         }
         Ok(())
     })
-}
-
-/// Deliveries: each node delivers every committed entry once, in the order of the log. After a
-/// crash, a node may skip entries that its disk records as delivered.
-pub fn deliveries<V, M: Value>(trace: &Trace<V>) -> Verdict
-where
-    V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
-{
-    let committed = committed(trace);
-    // Number of entries that each node has delivered or skipped.
-    let mut done = PerNode::new(trace.nodes, 0);
-    let mut returned = PerNode::new(trace.nodes, false);
-    for (index, record) in (0..).zip(&trace.records) {
-        let (node, done) = (record.node, &mut done[record.node]);
-        let explanation = match &record.what {
-            What::Deliver { indication } => {
-                let (place, msg) = (*done, format!("{:?}", indication.msg));
-                *done += 1;
-                let entry = committed.get(place).map(|entry| message_of(entry));
-                let Some(entry) = entry.filter(|entry| *entry != msg) else { continue };
-                format!("node {node} delivered {msg} where the log has {entry}")
-            }
-            What::Recover => {
-                returned[node] = true;
-                continue;
-            }
-            What::Request { .. } | What::Receive { .. } | What::Timeout { .. } => {
-                returned[node] = false;
-                continue;
-            }
-            What::Facts { facts } => {
-                let length = State::of(index, record.at, facts).commit_length;
-                if std::mem::take(&mut returned[node]) {
-                    *done = length.max(*done);
-                }
-                if *done == length {
-                    continue;
-                }
-                format!("node {node} has {length} entries committed, and has delivered {done}")
-            }
-            _ => continue,
-        };
-        return Err(Violation { explanation, records: vec![index] });
-    }
-    Ok(())
-}
-
-/// FIFO order: the messages of a node are committed in the order in which it broadcast them.
-/// None is left out, unless the node crashed within the request to broadcast it.
-pub fn fifo<V, M: Value>(trace: &Trace<V>) -> Verdict
-where
-    V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
-{
-    let mut broadcast: BTreeMap<NodeId, Vec<(u64, String)>> = BTreeMap::new();
-    let mut asked = BTreeMap::new();
-    for (index, record) in (0..).zip(&trace.records) {
-        match &record.what {
-            What::Request { request: Broadcast { msg }, .. } => {
-                asked.insert(record.node, (index, format!("{msg:?}")));
-            }
-            What::Store { .. } => {
-                let stored = asked.remove(&record.node);
-                broadcast.entry(record.node).or_default().extend(stored);
-            }
-            // The request never reached the disk.
-            What::Crash { .. } => {
-                asked.remove(&record.node);
-            }
-            _ => {}
-        }
-    }
-    let committed = committed(trace);
-    let place = |msg: &str| committed.iter().position(|entry| message_of(entry) == msg);
-    for (node, messages) in broadcast {
-        let mut before: Option<(u64, &String)> = None;
-        let mut last = None;
-        for (record, msg) in &messages {
-            let now = place(msg);
-            if let Some((earlier, missing)) = before
-                && now.is_some()
-                && (last.is_none() || now < last)
-            {
-                let explanation = format!(
-                    "node {node} broadcast {missing} before {msg}, and {msg} is committed first"
-                );
-                return Err(Violation { explanation, records: vec![earlier, *record] });
-            }
-            (before, last) = (Some((*record, msg)), now);
-        }
-    }
-    Ok(())
-}
-
-/// Returns all entries that are ever committed, in order.
-fn committed<V: Terms>(trace: &Trace<V>) -> Vec<String> {
-    let mut all = Vec::new();
-    // The closure never fails.
-    let _ = at_every_change(trace, |moment: &Moment| {
-        all.extend(moment.committed.iter().skip(all.len()).map(|it| it.entry.to_string()));
-        Ok(())
-    });
-    all
 }

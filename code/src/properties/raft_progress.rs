@@ -1,6 +1,7 @@
 //! Liveness of Raft once faults are over (notes, section 6.2).
 
 use crate::logs::{Moment, State, at_every_change, message_of, term_of};
+use crate::raft_deliveries::all_delivered;
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
 use contract::node::{MILLIS, NodeId, SECONDS, Time};
@@ -12,9 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 /// leader.
 const LONG: Time = 5 * SECONDS;
 
+/// Time that is shorter than any election timeout.
+const AT_ONCE: Time = 100 * MILLIS;
+
 /// Progress: if a majority is up at the end, one of these nodes leads. Its log contains every
 /// message that was broadcast by a node that never crashes. If the log ends with an entry of the
-/// leader's own term, all of it is committed at every node that is up.
+/// leader's own term, all of it is committed and delivered at every node that is up.
 ///
 /// Without such an entry nothing is guaranteed, because a leader commits entries of earlier terms
 /// only together with a new one.
@@ -59,12 +63,12 @@ where
             return Err(Violation { explanation, records: vec![state.record] });
         }
     }
-    Ok(())
+    all_delivered(trace, end.up())
 }
 
 /// No needless election: a candidate that hears from the leader of its term becomes a follower. It
-/// does not copy the leader's log and remain a candidate, and it does not stand again because of a
-/// timer that it had set before. As long as there are no faults, no node stands for election once
+/// does not copy the leader's log and remain a candidate, and it does not stand again at once because
+/// of a timer that it had set before. As long as there are no faults, no node stands for election once
 /// there has been a leader for five seconds.
 pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
     // Candidates that became followers in the same term.
@@ -76,6 +80,7 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
         let stands = now.role == "candidate";
         if let Some(then) = lost.remove(&node)
             && stands
+            && now.at < then.at + AT_ONCE
             && waited_since(trace, node, now).is_some_and(|since| since < then.at)
         {
             return Err(Violation {
@@ -199,6 +204,20 @@ fn cause<'a, V: Terms>(trace: &'a Trace<V>, node: NodeId, now: State) -> Option<
     })
 }
 
+/// Returns whether a timer is still running at this time, at the end of the run.
+fn has_timer<V: Terms>(trace: &Trace<V>, at: Time) -> bool {
+    let mut timers = Vec::new();
+    for Record { node, what, .. } in &trace.records {
+        match what {
+            What::SetTimer { timer, due, .. } if *due > at => timers.push((node, timer)),
+            What::CancelTimer { timer } => timers.retain(|it| *it != (node, timer)),
+            What::Crash { .. } => timers.retain(|it| it.0 != node),
+            _ => {}
+        }
+    }
+    !timers.is_empty()
+}
+
 /// State at the end of a run.
 #[derive(Default)]
 struct End<'a> {
@@ -226,6 +245,8 @@ impl<'a> End<'a> {
         V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
     {
         let at = trace.records.last().map_or(0, |record| record.at);
+        // Without a timer, everything stays as it is.
+        let at = if has_timer(trace, at) { at } else { at + 2 * LONG };
         let mut end = End { at, nodes: trace.nodes, ..End::default() };
         // The closure never fails.
         let _ = at_every_change(trace, |moment| {

@@ -53,18 +53,18 @@ where
 }
 
 fn guarantees() -> Vec<Property<FifoTotalOrderBroadcast<Word>>> {
-    let progresses = "in the end, a node leads, and all nodes have its log, if this log ends with an entry of its term";
+    let progresses = "in the end, a node leads, and all nodes have committed and delivered its log, if this log ends with an entry of its term";
     let mut guarantees = guarantees_of_logs();
     guarantees.extend([
         property!(
             Safety,
             raft::deliveries,
-            "a node delivers the committed messages in order, and each of them once"
+            "a node delivers only committed messages, and skips none that another node delivers"
         ),
         property!(
             Safety,
             raft::fifo,
-            "the messages of each node are committed in the order in which it broadcast them"
+            "the messages of each node are delivered in the order in which it broadcast them"
         ),
         property!(
             Safety,

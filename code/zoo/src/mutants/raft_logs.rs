@@ -74,7 +74,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-compares-the-first-entry" breaks "raft::state_machine_safety": "a follower compares only the first entry of the suffix with its own log, and keeps later entries that differ",
             - "            let index = self.length().min(end) - 1;"
             + "            let index = prefix_len;";
-        "raft-always-truncates" breaks "raft::committed_is_kept": "a follower discards everything after the prefix, so a request that arrives late removes entries that it has acknowledged since",
+        "raft-always-truncates" breaks "raft::committed_stays": "a follower discards everything after the prefix, so a request that arrives late removes entries that it has acknowledged since",
             - "            if self.log[index as usize].term != suffix[(index - prefix_len) as usize].term {"
             + "            if index >= prefix_len {";
         "raft-never-truncates" breaks "raft::state_machine_safety": "a follower keeps its own entries where the leader has others",
@@ -123,7 +123,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-takes-the-credit" breaks "reliable_broadcast::no_creation": "a node delivers each message as if it had broadcast it itself",
             - "            ctx.deliver(entry.from, entry.msg.clone());"
             + "            ctx.deliver(ctx.me, entry.msg.clone());";
-        "raft-forgets-what-is-committed" breaks "raft::committed_stays": "a node does not store how many entries are committed, and assumes after a crash that none are",
+        "raft-forgets-what-is-committed" breaks "reliable_broadcast::no_duplication": "a node does not store how many entries it has delivered, and delivers them again after a crash",
             - "        ctx.store(RaftWrite::Commit { length, own: own as u64 });"
             + "        let _ = RaftWrite::<M>::Commit { length, own: own as u64 };";
     }
