@@ -5,6 +5,7 @@
 
 mod beyond_raft;
 mod broadcasts;
+mod cluster;
 mod commits;
 mod links;
 mod raft;

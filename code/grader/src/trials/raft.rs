@@ -1,8 +1,167 @@
 //! The runs for Raft.
 
-use super::Trials;
+mod elections;
+mod logs;
 
-/// Returns the runs of the template with this name, if it is one of these.
-pub(super) fn trials(_template: &str) -> Option<Trials> {
-    None
+use super::{Situation, Trials};
+use crate::director::BOUND;
+use distsys::scenarios::{Run, Scenario};
+use distsys::sim::{Script, Synchrony};
+use templates::Runs;
+
+/// Returns the runs of the template with this name, if it is Raft.
+pub(super) fn trials(template: &str) -> Option<Trials> {
+    let trials = Trials { scenes, hunts, once, situations: SITUATIONS, ..Trials::USUAL };
+    (template == "raft").then_some(trials)
 }
+
+fn scenes(scenario: &Scenario) -> Vec<Run> {
+    let run = Run::new(scenario, 0).with_script(Script::calm()).with("messages", 1);
+    let sizes = [1, 2, 4].map(|nodes| run.clone().with("nodes", nodes).with("senders", 1));
+    [run.clone().with("senders", 1), run.with("apart", 0)].into_iter().chain(sizes).collect()
+}
+
+/// Returns the runs with faults from a menu, for three and for five nodes. The scenario's other runs are scripts that
+/// count on the timers of the worked solution.
+fn hunts(scenario: &Scenario) -> Vec<Run> {
+    let drawn = scenario.hunts().into_iter().filter(|run| run.script == Script::default());
+    drawn
+        .map(|mut run| {
+            let stable_from = run.faults.until;
+            run.faults.synchrony = Synchrony::PartiallySynchronous { bound: BOUND, stable_from };
+            run
+        })
+        .collect()
+}
+
+/// Returns the same menus for clusters of other sizes.
+fn once(scenario: &Scenario) -> Vec<Run> {
+    let of_three = hunts(scenario).into_iter().filter(|run| !run.parameters.contains_key("nodes"));
+    let sized = |run: Run| [1, 2, 4].map(|nodes| run.with_seed(nodes).with("nodes", nodes));
+    of_three.flat_map(sized).collect()
+}
+
+/// A workload from which scripts take messages.
+const fn cluster(nodes: u64, messages: u64) -> [(&'static str, u64); 4] {
+    [("nodes", nodes), ("messages", messages), ("gap", 0), ("apart", 0)]
+}
+
+const THREE: Situation = Situation {
+    name: "",
+    unless: "",
+    class: Runs::Cut,
+    runs: 2,
+    parameters: &cluster(3, 30),
+    script: |_| Ok(()),
+};
+const FIVE: Situation = Situation { parameters: &cluster(5, 10), ..THREE };
+
+const SITUATIONS: &[Situation] = &[
+    Situation {
+        name: "a node votes, hears from the winner, and is then asked by the loser",
+        class: Runs::Lossy,
+        script: elections::late_rival,
+        ..THREE
+    },
+    Situation {
+        name: "one vote arrives three times, while a rival has a majority",
+        class: Runs::Lossy,
+        script: elections::repeated_vote,
+        ..FIVE
+    },
+    Situation {
+        name: "a vote arrives after its candidate has begun another term",
+        class: Runs::Lossy,
+        runs: 4,
+        script: elections::old_vote,
+        ..THREE
+    },
+    Situation {
+        name: "two candidates each have the votes of two of four nodes",
+        parameters: &cluster(4, 5),
+        script: elections::halves,
+        ..THREE
+    },
+    Situation {
+        name: "a node whose log lacks committed entries stands for election",
+        runs: 6,
+        script: elections::stale_candidate,
+        ..THREE
+    },
+    Situation {
+        name: "a node restarts after or while it votes, and is then asked by a rival",
+        class: Runs::Crashes,
+        runs: 7,
+        script: elections::restarted_voter,
+        ..THREE
+    },
+    Situation {
+        name: "a deposed leader is the only node that can be elected",
+        class: Runs::Crashes,
+        script: elections::only_the_old_leader,
+        ..THREE
+    },
+    Situation {
+        name: "a leader's packets arrive after later ones, and after it was deposed",
+        class: Runs::Lossy,
+        runs: 4,
+        script: logs::late_entries,
+        ..THREE
+    },
+    Situation {
+        name: "a follower with entries of its own hears of later commits",
+        runs: 6,
+        script: logs::diverged_follower,
+        ..THREE
+    },
+    Situation {
+        name: "a node leads again, and a follower has acknowledged entries that it has since replaced",
+        runs: 4,
+        script: logs::old_acknowledgements,
+        ..FIVE
+    },
+    Situation {
+        name: "a node crashes after or while it truncates its log",
+        class: Runs::Crashes,
+        runs: 6,
+        script: logs::crash_after_truncation,
+        ..THREE
+    },
+    Situation {
+        name: "all nodes restart, some of them while they append or commit an entry",
+        class: Runs::Crashes,
+        runs: 14,
+        script: logs::all_restart,
+        ..THREE
+    },
+    Situation {
+        name: "figure 8 with one entry: it is on a majority, and its term is not the leader's",
+        unless: "if a new leader sends a blank entry together with it",
+        class: Runs::Crashes,
+        script: |director| logs::figure_8(director, 1, false),
+        ..THREE
+    },
+    Situation {
+        name: "figure 8 with one entry, while the leader's log ends with an entry of its own term",
+        unless: "if a new leader sends a blank entry together with it",
+        class: Runs::Crashes,
+        script: |director| logs::figure_8(director, 1, true),
+        ..THREE
+    },
+    Situation {
+        name: "figure 8 with many entries: they are on a majority, and their term is not the leader's",
+        unless: "if a new leader sends a blank entry together with 70 others",
+        class: Runs::Crashes,
+        runs: 1,
+        parameters: &cluster(3, 80),
+        script: |director| logs::figure_8(director, 70, false),
+    },
+    Situation {
+        name: "figure 8 with many entries, while the leader's log ends with an entry of its own term",
+        unless: "if a new leader sends a blank entry together with 70 others",
+        class: Runs::Crashes,
+        runs: 1,
+        parameters: &cluster(3, 80),
+        script: |director| logs::figure_8(director, 70, true),
+    },
+];

@@ -1,0 +1,181 @@
+//! Scripts about votes. None says which node plays which part: the first whose term rises is the first candidate.
+
+use crate::director::{Director, Halt, Steered};
+use crate::trials::cluster::MOMENT;
+use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::sim::Fault;
+
+/// Waits until one of these nodes stands in `term`, and returns it. Its requests are held back, and nothing more that it
+/// sends arrives, like that of the `earlier` candidates.
+fn candidate(d: &mut Director, among: &[NodeId], term: u64, earlier: &[NodeId]) -> Steered<NodeId> {
+    let node = d.until_some(|d| among.iter().copied().find(|node| d.term(*node) >= term))?;
+    d.hold(|packet| packet.from == node);
+    d.connect(|from, _| from != node && !earlier.contains(&from));
+    Ok(node)
+}
+
+/// Waits for two candidates of the first term, of which no other node has heard.
+fn rivals(d: &mut Director) -> Steered<[NodeId; 2]> {
+    let mut nodes = d.nodes();
+    let first = candidate(d, &nodes, 1, &[])?;
+    nodes.retain(|node| *node != first);
+    let second = candidate(d, &nodes, 1, &[first])?;
+    let terms = d.nodes().into_iter().map(|node| d.term(node));
+    require(terms.sum::<u64>() == 2)?;
+    Ok([first, second])
+}
+
+pub(super) fn require(holds: bool) -> Steered {
+    if holds { Ok(()) } else { Err(Halt::Waited) }
+}
+
+/// Lets the requests of a candidate arrive at the voter, and waits until it has their term.
+fn canvass(d: &mut Director, candidate: NodeId, voter: NodeId) -> Steered {
+    d.release(|packet| (packet.from, packet.to) == (candidate, voter), 1);
+    let term = d.term(candidate);
+    d.until(|d| d.term(voter) >= term)
+}
+
+/// Lets the rival ask the voter in the first term, which the winner has won.
+fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId) -> Steered {
+    d.groups(&[&[rival, voter]]);
+    d.lose(|packet| packet.from == winner && packet.to == voter);
+    d.release(|packet| (packet.from, packet.to) == (rival, voter), 1);
+    require(d.term(rival) == 1)?;
+    d.reached();
+    d.wait(MOMENT)?;
+    d.ask(winner, 1)?;
+    d.ask(rival, 1)?;
+    d.wait(MOMENT)
+}
+
+pub(super) fn late_rival(d: &mut Director) -> Steered {
+    let [winner, rival] = rivals(d)?;
+    let [voter] = d.others(&[winner, rival])?;
+    d.groups(&[&[winner, voter]]);
+    canvass(d, winner, voter)?;
+    d.until(|d| d.leads(winner))?;
+    // Until the voter has heard from the leader.
+    d.until(|d| d.in_flight().iter().any(|packet| (packet.from, packet.to) == (winner, voter)))?;
+    d.wait(12 * MILLIS)?;
+    second_request(d, [winner, rival], voter)
+}
+
+pub(super) fn restarted_voter(d: &mut Director) -> Steered {
+    let [winner, rival] = rivals(d)?;
+    let [voter] = d.others(&[winner, rival])?;
+    d.connect(|from, to| (from, to) == (voter, winner));
+    canvass(d, winner, voter)?;
+    match d.seed() % 7 {
+        0 => d.fault(Fault::Crash(voter)),
+        effects => d.crash_in_last_event(voter, effects as u32),
+    }
+    d.wait(MILLIS)?;
+    d.fault(Fault::Recover(voter));
+    d.wait(11 * MILLIS)?;
+    second_request(d, [winner, rival], voter)
+}
+
+pub(super) fn repeated_vote(d: &mut Director) -> Steered {
+    let [loser, winner] = rivals(d)?;
+    let [voter, second, third] = d.others(&[loser, winner])?;
+    d.groups(&[&[loser, voter], &[winner, second, third]]);
+    canvass(d, loser, voter)?;
+    d.hold(|packet| packet.from == voter);
+    d.release(|packet| packet.from == voter, 3);
+    d.release(|packet| packet.from == winner && [second, third].contains(&packet.to), 1);
+    d.until(|d| d.leads(winner))?;
+    require(d.term(winner) == 1 && d.term(loser) == 1)?;
+    d.reached();
+    d.wait(MOMENT)
+}
+
+pub(super) fn halves(d: &mut Director) -> Steered {
+    let [first, second] = rivals(d)?;
+    let [one, other] = d.others(&[first, second])?;
+    d.groups(&[&[first, one], &[second, other]]);
+    canvass(d, first, one)?;
+    canvass(d, second, other)?;
+    d.reached();
+    d.wait(MOMENT)?;
+    d.ask(first, 1)?;
+    d.ask(second, 1)?;
+    d.wait(SECONDS)
+}
+
+pub(super) fn old_vote(d: &mut Director) -> Steered {
+    let all = d.nodes();
+    let loser = candidate(d, &all, 1, &[])?;
+    let others: [_; 2] = d.others(&[loser])?;
+    d.release(|_| true, 1);
+    d.wait(MILLIS)?;
+    require(d.hold(|packet| packet.to == loser) > 0)?;
+    // A candidate that asks again must not win its first term after all, but a pre-vote needs an answer.
+    let needs_answers = d.seed() % 2 == 0;
+    d.connect(|from, _| needs_answers || from != loser);
+    let first = d.until_some(|d| all.iter().copied().find(|node| d.term(*node) > 1))?;
+    d.hold(|packet| packet.from == first);
+    d.connect(|from, _| from != first && (needs_answers || from != loser));
+    let rest = if first == loser { &others[..] } else { &[loser] };
+    let second = candidate(d, rest, 2, &[first])?;
+    let winner = if first == loser { second } else { first };
+    let [voter] = d.others(&[loser, winner])?;
+    d.groups(&[&others]);
+    require(d.term(voter) == 1 && !d.leads(loser))?;
+    canvass(d, winner, voter)?;
+    d.until(|d| d.leads(winner))?;
+    require(d.term(winner) == 2 && d.term(loser) == 2)?;
+    d.release(|packet| (packet.from, packet.to) == (voter, loser), 1);
+    d.reached();
+    d.wait(MOMENT)
+}
+
+/// The candidate's log is longer and older, or shorter and of the same term, or empty.
+pub(super) fn stale_candidate(d: &mut Director) -> Steered {
+    let first = d.settled()?;
+    let [one, other] = d.others(&[first])?;
+    let variant = d.seed() % 3;
+    if variant < 2 {
+        d.commit(first, 1)?;
+        d.settled()?;
+    }
+    let (stale, rest) = if variant == 0 { (first, [one, other]) } else { (one, [first, other]) };
+    d.groups(&[&rest]);
+    d.ask(stale, if variant == 0 { 5 } else { 0 })?;
+    let leader = d.settled_among(&rest)?;
+    d.commit(leader, 1)?;
+    let [voter] = d.others(&[stale, leader])?;
+    d.groups(&[&[stale, voter]]);
+    d.reached();
+    // The voter's own requests are lost, so that the other node gets its turn.
+    for _ in 0..3 {
+        let term = d.term(voter).max(d.term(stale));
+        let node = d.until_some(|d| [voter, stale].into_iter().find(|it| d.term(*it) > term))?;
+        if node == voter {
+            d.lose(|packet| packet.from == voter);
+        }
+        d.wait(MOMENT)?;
+        if d.leads(stale) || d.leads(voter) {
+            break;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn only_the_old_leader(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [behind, follower] = d.others(&[leader])?;
+    d.groups(&[&[leader, follower]]);
+    d.commit(leader, 2)?;
+    // The leader hears of a higher term from a node whose log is too short, or else it restarts.
+    let term = d.term(leader);
+    d.wait(3 * SECONDS)?;
+    d.kill(follower);
+    if d.term(behind) == term {
+        d.restart(leader);
+    }
+    d.connect(|_, _| true);
+    d.reached();
+    let leader = d.elected(&[leader, behind], term)?;
+    d.ask(leader, 1)
+}

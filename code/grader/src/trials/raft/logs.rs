@@ -1,0 +1,214 @@
+//! Scripts about logs and commits.
+
+use super::elections::require;
+use crate::director::{Director, Steered};
+use crate::trials::cluster::MOMENT;
+use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::sim::Fault;
+
+impl Director<'_> {
+    /// Has the leader broadcast this many messages, and waits until its log is that much longer.
+    fn append(&mut self, leader: NodeId, messages: usize) -> Steered {
+        let length = self.log(leader).len() + messages;
+        self.ask(leader, messages)?;
+        self.until(|d| d.log(leader).len() >= length)
+    }
+
+    /// Does the same as `append`, and waits until the leader has committed its log.
+    pub(super) fn commit(&mut self, leader: NodeId, messages: usize) -> Steered {
+        self.append(leader, messages)?;
+        self.until(|d| d.committed(leader) >= d.log(leader).len())
+    }
+
+    /// Cuts a node off, together with its packets in flight. Of the others, only this group stays connected.
+    fn cut_off(&mut self, node: NodeId, group: &[NodeId]) {
+        self.lose(|packet| packet.from == node || packet.to == node);
+        self.groups(&[group]);
+    }
+
+    /// Heals all links, and has every node broadcast under a leader that all follow.
+    fn go_on(&mut self) -> Steered {
+        self.connect(|_, _| true);
+        self.settled()?;
+        self.nodes().into_iter().try_for_each(|node| self.ask(node, 1))
+    }
+}
+
+/// Leaves the first leader alone with entries that no other node has, after `shared` ones that all have. The other two commit
+/// `later` entries in their place. Returns the old and the new leader.
+fn diverge(d: &mut Director, shared: usize, later: usize) -> Steered<[NodeId; 2]> {
+    let old = d.settled()?;
+    let others: [_; 2] = d.others(&[old])?;
+    d.append(old, shared)?;
+    // The old leader may not learn that the last of these are committed.
+    d.until(|d| others.iter().all(|node| d.log(*node) == d.log(old)))?;
+    d.cut_off(old, &others);
+    d.append(old, 3)?;
+    let new = d.settled_among(&others)?;
+    d.commit(new, later)?;
+    Ok([old, new])
+}
+
+pub(super) fn diverged_follower(d: &mut Director) -> Steered {
+    let (shared, later) = [(0, 1), (1, 5), (9, 5)][(d.seed() % 3) as usize];
+    let [old, new] = diverge(d, shared, later)?;
+    if d.seed() % 2 == 0 {
+        // A leader that begins behind the place where the logs differ has to go back.
+        let [third] = d.others(&[old, new])?;
+        let term = d.term(new);
+        d.groups(&[]);
+        d.until(|d| d.term(third) > term || !d.leads(new)).or(Ok(()))?;
+        d.groups(&[&[new, third]]);
+        let leader = d.elected(&[new, third], term)?;
+        d.commit(leader, 1)?;
+    }
+    d.reached();
+    d.go_on()
+}
+
+pub(super) fn crash_after_truncation(d: &mut Director) -> Steered {
+    let [old, _] = diverge(d, 1, 2)?;
+    let log = d.log(old);
+    d.connect(|_, _| true);
+    d.until(|d| !d.log(old).starts_with(&log))?;
+    match d.seed() % 6 {
+        0 => d.fault(Fault::Crash(old)),
+        5 => {
+            d.settled()?;
+            d.fault(Fault::Crash(old));
+        }
+        effects => d.crash_in_last_event(old, effects as u32),
+    }
+    d.wait(MILLIS)?;
+    d.fault(Fault::Recover(old));
+    d.reached();
+    d.go_on()
+}
+
+pub(super) fn late_entries(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [follower, third] = d.others(&[leader])?;
+    // What the leader sends to the follower about its first two entries is held back.
+    d.groups(&[&[leader, follower]]);
+    for _ in 0..2 {
+        d.append(leader, 1)?;
+        d.until(|d| d.in_flight().iter().any(|it| (it.from, it.to) == (leader, follower)))?;
+        d.hold(|packet| packet.from == leader);
+    }
+    d.commit(leader, 2)?;
+    if d.seed() % 2 == 0 {
+        d.until(|d| d.committed(follower) >= d.log(leader).len())?;
+    }
+    let term = d.term(leader);
+    d.cut_off(leader, &[follower, third]);
+    if d.seed() % 4 >= 2 {
+        let next = d.elected(&[follower, third], term)?;
+        d.commit(next, 1)?;
+    }
+    d.release(|_| true, 1);
+    d.reached();
+    d.settled_among(&[follower, third])?;
+    d.go_on()
+}
+
+/// The acknowledgements arrive in time, or only when the node leads again.
+pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [follower, rival, one, other] = d.others(&[leader])?;
+    let (term, log) = (d.term(leader), d.log(leader));
+    d.groups(&[&[leader, follower]]);
+    d.append(leader, 5)?;
+    d.until(|d| d.log(follower).len() >= log.len() + 5)?;
+    if d.seed() % 2 == 0 {
+        d.hold(|packet| packet.from == follower);
+    }
+    d.groups(&[&[rival, one, other]]);
+    let rival = d.elected(&[rival, one, other], term)?;
+    let [one, other] = d.others(&[leader, follower, rival])?;
+    // The old leader hears the new one, but cannot hand over its messages.
+    d.connect(|from, to| ![from, to].contains(&follower) && from != leader);
+    d.commit(rival, 1)?;
+    let (term, replaced) = (d.term(rival), d.log(rival));
+    d.connect(|from, to| ![from, to].contains(&follower));
+    d.until(|d| d.log(leader).starts_with(&replaced))?;
+    d.lose(|packet| packet.from == leader || packet.from == rival);
+    d.hub(leader, &[one, other]);
+    d.elected(&[leader], term)?;
+    d.lose(|packet| packet.to == other);
+    d.hub(leader, &[one]);
+    d.ask(leader, 1)?;
+    d.wait(15 * MILLIS)?;
+    d.release(|_| true, 1);
+    d.reached();
+    d.wait(5 * MOMENT)?;
+    d.go_on()
+}
+
+/// One node crashes within the event in which it appends or commits an entry, and the others right after it.
+pub(super) fn all_restart(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [follower, third] = d.others(&[leader])?;
+    d.commit(leader, 1)?;
+    d.settled()?;
+    d.groups(&[&[leader, follower]]);
+    let (variant, length) = (d.seed() % 14, d.log(leader).len() + 1);
+    d.ask(leader, 1)?;
+    let node = if variant < 8 { follower } else { leader };
+    match variant {
+        0..4 => d.until(|d| d.log(node).len() >= length)?,
+        _ => d.until(|d| d.committed(node) >= length)?,
+    }
+    d.crash_in_last_event(node, if variant < 8 { 1 + variant % 4 } else { variant - 8 } as u32);
+    d.wait(15 * MILLIS)?;
+    for node in [leader, follower, third] {
+        d.restart(node);
+    }
+    d.reached();
+    // The old leader takes no part in the next election.
+    d.groups(&[&[follower, third]]);
+    let next = d.elected(&[follower, third], 0)?;
+    d.ask(next, 1)?;
+    d.wait(5 * MOMENT)?;
+    d.go_on()
+}
+
+/// Figure 8 of the paper, for which three nodes are enough. The first leader has `entries` that no other node has, and the
+/// second one has an entry in their place. The first leads again and copies its entries to the third node, and then the
+/// second leads again without them.
+pub(super) fn figure_8(d: &mut Director, entries: usize, with_own_entry: bool) -> Steered {
+    let first = d.settled()?;
+    let (others, shared): ([_; 2], _) = (d.others(&[first])?, d.log(first).len());
+    d.cut_off(first, &others);
+    d.append(first, entries)?;
+    let old = d.log(first);
+    let second = d.elected(&others, d.term(first))?;
+    let [third] = d.others(&[first, second])?;
+    d.cut_off(second, &[first, third]);
+    d.fault(Fault::Crash(first));
+    d.append(second, 1)?;
+    let term = d.term(second);
+    d.fault(Fault::Crash(second));
+    d.fault(Fault::Recover(first));
+    d.elected(&[first], term)?;
+    d.until(|d| d.log(third).len() > shared)?;
+    // The acknowledgement is in flight, and the third node gets no more entries.
+    d.lose(|packet| packet.from == first);
+    d.connect(|from, to| (from, to) == (third, first));
+    d.hold(|packet| packet.from == third);
+    if with_own_entry && d.log(first).len() == old.len() {
+        d.append(first, 1)?;
+    }
+    d.release(|_| true, 1);
+    d.wait(MOMENT)?;
+    require(old.starts_with(&d.log(third)))?;
+    d.reached();
+    let term = d.term(first);
+    d.fault(Fault::Crash(first));
+    d.fault(Fault::Recover(second));
+    d.groups(&[&[second, third]]);
+    d.elected(&[second], term)?;
+    d.commit(second, 1)?;
+    d.fault(Fault::Recover(first));
+    d.wait(SECONDS)?;
+    d.go_on()
+}
