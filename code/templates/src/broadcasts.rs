@@ -194,7 +194,7 @@ pub(crate) const LEADER: Template = Template {
     title: "Total order by a leader",
     page: PAGE,
     sources: &["src/algorithms/broadcast/leader.rs"],
-    made_by: "broadcasts::led({name}, |_| {mutant}::Leader::new(distsys::node::names::A))",
+    made_by: "broadcasts::led_with({name}, |_| {mutant}::Leader::new(distsys::node::names::A))",
     service: None,
     bodies: &[
         (

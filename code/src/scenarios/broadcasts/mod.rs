@@ -8,9 +8,7 @@ pub use guarantees::Words;
 pub use own_late::{Own, OwnLate};
 
 use crate::{Parameter, Parameters, Property, Scenario, Workload};
-use algorithms::broadcast::{
-    Causal, Direct, Eager, Fifo, Gossip, LamportOrder, Leader, Named, SeqNo, causal,
-};
+use algorithms::broadcast::{Causal, Direct, Eager, Fifo, Gossip, LamportOrder, Leader, Named};
 use algorithms::link::{self, Retransmit};
 use contract::beside::{Beside, Both};
 use contract::layer::{Layer, MILLIS, Service, Value};
@@ -79,20 +77,37 @@ where
     scenario(name, "Gossip", guarantees::gossip, build)
 }
 
+/// A reliable broadcast of packets of any type.
+#[diagnostic::on_unimplemented(message = "`Uses` must be a `ReliableBroadcast<…>`, not `{Self}`")]
+pub trait Reliable: Service {
+    /// The type of the packets.
+    type Packet: Value;
+}
+
+impl<P: Value> Reliable for ReliableBroadcast<P> {
+    type Packet = P;
+}
+
 /// Builds the scenario of a FIFO broadcast over a reliable one.
 pub fn fifo<U>(name: &'static str, upper: fn(u32) -> U) -> Scenario
 where
-    U: Layer<Implements = FifoBroadcast<Word>, Uses = ReliableBroadcast<(Word, SeqNo)>>,
+    U: Layer<Implements = FifoBroadcast<Word>, Uses: Reliable>,
+    ReliableBroadcast<<U::Uses as Reliable>::Packet>: AtLeast<U::Uses>,
 {
-    scenario(name, "FIFO broadcast", guarantees::fifo, move |p| upper(p.nodes()).over(below(p)))
+    let build =
+        move |p: &Parameters| upper(p.nodes()).over(below::<<U::Uses as Reliable>::Packet>(p));
+    scenario(name, "FIFO broadcast", guarantees::fifo, build)
 }
 
 /// Builds the scenario of a causal broadcast over a reliable one.
 pub fn causal<U>(name: &'static str, upper: fn(u32) -> U) -> Scenario
 where
-    U: Layer<Implements = CausalBroadcast<Word>, Uses = ReliableBroadcast<(Word, causal::Deps)>>,
+    U: Layer<Implements = CausalBroadcast<Word>, Uses: Reliable>,
+    ReliableBroadcast<<U::Uses as Reliable>::Packet>: AtLeast<U::Uses>,
 {
-    scenario(name, "Causal broadcast", guarantees::causal, move |p| upper(p.nodes()).over(below(p)))
+    let build =
+        move |p: &Parameters| upper(p.nodes()).over(below::<<U::Uses as Reliable>::Packet>(p));
+    scenario(name, "Causal broadcast", guarantees::causal, build)
 }
 
 /// Builds the scenario of a total order broadcast over a FIFO one.
@@ -112,9 +127,18 @@ where
     P: Service,
     Lines: AtLeast<P>,
 {
+    led_with::<U, Word, (Word, NodeId)>(name, upper)
+}
+
+/// Does the same as [`led`], with packets of any type `X` on the links and `Y` in the broadcast.
+pub fn led_with<U, X: Value, Y: Value>(name: &'static str, upper: fn(u32) -> U) -> Scenario
+where
+    U: Layer<Implements = FifoTotalOrderBroadcast<Word>>,
+    Both<FifoLink<X>, FifoBroadcast<Y>>: AtLeast<U::Uses>,
+{
     let build = move |p: &Parameters| {
-        let link = link::Fifo::new(p.nodes()).over(Retransmit::new(p.nodes()));
-        let broadcast = Fifo::new(p.nodes()).over(below(p));
+        let link = link::Fifo::<X>::new(p.nodes()).over(Retransmit::new(p.nodes()));
+        let broadcast = Fifo::<Y>::new(p.nodes()).over(below(p));
         upper(p.nodes()).over(Beside::new(link, broadcast))
     };
     scenario(name, "Total order broadcast by a leader", guarantees::total, build)

@@ -7,7 +7,7 @@ use algorithms::link::retransmit::Packet;
 use algorithms::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
 use contract::layer::{Layer, MILLIS, Service, Time, Value};
 use contract::node::NodeId;
-use contract::service::{Deliver, FifoLink, ReliableLink, SendTo};
+use contract::service::{AtLeast, Deliver, FifoLink, ReliableLink, SendTo};
 use properties::{fifo_link, reliable_link};
 use simulator::Node;
 use simulator::random::{Draws, below};
@@ -120,11 +120,11 @@ where
     .with_hunts(hunts::scenes, hunts::hunts)
 }
 
-/// Builds the scenario of a FIFO link over a reliable link.
+/// Builds the scenario of a FIFO link over a reliable link, which carries packets of any type.
 pub fn fifo<U, L>(name: &'static str, upper: fn(u32) -> U, lower: fn(u32, u64) -> L) -> Scenario
 where
-    U: Layer<Implements = FifoLink<Word>, Uses = ReliableLink<(Word, SeqNo)>>,
-    L: Node + Layer<Implements = ReliableLink<(Word, SeqNo)>>,
+    U: Layer<Implements = FifoLink<Word>>,
+    L: Node + Layer<Implements: AtLeast<U::Uses>>,
 {
     Scenario::new(
         name,
