@@ -36,7 +36,7 @@ pub(crate) const BOUND: Time = 30 * MILLIS;
 /// A run that is being steered. Unless the script says otherwise, every packet takes 10 ms, and timers and choices are
 /// random.
 ///
-/// Decisions take effect when the script next waits. Until then, it observes the state before them.
+/// Decisions take effect in their order, a nanosecond apart, when the script next waits. Until then, it observes the state before them.
 pub(crate) struct Director<'a> {
     scenario: &'a Scenario,
     run: Run,
@@ -210,7 +210,6 @@ impl Director<'_> {
         if std::mem::take(&mut self.is_stale) {
             (self.tell)(Answer::Trying(self.run.clone()));
             self.world = self.scenario.open(&self.run).map_err(Halt::Unfit)?;
-            self.now += 1;
             self.world.finish(self.now).map_err(|_| Halt::Stuck)?;
         }
         Ok(())
@@ -219,6 +218,11 @@ impl Director<'_> {
 
 /// Deciding.
 impl Director<'_> {
+    fn next_moment(&mut self) -> Time {
+        self.now += 1;
+        self.now
+    }
+
     fn script(&mut self) -> &mut Script {
         self.is_stale = true;
         &mut self.run.script
@@ -228,7 +232,7 @@ impl Director<'_> {
     pub(crate) fn ask_for(&mut self, is_wanted: impl Fn(NodeId, &str) -> bool) -> Steered {
         let place = self.unasked.iter().position(|(_, node, text)| is_wanted(*node, text));
         let place = place.ok_or(Halt::Unfit("the workload has no such request left".into()))?;
-        let ((number, ..), at) = (self.unasked.remove(place), self.now + 1);
+        let ((number, ..), at) = (self.unasked.remove(place), self.next_moment());
         self.script().without.remove(&number);
         self.script().timers.insert(EventId::Request(number), at);
         Ok(())
@@ -246,7 +250,7 @@ impl Director<'_> {
             Fault::Pause(node) => self.endings.push(Fault::Resume(node)),
             _ => self.endings.retain(|ending| *ending != fault),
         }
-        let at = self.now + 1;
+        let at = self.next_moment();
         self.script().faults.get_or_insert_default().push((at, fault));
     }
 
@@ -312,11 +316,12 @@ impl Director<'_> {
         packets.len()
     }
 
-    /// Lets those held packets for which `is_meant` holds arrive within a moment, in order, each this many times.
+    /// Lets those held packets for which `is_meant` holds arrive now, in order, each this many times.
     pub(crate) fn release(&mut self, is_meant: impl Fn(PacketId) -> bool, copies: usize) {
         let (released, held): (Vec<_>, _) = self.held.iter().partition(|packet| is_meant(**packet));
         self.held = held;
-        for (at, packet) in (self.now + 2..).zip(released) {
+        for packet in released {
+            let at = self.next_moment();
             self.script().fates.insert(packet, Fate::At(vec![at; copies]));
         }
     }

@@ -60,6 +60,7 @@ const SITUATIONS: &[Situation] = &[
     Situation {
         name: "a node votes, hears from the winner, and is then asked by the loser",
         class: Runs::Lossy,
+        runs: 3,
         script: elections::late_rival,
         ..THREE
     },

@@ -14,14 +14,16 @@ fn candidate(d: &mut Director, among: &[NodeId], term: u64, earlier: &[NodeId]) 
     Ok(node)
 }
 
-/// Waits for two candidates of the first term, of which no other node has heard.
+/// Waits for two candidates of the next term, of which no other node has heard.
 fn rivals(d: &mut Director) -> Steered<[NodeId; 2]> {
+    d.wait(0)?;
     let mut nodes = d.nodes();
-    let first = candidate(d, &nodes, 1, &[])?;
+    let term = nodes.iter().map(|node| d.term(*node) + 1).max().unwrap_or(1);
+    let first = candidate(d, &nodes, term, &[])?;
     nodes.retain(|node| *node != first);
-    let second = candidate(d, &nodes, 1, &[first])?;
-    let terms = d.nodes().into_iter().map(|node| d.term(node));
-    require(terms.sum::<u64>() == 2)?;
+    let second = candidate(d, &nodes, term, &[first])?;
+    nodes.retain(|node| *node != second);
+    require(d.term(first) == term && nodes.iter().all(|node| d.term(*node) < term))?;
     Ok([first, second])
 }
 
@@ -36,12 +38,12 @@ fn canvass(d: &mut Director, candidate: NodeId, voter: NodeId) -> Steered {
     d.until(|d| d.term(voter) >= term)
 }
 
-/// Lets the rival ask the voter in the first term, which the winner has won.
+/// Lets the rival ask the voter in the term that the winner has won.
 fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId) -> Steered {
     d.groups(&[&[rival, voter]]);
     d.lose(|packet| packet.from == winner && packet.to == voter);
     d.release(|packet| (packet.from, packet.to) == (rival, voter), 1);
-    require(d.term(rival) == 1)?;
+    require(d.term(rival) == d.term(winner))?;
     d.reached();
     d.wait(MOMENT)?;
     d.ask(winner, 1)?;
@@ -49,9 +51,19 @@ fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId)
     d.wait(MOMENT)
 }
 
+/// In most variants the voter's log lags, so that it refuses the winner's entries, and the rival's log stays good enough.
 pub(super) fn late_rival(d: &mut Director) -> Steered {
+    if !d.seed().is_multiple_of(3) {
+        let leader = d.settled()?;
+        let [follower, _] = d.others(&[leader])?;
+        d.groups(&[&[leader, follower]]);
+        d.commit(leader, 2)?;
+        d.restart(leader);
+        d.connect(|_, _| true);
+    }
     let [winner, rival] = rivals(d)?;
     let [voter] = d.others(&[winner, rival])?;
+    require(d.log(winner) == d.log(rival))?;
     d.groups(&[&[winner, voter]]);
     canvass(d, winner, voter)?;
     d.until(|d| d.leads(winner))?;
@@ -111,7 +123,7 @@ pub(super) fn old_vote(d: &mut Director) -> Steered {
     d.wait(MILLIS)?;
     require(d.hold(|packet| packet.to == loser) > 0)?;
     // A candidate that asks again must not win its first term after all, but a pre-vote needs an answer.
-    let needs_answers = d.seed() % 2 == 0;
+    let needs_answers = d.seed().is_multiple_of(2);
     d.connect(|from, _| needs_answers || from != loser);
     let first = d.until_some(|d| all.iter().copied().find(|node| d.term(*node) > 1))?;
     d.hold(|packet| packet.from == first);

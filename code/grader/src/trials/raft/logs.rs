@@ -52,13 +52,11 @@ fn diverge(d: &mut Director, shared: usize, later: usize) -> Steered<[NodeId; 2]
 pub(super) fn diverged_follower(d: &mut Director) -> Steered {
     let (shared, later) = [(0, 1), (1, 5), (9, 5)][(d.seed() % 3) as usize];
     let [old, new] = diverge(d, shared, later)?;
-    if d.seed() % 2 == 0 {
+    if d.seed().is_multiple_of(2) {
         // A leader that begins behind the place where the logs differ has to go back.
         let [third] = d.others(&[old, new])?;
         let term = d.term(new);
-        d.groups(&[]);
-        d.until(|d| d.term(third) > term || !d.leads(new)).or(Ok(()))?;
-        d.groups(&[&[new, third]]);
+        d.restart(new);
         let leader = d.elected(&[new, third], term)?;
         d.commit(leader, 1)?;
     }
@@ -96,7 +94,7 @@ pub(super) fn late_entries(d: &mut Director) -> Steered {
         d.hold(|packet| packet.from == leader);
     }
     d.commit(leader, 2)?;
-    if d.seed() % 2 == 0 {
+    if d.seed().is_multiple_of(2) {
         d.until(|d| d.committed(follower) >= d.log(leader).len())?;
     }
     let term = d.term(leader);
@@ -119,7 +117,7 @@ pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
     d.groups(&[&[leader, follower]]);
     d.append(leader, 5)?;
     d.until(|d| d.log(follower).len() >= log.len() + 5)?;
-    if d.seed() % 2 == 0 {
+    if d.seed().is_multiple_of(2) {
         d.hold(|packet| packet.from == follower);
     }
     d.groups(&[&[rival, one, other]]);
