@@ -3,6 +3,9 @@
 mod ladder;
 mod moved;
 mod projects;
+#[cfg(test)]
+mod readmes;
+mod reference;
 mod reuse;
 
 use std::ffi::OsString;
@@ -13,7 +16,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use lexopt::{Arg, Parser};
-use templates::{Source, TEMPLATES, Template};
+use templates::{Source, TEMPLATES, Template, Texts};
 
 use front::project::{File, Project, clean, list_files};
 
@@ -119,17 +122,9 @@ fn write(
     folder: &Path,
     git: Option<String>,
 ) -> Result<(), String> {
-    let read = |path: &str| {
-        let path = project.root().join(path);
-        let text = fs::read_to_string(&path).map(|text| text.replace("\r\n", "\n"));
-        text.map_err(|error| format!("{}: {error}", path.display()))
-    };
-    let guarantees = read(&format!("code/tests/golden/promises-{}.md", template.name))?;
     let code = project.code().display().to_string();
     let source = git.map_or(Source::Path(code), Source::Git);
-    let package = package_name(folder);
-    let given = template.given(&project.code())?;
-    let files = template.files(&package, &source, &given, &guarantees);
+    let files = files_of(template, &project.code(), &package_name(folder), &source)?;
     for (name, text) in files {
         let path = folder.join(name);
         let parent = path.parent().unwrap_or(folder);
@@ -140,6 +135,29 @@ fn write(
     // Otherwise cargo would choose newer ones.
     let _ = fs::copy(project.code().join("Cargo.lock"), folder.join("Cargo.lock"));
     Ok(())
+}
+
+/// Returns the files of a new project, each with its path and text, from the notebook's folder `code`.
+fn files_of(
+    template: &Template,
+    code: &Path,
+    package: &str,
+    source: &Source,
+) -> Result<Vec<(&'static str, String)>, String> {
+    let read = |path: String| {
+        let path = code.join(path);
+        let text = fs::read_to_string(&path).map(|text| text.replace("\r\n", "\n"));
+        text.map_err(|error| format!("{}: {error}", path.display()))
+    };
+    let given = template.given(code)?;
+    let about = read(format!("templates/about/{}.md", template.name)).unwrap_or_default();
+    let texts = Texts {
+        guarantees: read(format!("tests/golden/promises-{}.md", template.name))?,
+        reference: reference::reference(code, &given, &template.program(), &about)?,
+        about,
+        given,
+    };
+    Ok(template.files(package, source, &texts))
 }
 
 /// Returns a valid package name, derived from the name of the folder.

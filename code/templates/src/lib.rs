@@ -26,7 +26,7 @@ pub use given::write_given;
 pub use ladder::LADDER;
 use one_file::in_one_file;
 pub use progress::{note_steps, steps_passed};
-pub use project::Source;
+pub use project::{Source, Texts};
 pub use questions::question;
 pub use target::{compile_in_own_target, own_target};
 
@@ -182,8 +182,8 @@ impl Template {
         format!(
             "//! {}: to be written by you.\n\
              //!\n\
-             //! README.md explains the guarantees and the steps. Types, signatures and everything obvious are given.\n\
-             //! You may change all of this, except the parts that `Layer` requires.\n\n\
+             //! You may change or replace everything here, as long as the names and signatures that the other files of\n\
+             //! src/ use remain. README.md says what your nodes must do, and explains every type of the library.\n\n\
              // Much of this is not used yet. Remove this line when you are done, and look at the warnings.\n\
              #![allow(unused)]\n",
             self.title

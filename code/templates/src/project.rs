@@ -21,15 +21,31 @@ impl Source {
     }
 }
 
+/// The parts of a project that are read from the notebook when the project is made.
+#[derive(Clone, Debug)]
+pub struct Texts {
+    /// The file to fill in.
+    pub given: String,
+    /// The sections of the README on what is required and what is free.
+    pub about: String,
+    /// The table of guarantees.
+    pub guarantees: String,
+    /// The declarations of the library's items that the project uses.
+    pub reference: String,
+}
+
 impl Template {
-    /// Returns the files of a project, each with its path and text. `given` is the text of the file
-    /// to fill in, and `guarantees` the table of guarantees.
+    /// Returns the text of a project's `src/main.rs`.
+    pub fn program(&self) -> String {
+        include_str!("../frame/main.rs.txt").replace("{scenario}", &self.made_of("mine"))
+    }
+
+    /// Returns the files of a project, each with its path and text.
     pub fn files(
         &self,
         package: &str,
         source: &Source,
-        given: &str,
-        guarantees: &str,
+        texts: &Texts,
     ) -> Vec<(&'static str, String)> {
         let fill = |text: &str| {
             text.replace("{package}", package)
@@ -44,14 +60,15 @@ impl Template {
                 .replace("{title}", self.title)
                 .replace("{name}", self.name)
                 .replace("{steps}", self.steps_as_text().trim_end())
-                .replace("{guarantees}", guarantees.trim_end())
+                .replace("{guarantees}", texts.guarantees.trim_end())
+                .replace("{about}", texts.about.trim())
         };
         let mut files = vec![
             ("Cargo.toml", fill(include_str!("../frame/Cargo.toml.txt"))),
             ("README.md", fill(include_str!("../frame/README.md"))),
             (".gitignore", "/target\n".to_string()),
-            ("src/lib.rs", given.to_string()),
-            ("src/main.rs", fill(include_str!("../frame/main.rs.txt"))),
+            ("src/lib.rs", texts.given.clone()),
+            ("src/main.rs", self.program()),
             ("src/live.rs", fill(include_str!("../frame/live.rs.txt"))),
             ("tests/grade.rs", fill(include_str!("../frame/grade.rs.txt"))),
         ];
@@ -68,8 +85,11 @@ impl Template {
             let program = include_str!("../frame/cluster.rs.txt").replace("{cluster}", &cluster);
             files.push(("src/cluster.rs", program));
             files[0].1 += &fill(include_str!("../frame/cluster.toml.txt"));
-            files[1].1 += include_str!("../frame/cluster.md");
+            let shown = cluster.replace("\n    ", "\n");
+            files[1].1 += &include_str!("../frame/cluster.md").replace("{cluster}", &shown);
         }
+        files[1].1 += &fill(include_str!("../frame/end.md"));
+        files[1].1 += &texts.reference;
         files
     }
 
