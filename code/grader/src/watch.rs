@@ -1,5 +1,6 @@
 //! Worlds in which the panic of a node ends the run and breaks a guarantee.
 
+use crate::trials::Trials;
 use distsys::facts::Fact;
 use distsys::node::{NodeId, Time};
 use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario, scenarios};
@@ -9,6 +10,7 @@ use distsys::spec::{Kind, Violation};
 use std::any::Any;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
+use templates::Template;
 
 /// The guarantee that nodes do not panic.
 pub const NO_PANIC: Guarantee =
@@ -39,8 +41,16 @@ pub const LEADS: Guarantee = Guarantee {
 /// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and
 /// [`LEADS`]. The faults to be tolerated are those of the template, whichever model the nodes declare.
 pub fn watched(mut scenario: Scenario) -> Scenario {
-    if let Some(worked) = scenarios().iter().find(|worked| worked.name == scenario.name) {
+    let all = scenarios();
+    let worked = all.iter().find(|worked| worked.name == scenario.name);
+    if let Some(worked) = worked {
         scenario.model = worked.model;
+    }
+    // A mutant has a name of its own, but the title of its original.
+    let template = |it: &Scenario| Template::of_scenario(it.name).ok();
+    let original = || all.iter().filter(|it| it.title == scenario.title).find_map(template);
+    if let Some(template) = worked.map_or_else(original, template) {
+        scenario = (Trials::of(template.name).graded)(scenario);
     }
     scenario.with_worlds(&[NO_PANIC, ANSWERS, LEADS], |open| {
         match catch_unwind(AssertUnwindSafe(open)) {

@@ -20,6 +20,8 @@ use templates::Runs;
 /// The runs of a template. The plan makes their timers fair.
 #[derive(Clone, Copy)]
 pub(crate) struct Trials {
+    /// Adds the workloads and guarantees that only the grader uses.
+    pub(crate) graded: fn(Scenario) -> Scenario,
     /// Short runs without faults. They are tried as they are, without their requests, and with every small change.
     pub(crate) scenes: fn(&Scenario) -> Vec<Run>,
     /// Runs that are tried with [`templates::Template::seeds`] seeds; calm ones with one.
@@ -35,6 +37,7 @@ pub(crate) struct Trials {
 impl Trials {
     /// The runs of the scenario itself.
     pub(crate) const USUAL: Trials = Trials {
+        graded: |scenario| scenario,
         scenes: Scenario::scenes,
         hunts: Scenario::hunts,
         once: |_| Vec::new(),
