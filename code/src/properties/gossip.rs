@@ -1,79 +1,80 @@
 //! Guarantee of gossip (notes, section 4.3). It concerns forwarding, because no node is certain to
 //! get a message.
 
-use crate::broadcasts::Broadcasts;
+use crate::broadcasts::{Broadcasts, Sent};
 use crate::{Verdict, Violation};
 use contract::layer::Value;
 use contract::node::NodeId;
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace, What};
-use std::collections::BTreeSet;
-use std::fmt::Debug;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Relay: a node that delivers a message and does not crash has sent it to as many other nodes as
-/// the broadcaster did, and to none of them twice.
-///
-/// Only for networks that do not change packets, because equal packets count as copies of one
-/// message. A liveness property: check it only when the run has ended.
+/// [Relay](relay_to), if the fan-out is not known: it is taken to be the number of packets that the
+/// broadcaster sends in the request.
 pub fn relay<V, M: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
 {
-    let view = Broadcasts::of(trace);
-    for (first, packet) in first_copies(trace) {
-        let copies = |node: NodeId| copies_of(trace, node, packet);
-        let wanted = copies(first).len();
-        for node in view.correct() {
-            let sent = copies(node);
-            let different: BTreeSet<_> = sent.iter().collect();
-            let heard = trace.records.iter().any(|record| {
-                record.node == node
-                    && matches!(&record.what, What::Receive { packet: it, .. } if it == packet)
-            });
-            let right = sent.len() == different.len()
-                && (sent.len() == wanted || (sent.is_empty() && !heard));
-            if !right && view.is_correct(first) {
-                return Err(Violation {
-                    explanation: format!(
-                        "node {node} sent {} to {} nodes in {} copies, and {first}, who began, to {wanted}",
-                        message(packet),
-                        different.len(),
-                        sent.len()
-                    ),
-                    records: Vec::new(),
-                });
+    passed_on(trace, |sent| {
+        let effects = trace.records.iter().filter(|it| it.cause == Some(sent.record));
+        effects.filter(|it| matches!(it.what, What::Send { .. })).count()
+    })
+}
+
+/// Relay: a correct node that delivers a message passes it on to `fan_out` other nodes, or to all
+/// correct nodes that lack it. If no packet is lost and no node fails, at least `fan_out` nodes
+/// besides the broadcaster therefore deliver it, or all nodes do.
+///
+/// The content of packets is free, so every packet that is sent after the broadcast counts. A
+/// liveness property: check it only when the run has ended.
+pub fn relay_to<V, M: Value>(trace: &Trace<V>, fan_out: usize) -> Verdict
+where
+    V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
+{
+    passed_on(trace, |_| fan_out)
+}
+
+fn passed_on<V, M: Value>(trace: &Trace<V>, fan_out: impl Fn(&Sent<M>) -> usize) -> Verdict
+where
+    V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
+{
+    let (view, last_sent) = (Broadcasts::of(trace), last_sent(trace));
+    let is_lossy = trace.records.iter().any(|it| matches!(it.what, What::Lose { .. }));
+    let is_faultless = !is_lossy && view.correct().count() == view.nodes.len();
+    for (number, sent) in view.sent.iter().enumerate() {
+        let (msg, wanted) = (&sent.msg, fan_out(sent).min(view.nodes.len() - 1));
+        let lacks =
+            |node: &NodeId| !view.delivered(*node).any(|it| (it.from, &it.msg) == (sent.by, msg));
+        let lacking: BTreeSet<_> = view.correct().filter(lacks).collect();
+        let broken = |explanation| Err(Violation { explanation, records: vec![sent.record] });
+        for node in view.correct().filter(|&node| view.has(node, number)) {
+            let is_told = |to: &NodeId| last_sent.get(&(node, *to)) > Some(&sent.record);
+            let told = NodeId::all(trace.nodes).filter(|to| *to != node && is_told(to)).count();
+            if let Some(missed) = lacking.iter().find(|to| told < wanted && !is_told(to)) {
+                return broken(format!(
+                    "node {node} passed {msg:?} on to {told} of the other nodes instead of {wanted}, and {missed} never delivered it"
+                ));
             }
+        }
+        let reached = view.nodes.len() - lacking.len();
+        if is_faultless && (1..=wanted).contains(&reached) {
+            return broken(format!(
+                "no packet was lost, but only {} of the other nodes delivered {msg:?} from {}, instead of at least {wanted}",
+                reached - 1,
+                sent.by
+            ));
         }
     }
     Ok(())
 }
 
-/// Returns each distinct packet, with the first node that sent it.
-fn first_copies<V: Terms>(trace: &Trace<V>) -> Vec<(NodeId, &V::Packet)> {
-    let mut firsts: Vec<(NodeId, &V::Packet)> = Vec::new();
-    for record in &trace.records {
-        if let What::Send { packet, .. } = &record.what
-            && !firsts.iter().any(|(_, seen)| *seen == packet)
-        {
-            firsts.push((record.node, packet));
+/// Returns the record of the last packet from each node to each node.
+fn last_sent<V: Terms>(trace: &Trace<V>) -> BTreeMap<(NodeId, NodeId), u64> {
+    let mut last = BTreeMap::new();
+    for (index, record) in (0..).zip(&trace.records) {
+        if let What::Send { id, .. } = &record.what {
+            last.insert((id.from, id.to), index);
         }
     }
-    firsts
-}
-
-/// Returns the receivers to which the node sent copies of the packet, in order.
-fn copies_of<V: Terms>(trace: &Trace<V>, node: NodeId, packet: &V::Packet) -> Vec<NodeId> {
-    let records = trace.records.iter().filter(|record| record.node == node);
-    let sends = records.filter_map(|record| match &record.what {
-        What::Send { id, packet: sent } if sent == packet => Some(id.to),
-        _ => None,
-    });
-    sends.collect()
-}
-
-/// Returns the message in a packet of a broadcast, or the whole packet if it contains more.
-fn message(packet: &impl Debug) -> String {
-    let text = format!("{packet:?}");
-    let named = text.strip_prefix("Named { msg: ").and_then(|rest| rest.split_once(", sender: "));
-    named.map_or_else(|| text.clone(), |(message, _)| message.to_string())
+    last
 }

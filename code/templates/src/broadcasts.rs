@@ -105,7 +105,7 @@ pub(crate) const GOSSIP: Template = Template {
         CUT,
         step(
             "tells as many as it should",
-            "A node that delivers a message has sent it to as many others as the broadcaster has, and to each of them once.",
+            "A node that delivers a message passes it on to as many other nodes as the fan-out says, even if nodes crash.",
             (Runs::Crashes, Judged::All),
             &["receive"],
             "Can a node be chosen twice, or choose itself? What if there are fewer others than the fan-out?",

@@ -1,8 +1,163 @@
 //! The runs for links.
 
 use super::Trials;
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
+use distsys::model::Nodes;
+use distsys::scenarios::{Parameter, Run, Scenario};
+use distsys::sim::{Delay, Fate, Fault, FaultMenu, Network, PacketId, Rate, Script};
+use std::sync::OnceLock;
 
 /// Returns the runs of the template with this name, if it is one of these.
-pub(super) fn trials(_template: &str) -> Option<Trials> {
-    None
+pub(super) fn trials(template: &str) -> Option<Trials> {
+    let trials = Trials { scenes, hunts, once, graded, ..Trials::USUAL };
+    ["fifo-link", "fifo-link-recovery", "reliable-link"].contains(&template).then_some(trials)
+}
+
+/// The parameters that only the grader's runs have. The scenario's workload and nodes read them.
+const MORE: &[Parameter] = &[
+    switch("oneself", "1: each sender also sends to itself"),
+    switch("burst", "1: the messages of a round are a microsecond apart, not a millisecond"),
+];
+
+/// Returns a parameter that is 0 unless a run sets it to 1.
+pub(super) const fn switch(name: &'static str, about: &'static str) -> Parameter {
+    Parameter { name, about, default: 0, least: 0, most: 1 }
+}
+
+/// Returns the `usual` parameters, which now allow a single node, and those of `more` that they lack.
+pub(super) fn widened(usual: &[Parameter], more: &[Parameter]) -> Vec<Parameter> {
+    let least = |it: &Parameter| if it.name == "nodes" { 1 } else { it.least };
+    let more = more.iter().filter(|it| usual.iter().all(|known| known.name != it.name));
+    usual.iter().chain(more).map(|it| Parameter { least: least(it), ..*it }).collect()
+}
+
+/// The widest window. A narrower one limits how many packets can overtake another.
+const WIDE: u64 = 1_000;
+
+fn graded(mut scenario: Scenario) -> Scenario {
+    static ALL: OnceLock<Vec<Parameter>> = OnceLock::new();
+    scenario.parameters = ALL.get_or_init(|| widened(scenario.parameters, MORE));
+    scenario
+}
+
+fn scenes(scenario: &Scenario) -> Vec<Run> {
+    let alone = calm(scenario, &[("nodes", 1), ("oneself", 1), ("messages", 2)]);
+    let both_ways = calm(scenario, &[("everyone", 1), ("messages", 1)]);
+    scenario.scenes().into_iter().chain([alone, both_ways]).collect()
+}
+
+fn hunts(scenario: &Scenario) -> Vec<Run> {
+    let mut hunts = scenario.hunts();
+    if is_stacked(scenario) {
+        // The window is that of the link below. If it is narrow, a solution that retransmits
+        // queues copies faster than that link sends them.
+        for window in hunts.iter_mut().filter_map(|run| run.parameters.get_mut("window")) {
+            *window = WIDE;
+        }
+    }
+    let all_ways = run(scenario, echoing(), &[("everyone", 1), ("oneself", 1), ("messages", 3)]);
+    hunts.push(all_ways.clone().with("messages", 4).with("words", 2));
+    if recovers(scenario) {
+        let restarting = all_ways.with("messages", 1).with("rounds", 4).with_faults(restarts(6));
+        hunts.extend([restarting.clone().with("nodes", 1), restarting]);
+    }
+    hunts
+}
+
+fn once(scenario: &Scenario) -> Vec<Run> {
+    let stream = |network, messages| {
+        let parameters = [("messages", messages), ("window", WIDE), ("burst", 1)];
+        run(scenario, network, &parameters)
+    };
+    let four = [("nodes", 4), ("everyone", 1), ("oneself", 1), ("messages", 12), ("window", WIDE)];
+    let four = without_crashes(run(scenario, Network::fair_loss(), &four));
+    let mut runs = vec![
+        stream(Network::reliable(), 6).with("words", 1),
+        four.clone(),
+        four.with("words", 3).with_seed(1),
+        // Each order of arrival is about as likely as any other.
+        stream(Network::reliable(), 80),
+        stream(Network::reliable(), 300).with("everyone", 1),
+        stream(Network::reliable(), 1_100),
+        stream(echoing(), 600).with("burst", 0),
+    ];
+    if !is_stacked(scenario) {
+        runs.push(stream(echoing(), 600).with("window", 8));
+    }
+    if recovers(scenario) {
+        let long = stream(echoing(), 70).with("rounds", 4).with_faults(restarts(4));
+        runs.extend((0..4).map(|seed| long.with_seed(seed)));
+    }
+    runs.extend(long_waits(&calm(scenario, &[("messages", 3)])));
+    // A node that never answers must not hold up the messages to another.
+    let three = calm(scenario, &[("nodes", 3), ("messages", 70), ("window", 16)]);
+    runs.extend([B, C].map(|dead| with_faults(&three, vec![(0, Fault::Crash(dead))])));
+    runs
+}
+
+/// Whether the solution is a FIFO link, which has a reliable link below it.
+fn is_stacked(scenario: &Scenario) -> bool {
+    scenario.promises.iter().any(|guarantee| guarantee.name.starts_with("fifo_link::"))
+}
+
+fn recovers(scenario: &Scenario) -> bool {
+    scenario.model.nodes == Nodes::CrashRecovery
+}
+
+/// Returns a menu in which nodes restart while old packets are in flight.
+fn restarts(crashes: u32) -> FaultMenu {
+    let network = Network { delay: Delay::Uniform(MILLIS, 40 * MILLIS), ..echoing() };
+    FaultMenu { crashes, recovery: true, until: SECONDS, ..FaultMenu::of_network(network) }
+}
+
+/// Returns a lossy network in which copies of a packet also arrive seconds later.
+pub(super) fn echoing() -> Network {
+    let rate = Rate::percent(10);
+    Network { late_duplication: rate, stale_duplication: rate, ..Network::fair_loss() }
+}
+
+/// Returns a run with these parameters, in which only the network has faults.
+pub(super) fn run(scenario: &Scenario, network: Network, parameters: &[(&str, u64)]) -> Run {
+    let run = Run::new(scenario, 0).with_faults(FaultMenu::of_network(network));
+    parameters.iter().fold(run, |run, (name, value)| run.with(name, *value))
+}
+
+/// Returns a run with these parameters, in which every packet takes 10 ms.
+pub(super) fn calm(scenario: &Scenario, parameters: &[(&str, u64)]) -> Run {
+    without_crashes(run(scenario, Network::calm(), parameters))
+}
+
+/// Returns the run without the ending in which a minority crashes. Retransmissions to dead nodes take most of the time.
+pub(super) fn without_crashes(run: Run) -> Run {
+    with_faults(&run, Vec::new())
+}
+
+/// Returns the run with exactly these faults of nodes and links.
+pub(super) fn with_faults(run: &Run, faults: Vec<(Time, Fault)>) -> Run {
+    run.clone().with_script(Script { faults: Some(faults), ..run.script.clone() })
+}
+
+/// A time after which a node that gives up or forgets by a timer has done so.
+const LONG: Time = 30 * SECONDS;
+
+/// Returns variants of a calm run with two nodes: one of the first packets from A to B is lost before a long partition,
+/// or a copy of it arrives long afterwards.
+pub(super) fn long_waits(calm: &Run) -> Vec<Run> {
+    let cut = |from: NodeId, to: NodeId| {
+        [(9 * MILLIS, Fault::Cut(vec![from], vec![to])), (LONG, Fault::Heal(vec![from], vec![to]))]
+    };
+    let mut partition = with_faults(calm, [cut(A, B), cut(B, A)].concat());
+    // This leaves time for a pause between retransmissions that has doubled all along.
+    partition.faults.until = 2 * LONG;
+    let with_fate = |run: &Run, ordinal, fate| {
+        let mut run = run.clone();
+        run.script.fates.insert(PacketId { from: A, to: B, ordinal, copy: 0 }, fate);
+        run
+    };
+    let variants = |ordinal| {
+        let twice = Fate::After(vec![10 * MILLIS, LONG]);
+        [with_fate(&partition, ordinal, Fate::Lost), with_fate(calm, ordinal, twice)]
+    };
+    [1, 2].into_iter().flat_map(variants).collect()
 }

@@ -1,10 +1,11 @@
 //! Guarantees of each broadcast.
 
 use super::Word;
-use crate::Property;
+use crate::{Check, Judge, Property};
 use contract::layer::Service;
-use contract::service::{Broadcast, Deliver};
+use contract::service::{BestEffortBroadcast, Broadcast, Deliver};
 use properties::{causal_broadcast, fifo_broadcast, gossip, reliable_broadcast, total_order};
+use std::sync::Arc;
 
 /// Broadcast that carries words.
 pub trait Words: Service<Request = Broadcast<Word>, Indication = Deliver<Word>> {}
@@ -42,9 +43,22 @@ pub(super) fn gossip<S: Words>() -> Vec<Property<S>> {
     guarantees.push(property!(
         Liveness,
         gossip::relay,
-        "a node that delivers a message has sent it to as many others as its broadcaster has, and to each of them once"
+        "a node that delivers a message passes it on to as many other nodes as the fan-out says, or to all that lack it"
     ));
     guarantees
+}
+
+/// Returns the judge of the guarantees of gossip with this fan-out.
+pub(super) fn judge_of_gossip(fan_out: usize) -> Judge {
+    type Gossip = BestEffortBroadcast<Word>;
+    let checks = gossip::<Gossip>().into_iter().map(|Property { promise, check }| {
+        let check: Check<Gossip> = match promise.name {
+            "gossip::relay" => Arc::new(move |trace| gossip::relay_to(trace, fan_out)),
+            _ => Arc::new(check),
+        };
+        (promise, check)
+    });
+    Judge::of_checks(checks.collect())
 }
 
 pub(super) fn reliable<S: Words>() -> Vec<Property<S>> {

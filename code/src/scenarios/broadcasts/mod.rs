@@ -7,6 +7,7 @@ mod own_late;
 pub use guarantees::Words;
 pub use own_late::{Own, OwnLate};
 
+use crate::world::Opened;
 use crate::{Parameter, Parameters, Property, Scenario, Workload};
 use algorithms::broadcast::{Causal, Direct, Eager, Fifo, Gossip, LamportOrder, Leader, Named};
 use algorithms::link::{self, Retransmit};
@@ -20,6 +21,7 @@ use contract::service::{
 use contract::stack::Stack;
 use figures::Style;
 use simulator::Node;
+use simulator::erased::Erased;
 
 /// Message of the examples.
 pub type Word = String;
@@ -47,7 +49,14 @@ pub type Below<M> = Stack<OwnLate<M>, Stack<Eager<M>, Retransmit<Named<M>>>>;
 pub(super) fn below<M: Value>(parameters: &Parameters) -> Below<M> {
     let n = parameters.nodes();
     let late = parameters.get("own_late") == 1;
-    OwnLate::new(late).over(Eager::new(n).over(Retransmit::new(n)))
+    OwnLate::new(late).over(Eager::new(n).over(retransmit(parameters)))
+}
+
+/// Builds the reliable link below a broadcast. The grader adds the parameter `deep`, which lets a
+/// packet overtake hundreds of others.
+fn retransmit<M: Value>(parameters: &Parameters) -> Retransmit<M> {
+    let link = Retransmit::new(parameters.nodes());
+    if parameters.get("deep") == 1 { link.with_window(1_000) } else { link }
 }
 
 /// Builds the scenario of a direct broadcast.
@@ -55,7 +64,7 @@ pub fn direct<U>(name: &'static str, upper: fn(u32) -> U) -> Scenario
 where
     U: Layer<Implements = BestEffortBroadcast<Word>, Uses = ReliableLink<Word>>,
 {
-    let build = move |p: &Parameters| upper(p.nodes()).over(Retransmit::new(p.nodes()));
+    let build = move |p: &Parameters| upper(p.nodes()).over(retransmit(p));
     scenario(name, "Direct broadcast", guarantees::direct, build)
 }
 
@@ -64,7 +73,7 @@ pub fn reliable<U, P: Value>(name: &'static str, upper: fn(u32) -> U) -> Scenari
 where
     U: Layer<Implements = ReliableBroadcast<Word>, Uses = ReliableLink<P>>,
 {
-    let build = move |p: &Parameters| upper(p.nodes()).over(Retransmit::new(p.nodes()));
+    let build = move |p: &Parameters| upper(p.nodes()).over(retransmit(p));
     scenario(name, "Eager reliable broadcast", guarantees::reliable, build)
 }
 
@@ -74,7 +83,14 @@ where
     U: Layer<Implements = BestEffortBroadcast<Word>, Uses = FairLossLink<P>>,
 {
     let build = move |p: &Parameters| upper(p.nodes(), p.get("fan_out") as u32);
-    scenario(name, "Gossip", guarantees::gossip, build)
+    Scenario {
+        open: Box::new(move |scenario, run, p, workload| {
+            let nodes = vec![Erased::new(build(p)); p.nodes() as usize];
+            let judge = guarantees::judge_of_gossip(p.get("fan_out") as usize);
+            Ok(Box::new(Opened::new(scenario, run, nodes, workload, judge)))
+        }),
+        ..scenario(name, "Gossip", guarantees::gossip, build)
+    }
 }
 
 /// A reliable broadcast of packets of any type.
@@ -137,7 +153,7 @@ where
     Both<FifoLink<X>, FifoBroadcast<Y>>: AtLeast<U::Uses>,
 {
     let build = move |p: &Parameters| {
-        let link = link::Fifo::<X>::new(p.nodes()).over(Retransmit::new(p.nodes()));
+        let link = link::Fifo::<X>::new(p.nodes()).over(retransmit(p));
         let broadcast = Fifo::<Y>::new(p.nodes()).over(below(p));
         upper(p.nodes()).over(Beside::new(link, broadcast))
     };
@@ -188,6 +204,8 @@ pub const PARAMETERS: &[Parameter] = &[
 const MOST: u64 = 100_000;
 
 /// Lets each sender broadcast its words one after the other. The senders begin at different times.
+///
+/// The grader adds the parameter `words`: unless it is 0, all senders share that many words.
 fn workload<N>(parameters: &Parameters) -> Result<Workload<N>, String>
 where
     N: Node + Layer<Implements: Words>,
@@ -203,7 +221,10 @@ where
     for i in 0..messages {
         for node in NodeId::all(senders) {
             let later = u64::from(node.0) * apart / u64::from(senders);
-            let msg = format!("{}{}", node.to_string().to_lowercase(), i + 1);
+            let msg = match parameters.get("words") {
+                0 => format!("{}{}", node.to_string().to_lowercase(), i + 1),
+                words => format!("m{}", i % words + 1),
+            };
             workload.push(((1 + i * apart + later) * MILLIS, node, Broadcast { msg }));
         }
     }

@@ -5,7 +5,7 @@ mod hunts;
 use crate::{Parameter, Parameters, Property, Scenario};
 use algorithms::link::retransmit::Packet;
 use algorithms::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
-use contract::layer::{Layer, MILLIS, Service, Time, Value};
+use contract::layer::{Layer, MICROS, MILLIS, Service, Time, Value};
 use contract::node::NodeId;
 use contract::service::{AtLeast, Deliver, FifoLink, ReliableLink, SendTo};
 use properties::{fifo_link, reliable_link};
@@ -270,6 +270,9 @@ pub const PARAMETERS: &[Parameter] = &[
 const MOST_REQUESTS: u64 = 100_000;
 
 /// Lets each sender send its words, one per millisecond, round after round.
+///
+/// The grader adds two parameters: with `oneself`, senders also send to themselves, and with
+/// `burst`, they send one word per microsecond.
 pub(super) fn workload(
     parameters: &Parameters,
 ) -> Result<Vec<(Time, NodeId, SendTo<Word>)>, String> {
@@ -277,7 +280,9 @@ pub(super) fn workload(
     // A round is over before the next one begins.
     let gap = (messages + 100).max(300);
     let senders = if parameters.get("everyone") == 1 { n } else { 1 };
-    let links = u64::from(senders) * (u64::from(n) - 1);
+    let oneself = parameters.get("oneself");
+    let apart = if parameters.get("burst") == 1 { MICROS } else { MILLIS };
+    let links = u64::from(senders) * (u64::from(n) - 1 + oneself);
     let requests = parameters.get("rounds") * messages * links;
     if requests > MOST_REQUESTS {
         return Err(format!(
@@ -288,9 +293,9 @@ pub(super) fn workload(
     for round in 0..parameters.get("rounds") {
         for i in 0..messages {
             for from in NodeId::all(senders) {
-                for to in NodeId::all(n).filter(|&to| to != from) {
+                for to in NodeId::all(n).filter(|&to| to != from || oneself == 1) {
                     let msg = word(round * messages + i, parameters.get("words"));
-                    let at = (1 + gap * round + i) * MILLIS;
+                    let at = (1 + gap * round) * MILLIS + i * apart;
                     workload.push((at, from, SendTo { to, msg }));
                 }
             }
