@@ -9,12 +9,14 @@ use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One log: all nodes deliver the same message at each length, and no node skips a message. A node
-/// never returns to an earlier state, except after a crash, when it begins anew.
+/// never returns to an earlier state, except after a crash, when it begins anew. No message is in the log
+/// more often than it was appended, and a restored state is one that was given for this length.
 pub fn one_log<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = LogCall<M, S>, Indication = LogEvent<M, S>>,
 {
     let log = agreed(trace)?;
+    nothing_invented(trace)?;
     let mut reached = PerNode::new(trace.nodes, 0);
     for (index, node, event) in events(trace) {
         let before = reached[node];
@@ -38,6 +40,44 @@ where
                 format!("node {node} goes back from entry {before} to {length}")
             }
             Some(_) => continue,
+        };
+        return Err(Violation { explanation, records: vec![index] });
+    }
+    Ok(())
+}
+
+/// Checks that every entry and every restored state goes back to a request.
+fn nothing_invented<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = LogCall<M, S>, Indication = LogEvent<M, S>>,
+{
+    let (mut appended, mut states, mut lengths) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for (index, record) in (0..).zip(&trace.records) {
+        let node = record.node;
+        let explanation = match &record.what {
+            What::Request { request: LogCall::Append(msg), .. } => {
+                appended.push((node, msg));
+                continue;
+            }
+            What::Request { request: LogCall::Compact { length, state }, .. } => {
+                states.push((length, state));
+                continue;
+            }
+            What::Deliver { indication: LogEvent::Deliver { length, from, msg } }
+                if lengths.insert(length) =>
+            {
+                if let Some(place) = appended.iter().position(|it| *it == (*from, msg)) {
+                    appended.remove(place);
+                    continue;
+                }
+                format!("the log has {msg:?} more often than node {from} has appended it")
+            }
+            What::Deliver { indication: LogEvent::Restore { length, state } }
+                if !states.contains(&(length, state)) =>
+            {
+                format!("node {node} restores a state that no node was given for {length} entries")
+            }
+            _ => continue,
         };
         return Err(Violation { explanation, records: vec![index] });
     }
@@ -217,12 +257,14 @@ where
     Ok(())
 }
 
-/// A short log: a node keeps only the last few committed entries.
+/// A short log: a node keeps at most eight committed entries. The no-ops of new leaders do not count, because the
+/// application never sees them.
 pub fn short_log<V: Terms>(trace: &Trace<V>) -> Verdict {
     const MOST: usize = 8;
     at_every_change(trace, |moment| {
         let now = moment.now();
-        let kept = now.committed().iter().filter(|entry| !is_replaced(entry)).count();
+        let counts = |entry: &&String| !is_replaced(entry) && !entry.starts_with('–');
+        let kept = now.committed().iter().filter(counts).count();
         if kept <= MOST {
             return Ok(());
         }
