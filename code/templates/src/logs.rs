@@ -30,7 +30,7 @@ pub(crate) const LOG: Template = Template {
         "src/algorithms/raft/beyond/follow.rs",
         "src/algorithms/raft/beyond/commit.rs",
     ],
-    made_by: "raft::members({name}, |n, members| {mutant}::Extended::new(n).with_members(members))",
+    made_by: "raft::snapshots({name}, |n, members| {mutant}::Extended::new(n).with_members(members))",
     service: None,
     bodies: &[
         (
@@ -150,8 +150,8 @@ pub(crate) const STORE: Template = Template {
         ),
         step(
             "reads what was written",
-            "Every operation takes effect at a single instant, as if there were only one copy.",
-            (Runs::Cut, Judged::These(&["registers::linearizable"])),
+            "Every operation takes effect at a single instant, as if there were only one copy, and ends even if its replica was cut off for a while.",
+            (Runs::Cut, Judged::These(&["registers::linearizable", "registers::termination"])),
             &["on_request", "on_receive"],
             "May a replica answer from its own state at once? What has it missed if it was cut off?",
         ),

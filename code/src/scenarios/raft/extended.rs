@@ -4,7 +4,7 @@
 use super::extended_scripts as scripts;
 use super::hunts::{a_leads, in_turn, menus};
 use crate::broadcasts::Word;
-use crate::registers as workloads;
+use crate::workloads::operations;
 use crate::{Parameter, Parameters, Property, Run, Scenario, Workload};
 use algorithms::raft::{Extended, Options, Raft};
 use algorithms::replication::KeyValue;
@@ -51,26 +51,45 @@ where
     N: Node + Layer<Implements = Registers<u64>>,
 {
     let nodes = move |p: &Parameters| vec![node(p.nodes()); p.nodes() as usize];
-    let workload = |p: &Parameters| Ok(workloads::workload(p, workloads::many_writers));
-    Scenario::new(
-        name,
-        "Key-value store over Raft",
-        workloads::PARAMETERS,
-        guarantees,
-        nodes,
-        workload,
-    )
-    .with_hunts(
-        |scenario| {
-            let script = a_leads(3, "Second(Election)");
-            vec![Run::new(scenario, 0).with_script(script).with("gap", 1_500)]
-        },
-        |scenario| {
-            let run = Run::new(scenario, 0).with("operations", 9).with("gap", 900);
-            hunts(&run.with("apart", 130))
-        },
-    )
-    .with_style(super::words::of_store())
+    let workload = |p: &Parameters| Ok(gets_and_sets(p));
+    Scenario::new(name, "Key-value store over Raft", OF_STORE, guarantees, nodes, workload)
+        .with_hunts(
+            |scenario| {
+                let script = a_leads(3, "Second(Election)");
+                vec![Run::new(scenario, 0).with_script(script).with("gap", 1_500)]
+            },
+            |scenario| {
+                let run = Run::new(scenario, 0).with("operations", 9).with("gap", 900);
+                hunts(&run.with("apart", 130))
+            },
+        )
+        .with_style(super::words::of_store())
+}
+
+const OF_STORE: &[Parameter] = &[
+    parameter!(nodes = 3 in 2..=9, "how many nodes"),
+    parameter!(operations = 3 in 1..=50, "how many operations each node is asked for"),
+    parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
+    parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
+    parameter!(keys = 1 in 1..=26, "how many keys"),
+    parameter!(sessions = 0 in 0..=1, "1: each node has one client, so the gap must be long enough for an operation to end"),
+];
+
+/// Lets every node set and get in turn. Its sets and its gets each go through the keys, from x on.
+fn gets_and_sets(p: &Parameters) -> Vec<(Time, NodeId, Invoke<RegisterOp<u64>>)> {
+    let mut asked = operations(p, |node, number, client| {
+        let key = char::from(b'a' + (23 + (number / 2 % p.get("keys")) as u8) % 26);
+        match (number + u64::from(node.0)) % 2 {
+            0 => RegisterOp::Set(key, u64::from(client) + 1),
+            _ => RegisterOp::Get(key),
+        }
+    });
+    if p.get("sessions") == 1 {
+        for (_, node, Invoke { op, .. }) in &mut asked {
+            *op = OpId { client: node.0, number: u64::from(op.client / p.nodes()) };
+        }
+    }
+    asked
 }
 
 fn guarantees() -> Vec<Property<Registers<u64>>> {
@@ -93,6 +112,25 @@ pub fn members<N>(name: &'static str, log: fn(u32, Vec<NodeId>) -> N) -> Scenari
 where
     N: Node + Layer<Implements = ReplicatedLog<Word, ()>>,
 {
+    of_members(name, log, |p| Ok(asked(p, |_| ())))
+}
+
+/// Does the same as [`members`], but the application has a state, so that a node that restores the wrong one is noticed.
+pub fn snapshots<N>(name: &'static str, log: fn(u32, Vec<NodeId>) -> N) -> Scenario
+where
+    N: Node + Layer<Implements = ReplicatedLog<Word, String>>,
+{
+    of_members(name, log, |p| Ok(asked(p, |length| format!("after {length}"))))
+}
+
+fn of_members<N, S: Value>(
+    name: &'static str,
+    log: fn(u32, Vec<NodeId>) -> N,
+    workload: fn(&Parameters) -> Result<Workload<N>, String>,
+) -> Scenario
+where
+    N: Node + Layer<Implements = ReplicatedLog<Word, S>>,
+{
     let nodes = move |p: &Parameters| {
         let members = NodeId::all(p.nodes() - 1).collect();
         vec![log(p.nodes(), members); p.nodes() as usize]
@@ -103,7 +141,7 @@ where
         PARAMETERS,
         log_guarantees,
         nodes,
-        asked::<N>,
+        workload,
     )
     .with_hunts(
         |scenario| vec![Run::new(scenario, 0).with_script(in_turn(5)).with("messages", 2)],
@@ -125,7 +163,7 @@ where
     .with_style(super::style())
 }
 
-fn log_guarantees() -> Vec<Property<ReplicatedLog<Word, ()>>> {
+fn log_guarantees<S: Value>() -> Vec<Property<ReplicatedLog<Word, S>>> {
     vec![
         property!(Safety, raft::election_safety, "a term has at most one leader"),
         property!(Safety, replicated_log::one_log, "all nodes deliver the same log, without gaps"),
@@ -154,11 +192,8 @@ const PARAMETERS: &[Parameter] = &[
 ];
 
 /// Lets all nodes append and read in turn, and compact the log now and then. Several nodes request
-/// changes of the members, some of them at the same time.
-fn asked<N>(p: &Parameters) -> Result<Workload<N>, String>
-where
-    N: Layer<Implements = ReplicatedLog<Word, ()>>,
-{
+/// changes of the members, some of them at the same time. `state` returns the state after a number of entries.
+fn asked<S>(p: &Parameters, state: fn(u64) -> S) -> Vec<(Time, NodeId, LogCall<Word, S>)> {
     let (n, gap) = (p.nodes(), p.get("gap"));
     let last = NodeId(n - 1);
     let changes = [
@@ -180,11 +215,12 @@ where
             let msg = format!("{}{}", node.to_string().to_lowercase(), number + 1);
             let length = number * u64::from(n) / 2;
             asked.push((at, node, LogCall::Append(msg)));
-            asked.push((at + gap / 3 * MILLIS, node, LogCall::Compact { length, state: () }));
+            let compact = LogCall::Compact { length, state: state(length) };
+            asked.push((at + gap / 3 * MILLIS, node, compact));
             asked.push((at + gap / 2 * MILLIS, node, LogCall::Read(op)));
         }
     }
-    Ok(asked)
+    asked
 }
 
 /// Returns the run with every menu.

@@ -11,7 +11,7 @@ mod scripts;
 mod words;
 
 #[cfg(feature = "raft")]
-pub use extended::{key_value, members, store};
+pub use extended::{key_value, members, snapshots, store};
 pub use scripts::{
     doubled_refusal, figure_8, forgotten_vote, isolated_node, late_request, longer_log, lost_entry,
     request_of_an_old_term, two_candidates, unshared_entry, unwritten_vote, vote_of_an_old_term,
