@@ -316,6 +316,16 @@ impl Director<'_> {
         packets.len()
     }
 
+    /// Holds back the packet that a node has just received, as if it had not arrived yet.
+    pub(crate) fn hold_last_received(&mut self, node: NodeId) {
+        let records = self.trace().records;
+        let mut own = records.iter().rev().filter(|record| record.node == node);
+        if let Some(EventId::Packet(packet)) = own.find_map(Record::event) {
+            self.script().fates.insert(packet, Fate::At(vec![NEVER]));
+            self.held.push(packet);
+        }
+    }
+
     /// Lets those held packets for which `is_meant` holds arrive now, in order, each this many times.
     pub(crate) fn release(&mut self, is_meant: impl Fn(PacketId) -> bool, copies: usize) {
         let (released, held): (Vec<_>, _) = self.held.iter().partition(|packet| is_meant(**packet));

@@ -1,8 +1,156 @@
 //! The runs for Raft's reads and snapshots, and for the store over Raft.
 
-use super::Trials;
+mod clients;
+mod members;
+mod reads;
+mod snapshots;
+mod votes;
+
+use self::clients::{Log, Store};
+use super::{Situation, Trials};
+use crate::director::{Director, Steered};
+use distsys::scenarios::{Run, Scenario};
+use distsys::sim::{FaultMenu, Network};
+use templates::Runs::{self, Crashes, Cut, Lossy};
 
 /// Returns the runs of the template with this name, if it is one of these.
-pub(super) fn trials(_template: &str) -> Option<Trials> {
-    None
+pub(super) fn trials(template: &str) -> Option<Trials> {
+    match template {
+        "raft-reads-and-snapshots" => {
+            Some(Trials { hunts: log_hunts, situations: OF_LOG, ..Trials::USUAL })
+        }
+        "key-value-store" => Some(Trials {
+            hunts: store_hunts,
+            once: large_stores,
+            situations: OF_STORE,
+            ..Trials::USUAL
+        }),
+        _ => None,
+    }
 }
+
+/// Returns the scenario's runs with random faults. Its scripts rely on timers, and situations replace them.
+fn drawn(scenario: &Scenario) -> impl Iterator<Item = Run> {
+    scenario.hunts().into_iter().filter(|run| !run.script.calm)
+}
+
+/// The scenario has each of its seven menus for five nodes, and then for four. This takes each menu once.
+fn log_hunts(scenario: &Scenario) -> Vec<Run> {
+    drawn(scenario).step_by(2).map(|run| run.with("messages", 4)).collect()
+}
+
+fn store_hunts(scenario: &Scenario) -> Vec<Run> {
+    let sizes = [(3, 2), (2, 1), (4, 2)].into_iter().cycle();
+    let sized = |(run, (nodes, keys)): (Run, _)| run.with("nodes", nodes).with("keys", keys);
+    drawn(scenario).zip(sizes).map(sized).collect()
+}
+
+/// Returns runs with many keys, and with many operations at the same time.
+fn large_stores(scenario: &Scenario) -> Vec<Run> {
+    let run = Run::new(scenario, 0).with_faults(FaultMenu::of_network(Network::fair_loss()));
+    vec![run.with("operations", 50).with("keys", 12).with("gap", 30).with("apart", 3)]
+}
+
+type Parameters = &'static [(&'static str, u64)];
+
+/// A log whose members are A, B and C at first.
+const THREE: Parameters = &[("nodes", 4), ("messages", 10), ("gap", 700)];
+/// A log whose members are A, B, C and D at first.
+const FOUR: Parameters = &[("nodes", 5), ("messages", 10), ("gap", 700)];
+/// A store in which each operation has a client of its own.
+const KEYS: Parameters = &[("operations", 50), ("gap", 100), ("keys", Store::KEYS)];
+/// A store with one client at each node.
+const SESSIONS: Parameters = &[("operations", 20), ("gap", 250), ("sessions", 1)];
+
+const fn situation(
+    name: &'static str,
+    (class, runs): (Runs, u64),
+    parameters: Parameters,
+    script: fn(&mut Director) -> Steered,
+) -> Situation {
+    Situation { name, unless: "", class, runs, parameters, script }
+}
+
+const DEPOSED: &str = "a deposed leader is asked for a read";
+const NEW_LEADER: &str = "a new leader is asked for a read before it knows what is committed";
+const BEHIND: &str = "a follower is asked for a read before it has the last committed entry";
+const LATE_ANSWERS: &str = "the answers to one read arrive during the next";
+const NEEDS_SNAPSHOT: &str = "a node needs entries that a snapshot has replaced";
+const CRASH_INSTALLING: &str = "a node crashes while it installs a snapshot";
+const CRASH_COMPACTING: &str = "a node crashes while it compacts its log";
+
+const OF_LOG: &[Situation] = &[
+    situation(DEPOSED, (Cut, 2), THREE, reads::deposed_leader::<Log>),
+    situation(NEW_LEADER, (Cut, 1), THREE, reads::new_leader::<Log>),
+    situation(BEHIND, (Cut, 1), THREE, reads::follower_behind::<Log>),
+    situation(LATE_ANSWERS, (Cut, 2), THREE, reads::late_answers::<Log>),
+    situation(
+        "a deposed leader is asked for a read, and still reaches a minority",
+        (Cut, 2),
+        FOUR,
+        members::read_in_a_minority,
+    ),
+    situation(NEEDS_SNAPSHOT, (Cut, 3), THREE, snapshots::needed::<Log>),
+    situation(
+        "a new member needs a snapshot that the leader has itself received",
+        (Cut, 1),
+        FOUR,
+        members::snapshot_passed_on,
+    ),
+    situation("all members but one leave", (Crashes, 1), THREE, members::last_member),
+    situation(
+        "a leader in a minority is asked to remove two members",
+        (Cut, 1),
+        FOUR,
+        members::two_changes,
+    ),
+    situation(
+        "a new leader is asked to remove a member while an earlier change is open",
+        (Cut, 1),
+        FOUR,
+        members::early_change,
+    ),
+    situation(
+        "a candidate's request arrives after the voter has got further entries",
+        (Cut, 1),
+        THREE,
+        votes::overtaken_candidate,
+    ),
+    situation(CRASH_INSTALLING, (Crashes, 5), THREE, snapshots::crash_installing::<Log>),
+    situation(CRASH_COMPACTING, (Crashes, 2), THREE, snapshots::crash_compacting::<Log>),
+    situation(
+        "a node gets a snapshot or restarts between two requests for its vote",
+        (Crashes, 2),
+        THREE,
+        votes::second_candidate,
+    ),
+    situation(
+        "a snapshot of an earlier term arrives after a vote",
+        (Crashes, 1),
+        THREE,
+        votes::snapshot_of_an_old_term,
+    ),
+    situation("a snapshot arrives when it is out of date", (Lossy, 3), THREE, snapshots::outdated),
+];
+
+const OF_STORE: &[Situation] = &[
+    situation(DEPOSED, (Cut, 2), KEYS, reads::deposed_leader::<Store>),
+    situation(NEW_LEADER, (Cut, 1), KEYS, reads::new_leader::<Store>),
+    situation(BEHIND, (Cut, 1), KEYS, reads::follower_behind::<Store>),
+    situation(LATE_ANSWERS, (Cut, 2), KEYS, reads::late_answers::<Store>),
+    situation(NEEDS_SNAPSHOT, (Cut, 6), KEYS, snapshots::needed::<Store>),
+    situation(
+        "a client's set is open while its replica applies another one",
+        (Cut, 1),
+        SESSIONS,
+        clients::open_set,
+    ),
+    situation(CRASH_INSTALLING, (Crashes, 3), KEYS, snapshots::crash_installing::<Store>),
+    situation(CRASH_COMPACTING, (Crashes, 6), KEYS, snapshots::crash_compacting::<Store>),
+    situation(
+        "clients go on after all replicas have restarted",
+        (Crashes, 2),
+        SESSIONS,
+        clients::sessions,
+    ),
+];
