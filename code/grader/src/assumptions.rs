@@ -15,11 +15,7 @@ const SLOWEST: Time = 100 * MILLIS;
 const LOSSIEST: Rate = Rate::percent(20);
 
 /// Returns the reason why guarantees of this kind do not apply to the run, if they do not.
-pub(crate) fn excuse(
-    scenario: &Scenario,
-    run: &Run,
-    kind: Kind,
-) -> Result<Option<&'static str>, String> {
+pub fn excuse(scenario: &Scenario, run: &Run, kind: Kind) -> Result<Option<&'static str>, String> {
     let nodes = scenario.parameters(&run.parameters)?.nodes();
     let (assumed, Model { links, nodes: failures, timing }) = (scenario.model, run.model(nodes));
     let is_forged = !run.script.forged.is_empty() || !run.menu().forging.is_never();

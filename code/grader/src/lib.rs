@@ -28,6 +28,7 @@ mod failure;
 mod focus;
 mod hint;
 mod judge;
+mod labels;
 mod limits;
 mod live;
 mod own_build;
@@ -45,10 +46,12 @@ mod task;
 mod trials;
 mod watch;
 
+pub use assumptions::excuse;
 pub use budget::Cost;
 pub use explain::{Explained, explain};
 pub use judge::{Failure, Grade, OnStep, Why, grade, judge, judged};
-pub use live::{last_failure, limit_this_process};
+pub use labels::with_own_labels;
+pub use live::{last_failure, limit_this_process, parameters_in_grading};
 pub use own_tests::{Named, OwnTests};
 pub use parting::Parting;
 pub use plan::{Effort, Plan};
@@ -64,7 +67,7 @@ use templates::Template;
 
 /// The `main` of the tests: grades the scenario, says how that went, and fails if a step does.
 pub fn test(scenario: Scenario) -> ExitCode {
-    let scenario = watched(scenario);
+    let scenario = with_own_labels(watched(scenario));
     if pool::is_worker() {
         return pool::work(&scenario);
     }
@@ -77,7 +80,7 @@ const GRADE: &str = "--grade";
 /// The `main` of the program: runs the scenario as the options say, and draws what happens. With `--grade`, does what
 /// [`test()`] does.
 pub fn run(scenario: Scenario) -> ExitCode {
-    let scenario = watched(scenario);
+    let scenario = with_own_labels(watched(scenario));
     if pool::is_worker() {
         return pool::work(&scenario);
     }

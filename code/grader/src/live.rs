@@ -1,12 +1,14 @@
 //! The live picture of `cargo run`. It is a program of its own in the same project, `live`, because
 //! it takes longer to compile than the grader.
 
+use crate::trials::Trials;
 use crate::{failure, limits, watch};
-use distsys::scenarios::Run;
+use distsys::scenarios::{Run, Scenario};
 use std::env;
 use std::io::{IsTerminal, stdout};
 use std::path::Path;
 use std::process::Command;
+use templates::Template;
 
 /// The options for showing the nodes in the browser.
 #[derive(Default)]
@@ -69,6 +71,18 @@ fn project_has_it() -> bool {
 pub fn last_failure() -> Option<(usize, Run)> {
     let kept = failure::StoredFailure::read().ok()?;
     Some((kept.step, kept.run))
+}
+
+/// Returns every value that a run of the grader gives to a parameter of this scenario, with the
+/// name of the parameter.
+pub fn parameters_in_grading(scenario: &Scenario) -> Vec<(String, u64)> {
+    let Ok(template) = Template::of_scenario(scenario.name) else { return Vec::new() };
+    let trials = Trials::of(template.name);
+    let runs =
+        [trials.scenes, trials.hunts, trials.once].into_iter().flat_map(|runs| runs(scenario));
+    let steered = trials.situations.iter().flat_map(|situation| situation.parameters);
+    let steered = steered.map(|(name, value)| (name.to_string(), *value));
+    runs.flat_map(|run| run.parameters).chain(steered).collect()
 }
 
 /// Prepares this process for a builder's code: limits its memory, and keeps panics quiet, because

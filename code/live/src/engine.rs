@@ -1,5 +1,6 @@
 //! This program as the process that runs the nodes of a project.
 
+use distsys::scenarios::Scenario;
 use lab::Chapter;
 use loopback::{Engine, MARK};
 use std::env;
@@ -14,10 +15,10 @@ pub(crate) fn is_wanted() -> bool {
 }
 
 /// Answers questions until standard input ends.
-pub(crate) fn work(chapter: &Chapter) {
+pub(crate) fn work(chapter: &Chapter, own: &Scenario) {
     grader::limit_this_process();
     for question in shell::questions() {
-        println!("{MARK}{}", lab::answer(chapter, &question));
+        println!("{MARK}{}", crate::view::adapted(lab::answer(chapter, &question), own));
     }
 }
 

@@ -9,6 +9,7 @@ mod options;
 mod page;
 mod project;
 mod server;
+mod view;
 mod watch;
 
 pub use project::lab_of;
@@ -22,7 +23,7 @@ pub fn run(own: fn() -> Scenario) -> ExitCode {
     shell::end_when_output_closes();
     let chapter = project::chapter(own);
     if engine::is_wanted() {
-        engine::work(&chapter);
+        engine::work(&chapter, &project::graded(own));
         return ExitCode::SUCCESS;
     }
     match options::read().and_then(|options| server::serve(chapter, &options)) {

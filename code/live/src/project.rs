@@ -8,7 +8,7 @@ use lab::{CHAPTERS, Chapter, Lab, State};
 use std::sync::OnceLock;
 
 /// Name of the worked solution, which the page can show beside the project's code.
-const WORKED: &str = "worked";
+pub(crate) const WORKED: &str = "worked";
 
 /// Function that creates the scenario with the project's nodes.
 static OWN: OnceLock<fn() -> Scenario> = OnceLock::new();
@@ -35,11 +35,16 @@ pub(crate) fn chapter(own: fn() -> Scenario) -> Chapter {
     }
 }
 
+/// Returns the project's scenario as the grader runs it.
+pub(crate) fn graded(own: fn() -> Scenario) -> Scenario {
+    grader::with_own_labels(grader::watched(own()))
+}
+
 /// Returns the project's scenario, the worked solution, and all other scenarios that can be shown
 /// beside it.
 fn offered() -> Vec<Scenario> {
     let Some(own) = OWN.get() else { return Vec::new() };
-    let mut own = grader::watched(own());
+    let mut own = graded(*own);
     own.title = "your code";
     // These guarantees apply only to runs without faults, and are shown only if they are broken.
     own.promises.retain(|it| ![grader::ANSWERS, grader::LEADS].contains(it));
@@ -74,10 +79,12 @@ type Choice = (&'static str, &'static [u64], u64);
 /// that every failing run can be shown.
 fn with_room(own: &Scenario, choices: &[Choice]) -> Vec<Choice> {
     let runs: Vec<Run> = own.hunts().into_iter().chain(own.scenes()).collect();
+    let mut given = grader::parameters_in_grading(own);
+    given.extend(runs.into_iter().flat_map(|run| run.parameters));
     let choice = |&Parameter { name, default, .. }: &Parameter| {
         let known = choices.iter().find(|choice| choice.0 == name).copied();
         let (_, values, usual) = known.unwrap_or((name, &[], default));
-        let most = runs.iter().filter_map(|run| run.parameters.get(name).copied()).max();
+        let most = given.iter().filter(|it| it.0 == name).map(|it| it.1).max();
         match most.filter(|most| values.iter().chain([&default]).all(|value| value < most)) {
             Some(most) => {
                 let values = if values.is_empty() {

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 
 use distsys::scenarios::{Run, scenarios};
+use grader::{Effort, Plan};
 use lab::{Chapter, State};
 use templates::TEMPLATES;
 
@@ -25,7 +26,11 @@ fn every_run_of_the_grader_can_be_shown() {
         };
         let first = State::of(&labs[0]);
         let of_template = known.iter().filter(|run| run.subject == own.name).cloned();
+        let mut planned = Plan::of(template, &own, Effort::Quick).unwrap().runs;
+        planned.sort_by(|a, b| a.1.parameters.cmp(&b.1.parameters));
+        planned.dedup_by(|a, b| a.1.parameters == b.1.parameters);
         let runs = of_template.chain(own.hunts()).chain(own.scenes()).chain([first.run.clone()]);
+        let runs = runs.chain(planned.into_iter().map(|(_, run)| run));
         let states = runs.map(|run| State { run, typed: None, ..first.clone() });
         for state in states.chain([first.clone()]) {
             if let Err(error) = state.check(&chapter) {
