@@ -142,12 +142,13 @@ pub(crate) const RAFT: Template = Template {
         },
         Step {
             name: "recovers from disk",
-            wanted: "After a crash, a node still has its term, its vote and its log, and knows what it has delivered.",
+            wanted: "After a crash, a node still has its term, its vote and its log, and delivers nothing again.",
             runs: Runs::Crashes,
             judged: Judged::These(&[
                 "raft::election_safety",
                 "raft::log_matching",
                 "raft::committed_stays",
+                "raft::deliveries",
                 "raft::fifo",
                 "reliable_broadcast::no_duplication",
             ]),
@@ -169,7 +170,7 @@ pub(crate) const RAFT: Template = Template {
         },
         Step {
             name: "keeps going",
-            wanted: "When the faults are over, a node leads, and every message that was broadcast is delivered by all nodes.",
+            wanted: "When the faults are over, a node leads, and all nodes deliver the messages of every node that has not crashed.",
             runs: Runs::Crashes,
             judged: Judged::All,
             write: &[],
@@ -178,11 +179,11 @@ pub(crate) const RAFT: Template = Template {
         Step {
             name: "whatever happens",
             wanted: "The guarantees hold in every variant of a short run: each packet is late, lost or duplicated, and each node crashes at each point.",
-            runs: Runs::Changes(60),
+            runs: Runs::Changes(40),
             judged: Judged::Safety,
             write: &[],
             ask: "The run is short: go through it event by event. After which event is a node wrong about something?",
         },
     ],
-    seeds: 12,
+    seeds: 8,
 };

@@ -53,16 +53,22 @@ fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId)
 
 /// In most variants the voter's log lags, so that it refuses the winner's entries, and the rival's log stays good enough.
 pub(super) fn late_rival(d: &mut Director) -> Steered {
-    if !d.seed().is_multiple_of(3) {
+    let variant = d.seed() % 3;
+    if variant > 0 {
         let leader = d.settled()?;
-        let [follower, _] = d.others(&[leader])?;
+        let [follower, behind] = d.others(&[leader])?;
         d.groups(&[&[leader, follower]]);
         d.commit(leader, 2)?;
         d.restart(leader);
         d.connect(|_, _| true);
+        if variant == 2 {
+            // While it is down it does not stand itself, but it cannot answer a pre-vote either.
+            d.fault(Fault::Crash(behind));
+        }
     }
     let [winner, rival] = rivals(d)?;
     let [voter] = d.others(&[winner, rival])?;
+    d.fault(Fault::Recover(voter));
     require(d.log(winner) == d.log(rival))?;
     d.groups(&[&[winner, voter]]);
     canvass(d, winner, voter)?;
@@ -160,14 +166,14 @@ pub(super) fn stale_candidate(d: &mut Director) -> Steered {
     d.groups(&[&[stale, voter]]);
     d.reached();
     // The voter's own requests are lost, so that the other node gets its turn.
-    for _ in 0..3 {
+    for _ in 0..6 {
         let term = d.term(voter).max(d.term(stale));
         let node = d.until_some(|d| [voter, stale].into_iter().find(|it| d.term(*it) > term))?;
         if node == voter {
             d.lose(|packet| packet.from == voter);
         }
         d.wait(MOMENT)?;
-        if d.leads(stale) || d.leads(voter) {
+        if [stale, voter].iter().any(|node| d.leads(*node) && d.term(*node) > term) {
             break;
         }
     }

@@ -199,12 +199,12 @@ pub(super) fn figure_8(d: &mut Director, entries: usize, with_own_entry: bool) -
     d.release(|_| true, 1);
     d.wait(MOMENT)?;
     require(old.starts_with(&d.log(third)))?;
-    d.reached();
     let term = d.term(first);
     d.fault(Fault::Crash(first));
     d.fault(Fault::Recover(second));
     d.groups(&[&[second, third]]);
-    d.elected(&[second], term)?;
+    require(d.elected(&[second, third], term)? == second)?;
+    d.reached();
     d.commit(second, 1)?;
     d.fault(Fault::Recover(first));
     d.wait(SECONDS)?;
