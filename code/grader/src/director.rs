@@ -205,6 +205,11 @@ impl Director<'_> {
         self.world.finish(self.now).map_err(|_| Halt::Stuck)
     }
 
+    /// Goes back by this much, in which the script must have decided nothing.
+    pub(crate) fn rewind(&mut self, time: Time) {
+        (self.now, self.is_stale) = (self.now.saturating_sub(time), true);
+    }
+
     /// Plays the run again with the new decisions, up to the moment at which they take effect.
     fn catch_up(&mut self) -> Steered {
         if std::mem::take(&mut self.is_stale) {

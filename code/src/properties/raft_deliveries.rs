@@ -93,21 +93,20 @@ where
 }
 
 /// Checks that these nodes have delivered every message that another node has delivered, or whose sender
-/// never crashed, unless a crash has interrupted its delivery.
-pub(crate) fn all_delivered<V, M: Value>(
-    trace: &Trace<V>,
-    nodes: impl Iterator<Item = NodeId>,
-) -> Verdict
+/// has not crashed since, unless a crash has interrupted its delivery.
+pub(crate) fn all_delivered<V, M: Value>(trace: &Trace<V>, nodes: &[NodeId]) -> Verdict
 where
     V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
 {
     let (view, crashes) = (Broadcasts::of(trace), Crashes::of(trace));
-    for node in nodes {
+    for &node in nodes {
         let mut may_miss = crashes.lost(node);
         for (number, delivered) in records(&view, node).into_iter().enumerate() {
             let sent = &view.sent[number];
+            let is_alive =
+                nodes.contains(&sent.by) && !crashes.between(sent.by, sent.record, u64::MAX);
             let is_known = || view.nodes.keys().any(|other| view.has(*other, number));
-            if delivered.is_some() || !(view.is_correct(sent.by) || is_known()) {
+            if delivered.is_some() || !(is_alive || is_known()) {
                 continue;
             }
             if may_miss == 0 {

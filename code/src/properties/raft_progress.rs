@@ -17,7 +17,7 @@ const LONG: Time = 5 * SECONDS;
 const AT_ONCE: Time = 100 * MILLIS;
 
 /// Progress: if a majority is up at the end, one of these nodes leads. Its log contains every
-/// message that was broadcast by a node that never crashes. If the log ends with an entry of the
+/// message that was broadcast by a node that has not crashed since. If the log ends with an entry of the
 /// leader's own term, all of it is committed and delivered at every node that is up.
 ///
 /// Without such an entry nothing is guaranteed, because a leader commits entries of earlier terms
@@ -42,7 +42,7 @@ where
     let (State { log, term, .. }, since) = (end.states[&leader], ms(since));
     let known: BTreeSet<_> = log.iter().map(|entry| message_of(entry)).collect();
     for (record, node, msg) in &end.broadcast {
-        if !end.crashed.contains(node) && !end.paused.contains(node) && !known.contains(&**msg) {
+        if !end.paused.contains(node) && !known.contains(&**msg) {
             let explanation = format!(
                 "node {leader} leads since {since}, and {msg}, which {node} broadcast, is not in its log"
             );
@@ -63,7 +63,7 @@ where
             return Err(Violation { explanation, records: vec![state.record] });
         }
     }
-    all_delivered(trace, end.up())
+    all_delivered(trace, &end.up().collect::<Vec<_>>())
 }
 
 /// No needless election: a candidate that hears from the leader of its term becomes a follower. It
@@ -229,10 +229,8 @@ struct End<'a> {
     since: BTreeMap<NodeId, Time>,
     /// Last time at which any node was seen to lead.
     last_led: Time,
-    /// Broadcasts: the record, the node, and the message.
+    /// Broadcasts since the last crash of their node: the record, the node, and the message.
     broadcast: Vec<(u64, NodeId, String)>,
-    /// Nodes that crashed at any time.
-    crashed: BTreeSet<NodeId>,
     /// Nodes that are down at the end.
     down: BTreeSet<NodeId>,
     /// Nodes that are paused at the end.
@@ -275,7 +273,7 @@ impl<'a> End<'a> {
     {
         match what {
             What::Crash { .. } => {
-                self.crashed.insert(node);
+                self.broadcast.retain(|(_, by, _)| *by != node);
                 self.down.insert(node);
                 self.paused.remove(&node);
             }

@@ -170,7 +170,7 @@ pub(crate) const RAFT: Template = Template {
         },
         Step {
             name: "keeps going",
-            wanted: "When the faults are over, a node leads, and all nodes deliver the messages of every node that has not crashed.",
+            wanted: "When the faults are over, a node leads, and all nodes deliver every message whose sender has not crashed since.",
             runs: Runs::Crashes,
             judged: Judged::All,
             write: &[],

@@ -234,8 +234,7 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
 }
 
 /// The grader plays every solution in the smallest run of every mutant, except for Raft: these runs
-/// are not random, and in some of them a correct node that counts its events differently is never
-/// elected.
+/// mean nothing without the timers of the worked solution, and scripts steer into their situations.
 #[test]
 fn the_grader_knows_the_smallest_run_of_every_mutant() {
     let mut runs = String::new();

@@ -15,6 +15,7 @@ mod shared_data;
 use crate::director::{Director, Halt, Steered};
 use crate::task::Answer;
 use distsys::scenarios::{Run, Scenario};
+use distsys::sim::Fault;
 use templates::Runs;
 
 /// The runs of a template. The plan makes their timers fair.
@@ -97,6 +98,15 @@ impl Situation {
                 return Err(format!("the script \"{}\" does not fit: {error}", self.name));
             }
             let (run, is_reached) = director.end();
+            // Builders write their recovery only when they get to the steps about crashes.
+            let crashes =
+                |(_, fault): &(_, Fault)| matches!(fault, Fault::Crash(_) | Fault::Recover(_));
+            if self.class < Runs::Crashes && run.script.faults.iter().flatten().any(crashes) {
+                return Err(format!(
+                    "the script \"{}\" crashes a node at too early a step",
+                    self.name
+                ));
+            }
             if is_reached || halt == Some(Halt::Stuck) || seeds.peek().is_none() {
                 return Ok((run, is_reached));
             }

@@ -60,7 +60,6 @@ const SITUATIONS: &[Situation] = &[
     Situation {
         name: "a node votes, hears from the winner, and is then asked by the loser",
         class: Runs::Lossy,
-        runs: 3,
         script: elections::late_rival,
         ..THREE
     },
@@ -97,6 +96,36 @@ const SITUATIONS: &[Situation] = &[
         ..THREE
     },
     Situation {
+        name: "a voter whose log lags hears from the winner, and is then asked by the loser",
+        class: Runs::Crashes,
+        script: elections::late_rival_of_a_lagging_voter,
+        ..THREE
+    },
+    Situation {
+        name: "a request for a vote arrives when the voter follows the leader of a later term",
+        class: Runs::Crashes,
+        script: elections::old_request,
+        ..FIVE
+    },
+    Situation {
+        name: "a candidate hears from the winner just before it would stand again",
+        unless: "if its facts do not change when it stands again",
+        class: Runs::Lossy,
+        script: elections::late_winner,
+        ..THREE
+    },
+    Situation {
+        name: "a node that was cut off for long returns with a short log",
+        script: elections::returning_candidate,
+        ..THREE
+    },
+    Situation {
+        name: "of the last two nodes, one has the longer log and the other the later term",
+        class: Runs::Crashes,
+        script: elections::longer_and_later,
+        ..THREE
+    },
+    Situation {
         name: "a deposed leader is the only node that can be elected",
         class: Runs::Crashes,
         script: elections::only_the_old_leader,
@@ -111,8 +140,21 @@ const SITUATIONS: &[Situation] = &[
     },
     Situation {
         name: "a follower with entries of its own hears of later commits",
-        runs: 6,
+        runs: 3,
         script: logs::diverged_follower,
+        ..THREE
+    },
+    Situation {
+        name: "a new leader has to find where a follower's log differs from its own",
+        class: Runs::Crashes,
+        runs: 6,
+        script: logs::going_back,
+        ..THREE
+    },
+    Situation {
+        name: "a node restarts while its message is on the way, and broadcasts again",
+        class: Runs::Crashes,
+        script: logs::restarted_sender,
         ..THREE
     },
     Situation {

@@ -51,25 +51,31 @@ fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId)
     d.wait(MOMENT)
 }
 
-/// In most variants the voter's log lags, so that it refuses the winner's entries, and the rival's log stays good enough.
 pub(super) fn late_rival(d: &mut Director) -> Steered {
-    let variant = d.seed() % 3;
-    if variant > 0 {
-        let leader = d.settled()?;
-        let [follower, behind] = d.others(&[leader])?;
-        d.groups(&[&[leader, follower]]);
-        d.commit(leader, 2)?;
-        d.restart(leader);
-        d.connect(|_, _| true);
-        if variant == 2 {
-            // While it is down it does not stand itself, but it cannot answer a pre-vote either.
-            d.fault(Fault::Crash(behind));
-        }
-    }
     let [winner, rival] = rivals(d)?;
     let [voter] = d.others(&[winner, rival])?;
-    d.fault(Fault::Recover(voter));
-    require(d.log(winner) == d.log(rival))?;
+    vote_and_follow(d, [winner, rival], voter)
+}
+
+/// The voter refuses the winner's first entries, so the rival's log stays good enough even if one of them is blank.
+pub(super) fn late_rival_of_a_lagging_voter(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [follower, behind] = d.others(&[leader])?;
+    d.groups(&[&[leader, follower]]);
+    d.commit(leader, 2)?;
+    d.restart(leader);
+    d.connect(|_, _| true);
+    if d.seed().is_multiple_of(2) {
+        // While it is down it does not stand itself, but it cannot answer a pre-vote either.
+        d.fault(Fault::Crash(behind));
+    }
+    let candidates = rivals(d)?;
+    require(!candidates.contains(&behind))?;
+    d.fault(Fault::Recover(behind));
+    vote_and_follow(d, candidates, behind)
+}
+
+fn vote_and_follow(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId) -> Steered {
     d.groups(&[&[winner, voter]]);
     canvass(d, winner, voter)?;
     d.until(|d| d.leads(winner))?;
@@ -146,6 +152,76 @@ pub(super) fn old_vote(d: &mut Director) -> Steered {
     d.release(|packet| (packet.from, packet.to) == (voter, loser), 1);
     d.reached();
     d.wait(MOMENT)
+}
+
+/// The loser has one vote, and its request reaches a second voter when that node follows the leader of the next term.
+pub(super) fn old_request(d: &mut Director) -> Steered {
+    let [winner, loser] = rivals(d)?;
+    let [one, other, voter] = d.others(&[winner, loser])?;
+    d.groups(&[&[winner, one, voter], &[loser, other]]);
+    canvass(d, loser, other)?;
+    canvass(d, winner, one)?;
+    canvass(d, winner, voter)?;
+    d.until(|d| d.leads(winner))?;
+    d.lose(|packet| packet.from == winner);
+    d.restart(winner);
+    d.groups(&[&[winner, one, other]]);
+    let next = d.elected(&[winner, one, other], 1)?;
+    require(d.term(loser) == 1 && d.term(voter) == 1)?;
+    d.groups(&[&[next, voter], &[loser, voter]]);
+    d.until(|d| d.term(voter) > 1)?;
+    require(d.term(loser) == 1)?;
+    d.release(|packet| (packet.from, packet.to) == (loser, voter), 1);
+    d.reached();
+    d.wait(MOMENT)
+}
+
+/// The loser hears from the winner only once, just before it would have stood again.
+pub(super) fn late_winner(d: &mut Director) -> Steered {
+    let [winner, loser] = rivals(d)?;
+    let [voter] = d.others(&[winner, loser])?;
+    d.connect(|from, to| from != loser && (from, to) != (voter, loser));
+    canvass(d, winner, voter)?;
+    d.until(|d| d.leads(winner))?;
+    d.until(|d| d.in_flight().iter().any(|packet| (packet.from, packet.to) == (winner, loser)))?;
+    d.hold(|packet| packet.to == loser);
+    d.groups(&[&[winner, voter]]);
+    let (facts, since) = (d.facts(loser), d.now());
+    d.until(|d| d.facts(loser) != facts)?;
+    require(d.now() > since + MOMENT)?;
+    d.rewind(MOMENT / 2);
+    d.release(|packet| packet.to == loser, 1);
+    d.reached();
+    d.wait(2 * MOMENT)
+}
+
+/// Only two nodes are left. One has the longer log, and the other the later term.
+pub(super) fn longer_and_later(d: &mut Director) -> Steered {
+    let first = d.settled()?;
+    let rest: [_; 2] = d.others(&[first])?;
+    d.groups(&[&rest]);
+    d.ask(first, 5)?;
+    let second = d.settled_among(&rest)?;
+    d.commit(second, 1)?;
+    d.kill(second);
+    d.reached();
+    Ok(())
+}
+
+/// A node is cut off while the others commit, and stands again and again. All nodes must deliver in the end.
+pub(super) fn returning_candidate(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [follower, _] = d.others(&[leader])?;
+    d.groups(&[&[leader, follower]]);
+    d.commit(leader, 2)?;
+    d.wait(4 * SECONDS)?;
+    d.connect(|_, _| true);
+    d.reached();
+    if d.seed().is_multiple_of(2) {
+        d.settled()?;
+        d.ask(leader, 1)?;
+    }
+    Ok(())
 }
 
 /// The candidate's log is longer and older, or shorter and of the same term, or empty.

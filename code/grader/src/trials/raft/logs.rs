@@ -49,18 +49,58 @@ fn diverge(d: &mut Director, shared: usize, later: usize) -> Steered<[NodeId; 2]
     Ok([old, new])
 }
 
+/// Numbers of shared and of later entries, so that the logs differ within a leader's first batch, and behind it.
+fn lengths(d: &Director) -> (usize, usize) {
+    [(0, 1), (2, 5), (9, 5)][(d.seed() % 3) as usize]
+}
+
 pub(super) fn diverged_follower(d: &mut Director) -> Steered {
-    let (shared, later) = [(0, 1), (1, 5), (9, 5)][(d.seed() % 3) as usize];
-    let [old, new] = diverge(d, shared, later)?;
-    if d.seed().is_multiple_of(2) {
-        // A leader that begins behind the place where the logs differ has to go back.
-        let [third] = d.others(&[old, new])?;
-        let term = d.term(new);
-        d.restart(new);
-        let leader = d.elected(&[new, third], term)?;
-        d.commit(leader, 1)?;
-    }
+    let (shared, later) = lengths(d);
+    diverge(d, shared, later)?;
     d.reached();
+    d.go_on()
+}
+
+/// A third leader has to go back to the place where the logs differ. In some variants the follower's answers arrive four
+/// times, and only the last reaction to them gets through, so the leader may go back too far.
+pub(super) fn going_back(d: &mut Director) -> Steered {
+    let (shared, later) = lengths(d);
+    let [old, new] = diverge(d, shared, later)?;
+    let ([third], term) = (d.others(&[old, new])?, d.term(new));
+    d.restart(new);
+    let leader = d.elected(&[new, third], term)?;
+    d.commit(leader, 1)?;
+    d.connect(|_, _| true);
+    d.reached();
+    for _ in 0..if d.seed().is_multiple_of(2) { 3 } else { 0 } {
+        d.until(|d| d.in_flight().iter().any(|it| (it.from, it.to) == (old, leader)))?;
+        d.hold(|packet| packet.from == old);
+        d.release(|_| true, 4);
+        d.wait(0)?;
+        let to_old = d.in_flight().into_iter().filter(|it| (it.from, it.to) == (leader, old));
+        let last = to_old.max_by_key(|packet| packet.ordinal);
+        d.lose(|packet| packet.to == old && Some(packet) != last);
+    }
+    d.go_on()
+}
+
+/// The leader has the node's first message, and the node does not know that when it restarts.
+pub(super) fn restarted_sender(d: &mut Director) -> Steered {
+    let leader = d.settled()?;
+    let [sender, _] = d.others(&[leader])?;
+    let length = d.log(leader).len();
+    d.connect(|_, to| to != sender);
+    d.ask(sender, 1)?;
+    if d.seed().is_multiple_of(2) {
+        d.until(|d| d.log(leader).len() > length)?;
+    } else {
+        d.wait(0)?;
+        d.lose(|packet| packet.from == sender);
+    }
+    d.restart(sender);
+    d.ask(sender, 1)?;
+    d.reached();
+    d.wait(MOMENT)?;
     d.go_on()
 }
 
