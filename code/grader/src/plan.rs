@@ -23,7 +23,7 @@ const CALM_SEEDS: u64 = 3;
 /// The amount of testing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effort {
-    /// A twentieth of the usual runs, for tests of the grader itself.
+    /// A twentieth of the usual random runs, for tests of the grader itself.
     Quick,
     /// The runs that a builder waits for.
     Usual,
@@ -67,7 +67,9 @@ impl Plan {
         }
         let mut seen = HashSet::new();
         runs.retain(|run| seen.insert(run.clone()));
-        let count = |situation: &'static Situation| (situation, effort.of(situation.runs));
+        let count = |situation: &'static Situation| {
+            (situation, effort.of(situation.runs).max(situation.runs))
+        };
         Ok(Plan { situations: trials.situations.iter().map(count).collect(), runs, scenes })
     }
 }

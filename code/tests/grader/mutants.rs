@@ -50,6 +50,9 @@ const CHANGES: usize = 300;
 /// takes as long as hundreds of others.
 pub(crate) const ENDLESS: &str = "raft-never-backs-off";
 
+/// Mutant that makes no progress only as long as its timers are unfair, so the grader accepts it.
+const UNLUCKY: &str = "raft-refusal-keeps-term";
+
 /// Scenario whose seeds and changes are not counted, because each run takes as long as a hundred
 /// others.
 const LONG: &str = "raft-members";
@@ -58,7 +61,7 @@ const LONG: &str = "raft-members";
 fn all() -> impl Iterator<Item = (&'static Template, &'static Mutant)> {
     let of_a_template =
         |mutant: &'static Mutant| Some((Template::of_scenario(mutant.scenario).ok()?, mutant));
-    mutants().filter(|mutant| mutant.name != ENDLESS).filter_map(of_a_template)
+    mutants().filter(|mutant| ![ENDLESS, UNLUCKY].contains(&mutant.name)).filter_map(of_a_template)
 }
 
 fn known() -> BTreeMap<String, Found> {
@@ -283,7 +286,7 @@ fn table(known: &BTreeMap<String, Found>) -> String {
 /// A grader that rejects one of these grades style.
 #[test]
 fn the_grader_accepts_harmless_changes() {
-    for mutant in HARMLESS.iter().flat_map(|topic| topic.mutants) {
+    for mutant in HARMLESS.iter().flat_map(|topic| topic.mutants).chain(Mutant::named(UNLUCKY)) {
         let template = Template::of_scenario(mutant.scenario).unwrap();
         let failure = graded(template, mutant.scenario().unwrap(), for_correct_solutions());
         assert_eq!(failure, None, "{}: {}", mutant.name, mutant.bug);

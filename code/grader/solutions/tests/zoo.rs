@@ -14,7 +14,9 @@ fn the_worked_solutions_pass_and_their_variants_fail() {
     let mut wrong = Vec::new();
     for (name, of, scenario, is_correct) in worked.chain(zoo::mutants().filter_map(built)) {
         let Ok(template) = Template::of_scenario(of) else { continue };
-        if name == "raft-never-backs-off" || !only.split(',').any(|it| format!("{}:{name}:", template.name).contains(it)) {
+        if name == "raft-never-backs-off"
+            || !only.split(',').any(|it| format!("{}:{name}:", template.name).contains(it))
+        {
             continue;
         }
         let (scenario, began) = (watched(scenario), Instant::now());

@@ -79,7 +79,7 @@ pub struct Situation {
 }
 
 /// The number of seeds with which a script tries to reach its situation, for one run.
-const TRIES: u64 = 6;
+const TRIES: u64 = 10;
 
 impl Situation {
     /// Returns the run with this number, and whether it reaches the situation.
