@@ -2,7 +2,7 @@
 
 use crate::Verdict;
 use crate::calls::Place;
-use crate::commits::Commits;
+use crate::commits::{Commits, has_settled};
 use contract::node::NodeId;
 use contract::service::{CommitEvent, CommitRequest, Outcome};
 use simulator::trace::{Terms, Trace, What};
@@ -119,7 +119,8 @@ where
 }
 
 /// Commits when calm: if no packet is lost or takes more than 50 ms, and no node crashes, a
-/// transaction for which all participants are ready is not aborted.
+/// transaction for which all participants are ready is not aborted. A transaction that competes with another one for a
+/// key is exempt, because a participant that waits for the lock may vote too late.
 ///
 /// Without this property, an algorithm could abort every transaction.
 pub fn commits_when_calm<V>(trace: &Trace<V>) -> Verdict
@@ -132,7 +133,8 @@ where
     }
     for (place, tx, outcome) in commits.outcomes() {
         let ready = |node| commits.ready(node, tx).is_some_and(|it| it.record < place.record);
-        if outcome == Outcome::Abort && commits.participants(tx).all(ready) {
+        let is_needless = outcome == Outcome::Abort && commits.participants(tx).all(ready);
+        if is_needless && commits.is_alone(tx, place.record) {
             let what =
                 format!("aborted {tx:?}, for which all had voted yes, and nothing was wrong");
             return Err(place.violates(&what, &[]));
@@ -143,6 +145,7 @@ where
 
 /// Commits when free: in a run in which nothing goes wrong (as above), a transaction is not aborted if no other one that
 /// writes the same keys was open at that time, and its work had arrived everywhere before its client asked to commit.
+/// The same holds in other runs for a transaction that begins five seconds after the last fault.
 ///
 /// Without this, a participant could refuse everything, or keep its locks for ever.
 pub fn commits_when_free<V>(trace: &Trace<V>) -> Verdict
@@ -150,17 +153,38 @@ where
     V: Terms<Request = CommitRequest, Indication = CommitEvent>,
 {
     let commits = Commits::of(trace);
-    if !commits.is_calm() {
-        return Ok(());
-    }
-    for (place, tx, outcome) in commits.outcomes() {
+    for (place, tx, _) in commits.outcomes().filter(|it| it.2 == Outcome::Abort) {
         let (Some(began), Some(asked)) = (commits.began.get(&tx), commits.asked.get(&tx)) else {
             continue;
         };
-        let is_in_time = asked.record < place.record && has_arrived(trace, *began, asked.record);
-        if outcome == Outcome::Abort && is_in_time && commits.is_alone(tx, place.record) {
+        if (commits.is_calm() || has_settled(trace, began.at, place.record))
+            && asked.record < place.record
+            && has_arrived(trace, *began, asked.record)
+            && commits.is_alone(tx, place.record)
+        {
             let what = format!("aborted {tx:?}, though nothing was wrong and its keys were free");
             return Err(place.violates(&what, &[began.record]));
+        }
+    }
+    Ok(())
+}
+
+/// Ends when calm: in a run in which nothing goes wrong, every transaction that is to be committed ends at all its
+/// participants. So does one that begins five seconds after the last fault, if its keys are free.
+///
+/// A liveness property. Without it, an algorithm could ignore all transactions but the first.
+pub fn ends_when_calm<V>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = CommitRequest, Indication = CommitEvent>,
+{
+    let (commits, end) = (Commits::of(trace), trace.records.len() as u64);
+    for (&tx, asked) in &commits.asked {
+        let began = commits.began.get(&tx).filter(|began| began.record < asked.record);
+        let open = commits.participants(tx).find(|&node| commits.ended(node, tx).is_none());
+        let (Some(began), Some(node)) = (began, open) else { continue };
+        if commits.is_calm() || has_settled(trace, began.at, end) && commits.is_alone(tx, end) {
+            let what = format!("was asked to commit {tx:?}, which never ended at {node}");
+            return Err(asked.violates(&what, &[]));
         }
     }
     Ok(())
@@ -196,6 +220,10 @@ where
         | CommitEvent::Decided(tx, _)
         | CommitEvent::Ended(tx, _)
         | CommitEvent::WasOver(tx, _)) = *event;
+        // A coordinator that also takes part may have missed its own work, vote and decision.
+        if matches!(event, CommitEvent::Decided(..)) && !commits.is_calm() {
+            continue;
+        }
         let alone = matches!(event, CommitEvent::Ready(_)) || !commits.is_calm();
         let concerned = commits.nodes().filter(|&node| !alone || node == place.node);
         for node in concerned.filter(|&node| commits.is_correct(node) || commits.all_are_up()) {

@@ -1,7 +1,7 @@
 //! Requests, votes and outcomes of atomic commitment, extracted from a trace.
 
 use crate::calls::Place;
-use contract::node::{MILLIS, NodeId, Time};
+use contract::node::{MILLIS, NodeId, SECONDS, Time};
 use contract::service::{CommitEvent, CommitRequest, Outcome, Transaction, Write};
 use simulator::event::PacketId;
 use simulator::trace::{Terms, Trace, What};
@@ -102,10 +102,13 @@ impl<'a> Commits<'a> {
     pub(crate) fn participants(&self, tx: Transaction) -> impl Iterator<Item = NodeId> {
         self.begun.get(&tx).into_iter().flat_map(|work| work.keys().copied())
     }
+    /// The writes of the transaction at that node.
+    pub(crate) fn writes(&self, node: NodeId, tx: Transaction) -> &[Write] {
+        self.begun.get(&tx).and_then(|work| work.get(&node)).map_or(&[], Vec::as_slice)
+    }
     /// The keys that the transaction writes at that node.
     pub(crate) fn keys(&self, node: NodeId, tx: Transaction) -> BTreeSet<char> {
-        let writes = self.begun.get(&tx).and_then(|work| work.get(&node));
-        writes.into_iter().flatten().map(|write| write.key).collect()
+        self.writes(node, tx).iter().map(|write| write.key).collect()
     }
     /// Whether the keys of the transaction were free from its beginning until that record: every other transaction that
     /// writes one of them was over there before, or began later.
@@ -167,4 +170,59 @@ fn is_calm<V: Terms>(trace: &Trace<V>) -> bool {
         }
     }
     in_flight.values().all(|sent| end - sent <= PROMPT)
+}
+
+/// Time that nodes get to recover from the last fault.
+const SETTLING: Time = 5 * SECONDS;
+
+/// Returns whether all faults were over [`SETTLING`] before this time, and none followed before this record.
+pub(crate) fn has_settled<V: Terms>(trace: &Trace<V>, at: Time, before: u64) -> bool {
+    let Some(since) = at.checked_sub(SETTLING) else { return false };
+    let records = &trace.records[..before as usize];
+    let (mut in_flight, mut lasting) = (BTreeMap::new(), BTreeSet::new());
+    for record in records {
+        let mut lasts = |fault, is_on| {
+            let fault = (record.node, fault);
+            if is_on {
+                lasting.insert(fault)
+            } else {
+                lasting.remove(&fault)
+            };
+            true
+        };
+        let is_fault = match record.what {
+            What::Send { id, .. } | What::Duplicate { id } => {
+                in_flight.insert(id, record.at);
+                false
+            }
+            What::Receive { id, .. } => {
+                in_flight.remove(&id).is_none_or(|sent| record.at - sent > PROMPT)
+            }
+            What::Lose { id, .. } => {
+                in_flight.remove(&id);
+                true
+            }
+            What::Crash { .. } | What::Pause => lasts(Lasting::Down, true),
+            What::Recover | What::Resume => lasts(Lasting::Down, false),
+            What::Cut { to } => lasts(Lasting::Cut(to), true),
+            What::Heal { to } => lasts(Lasting::Cut(to), false),
+            What::Slow { lag } => lasts(Lasting::Slow, lag > 0),
+            What::Clock { .. } => lasts(Lasting::Clock, true),
+            _ => false,
+        };
+        if is_fault && record.at >= since {
+            return false;
+        }
+    }
+    let end = trace.records.get(before as usize).or(records.last()).map_or(0, |it| it.at);
+    lasting.is_empty() && in_flight.values().all(|sent| end - sent <= PROMPT)
+}
+
+/// A fault of a node that lasts until it is ended.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Lasting {
+    Down,
+    Cut(NodeId),
+    Slow,
+    Clock,
 }

@@ -11,6 +11,7 @@ pub mod causality;
 #[cfg(feature = "clocks")]
 pub mod clock_sync;
 pub(crate) mod commits;
+pub mod committed_data;
 pub mod consensus;
 #[cfg(feature = "clocks")]
 pub mod executions;

@@ -1,6 +1,8 @@
 //! Atomic commitment of chapter 7 as scenarios.
 
 use crate::broadcasts::OwnLate;
+use crate::commit_data::Readable;
+use crate::commit_workload::workload;
 use crate::{Parameter, Parameters, Property, Run, Scenario};
 use algorithms::broadcast::{Eager, Fifo, Leader};
 use algorithms::commit::{FaultTolerantCommit, TwoPhaseCommit, fault_tolerant};
@@ -13,10 +15,11 @@ use contract::node::names::{A, B, C};
 use contract::service::*;
 use figures::story::Flight;
 use figures::{Doubt, Show, Style, label};
-use properties::atomic_commit;
+use properties::{atomic_commit, committed_data};
 use simulator::{
     Delay, Fate, Fault, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script, Synchrony,
 };
+use std::collections::BTreeMap;
 
 #[doc(hidden)]
 pub use self::scenarios as subjects;
@@ -40,9 +43,28 @@ pub fn two_phase<N>(name: &'static str, node: fn(NodeId, Time) -> N) -> Scenario
 where
     N: Node + Layer<Implements = AtomicCommit>,
 {
-    let nodes = move |p: &Parameters| vec![node(B, PATIENCE); p.nodes() as usize];
-    let workload = |p: &Parameters| workload(p, 2);
-    Scenario::new(name, "Two-phase commit", PARAMETERS, two_phase_guarantees, nodes, workload)
+    coordinated(name, two_phase_guarantees, move || node(B, PATIENCE))
+}
+
+/// Like [`two_phase`], and also checks the committed data, which `data` reads from a node.
+pub fn two_phase_with_data<N>(
+    name: &'static str,
+    node: fn(NodeId, Time) -> N,
+    data: fn(&N) -> BTreeMap<char, u64>,
+) -> Scenario
+where
+    N: Node + Layer<Implements = AtomicCommit>,
+{
+    coordinated(name, data_guarantees, move || Readable::new(node(B, PATIENCE), data))
+}
+
+fn coordinated<N: Node + Layer<Implements = AtomicCommit>>(
+    name: &'static str,
+    guarantees: fn() -> Vec<Property<AtomicCommit>>,
+    node: impl Fn() -> N + Send + Sync + 'static,
+) -> Scenario {
+    let nodes = move |p: &Parameters| vec![node(); p.nodes() as usize];
+    Scenario::new(name, "Two-phase commit", PARAMETERS, guarantees, nodes, |p| Ok(workload(p, 2)))
         .with_hunts(scenes, hunts)
         .with_style(style(&["client", "coordinator"]))
 }
@@ -71,7 +93,7 @@ where
         upper().over(Beside::new(link::Direct::<K>::new(), Beside::new(ordered, detector)))
     };
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    let workload = |p: &Parameters| workload(p, 1);
+    let workload = |p: &Parameters| Ok(workload(p, 1));
     let title = "Fault-tolerant two-phase commit";
     Scenario::new(name, title, FAULT_TOLERANT, fault_tolerant_guarantees, nodes, workload)
         .with_hunts(scenes, hunts)
@@ -118,6 +140,16 @@ fn two_phase_guarantees() -> Vec<Property<AtomicCommit>> {
     let says = "a participant that is ready to commit stays ready, even if nodes crash";
     let durable = property!(Safety, atomic_commit::durability, says);
     safe().into_iter().chain([durable, ends]).collect()
+}
+
+fn data_guarantees() -> Vec<Property<AtomicCommit>> {
+    let says =
+        "the writes of committed transactions can be read, and no others, even after a crash";
+    let data = property!(Safety, committed_data::readable, says);
+    let says =
+        "if nothing goes wrong, a transaction that is to be committed ends at all its participants";
+    let ends = property!(Liveness, atomic_commit::ends_when_calm, says);
+    two_phase_guarantees().into_iter().chain([data, ends]).collect()
 }
 
 fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
@@ -183,6 +215,8 @@ const WORK: Parameter = parameter!(work = 30 in 0..=10_000, "how many millisecon
 const KEYS: Parameter =
     parameter!(keys = 2 in 1..=26, "how many keys there are: fewer make more conflicts");
 const CONTENDED: Parameter = parameter!(contended = 1 in 0..=1, "1: all transactions write the same key at the first participant; 0: they never meet");
+const REST: Parameter = parameter!(rest = 0 in 0..=60_000, "how many milliseconds later the second half of the transactions begins");
+const MIXED: Parameter = parameter!(mixed = 0 in 0..=1_000, "1 or more: the seed from which the clients, participants and writes are drawn");
 const TIMEOUT: Parameter =
     parameter!(timeout = 600 in 500..=60_000, "how long to wait for a heartbeat at first, in ms");
 
@@ -190,39 +224,11 @@ const OWN_LATE: Parameter =
     parameter!(own_late = 0 in 0..=1, "1: the votes come late to the node that orders them");
 
 /// Parameters of a run of two-phase commit.
-pub const PARAMETERS: &[Parameter] = &[NODES, TRANSACTIONS, GAP, WORK, KEYS, CONTENDED];
+pub const PARAMETERS: &[Parameter] =
+    &[NODES, TRANSACTIONS, GAP, WORK, KEYS, CONTENDED, REST, MIXED];
 /// Parameters of a run of fault-tolerant commit.
 pub const FAULT_TOLERANT: &[Parameter] =
     &[NODES, TRANSACTIONS, GAP, WORK, KEYS, CONTENDED, TIMEOUT, OWN_LATE];
-
-/// Lets the client begin its transactions one after the other, and ask to commit each. All nodes
-/// from `first` on take part in each transaction. The keys are written in turn, except at the first
-/// participant, where all transactions write the same key. One may therefore be refused there, and
-/// nowhere else.
-fn workload(
-    parameters: &Parameters,
-    first: u32,
-) -> Result<Vec<(Time, NodeId, CommitRequest)>, String> {
-    let contended = parameters.get("contended") == 1;
-    let keys = if contended { parameters.get("keys") } else { 26 };
-    let key = |number: u64| char::from(b'a' + (number % keys) as u8);
-    let mut workload = Vec::new();
-    for number in 0..parameters.get("transactions") {
-        let tx = Transaction(number as u32 + 1);
-        let write = |node: NodeId| Write {
-            key: key(if contended && node.0 == first { 0 } else { number }),
-            value: number + 1,
-        };
-        let participants = NodeId::all(parameters.nodes()).filter(|node| node.0 >= first);
-        let work = participants.map(|node| (node, vec![write(node)])).collect();
-        let begins = (1 + number * parameters.get("gap")) * MILLIS;
-        workload.push((begins, A, CommitRequest::Begin(tx, work)));
-        let asks = begins + parameters.get("work") * MILLIS;
-        workload.push((asks, A, CommitRequest::Commit(tx)));
-    }
-    workload.sort_by_key(|(at, ..)| *at);
-    Ok(workload)
-}
 
 /// Returns short runs without faults, of which every small variation can be tried.
 fn scenes(scenario: &Scenario) -> Vec<Run> {

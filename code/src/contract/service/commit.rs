@@ -48,10 +48,12 @@ pub enum Outcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum CommitEvent {
     /// At a participant: it votes yes, so from now on it must be able to commit, whatever happens.
+    /// A participant that recovers from a crash indicates this again if the transaction has not ended.
     Ready(Transaction),
-    /// At a coordinator: the outcome is decided.
+    /// At a coordinator: the outcome is decided. This may be indicated more than once.
     Decided(Transaction, Outcome),
-    /// At a participant: the transaction has ended there.
+    /// At a participant: the transaction has ended there. Its locks are free, and after a commit its
+    /// writes can be read. This is indicated at most once.
     Ended(Transaction, Outcome),
     /// At a participant that recovers from a crash: the transaction had already ended there before
     /// the crash. `Ended` may or may not have been indicated.

@@ -1,0 +1,102 @@
+//! The guarantee of atomic commitment about the data that can be read at the participants.
+
+use crate::Verdict;
+use crate::calls::Place;
+use crate::commits::Commits;
+use contract::facts::{Fact, FactValue};
+use contract::service::{CommitEvent, CommitRequest, Outcome, Transaction};
+use simulator::trace::{Terms, Trace, What};
+use std::collections::BTreeMap;
+
+/// Name of the fact that lists a node's data.
+const DATA: &str = "committed data";
+
+/// Returns the fact from which [`readable`] learns the data of a node.
+pub fn fact(data: &BTreeMap<char, u64>) -> Fact {
+    let entries = data.iter().map(|(key, value)| format!("{key} = {value}"));
+    Fact { name: DATA.into(), value: FactValue::List(entries.collect()) }
+}
+
+fn data_in(facts: &[Fact]) -> Option<BTreeMap<char, u64>> {
+    let FactValue::List(entries) = &facts.iter().rfind(|fact| fact.name == DATA)?.value else {
+        return None;
+    };
+    let entry = |entry: &String| {
+        let (key, value) = entry.rsplit_once(" = ")?;
+        Some((key.parse().ok()?, value.parse().ok()?))
+    };
+    entries.iter().map(entry).collect()
+}
+
+/// Committed data, and nothing else, can be read: after each of its events, a node's data are the writes of the
+/// transactions that it has committed, in the order in which they held the locks. The writes of a transaction may
+/// already appear once any node has indicated its commit.
+///
+/// It reads each node's [`fact`]. A node that does not report it has no data.
+pub fn readable<V>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = CommitRequest, Indication = CommitEvent>,
+{
+    let commits = Commits::of(trace);
+    let mut data = vec![BTreeMap::new(); trace.nodes as usize];
+    // The last record of the current event after which the data must be checked.
+    let mut due: Option<Place> = None;
+    for (record, it) in (0..).zip(&trace.records) {
+        let place = Place { record, at: it.at, node: it.node };
+        let begins_event = matches!(
+            it.what,
+            What::Start
+                | What::Request { .. }
+                | What::Receive { .. }
+                | What::Timeout { .. }
+                | What::Recover
+        );
+        if let Some(due) = due.take_if(|_| begins_event) {
+            compare(&commits, due, &data[due.node.0 as usize])?;
+        }
+        match &it.what {
+            What::Facts { facts } => {
+                let now = data_in(facts).unwrap_or_default();
+                if std::mem::replace(&mut data[it.node.0 as usize], now) != data[it.node.0 as usize]
+                {
+                    due = Some(place);
+                }
+            }
+            What::Recover | What::Deliver { .. } => due = Some(place),
+            What::Crash { after_effects: Some(_), .. } => due = None,
+            _ => {}
+        }
+    }
+    due.map_or(Ok(()), |due| compare(&commits, due, &data[due.node.0 as usize]))
+}
+
+/// Compares the data of a node with the outcomes up to this place.
+fn compare(commits: &Commits, place: Place, data: &BTreeMap<char, u64>) -> Verdict {
+    let (node, is_past) = (place.node, |it: &Place| it.record <= place.record);
+    let committed = commits.outcomes().filter(|it| is_past(&it.0) && it.2 == Outcome::Commit);
+    let mut in_order: Vec<_> =
+        committed.filter_map(|(_, tx, _)| Some((commits.ready(node, tx)?.record, tx))).collect();
+    in_order.sort_unstable();
+    in_order.dedup();
+    let mut expected: BTreeMap<char, (u64, Transaction)> = BTreeMap::new();
+    for (_, tx) in in_order {
+        let writes = commits.writes(node, tx).iter().map(|it| (it.key, (it.value, tx)));
+        let writes: BTreeMap<_, _> = writes.collect();
+        let shows = writes.iter().all(|(key, (value, _))| data.get(key) == Some(value));
+        if shows || commits.ended(node, tx).is_some_and(|it| is_past(&it)) {
+            expected.extend(writes);
+        }
+    }
+    let wanted = |key: &char| expected.get(key).map(|(value, _)| value);
+    let wrong = data.keys().chain(expected.keys()).find(|key| data.get(key) != wanted(key));
+    let Some(key) = wrong else { return Ok(()) };
+    let has = data.get(key).map_or(format!("no value in {key}"), |it| format!("{key} = {it}"));
+    Err(match expected.get(key) {
+        Some((value, tx)) => {
+            let what = format!("had {has}, but {tx:?} had committed {key} = {value}");
+            let ended = commits.ended(node, *tx).filter(is_past).map(|it| it.record);
+            place.violates(&what, ended.as_slice())
+        }
+        None => place.violates(&format!("had {has}, which no transaction had committed"), &[]),
+    })
+}
