@@ -43,6 +43,53 @@ where
     Ok(())
 }
 
+/// No stale read: once a set has ended, gets at all nodes return its value or one that is not older. A value is older
+/// if the node of the set had read it, or had finished setting it, before the set began. An empty register is older,
+/// too. A get returns no value that has not been set.
+///
+/// All sets of a run must have different values.
+pub fn no_stale_read<V, T: Value>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = Invoke<RegisterOp<T>>, Indication = Return<RegisterResult<T>>>,
+{
+    let operations = operations(trace)?;
+    let precedes = |first: &Op<T>, second: &Op<T>| {
+        returned(first).is_some_and(|(end, _)| end < second.invoked.position)
+    };
+    let is_set = |it: &&Op<T>| matches!(it.call, RegisterOp::Set(..));
+    for get in operations.iter().filter(|it| !is_set(it)) {
+        let (Some((end, at)), (key, got)) = (returned(get), content(get)) else { continue };
+        let same: Vec<_> = operations.iter().filter(|it| content(it) == (key, got)).collect();
+        let is_stale = |set: &&Op<T>| {
+            got.is_none() || same.iter().any(|it| it.node == set.node && precedes(it, set))
+        };
+        let overwrites = |set: &&Op<T>| content(set).0 == key && content(set).1 != got;
+        let mut sets = operations.iter().filter(is_set).filter(overwrites);
+        let newer = sets.rfind(|set| precedes(set, get) && is_stale(set));
+        let is_made_up = got.is_some() && !same.iter().any(|it| is_set(it) && !precedes(get, it));
+        let text = |value: Option<&T>| value.map_or("nothing".to_string(), |it| format!("{it:?}"));
+        let why = match newer {
+            _ if is_made_up => "no node had set this value".to_string(),
+            Some(set) => format!("node {} had set {} before", node(set), text(content(set).1)),
+            None => continue,
+        };
+        let explanation =
+            format!("node {} gets {} at {}, although {why}", node(get), text(got), ms(at));
+        let records = newer.and_then(returned).map(|it| it.0).into_iter().chain([end]).collect();
+        return Err(Violation { explanation, records });
+    }
+    Ok(())
+}
+
+/// Returns the key of an operation, and the value that it has set or read.
+fn content<T>(operation: &Op<T>) -> (char, Option<&T>) {
+    match (&operation.call, &operation.result) {
+        (RegisterOp::Set(key, value), _) => (*key, Some(value)),
+        (RegisterOp::Get(key), Some(RegisterResult::Got(got))) => (*key, got.as_ref()),
+        (RegisterOp::Get(key), _) => (*key, None),
+    }
+}
+
 /// Returns the last set of the same node that had ended when this get was called.
 fn last_set_before<'a, T>(
     operations: &'a [Op<T>],

@@ -6,7 +6,7 @@ use contract::service::{Invoke, Key, Return, Tx, TxResult};
 use histories::history::{History, Operation};
 use simulator::clock::EPOCH;
 use simulator::trace::{Terms, Trace, What};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 type Op = Operation<Tx, TxResult>;
 
@@ -66,6 +66,46 @@ where
             );
             return Err(Violation { explanation, records: positions(&[it]) });
         }
+    }
+    Ok(())
+}
+
+/// A transaction does what it was asked for: it aborts only if another one that uses one of its keys was open at the
+/// same time, and a snapshot of a given time has this timestamp.
+///
+/// Without this property, an algorithm could abort every transaction.
+pub fn as_requested<V>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = Invoke<Tx>, Indication = Return<TxResult>>,
+{
+    let operations = operations(trace)?;
+    let keys = |it: &Op| -> BTreeSet<Key> {
+        match &it.call {
+            Tx::Update { reads, writes } => reads.iter().chain(writes.keys()).copied().collect(),
+            Tx::Snapshot { keys, .. } => keys.clone(),
+        }
+    };
+    let precedes = |first: &Op, second: &Op| {
+        first.returned.is_some_and(|end| end.position < second.invoked.position)
+    };
+    for it in &operations {
+        let meets = |other: &Op| {
+            let overlaps = !precedes(it, other) && !precedes(other, it);
+            overlaps && !std::ptr::eq(it, other) && !keys(it).is_disjoint(&keys(other))
+        };
+        let what = match (&it.call, &it.result) {
+            (_, Some(TxResult::Aborted)) if !operations.iter().any(meets) => {
+                "aborts, although no other one uses its keys".to_string()
+            }
+            (Tx::Snapshot { at: Some(asked), .. }, Some(TxResult::Committed { at, .. }))
+                if at != asked =>
+            {
+                format!("asks for the time {}, and gets {}", of_day(*asked), of_day(*at))
+            }
+            _ => continue,
+        };
+        let explanation = format!("a transaction that begins at {} {what}", ms(it.invoked.at));
+        return Err(Violation { explanation, records: positions(&[it]) });
     }
     Ok(())
 }

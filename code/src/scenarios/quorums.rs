@@ -1,6 +1,6 @@
 //! Scenarios of quorum reads and writes.
 
-use crate::registers::late_copies;
+use crate::registers::{KEYS, key, late_copies};
 use crate::{Parameter, Parameters, Property, Run, Scenario, Workload};
 use algorithms::quorum::Quorum;
 use contract::layer::{Layer, MILLIS, NodeId, Time};
@@ -35,6 +35,17 @@ where
     scenario(name, "Quorum reads and writes", guarantees, node)
 }
 
+/// Like [`plain`], but a get must see the finished sets of every node, not only those of its own.
+pub fn overlapping<N>(
+    name: &'static str,
+    node: impl Fn(Vec<NodeId>, Time) -> N + Send + Sync + 'static,
+) -> Scenario
+where
+    N: Node + Layer<Implements = Registers<u64>>,
+{
+    scenario(name, "Quorum reads and writes", overlap_guarantees, node)
+}
+
 /// Builds the scenario of quorums with read repair.
 pub fn repairing<N>(
     name: &'static str,
@@ -65,11 +76,17 @@ where
 
 fn guarantees() -> Vec<Property<Registers<u64>>> {
     let sees = "a node gets the value that it has set, or a later one";
+    vec![property!(Safety, quorums::read_after_write, sees), termination()]
+}
+
+fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
+    let sees = "once a set has ended, every get returns its value or one that is not older";
+    vec![property!(Safety, quorums::no_stale_read, sees), termination()]
+}
+
+fn termination() -> Property<Registers<u64>> {
     let ends = "an operation ends if its node stays up and a majority is up";
-    vec![
-        property!(Safety, quorums::read_after_write, sees),
-        property!(Liveness, registers::termination, ends),
-    ]
+    property!(Liveness, registers::termination, ends)
 }
 
 fn repair_guarantees() -> Vec<Property<Registers<u64>>> {
@@ -94,6 +111,7 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
     parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
     parameter!(last_get = 0 in 0..=100_000, "after how many milliseconds A gets once more; 0: it does not"),
+    KEYS,
 ];
 
 /// Asks each node for its operations at fixed times, even if the previous one has not ended,
@@ -115,9 +133,10 @@ where
             let turn = u64::from(n) - 1 - client;
             let sets = is_writer && (p.get("turns") == 0 || number / 2 % u64::from(n) == turn);
             let value = number * u64::from(n) + client + 1;
+            let key = key(p, value);
             let call = match number % 2 {
-                0 if sets => RegisterOp::Set('x', value),
-                _ => RegisterOp::Get('x'),
+                0 if sets => RegisterOp::Set(key, value),
+                _ => RegisterOp::Get(key),
             };
             ask(at, node, call);
         }

@@ -11,6 +11,7 @@ use contract::beside::Beside;
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Service, Time, Value};
 use contract::model::{Links, Nodes};
 use contract::node::names::{A, B, C};
+use contract::random::{Purpose, below, draws};
 use contract::service::*;
 use properties::registers;
 use simulator::{Delay, Fate, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
@@ -41,7 +42,10 @@ pub fn abd<N>(name: &'static str, node: Build<N>) -> Scenario
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    registers_of(name, "ABD, one writer", node, |p| Ok(workload(p, one_writer)))
+    let scenario = registers_of(name, "ABD, one writer", node, |p| {
+        Ok(if p.get("keys") == 1 { workload(p, one_writer) } else { one_writer_of_keys(p) })
+    });
+    Scenario { parameters: WITH_KEYS, ..scenario }
 }
 
 /// Builds the scenario of a register that every node sets.
@@ -93,9 +97,22 @@ where
     };
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
     let title = "Compare-and-swap over total order broadcast";
-    Scenario::new(name, title, PARAMETERS, swap_guarantees, nodes, |p| Ok(workload(p, swapping)))
-        .with_hunts(scenes, hunts)
-        .with_style(style())
+    Scenario::new(name, title, WITH_KEYS, swap_guarantees, nodes, |p| {
+        Ok(if p.get("keys") == 1 { workload(p, swapping) } else { swapping_of_keys(p) })
+    })
+    .with_hunts(scenes, hunts)
+    .with_style(style())
+}
+
+/// Like [`swaps`], for nodes that broadcast messages of any type, which the caller need not name.
+pub fn compare_and_swap<U, M, P>(name: &'static str, upper: fn() -> U) -> Scenario
+where
+    U: Layer<Implements = SwapRegisters<u64>, Uses = P>,
+    M: Value,
+    P: Service<Request = Broadcast<M>>,
+    Ordered<M>: AtLeast<P>,
+{
+    swaps::<U, M, P>(name, upper)
 }
 
 /// Builds the scenario of a register with a copy at every node, over links that retransmit.
@@ -157,6 +174,45 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
     parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
 ];
+
+/// Number of registers.
+pub(super) const KEYS: Parameter = parameter!(keys = 1 in 1..=24, "how many registers there are; with more than one, the operations choose among them");
+
+const WITH_KEYS: &[Parameter] = &[PARAMETERS[0], PARAMETERS[1], PARAMETERS[2], PARAMETERS[3], KEYS];
+
+/// Returns the choice with this number, among `0..bound`, for the operation with this number.
+fn draw(operation: u64, choice: u64, bound: u64) -> u64 {
+    below(&mut draws(0, Purpose::Workload, choice, operation), bound)
+}
+
+/// Returns the key of the operation with this number: `x`, or one of the letters before it.
+pub(super) fn key(p: &Parameters, operation: u64) -> Key {
+    char::from(b'x' - draw(operation, 0, p.get("keys")) as u8)
+}
+
+/// Lets A set and get several registers, and all other nodes get them.
+fn one_writer_of_keys(p: &Parameters) -> Vec<(Time, NodeId, Invoke<RegisterOp<u64>>)> {
+    operations(p, |node, _, client| {
+        let number = u64::from(client);
+        // Later values are not always greater, so they cannot serve as timestamps.
+        let (key, value) = (key(p, number), (number + 1) * 37 % 457);
+        let sets = node == A && draw(number, 1, 3) > 0;
+        if sets { RegisterOp::Set(key, value) } else { RegisterOp::Get(key) }
+    })
+}
+
+/// Lets every node compare-and-swap, get and set several registers, with so few values that many swaps succeed.
+fn swapping_of_keys(p: &Parameters) -> Vec<(Time, NodeId, Invoke<SwapOp<u64>>)> {
+    operations(p, |_, _, client| {
+        let number = u64::from(client);
+        let (key, new) = (key(p, number), draw(number, 1, 3));
+        match draw(number, 2, 6) {
+            0 => SwapOp::Set(key, new),
+            1 | 2 => SwapOp::Get(key),
+            _ => SwapOp::Cas { key, old: draw(number, 3, 4).checked_sub(1), new },
+        }
+    })
+}
 
 pub(super) fn workload<C>(p: &Parameters, choose: Choose<C>) -> Vec<(Time, NodeId, Invoke<C>)> {
     operations(p, |node, number, _| choose(node.0, number, p.nodes()))

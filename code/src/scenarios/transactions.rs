@@ -6,11 +6,13 @@ use algorithms::link::Retransmit;
 use algorithms::spanner::CommitWait;
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::node::names::{A, B, C};
+use contract::random::{Purpose, below, draws};
 use contract::service::*;
 use figures::{Show, Style, label};
 use properties::{registers, transactions};
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::{Clocks, Delay, Fault, FaultMenu, Network, Script};
+use std::collections::BTreeSet;
 
 #[doc(hidden)]
 pub use self::scenarios as subjects;
@@ -26,6 +28,27 @@ pub const UNCERTAINTY: Time = 4 * MILLIS;
 /// Builds the scenario in which each node has a key of its own. Updates write one node's key, and
 /// snapshots read all keys.
 pub fn commit_wait<U, M>(name: &'static str, upper: fn(u32) -> U) -> Scenario
+where
+    U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
+    M: Value,
+{
+    scenario(name, guarantees, upper)
+}
+
+/// Like [`commit_wait`], and also checks that no transaction aborts without a reason.
+pub fn committing<U, M>(name: &'static str, upper: fn(u32) -> U) -> Scenario
+where
+    U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
+    M: Value,
+{
+    scenario(name, committing_guarantees, upper)
+}
+
+fn scenario<U, M>(
+    name: &'static str,
+    guarantees: fn() -> Vec<Property<Transactions>>,
+    upper: fn(u32) -> U,
+) -> Scenario
 where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
     M: Value,
@@ -51,6 +74,11 @@ fn guarantees() -> Vec<Property<Transactions>> {
         property!(Safety, transactions::in_timestamp_order, explains),
         property!(Liveness, registers::termination_without_crash, ends),
     ]
+}
+
+fn committing_guarantees() -> Vec<Property<Transactions>> {
+    let says = "a transaction aborts only in a conflict, and a snapshot of a given time has this timestamp";
+    guarantees().into_iter().chain([property!(Safety, transactions::as_requested, says)]).collect()
 }
 
 /// Returns the style in which runs of transactions are drawn.
@@ -111,6 +139,7 @@ const PARAMETERS: &[Parameter] = &[
     parameter!(gap = 30 in 0..=10_000, "how many milliseconds lie between the transactions of a node"),
     parameter!(apart = 9 in 0..=10_000, "how many milliseconds lie between the first transactions of two nodes"),
     parameter!(snapshots = 3 in 0..=10, "one in so many transactions is a snapshot; 0 for none"),
+    parameter!(mixed = 0 in 0..=1_000, "1 or more: the seed from which the keys of transactions and the times of snapshots are drawn"),
 ];
 
 /// Key of each node.
@@ -118,7 +147,35 @@ const KEYS: [Key; 3] = ['x', 'y', 'z'];
 
 /// Lets each node update its own key, and take snapshots.
 fn workload(p: &Parameters) -> Vec<(Time, NodeId, Invoke<Tx>)> {
-    operations(p, |node, _, client| transaction(client, node, p))
+    let mut workload = operations(p, |node, _, client| transaction(client, node, p));
+    if p.get("mixed") > 0 {
+        for (at, node, Invoke { op, call }) in &mut workload {
+            mix(call, u64::from(op.client), (*at, *node), p);
+        }
+    }
+    workload
+}
+
+/// Gives a transaction other keys, among two for each node. A snapshot may be one of the past.
+fn mix(tx: &mut Tx, turn: u64, (now, node): (Time, NodeId), p: &Parameters) {
+    let mut draws = draws(p.get("mixed"), Purpose::Workload, 0, turn);
+    let mut draw = |bound| below(&mut draws, bound);
+    let all = ('a'..='z').take(2 * p.nodes() as usize);
+    let own = all.clone().filter(|key| u32::from(*key) % p.nodes() == node.0);
+    // Each set of keys is a number in binary.
+    let some = |keys: &mut dyn Iterator<Item = Key>, set: u64| -> BTreeSet<Key> {
+        keys.zip(0..).filter(|(_, bit)| set >> bit & 1 == 1).map(|(key, _)| key).collect()
+    };
+    match tx {
+        Tx::Update { reads, writes } => {
+            *reads = some(&mut own.clone(), draw(4));
+            *writes = some(&mut { own }, 1 + draw(3)).into_iter().zip(2 * turn + 1..).collect();
+        }
+        Tx::Snapshot { keys, at } => {
+            *keys = some(&mut { all }, 1 + draw((1 << (2 * p.nodes())) - 1));
+            *at = (draw(2) == 0).then(|| EPOCH + now - draw(now.min(100 * MILLIS)));
+        }
+    }
 }
 
 /// Returns the transaction with number `turn`, which this node is asked for.
