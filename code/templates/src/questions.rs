@@ -174,7 +174,7 @@ const QUESTIONS: &[Question] = &[
         functions: &["finish_reads", "on_standing", "send_snapshot"],
     },
     Question {
-        guarantees: &["quorums::read_after_write"],
+        guarantees: &["quorums::read_after_write", "quorums::no_stale_read"],
         ask: "Which replicas acknowledged the value, and which ones did the get hear? At least one must be in both sets, and still have the value.",
         functions: &["on_answer", "on_set", "on_ok"],
     },
@@ -252,6 +252,21 @@ const QUESTIONS: &[Question] = &[
         guarantees: &["atomic_commit::commits_when_free"],
         ask: "Nobody else uses the keys, and a participant refuses. Which earlier transaction does it think still has them, and who should have freed them?",
         functions: &["end", "on_prepare"],
+    },
+    Question {
+        guarantees: &["committed_data::readable"],
+        ask: "The data differ from the committed writes. When are a transaction's writes applied, for which outcome, and do they survive a crash?",
+        functions: &["end", "on_prepare", "on_recovery"],
+    },
+    Question {
+        guarantees: &["atomic_commit::ends_when_calm"],
+        ask: "Nothing goes wrong, and the transaction never ends. Which node received the last packet about it, and why did that node not go on?",
+        functions: &["on_request", "on_commit", "on_vote", "tell"],
+    },
+    Question {
+        guarantees: &["transactions::as_requested"],
+        ask: "What did the client ask for? Without a conflict the transaction must commit, and a snapshot of a given time must use that time.",
+        functions: &["on_request", "snapshot"],
     },
     Question {
         guarantees: &["atomic_commit::durability"],

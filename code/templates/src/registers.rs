@@ -23,7 +23,7 @@ pub(crate) const QUORUM: Template = Template {
     title: "Quorum reads and writes",
     page: "ch05-replication/5.2-quorums",
     sources: &["src/algorithms/quorum/read_write.rs", "src/algorithms/quorum/replica.rs"],
-    made_by: "quorums::plain({name}, {mutant}::Quorum::new)",
+    made_by: "quorums::overlapping({name}, {mutant}::Quorum::new)",
     service: None,
     bodies: &[
         (
@@ -147,7 +147,7 @@ pub(crate) const SWAP: Template = Template {
     title: "Registers with compare-and-swap",
     page: "ch07-replica-consistency/7.2-linearizability",
     sources: &["src/algorithms/replication/compare_and_swap.rs"],
-    made_by: "registers::swaps::<_, (distsys::service::OpId, distsys::service::SwapOp<u64>), _>({name}, {mutant}::CompareAndSwap::new)",
+    made_by: "registers::compare_and_swap({name}, {mutant}::CompareAndSwap::new)",
     service: None,
     bodies: &[
         (

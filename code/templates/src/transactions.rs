@@ -8,7 +8,7 @@ pub(crate) const TWO_PHASE: Template = Template {
     title: "Two-phase commit",
     page: "ch07-replica-consistency/7.1-two-phase-commit",
     sources: &["src/algorithms/commit/two_phase.rs"],
-    made_by: "commit::two_phase({name}, {mutant}::TwoPhaseCommit::new)",
+    made_by: "commit::two_phase_with_data({name}, {mutant}::TwoPhaseCommit::new, |node| node.data().clone())",
     service: None,
     bodies: &[
         (
@@ -94,7 +94,7 @@ pub(crate) const COMMIT_WAIT: Template = Template {
     title: "Commit wait",
     page: "ch08-case-studies/8.2-spanner",
     sources: &["src/algorithms/spanner/commit_wait.rs"],
-    made_by: "transactions::commit_wait({name}, |nodes| {mutant}::CommitWait::new(nodes))",
+    made_by: "transactions::committing({name}, |nodes| {mutant}::CommitWait::new(nodes))",
     service: None,
     bodies: &[
         ("on_request", "An update waits for the lock. A snapshot begins at once."),

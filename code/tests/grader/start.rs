@@ -26,9 +26,9 @@ pub(crate) fn for_correct_solutions() -> Effort {
 /// `cargo book new` copies these tables into the README of a project.
 #[test]
 fn a_project_says_what_is_promised() {
-    for template in TEMPLATES {
+    for (template, scenario) in TEMPLATES.iter().zip(given::all::scenarios()) {
         let mut table = String::from("| guarantee | function that checks it |\n| --- | --- |\n");
-        for guarantee in worked(template).promises {
+        for guarantee in scenario.promises {
             writeln!(table, "| {} | `{}` |", guarantee.says, guarantee.name).unwrap();
         }
         golden::check(&format!("promises-{}.md", template.name), &table);
