@@ -96,11 +96,7 @@ impl<'a> Director<'a> {
 
     /// Ends all faults, and returns the run, and whether it has reached the situation.
     pub(crate) fn end(mut self) -> (Run, bool) {
-        self.connect(|_, _| true);
-        self.release(|_| true, 1);
-        for fault in std::mem::take(&mut self.endings) {
-            self.fault(fault);
-        }
+        self.heal();
         self.measure_delays_from_sending();
         let (bound, stable_from) = (BOUND, self.now + MILLIS);
         if self.scenario.model.timing == Timing::PartiallySynchronous {
@@ -299,6 +295,30 @@ impl Director<'_> {
                 }
             }
         }
+    }
+
+    /// Ends all faults: links work, held packets arrive, and nodes recover unless they were killed.
+    pub(crate) fn heal(&mut self) {
+        self.connect(|_, _| true);
+        self.release(|_| true, 1);
+        for fault in std::mem::take(&mut self.endings) {
+            self.fault(fault);
+        }
+    }
+
+    /// Lets those packets that have arrived and for which `is_meant` holds arrive once more within a moment, in order.
+    pub(crate) fn repeat(&mut self, is_meant: impl Fn(PacketId) -> bool) {
+        let mut arrivals = std::collections::BTreeMap::new();
+        for (Record { at, what, .. }, again) in self.trace().records.into_iter().zip(self.now + 2..)
+        {
+            if let What::Receive { id, .. } = what
+                && is_meant(id)
+            {
+                let times = arrivals.entry(PacketId { copy: 0, ..id }).or_insert(vec![again]);
+                times.insert(times.len() - 1, at);
+            }
+        }
+        self.script().fates.extend(arrivals.into_iter().map(|(id, times)| (id, Fate::At(times))));
     }
 
     /// Loses those packets in flight between two nodes for which `is_meant` holds.

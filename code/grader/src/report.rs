@@ -38,6 +38,9 @@ pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
             "\nYour solution kept every guarantee in {all} runs. That is no proof: some mistakes show only in rare runs."
         );
         println!("{}", reach(&situations));
+        if let Some(note) = unchecked(template, scenario) {
+            println!("{note}");
+        }
         println!("{}", budget::compared(scenario, |task| pool.ask(task).0)?);
         if effort != Effort::Thorough {
             println!("To try twenty times as many runs: cargo test -- --thorough");
@@ -90,6 +93,20 @@ fn reach(situations: &[(&Situation, bool)]) -> String {
         }));
     }
     text
+}
+
+/// Returns a note if the project's `main.rs`, as an earlier release wrote it, leaves something unchecked.
+fn unchecked(template: &Template, scenario: &Scenario) -> Option<String> {
+    let (guarantee, what) = match template.name {
+        "two-phase-commit" => ("committed_data::readable", "The committed data were"),
+        "quorum-register" => ("quorums::no_stale_read", "Gets of other nodes' values were"),
+        "commit-wait" => ("transactions::as_requested", "Needless aborts were"),
+        _ => return None,
+    };
+    let call = template.made_of("mine");
+    let advice = "To check them, change the line with `grader::run` in src/main.rs to";
+    let is_checked = scenario.promises.iter().any(|it| it.name == guarantee);
+    (!is_checked).then(|| format!("{what} not checked. {advice}\n  grader::run({call})\n"))
 }
 
 /// Reads the effort from the options; `None` if they ask for help.

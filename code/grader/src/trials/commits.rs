@@ -1,8 +1,307 @@
 //! The runs for two-phase commit and commit wait.
 
-use super::Trials;
+use super::{Situation, Trials};
+use crate::director::{Director, Steered};
+use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS};
+use distsys::node::names::{A, B, C, D};
+use distsys::scenarios::{Run, Scenario};
+use distsys::sim::trace::What;
+use distsys::sim::{Fault, FaultMenu, Network, Partitions, Rate};
+use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
-    (template == "commit-wait").then_some(Trials { trusts_clocks: true, ..Trials::USUAL })
+    match template {
+        "two-phase-commit" => {
+            Some(Trials { scenes, once, situations: SITUATIONS, ..Trials::USUAL })
+        }
+        "commit-wait" => Some(Trials { once: waiting, trusts_clocks: true, ..Trials::USUAL }),
+        _ => None,
+    }
+}
+
+/// Returns runs of commit wait with several keys at each node and snapshots of the past, with cut links and pauses, and
+/// with clocks that are as far apart as they may be.
+fn waiting(scenario: &Scenario) -> Vec<Run> {
+    let (drawn, apart): (Vec<_>, Vec<_>) =
+        scenario.hunts().into_iter().partition(|run| run.script.faults.is_none());
+    let mut runs = Vec::new();
+    for (seed, run) in (1..=42).zip(drawn.iter().cycle()) {
+        let run = run.with_seed(seed).with("mixed", seed).with("snapshots", 2);
+        let partitions = Partitions::symmetric(2);
+        let cuts =
+            FaultMenu { partitions, pauses: 3, crashes: 0, until: 150 * MILLIS, ..run.menu() };
+        runs.extend((seed % 3 == 0).then(|| run.clone().with_faults(cuts)));
+        runs.push(run.with("nodes", 2 + seed % 2));
+    }
+    for (seed, run) in (0..24).zip(apart.iter().cycle()) {
+        let run = run.with_seed(seed).with("snapshots", 2 + seed / 12 * 2).with("operations", 8);
+        runs.push(run.with("apart", seed % 12).with("gap", 10 + seed));
+    }
+    runs.extend(drawn.first().map(|run| run.clone().with("operations", 50).with("gap", 6)));
+    runs
+}
+
+/// Adds a run in which every node is a client and a participant.
+fn scenes(scenario: &Scenario) -> Vec<Run> {
+    let mut scenes = scenario.scenes();
+    let mixed = scenes.first().map(|run| run.clone().with("transactions", 3).with("mixed", 1));
+    scenes.extend(mixed.map(|run| run.with("nodes", 3).with("gap", 100)));
+    scenes
+}
+
+/// Returns runs with mixed transactions. The second half of them begins when all faults are long over.
+fn once(scenario: &Scenario) -> Vec<Run> {
+    let reliable = FaultMenu { until: 600 * MILLIS, ..FaultMenu::of_network(Network::reliable()) };
+    let crashes = FaultMenu { crashes: 5, recovery: true, ..reliable.clone() };
+    let copies = Network { late_duplication: Rate::percent(50), ..Network::fair_loss() };
+    let menus = [
+        reliable.clone(),
+        crashes.clone(),
+        FaultMenu { network: Network { loss: Rate::percent(5), ..copies }, ..crashes.clone() },
+        FaultMenu { network: copies, ..reliable },
+    ];
+    let mixed = |seed: u64, menu: &FaultMenu| {
+        let run = Run::new(scenario, seed).with_faults(menu.clone()).with("mixed", seed);
+        let (gap, keys) = [(150, 2), (40, 4), (10, 26)][seed as usize % 3];
+        let run = run.with("transactions", 8).with("gap", gap).with("keys", keys);
+        run.with("nodes", 3 + seed % 5 / 2).with("rest", 6_000)
+    };
+    let runs = (1..=60).zip(menus.iter().cycle()).map(|(seed, menu)| mixed(seed, menu));
+    let large = mixed(3, &crashes).with("transactions", 100).with("keys", 26);
+    runs.chain([large]).collect()
+}
+
+/// A is the client and B the coordinator. Three transactions write the same key at C and at D.
+const RIVALS: &[(&str, u64)] = &[("transactions", 3), ("keys", 1)];
+
+const fn situation(
+    name: &'static str,
+    class: Runs,
+    runs: u64,
+    script: fn(&mut Director) -> Steered,
+) -> Situation {
+    Situation { name, unless: "", class, runs, parameters: RIVALS, script }
+}
+
+const SITUATIONS: &[Situation] = &[
+    situation("a packet is lost, and a later transaction needs the locks", Runs::Lossy, 10, loss),
+    situation("one participant waits in doubt while another vote is late", Runs::Lossy, 8, |it| {
+        late_vote(it, false)
+    }),
+    situation("old packets arrive again after the decision", Runs::Lossy, 12, |it| copies(it, &[])),
+    situation("a participant is cut off for 40 seconds after its vote", Runs::Cut, 4, cut_off),
+    situation(
+        "a participant restarts in doubt while another vote is late",
+        Runs::Crashes,
+        8,
+        |it| late_vote(it, true),
+    ),
+    situation("a node crashes while it votes, decides or ends", Runs::Crashes, 84, crash_within),
+    situation("the coordinator restarts during the vote", Runs::Crashes, 8, interrupted_vote),
+    situation("a node crashes again while it recovers", Runs::Crashes, 20, crash_twice),
+    situation("old packets arrive again after a restart", Runs::Crashes, 24, |it| {
+        copies(it, if it.seed() / 12 % 2 == 0 { &[B] } else { &[A, B, C, D] })
+    }),
+    situation(
+        "a participant restarts in doubt, and a rival wants its locks",
+        Runs::Crashes,
+        2,
+        rival,
+    ),
+];
+
+/// The beginnings of indications, as the library prints them.
+const READY: &[&str] = &["Ready("];
+const OUTCOME: &[&str] = &["Decided(", "Ended("];
+const ENDED: &[&str] = &["Ended("];
+
+/// Returns the nodes that have made one of these indications about the transaction, in order.
+fn indicated(it: &Director, kinds: &[&str], tx: u32) -> Vec<NodeId> {
+    let is_meant = |text: &str| kinds.iter().any(|kind| text.starts_with(&format!("{kind}T{tx}")));
+    let records = it.trace().records.into_iter();
+    let meant = records.filter(|record| match &record.what {
+        What::Deliver { indication } => is_meant(indication),
+        _ => false,
+    });
+    meant.map(|record| record.node).collect()
+}
+
+/// Goes on until a node makes one of these indications about the transaction, and returns this node.
+fn until(it: &mut Director, kinds: &[&str], tx: u32) -> Steered<NodeId> {
+    let mut seen = 0;
+    it.until_some(|it| {
+        let is_new = std::mem::replace(&mut seen, it.indications()) != seen;
+        is_new.then(|| indicated(it, kinds, tx).first().copied()).flatten()
+    })
+}
+
+/// Begins a transaction, and asks to commit it when its work has arrived. If it `is_doomed`, its work for D is lost.
+fn transact(it: &mut Director, tx: u32, is_doomed: bool) -> Steered {
+    it.ask_for(|_, request| request.starts_with(&format!("Begin(T{tx},")))?;
+    it.wait(MILLIS)?;
+    it.lose(|packet| is_doomed && packet.to == D);
+    it.wait(30 * MILLIS)?;
+    it.ask_for(|_, request| request == format!("Commit(T{tx})"))
+}
+
+/// Ends all faults. Much later, the last transaction needs the locks of the earlier ones.
+fn lock_again(it: &mut Director) -> Steered {
+    it.heal();
+    it.wait(8 * SECONDS)?;
+    transact(it, 3, false)
+}
+
+/// Does the same. Then all nodes restart, and must still have their data.
+fn lock_again_and_restart(it: &mut Director) -> Steered {
+    lock_again(it)?;
+    it.wait(2 * SECONDS)?;
+    it.nodes().into_iter().for_each(|node| it.restart(node));
+    Ok(())
+}
+
+/// Returns one of the variants, and leaves the rest of the number for further choices.
+fn pick<T: Copy>(number: &mut u64, variants: &[T]) -> T {
+    let count = variants.len() as u64;
+    let variant = variants[(*number % count) as usize];
+    *number /= count;
+    variant
+}
+
+/// Loses one round of the packets from and to C.
+fn loss(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let (round, is_doomed) = (pick(number, &[1, 2, 3, 4, 0]), pick(number, &[false, true]));
+    transact(it, 1, is_doomed)?;
+    it.wait((10 * round + 5) * MILLIS)?;
+    it.lose(|packet| round == 0 || packet.from == C || packet.to == C);
+    it.reached();
+    lock_again(it)
+}
+
+/// Delays the vote of one participant, so that the other one may inquire while the vote is still open.
+fn late_vote(it: &mut Director, restarts: bool) -> Steered {
+    let number = &mut it.seed();
+    let delays = if restarts { [40, 100, 170, 450] } else { [120, 170, 450, 3_000] };
+    let (delay, is_lost) = (pick(number, &delays), pick(number, &[false, true]));
+    transact(it, 1, false)?;
+    let first = until(it, READY, 1)?;
+    let other = if first == C { D } else { C };
+    it.wait(MICROS)?;
+    if it.hold(|packet| packet.from == other || packet.to == other) > 0 {
+        it.reached();
+    }
+    it.lose(|packet| is_lost && packet.from == first);
+    if restarts {
+        it.restart(first);
+    }
+    it.wait(delay * MILLIS)?;
+    lock_again(it)
+}
+
+/// Repeats the client's packets, or all packets, after a commit or an abort, and after these nodes have restarted.
+fn copies(it: &mut Director, restarting: &[NodeId]) -> Steered {
+    let number = &mut it.seed();
+    let (of_all, end) = (pick(number, &[false, true]), pick(number, &["commit", "no", "timeout"]));
+    let is_overwritten = pick(number, &[false, true]);
+    transact(it, 1, end == "no")?;
+    if end == "timeout" {
+        until(it, READY, 1)?;
+        it.wait(MICROS)?;
+        it.hold(|packet| packet.to == B);
+    }
+    it.wait(SECONDS)?;
+    if !indicated(it, OUTCOME, 1).is_empty() {
+        it.reached();
+    }
+    if is_overwritten {
+        transact(it, 2, false)?;
+        it.wait(SECONDS)?;
+    }
+    restarting.iter().for_each(|node| it.restart(*node));
+    it.wait(MILLIS)?;
+    it.repeat(|packet| of_all || packet.from == A);
+    it.wait(MILLIS)?;
+    if restarting.is_empty() { lock_again(it) } else { lock_again_and_restart(it) }
+}
+
+/// Cuts off a participant in doubt, whose vote arrives or not, for longer than any timeout that it may have.
+fn cut_off(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let (is_lost, hears_peer) = (pick(number, &[false, true]), pick(number, &[false, true]));
+    transact(it, 1, false)?;
+    let node = until(it, READY, 1)?;
+    it.lose(|packet| is_lost && packet.from == node);
+    it.connect(|from, to| from != node && to != node || hears_peer && from != B && to != B);
+    it.reached();
+    it.wait(40 * SECONDS)?;
+    it.heal();
+    // A node that doubles its timeout needs as long again.
+    it.wait(40 * SECONDS)?;
+    lock_again(it)
+}
+
+/// Crashes a node after each number of effects of the event in which it votes, decides, or ends the transaction.
+fn crash_within(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let (effects, moment) =
+        (pick(number, &[1, 2, 3, 4, 5, 6, 0]), pick(number, &[READY, OUTCOME, ENDED]));
+    let (is_doomed, down) = (pick(number, &[false, true]), pick(number, &[MILLIS, 2 * SECONDS]));
+    transact(it, 1, is_doomed)?;
+    let node = until(it, moment, 1)?;
+    it.crash_in_last_event(node, effects);
+    it.reached();
+    it.wait(down)?;
+    lock_again_and_restart(it)
+}
+
+/// Restarts the coordinator while votes are in flight. They arrive afterwards, and so may the client's request.
+fn interrupted_vote(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let (is_repeated, is_doomed) = (pick(number, &[false, true]), pick(number, &[false, true]));
+    let one_is_counted = pick(number, &[false, true]);
+    transact(it, 1, is_doomed)?;
+    until(it, READY, 1)?;
+    it.wait(MICROS)?;
+    it.hold(|packet| packet.to == B && (packet.from == D || !one_is_counted));
+    it.reached();
+    it.wait(15 * MILLIS)?;
+    it.restart(B);
+    it.repeat(|packet| is_repeated && packet.from == A);
+    it.wait(5 * MILLIS)?;
+    lock_again_and_restart(it)
+}
+
+/// Crashes the coordinator or a participant before the outcome is known, and again within its recovery.
+fn crash_twice(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let (effects, is_coordinator) = (pick(number, &[1, 2, 3, 4, 0]), pick(number, &[true, false]));
+    let moment = pick(number, &[READY, OUTCOME]);
+    transact(it, 1, false)?;
+    until(it, moment, 1)?;
+    let node = if is_coordinator { B } else { C };
+    it.lose(|packet| packet.to == C);
+    it.fault(Fault::Crash(node));
+    it.fault(Fault::CrashWithin(node, effects));
+    it.fault(Fault::Recover(node));
+    it.reached();
+    it.wait(50 * MILLIS)?;
+    it.fault(Fault::Recover(node));
+    lock_again_and_restart(it)
+}
+
+/// Restarts a participant in doubt, and keeps the outcome from it while the work of a rival arrives.
+fn rival(it: &mut Director) -> Steered {
+    let restarts = 1 + it.seed() % 2;
+    transact(it, 1, false)?;
+    let node = until(it, READY, 1)?;
+    it.connect(|from, to| to != node || from == A);
+    for _ in 0..restarts {
+        it.wait(15 * MILLIS)?;
+        it.restart(node);
+    }
+    it.reached();
+    transact(it, 2, false)?;
+    it.wait(5 * MILLIS)?;
+    lock_again_and_restart(it)
 }

@@ -1,8 +1,194 @@
-//! The runs for registers.
+//! The runs for the registers: quorums, ABD, and compare-and-swap.
 
-use super::Trials;
+use super::{Situation, Trials};
+use crate::director::{Director, Steered};
+use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::node::names::{A, B, C, D, E};
+use distsys::scenarios::{Parameter, Run, Scenario};
+use distsys::sim::Fault;
+use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
-pub(super) fn trials(_template: &str) -> Option<Trials> {
-    None
+pub(super) fn trials(template: &str) -> Option<Trials> {
+    let situations = match template {
+        "quorum-register" => QUORUM,
+        "abd" => ABD,
+        "compare-and-swap" => &[],
+        _ => return None,
+    };
+    Some(Trials { once, situations, graded: from_one_node, ..Trials::USUAL })
+}
+
+/// Allows clusters that are too small for the lessons.
+fn from_one_node(mut scenario: Scenario) -> Scenario {
+    let widened =
+        |it: &Parameter| if it.name == "nodes" { Parameter { least: 1, ..*it } } else { *it };
+    scenario.parameters = scenario.parameters.iter().map(widened).collect::<Vec<_>>().leak();
+    scenario
+}
+
+/// Returns the scenario's random runs with several keys, on clusters of one to five nodes, and a long run.
+fn once(scenario: &Scenario) -> Vec<Run> {
+    let mut drawn = scenario.hunts();
+    drawn.retain(|run| !run.script.calm && run.script.fates.is_empty());
+    let fewest = scenario.parameters.iter().find(|it| it.name == "nodes").map_or(1, |it| it.least);
+    let varied = (0..45).zip(drawn.iter().cycle()).map(|(seed, run)| {
+        let nodes = fewest.max(1 + (seed + seed / 5) % 5);
+        run.with_seed(seed).with("nodes", nodes).with("keys", 2 + seed % 2).with("operations", 6)
+    });
+    let long = Run::new(scenario, 0).with("operations", 50).with("gap", 100).with("keys", 12);
+    varied.chain([long]).collect()
+}
+
+const fn situation(
+    name: &'static str,
+    (class, runs): (Runs, u64),
+    parameters: &'static [(&'static str, u64)],
+    script: fn(&mut Director) -> Steered,
+) -> Situation {
+    Situation { name, unless: "", class, runs, parameters, script }
+}
+
+/// Returns the situations of all registers on quorums, for a workload in which only A sets.
+const fn of_quorums(three: &'static [(&'static str, u64)]) -> [Situation; 4] {
+    [
+        situation("a client is cut off for 40 seconds", (Runs::Cut, 2), three, cut_off),
+        situation("a replica crashes while it takes a value", (Runs::Crashes, 10), three, forgets),
+        situation("the writer crashes in a set, and sets again", (Runs::Crashes, 14), three, again),
+        situation("old replies reach a client that has restarted", (Runs::Crashes, 4), three, old),
+    ]
+}
+
+const QUORUM: &[Situation] = &of_quorums(&[("operations", 10), ("writers", 1)]);
+
+const ABD: &[Situation] = &{
+    let [cut_off, forgets, again, old] = of_quorums(&[("operations", 6)]);
+    let five = &[("operations", 2), ("nodes", 5)];
+    let partial = "a get meets a value that only a minority has";
+    let restart = "all nodes restart after a get has met such a value";
+    let partial = situation(partial, (Runs::Cut, 4), five, |it| minority(it, false));
+    let restart = situation(restart, (Runs::Crashes, 4), five, |it| minority(it, true));
+    [partial, cut_off, forgets, again, old, restart]
+};
+
+/// Lets only the links among these nodes work.
+fn only(it: &mut Director, nodes: &[NodeId]) {
+    it.connect(|from, to| nodes.contains(&from) && nodes.contains(&to));
+}
+
+fn begin_set(it: &mut Director) -> Steered {
+    it.ask_for(|node, request| node == A && request.contains("Set("))
+}
+
+fn begin_get(it: &mut Director, client: NodeId) -> Steered {
+    it.ask_for(|node, request| node == client && request.contains("Get("))
+}
+
+/// Goes on until the next operation ends.
+fn until_it_ends(it: &mut Director) -> Steered {
+    let before = it.indications();
+    it.until(|it| it.indications() > before)
+}
+
+/// Sets a value that can reach only these nodes.
+fn set(it: &mut Director, among: &[NodeId]) -> Steered {
+    only(it, among);
+    it.wait(MILLIS)?;
+    begin_set(it)?;
+    until_it_ends(it)
+}
+
+/// Gets a value at the first of these nodes, which can reach only the others.
+fn get(it: &mut Director, among: &[NodeId]) -> Steered {
+    only(it, among);
+    it.wait(MILLIS)?;
+    begin_get(it, among[0])?;
+    until_it_ends(it)
+}
+
+/// Leaves an operation without a quorum for longer than a limited number of retries would last.
+fn cut_off(it: &mut Director) -> Steered {
+    set(it, &[A, B, C])?;
+    only(it, &[]);
+    it.wait(MILLIS)?;
+    if it.seed() % 2 == 0 { begin_set(it) } else { begin_get(it, B) }?;
+    it.reached();
+    it.wait(40 * SECONDS)?;
+    it.heal();
+    // A node that doubles its timeout needs as long again.
+    it.wait(40 * SECONDS)?;
+    begin_get(it, C)
+}
+
+/// Crashes B after each number of effects of its last event in a set. A get then meets only B and a node that missed it.
+fn forgets(it: &mut Director) -> Steered {
+    if it.seed() / 5 % 2 == 1 {
+        set(it, &[A, B, C])?;
+        it.wait(SECONDS)?;
+    }
+    set(it, &[A, B])?;
+    it.crash_in_last_event(B, (1 + it.seed() as u32) % 5);
+    it.reached();
+    only(it, &[]);
+    it.wait(50 * MILLIS)?;
+    it.fault(Fault::Recover(B));
+    get(it, &[C, B])
+}
+
+/// Crashes the writer in a set that reaches only B. Its next set reaches only C, and must not get the same timestamp.
+fn again(it: &mut Director) -> Steered {
+    // A set sends its value at once, or after a round of questions.
+    let after = if it.seed() / 7 % 2 == 0 { MILLIS } else { 25 * MILLIS };
+    only(it, &[A, B]);
+    it.wait(MILLIS)?;
+    begin_set(it)?;
+    it.wait(after)?;
+    it.crash_in_last_event(A, (2 + it.seed() as u32) % 7);
+    it.reached();
+    it.wait(50 * MILLIS)?;
+    only(it, &[A, C]);
+    it.fault(Fault::Recover(A));
+    set(it, &[A, C])?;
+    [[C, A], [B, C], [C, B], [B, A], [C, A]].iter().try_for_each(|among| get(it, among))
+}
+
+/// Repeats the replies to a client's first operation while its first operation after a restart is cut off.
+fn old(it: &mut Director) -> Steered {
+    let client = if it.seed() % 2 == 0 { C } else { A };
+    if client == C { get(it, &[C, A, B]) } else { set(it, &[A, B, C]) }?;
+    it.wait(SECONDS)?;
+    if client == C {
+        set(it, &[A, B])?;
+    }
+    only(it, &[]);
+    it.restart(client);
+    it.wait(50 * MILLIS)?;
+    if client == C { begin_get(it, C) } else { begin_set(it) }?;
+    it.wait(if it.seed() / 2 % 2 == 0 { MILLIS } else { 15 * MILLIS })?;
+    it.repeat(|packet| packet.to == client && packet.from != client);
+    it.reached();
+    it.wait(50 * MILLIS)?;
+    if client == A { get(it, &[B, C]) } else { Ok(()) }
+}
+
+/// Lets a set reach only A and B. A get at C meets B, and a later get at E meets neither of the two.
+fn minority(it: &mut Director, restarts: bool) -> Steered {
+    // A set sends its value at once, or after a round of questions.
+    let asks_first = it.seed() % 2 == 1;
+    only(it, if asks_first { &[A, B, C, D, E] } else { &[A, B] });
+    it.wait(MILLIS)?;
+    begin_set(it)?;
+    it.wait(15 * MILLIS)?;
+    only(it, &[A, B]);
+    it.wait(50 * MILLIS)?;
+    let client = if it.seed() / 2 % 2 == 0 { [C, B, D] } else { [B, C, D] };
+    get(it, &client)?;
+    it.reached();
+    it.lose(|_| true);
+    only(it, &[]);
+    if restarts {
+        it.nodes().into_iter().for_each(|node| it.restart(node));
+    }
+    it.wait(50 * MILLIS)?;
+    get(it, &[E, D, C])
 }
