@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
-    let trials = Trials { hunts, once, graded, ..Trials::USUAL };
+    let trials = Trials { graded, hunts, once, ..Trials::USUAL };
     match template {
         "reliable-broadcast" => {
             Some(Trials { once: |it| [once(it), chains(it)].concat(), ..trials })

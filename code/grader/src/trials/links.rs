@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
-    let trials = Trials { scenes, hunts, once, graded, ..Trials::USUAL };
+    let trials = Trials { graded, scenes, hunts, once, ..Trials::USUAL };
     ["fifo-link", "fifo-link-recovery", "reliable-link"].contains(&template).then_some(trials)
 }
 
@@ -129,8 +129,9 @@ pub(super) fn calm(scenario: &Scenario, parameters: &[(&str, u64)]) -> Run {
 }
 
 /// Returns the run without the ending in which a minority crashes. Retransmissions to dead nodes take most of the time.
-pub(super) fn without_crashes(run: Run) -> Run {
-    with_faults(&run, Vec::new())
+pub(super) fn without_crashes(mut run: Run) -> Run {
+    run.script.faults = Some(Vec::new());
+    run
 }
 
 /// Returns the run with exactly these faults of nodes and links.
