@@ -158,7 +158,7 @@ where
             continue;
         };
         if (commits.is_calm() || has_settled(trace, began.at, place.record))
-            && asked.record < place.record
+            && (began.record..place.record).contains(&asked.record)
             && has_arrived(trace, *began, asked.record)
             && commits.is_alone(tx, place.record)
         {
