@@ -87,7 +87,7 @@ pub(crate) const ABD: Template = Template {
     title: "ABD: linearizable gets and sets",
     page: "ch07-replica-consistency/7.2-linearizability",
     sources: &["src/algorithms/quorum/abd.rs", "src/algorithms/quorum/replica.rs"],
-    made_by: "registers::abd({name}, |replicas, patience| {mutant}::Abd::new(replicas, patience))",
+    made_by: "registers::abd({name}, {mutant}::Abd::new)",
     service: None,
     bodies: &[
         (

@@ -94,7 +94,7 @@ pub(crate) const COMMIT_WAIT: Template = Template {
     title: "Commit wait",
     page: "ch08-case-studies/8.2-spanner",
     sources: &["src/algorithms/spanner/commit_wait.rs"],
-    made_by: "transactions::committing({name}, |nodes| {mutant}::CommitWait::new(nodes))",
+    made_by: "transactions::committing({name}, {mutant}::CommitWait::new)",
     service: None,
     bodies: &[
         ("on_request", "An update waits for the lock. A snapshot begins at once."),

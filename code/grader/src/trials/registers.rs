@@ -111,7 +111,7 @@ fn cut_off(it: &mut Director) -> Steered {
     set(it, &[A, B, C])?;
     only(it, &[]);
     it.wait(MILLIS)?;
-    if it.seed() % 2 == 0 { begin_set(it) } else { begin_get(it, B) }?;
+    if it.seed().is_multiple_of(2) { begin_set(it) } else { begin_get(it, B) }?;
     it.reached();
     it.wait(40 * SECONDS)?;
     it.heal();
@@ -138,7 +138,7 @@ fn forgets(it: &mut Director) -> Steered {
 /// Crashes the writer in a set that reaches only B. Its next set reaches only C, and must not get the same timestamp.
 fn again(it: &mut Director) -> Steered {
     // A set sends its value at once, or after a round of questions.
-    let after = if it.seed() / 7 % 2 == 0 { MILLIS } else { 25 * MILLIS };
+    let after = if (it.seed() / 7).is_multiple_of(2) { MILLIS } else { 25 * MILLIS };
     only(it, &[A, B]);
     it.wait(MILLIS)?;
     begin_set(it)?;
@@ -154,7 +154,7 @@ fn again(it: &mut Director) -> Steered {
 
 /// Repeats the replies to a client's first operation while its first operation after a restart is cut off.
 fn old(it: &mut Director) -> Steered {
-    let client = if it.seed() % 2 == 0 { C } else { A };
+    let client = if it.seed().is_multiple_of(2) { C } else { A };
     if client == C { get(it, &[C, A, B]) } else { set(it, &[A, B, C]) }?;
     it.wait(SECONDS)?;
     if client == C {
@@ -164,7 +164,7 @@ fn old(it: &mut Director) -> Steered {
     it.restart(client);
     it.wait(50 * MILLIS)?;
     if client == C { begin_get(it, C) } else { begin_set(it) }?;
-    it.wait(if it.seed() / 2 % 2 == 0 { MILLIS } else { 15 * MILLIS })?;
+    it.wait(if (it.seed() / 2).is_multiple_of(2) { MILLIS } else { 15 * MILLIS })?;
     it.repeat(|packet| packet.to == client && packet.from != client);
     it.reached();
     it.wait(50 * MILLIS)?;
@@ -181,7 +181,7 @@ fn minority(it: &mut Director, restarts: bool) -> Steered {
     it.wait(15 * MILLIS)?;
     only(it, &[A, B]);
     it.wait(50 * MILLIS)?;
-    let client = if it.seed() / 2 % 2 == 0 { [C, B, D] } else { [B, C, D] };
+    let client = if (it.seed() / 2).is_multiple_of(2) { [C, B, D] } else { [B, C, D] };
     get(it, &client)?;
     it.reached();
     it.lose(|_| true);
