@@ -1,5 +1,5 @@
 //! Explains why a step fails: the smallest run that shows the failure, a question for the builder,
-//! and the functions to look at.
+//! and the line to look at, if the run has evidence against one.
 
 use crate::shown::is_unwritten;
 use crate::task::{Answer, Task, is_about_the_code};
@@ -17,8 +17,6 @@ pub struct Explained {
     pub shown: Shown,
     /// A question that leads the builder to the mistake.
     pub ask: &'static str,
-    /// The functions that may contain the mistake, the likeliest first.
-    pub functions: Vec<String>,
 }
 
 /// Explains a failure in which a guarantee is broken. Returns an error for any other failure.
@@ -31,9 +29,8 @@ pub fn explain(
     let Why::Broken(guarantee) = &failure.why else {
         return Err("no guarantee is broken".to_string());
     };
-    let run = smallest(template, player, &failure.run, guarantee);
-    let (name, guarantee) = (template.name.to_string(), guarantee.clone());
-    let show = Task::Show { template: name, run, guarantee, events: None, colour };
+    let run = smallest(player, &failure.run, guarantee);
+    let show = Task::Show { run, guarantee: guarantee.clone(), events: None, colour };
     let (Task::Show { run, guarantee, .. }, answer) = (show.clone(), ask(player, show)) else {
         return Err("the run that fails cannot be shown".to_string());
     };
@@ -45,16 +42,14 @@ pub fn explain(
         true => step.ask,
         false => question_for(template, &guarantee, step),
     };
-    let functions = functions(template, &shown, &guarantee, step);
-    Ok(Explained { run, shown: *shown, ask, functions })
+    Ok(Explained { run, shown: *shown, ask })
 }
 
-fn smallest(template: &Template, player: &mut dyn Player, run: &Run, guarantee: &str) -> Run {
+fn smallest(player: &mut dyn Player, run: &Run, guarantee: &str) -> Run {
     if guarantee == SAME_AGAIN.name {
         return run.clone();
     }
-    let (template, guarantee) = (template.name.to_string(), guarantee.to_string());
-    match ask(player, Task::Shrink { template, run: run.clone(), guarantee }) {
+    match ask(player, Task::Shrink { run: run.clone(), guarantee: guarantee.to_string() }) {
         Some(Answer::Smallest(run)) => run,
         _ => run.clone(),
     }
@@ -72,24 +67,5 @@ fn question_for(template: &Template, guarantee: &str, step: &Step) -> &'static s
     if is_about_the_code(guarantee) {
         return "What did the node hold when that line was reached, and which of it did you not expect?";
     }
-    question(template.name, guarantee).map_or(step.ask, |(ask, _)| ask)
-}
-
-/// Returns the functions to look at: those in which the builder's nodes first diverge from the
-/// worked ones, or else those in which most mistakes are that break this guarantee.
-pub(crate) fn functions(
-    template: &Template,
-    shown: &Shown,
-    guarantee: &str,
-    step: &Step,
-) -> Vec<String> {
-    if let Some((parting, _)) = &shown.parting {
-        return parting.functions.clone();
-    }
-    let is_there = |name: &&&str| template.bodies.iter().any(|(body, _)| body == *name);
-    let usual = question(template.name, guarantee).map_or(step.write, |(_, functions)| functions);
-    let lists = [usual, step.write].into_iter();
-    let mut lists = lists.map(|names| names.iter().filter(is_there).collect::<Vec<_>>());
-    let names = lists.find(|names| !names.is_empty()).unwrap_or_default();
-    names.into_iter().map(|name| (*name).to_string()).collect()
+    question(template.name, guarantee).unwrap_or(step.ask)
 }

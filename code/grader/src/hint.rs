@@ -1,19 +1,19 @@
 //! Gives hints about a failure, one at a time: the events that contradict each other, the task of
-//! the functions to look at, and the worked solution in the same run.
+//! the step, and the worked solution with the same requests and faults.
 
-use crate::explain::functions;
+use crate::assumptions::fair;
+use crate::evidence::present;
 use crate::failed::page;
 use crate::failure::{self, FOLDER, StoredFailure};
 use crate::focus::{SCREEN, focus};
 use crate::limits;
-use crate::parting::Parting;
 use crate::report::{capitalised, is_coloured};
 use crate::shown::{Shown, for_terminal};
 use crate::task::{Answer, Task, carry_out};
-use crate::watch::SAME_AGAIN;
 use distsys::draw::{Style, svg};
-use distsys::scenarios::Scenario;
-use templates::Template;
+use distsys::scenarios::{Run, Scenario};
+use distsys::sim::trace::{Text, Trace, What};
+use templates::{Step, Template};
 
 /// Prints the next hint about the stored failure.
 pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
@@ -32,24 +32,23 @@ pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
         );
         return Ok(());
     }
-    let shown = show(template, scenario, &kept)?;
+    let shown = show(scenario, &kept)?;
     if shown.explanation.is_empty() {
         println!("Your code has changed: this run keeps the guarantee now. Try `cargo test`.");
         return Ok(());
     }
     match kept.hints {
         0 => conflict(&shown),
-        1 => wanted(template, &functions(template, &shown, &kept.guarantee, step)),
-        _ => worked(template, &shown, &kept)?,
+        1 => wanted(template, step, &shown),
+        _ => worked(template, scenario, &shown, &kept.run)?,
     }
     kept.hints = (kept.hints + 1).min(2);
     kept.write()
 }
 
-fn show(template: &Template, scenario: &Scenario, kept: &StoredFailure) -> Result<Shown, String> {
+fn show(scenario: &Scenario, kept: &StoredFailure) -> Result<Shown, String> {
     let (run, guarantee, colour) = (kept.run.clone(), kept.guarantee.clone(), is_coloured());
-    let template = template.name.to_string();
-    let show = Task::Show { template, run, guarantee, events: None, colour };
+    let show = Task::Show { run, guarantee, events: None, colour };
     match carry_out(scenario, show, &mut |_| {}) {
         Answer::Shown(shown) => Ok(*shown),
         Answer::Unfit(error) => Err(error),
@@ -62,7 +61,7 @@ fn conflict(shown: &Shown) {
     for event in &shown.conflict {
         println!("  {event}");
     }
-    match &shown.parting {
+    match &shown.finding {
         Some((_, event)) if shown.conflict.contains(event) => {
             println!("\nWhat did the node know then?");
         }
@@ -75,36 +74,55 @@ fn conflict(shown: &Shown) {
     }
 }
 
-fn wanted(template: &Template, functions: &[String]) {
-    println!("This is wanted of the functions to look at:\n");
-    let bodies = template.bodies.iter().filter(|(name, _)| functions.iter().any(|it| it == name));
-    for (name, wanted) in bodies {
+/// Prints the task of the step, and that of the function to look at, or else of the step's functions that the file has.
+fn wanted(template: &Template, step: &Step, shown: &Shown) {
+    println!("This step requires: {}", step.wanted);
+    let named = shown.finding.as_ref().map(|(finding, _)| vec![&*finding.function]);
+    let functions = named.unwrap_or_else(|| present(step.write));
+    let mut tasks = template.bodies.iter().filter(|(name, _)| functions.contains(name)).peekable();
+    if tasks.peek().is_some() {
+        println!(
+            "\nThe template describes the work like this. You may have divided it in another way.\n"
+        );
+    }
+    for (name, wanted) in tasks {
         println!("  `{name}`: {wanted}");
     }
-    for name in functions.iter().filter(|name| template.bodies.iter().all(|(it, _)| it != name)) {
-        println!("  `{name}`: it helps the others. Does it say what they expect?");
-    }
+    println!("\nAsk yourself: {}", step.ask);
 }
 
-fn worked(template: &Template, shown: &Shown, kept: &StoredFailure) -> Result<(), String> {
+fn worked(
+    template: &Template,
+    scenario: &Scenario,
+    shown: &Shown,
+    run: &Run,
+) -> Result<(), String> {
     let worked = crate::worked(template)?;
-    let differs = |parting: &Parting| !(parting.mine.is_empty() && parting.worked.is_empty());
-    if let Some((parting, event)) = shown.parting.as_ref().filter(|(it, _)| differs(it)) {
-        println!("At this event:\n  {event}");
-        let other =
-            if kept.guarantee == SAME_AGAIN.name { "the second time" } else { "the worked one" };
-        for (who, does) in [("your node", &parting.mine), (other, &parting.worked)] {
-            let does = does.iter().map(|effect| in_words(effect, &worked.style));
-            let does = does.collect::<Vec<_>>().join("\n    ");
-            println!("  only {who}:\n    {}", if does.is_empty() { "nothing" } else { &does });
-        }
+    let (mine, mut report) = (run.report(scenario)?.trace, run.report(&worked)?);
+    let is_same = report.broken().is_none() && decided(run, &mine) == decided(run, &report.trace);
+    if is_same {
+        // The run ends at the time at which the builder's nodes go wrong.
+        report.trace.records.retain(|record| shown.wrong_at.is_none_or(|at| record.at <= at));
+        println!("Under the same faults, the worked solution does this:\n");
+    } else {
+        let mut run = fair(run.clone());
+        run.script.fates.clear();
+        run.script.crashes.clear();
+        run.script.torn.clear();
+        report = run.report(&worked)?;
+        println!(
+            "The worked solution has other packets and timers than yours, so it cannot repeat your run, and may"
+        );
+        println!(
+            "never get into the same situation. With the same requests, and only those faults that do not depend"
+        );
+        println!("on a packet or a timer, the worked solution does this:\n");
     }
-    let mut trace = kept.run.report(&worked)?.trace;
-    // The run ends at the time at which the builder's nodes go wrong.
-    trace.records.retain(|record| shown.wrong_at.is_none_or(|at| record.at <= at));
-    let parting = shown.parting.iter().map(|(parting, _)| parting.record).collect::<Vec<_>>();
-    let style = Style { only: focus(&trace, &worked.style, &parting, SCREEN), ..worked.style };
-    println!("\nUnder the same faults, the worked solution does this:\n");
+    let trace = report.trace;
+    let last = trace.records.iter().rposition(|it| matches!(it.what, What::Deliver { .. }));
+    let decisive: Vec<_> =
+        last.filter(|_| !is_same || shown.wrong_at.is_none()).into_iter().collect();
+    let style = Style { only: focus(&trace, &worked.style, &decisive, SCREEN), ..worked.style };
     println!("{}", for_terminal(&trace, is_coloured(), &style));
     failure::write("solution.svg", &svg(&trace, &style))?;
     println!("  The picture       {FOLDER}/solution.svg");
@@ -112,10 +130,15 @@ fn worked(template: &Template, shown: &Shown, kept: &StoredFailure) -> Result<()
     Ok(())
 }
 
-/// Describes an effect as pictures do, followed by its full text in brackets if it is a request or
-/// an indication.
-fn in_words(effect: &str, style: &Style) -> String {
-    let inner = |name: &str| effect.strip_prefix(name)?.strip_suffix(')');
-    let asks = inner("Request(").or(inner("Indicate("));
-    asks.map_or(effect.to_string(), |asks| format!("{} ({asks})", (style.label)(asks)))
+/// Returns the packets and timers of a trace about which the run's script decides.
+fn decided<'a>(run: &Run, trace: &'a Trace<Text>) -> Vec<&'a What<Text>> {
+    let script = &run.script;
+    let is_decided = |record: &&'a distsys::sim::trace::Record<Text>| match &record.what {
+        What::Send { id, .. } => script.fates.contains_key(id),
+        _ => record.event().is_some_and(|it| {
+            [&script.crashes, &script.torn].iter().any(|crashes| crashes.contains_key(&it))
+                || script.timers.contains_key(&it)
+        }),
+    };
+    trace.records.iter().filter(is_decided).map(|record| &record.what).collect()
 }

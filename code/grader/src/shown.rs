@@ -1,11 +1,10 @@
 //! Describes a run for people: in words, for a terminal, and as a picture.
 
 use crate::above;
+use crate::evidence::{self, Finding};
 use crate::focus::{PICTURE, SCREEN, focus};
-use crate::parting::{Parting, parting, wavering};
 use crate::task::Answer;
 use crate::watch::{NO_PANIC, SAME_AGAIN};
-use crate::worked;
 use distsys::draw::{Layers, Show as Details, Style, svg, terminal_lines, transcript};
 use distsys::layer::Time;
 use distsys::scenarios::{Run, Scenario};
@@ -14,7 +13,9 @@ use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use templates::Template;
+
+/// The number of lines that fit on a screen.
+const LINES: usize = 45;
 
 /// The description of a run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -25,9 +26,8 @@ pub struct Shown {
     pub conflict: Vec<String>,
     /// The last event at the node that went wrong, in words.
     pub last_event: String,
-    /// The first event to which the builder's nodes react differently from the worked ones, and its
-    /// description.
-    pub parting: Option<(Parting, String)>,
+    /// The line against which the run has evidence, and the event that shows it, in words.
+    pub finding: Option<(Finding, String)>,
     /// The time at which something went wrong, and at which the run is cut off; `None` if the
     /// violation is that something never happens.
     pub wrong_at: Option<Time>,
@@ -39,7 +39,6 @@ pub struct Shown {
 
 /// The options for describing a run.
 pub(crate) struct Show<'a> {
-    pub(crate) template: &'a Template,
     pub(crate) run: &'a Run,
     pub(crate) guarantee: &'a str,
     /// The number of events after which to stop, if the run cannot be completed.
@@ -62,16 +61,17 @@ impl Show<'_> {
             trace.records.truncate(last + 1);
         }
         let ends_there = last.is_some() || self.events.is_some();
-        let parting = self.parting(scenario, violation.as_ref(), trace.records.len());
+        let finding =
+            violation.as_ref().and_then(|it| self.finding(scenario, it, is_never, &trace));
         let events = above::heard(scenario, self.run, &trace);
         let mut shown = Shown {
             wrong_at: trace.records.last().filter(|_| ends_there).map(|record| record.at),
-            ..self.shown(&trace, violation, parting, &scenario.style)
+            ..self.shown(&trace, violation, finding, &scenario.style)
         };
         if !events.is_empty() {
-            if let Some((parting, event)) = &mut shown.parting {
-                decisive.push(parting.record);
-                *event = above::event(&events, parting.record).unwrap_or_default();
+            if let Some((finding, event)) = &mut shown.finding {
+                decisive.push(finding.record);
+                *event = above::event(&events, finding.record).unwrap_or_default();
             }
             shown.terminal = above::for_terminal(&events, &decisive);
         }
@@ -97,23 +97,19 @@ impl Show<'_> {
         Ok((world.trace(), None))
     }
 
-    fn parting(
+    fn finding(
         &self,
         scenario: &Scenario,
-        violation: Option<&Violation>,
-        until: usize,
-    ) -> Option<Parting> {
-        let found = if self.guarantee == SAME_AGAIN.name {
-            wavering(self.template, scenario, self.run, until)
+        violation: &Violation,
+        is_never: bool,
+        trace: &Trace<Text>,
+    ) -> Option<Finding> {
+        if self.guarantee == NO_PANIC.name {
+            evidence::of_panic(&violation.explanation, trace.records.len().saturating_sub(1))
+        } else if self.guarantee == SAME_AGAIN.name {
+            evidence::of_chance(scenario, self.run, trace)
         } else {
-            parting(self.template, (scenario, &worked(self.template).ok()?), self.run, until)
-        };
-        let panic = violation.filter(|_| self.guarantee == NO_PANIC.name);
-        let is_unwritten = panic.is_some_and(|panic| is_unwritten(&panic.explanation));
-        let panic = panic.and_then(|panic| Parting::of_panic(&panic.explanation, until));
-        match (panic, found) {
-            (Some(panic), Some(found)) if !is_unwritten => Some(panic.after(&found)),
-            (panic, found) => panic.or(found),
+            evidence::find(scenario, self.run, (self.guarantee, is_never), trace)
         }
     }
 
@@ -121,7 +117,7 @@ impl Show<'_> {
         &self,
         trace: &Trace<Text>,
         broken: Option<Violation>,
-        parting: Option<Parting>,
+        finding: Option<Finding>,
         style: &Style,
     ) -> Shown {
         let (explanation, records) =
@@ -130,17 +126,21 @@ impl Show<'_> {
         let sentences = transcript(trace, style);
         let told = sentences.iter().filter(|sentence| records.contains(&sentence.index));
         let mut decisive = records.clone();
-        decisive.extend(parting.as_ref().map(|parting| parting.record));
+        decisive.extend(finding.as_ref().map(|finding| finding.record));
         let part = |most| Style { only: focus(trace, style, &decisive, most), ..style.clone() };
+        // The notes about events that are left out need room, too.
+        let mut sizes =
+            (0..=SCREEN).rev().step_by(4).map(|most| for_terminal(trace, self.colour, &part(most)));
+        let fitting = sizes.find(|text| text.lines().count() <= LINES);
         Shown {
             conflict: told.map(|sentence| sentence.text.clone()).collect(),
             last_event: event(trace, style, records.iter().max().copied()),
-            parting: parting.map(|parting| {
-                let event = event(trace, style, Some(parting.record));
-                (parting, event)
+            finding: finding.map(|finding| {
+                let event = event(trace, style, Some(finding.record));
+                (finding, event)
             }),
             wrong_at: None,
-            terminal: for_terminal(trace, self.colour, &part(SCREEN)),
+            terminal: fitting.unwrap_or_default(),
             svg: svg(trace, &part(PICTURE)),
             explanation: with_nodes(&style.as_drawn(&explanation), trace, style),
         }

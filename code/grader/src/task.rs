@@ -10,7 +10,6 @@ use distsys::scenarios::{Run, Scenario};
 use distsys::search::Systematic;
 use distsys::sim::Move;
 use serde::{Deserialize, Serialize};
-use templates::Template;
 
 /// A request to a player.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -40,10 +39,8 @@ pub enum Task {
         /// The guarantees to check.
         judged: Vec<String>,
     },
-    /// Searches for the smallest run that breaks the guarantee while the worked solution keeps it.
+    /// Searches for the smallest run that breaks the guarantee.
     Shrink {
-        /// The name of the template.
-        template: String,
         /// A run that breaks the guarantee.
         run: Run,
         /// The guarantee.
@@ -51,8 +48,6 @@ pub enum Task {
     },
     /// Describes the run up to the point where it breaks the guarantee.
     Show {
-        /// The name of the template.
-        template: String,
         /// The run.
         run: Run,
         /// The guarantee. If the scenario has no such guarantee, the whole run is shown.
@@ -106,7 +101,9 @@ impl Task {
     /// Returns the time limit in seconds. When several runs are tried, each run has its own limit.
     pub(crate) fn seconds(&self, scenario: &Scenario) -> u64 {
         match self {
-            Task::Shrink { .. } | Task::Measure => limits::SECONDS_TO_SHRINK,
+            Task::Shrink { .. } | Task::Show { events: None, .. } | Task::Measure => {
+                limits::SECONDS_TO_SHRINK
+            }
             Task::Steer { .. } => limits::SECONDS,
             Task::Vary { run, .. }
             | Task::Play { run, .. }
@@ -131,14 +128,12 @@ pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(An
             steer(scenario, &template, situation, number, tell)
         }
         Task::Vary { run, most, judged } => vary(scenario, &run, most, &judged, tell),
-        Task::Shrink { template, run, guarantee } => {
-            smallest(scenario, &template, &run, &guarantee).map(Answer::Smallest)
+        Task::Shrink { run, guarantee } => {
+            smallest(scenario, &run, &guarantee).map(Answer::Smallest)
         }
-        Task::Show { template, run, guarantee, events, colour } => Template::named(&template)
-            .and_then(|template| {
-                let (run, guarantee) = (&run, guarantee.as_str());
-                Show { template, run, guarantee, events, colour }.answer(scenario)
-            }),
+        Task::Show { run, guarantee, events, colour } => {
+            Show { run: &run, guarantee: &guarantee, events, colour }.answer(scenario)
+        }
         Task::Walk(run) => walk(scenario, &run, tell),
         Task::Measure => cost(scenario).map(Answer::Cost),
     };

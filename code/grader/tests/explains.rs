@@ -1,9 +1,8 @@
-//! Tests that the grader names the function with the mistake, for mutants that were not used to
-//! develop the grader.
+//! Tests the explanations for mutants that were not used to develop the grader.
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::shrink_beside;
-use grader::{Effort, Explained, Failure, Here, Why, explain, judge, watched};
+use grader::{Effort, Explained, Failure, Here, NO_PANIC, Why, explain, judge, watched};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
@@ -13,15 +12,11 @@ use zoo::{Mutant, UNSEEN};
 /// The number of lines of a run that fit on a screen.
 const SCREEN: usize = 45;
 
-/// The number of mutants for which the function may be missing among the named ones. The function
-/// of this mutant has no effects itself, but misleads many functions that have.
-const MISSED: usize = 1;
-
 /// The grader's result for a mutant.
 struct Row {
     text: String,
-    /// Whether the grader rejects the mutant, and names the function with the mistake.
-    is_named: bool,
+    /// Whether the grader rejects the mutant, and names no other function than that with the mistake.
+    is_right: bool,
 }
 
 fn graded(template: &'static Template, scenario: &Scenario) -> Option<(Failure, Explained)> {
@@ -36,25 +31,27 @@ fn look(mutant: &Mutant) -> Row {
     let template = Template::of_scenario(mutant.scenario).expect("it has a template");
     let scenario = watched(mutant.scenario().expect("it is built"));
     let Some((failure, explained)) = graded(template, &scenario) else {
-        return Row { text: format!("{}: passes", mutant.name), is_named: false };
+        return Row { text: format!("{}: passes", mutant.name), is_right: false };
     };
-    let Explained { run, shown, functions, .. } = explained;
+    let Explained { run, shown, .. } = explained;
     // SHOW=FOLDER prints the whole explanation, and writes the pictures to this folder.
     if let Some(folder) = std::env::var_os("SHOW") {
         let file = std::path::Path::new(&folder).join(mutant.name).with_extension("svg");
         std::fs::write(file, &shown.svg).expect("the folder is there");
         let run = serde_json::to_string(&run).expect("a run is plain data");
         eprintln!("=== {}: {failure:?}\n{run}\n{}", mutant.name, shown.explanation);
-        eprintln!("{:#?}\n{:#?}\n{}", shown.parting, shown.conflict, shown.terminal);
+        eprintln!("{:#?}\n{:#?}\n{}", shown.finding, shown.conflict, shown.terminal);
     }
     let lines = shown.terminal.lines().count();
     assert!(lines <= SCREEN, "{}: {lines} lines", mutant.name);
-    let (step, function, functions) = (failure.step + 1, mutant.breaks, functions.join(", "));
+    let (step, function) = (failure.step + 1, mutant.breaks);
     let Why::Broken(guarantee) = failure.why else { panic!("{}: {:?}", mutant.name, failure.why) };
-    let is_named = functions.split(", ").any(|name| name == function);
+    // A panic may come long after the mistake.
+    let named = shown.finding.map(|(it, _)| it.function).filter(|_| guarantee != NO_PANIC.name);
+    let is_right = named.as_ref().is_none_or(|name| name == function);
     let text =
-        format!("{}: {guarantee} at step {step}, in {function}; named: {functions}", mutant.name);
-    Row { text, is_named }
+        format!("{}: {guarantee} at step {step}, in {function}; named: {named:?}", mutant.name);
+    Row { text, is_right }
 }
 
 /// Grades the mutants on all cores. The results are in the order in which they are ready.
@@ -65,7 +62,7 @@ fn look_at_all(mutants: &[&'static Mutant]) -> Vec<Row> {
             scope.spawn(|| {
                 while let Some(mutant) = mutants.get(next.fetch_add(1, Ordering::SeqCst)) {
                     let row = look(mutant);
-                    eprintln!("{} {}", if row.is_named { "+" } else { "-" }, row.text);
+                    eprintln!("{} {}", if row.is_right { "+" } else { "-" }, row.text);
                     rows.lock().expect("nobody panicked").push(row);
                 }
             });
@@ -74,14 +71,15 @@ fn look_at_all(mutants: &[&'static Mutant]) -> Vec<Row> {
     rows.into_inner().expect("nobody panicked")
 }
 
+/// The zoo is compiled without line tables, so its call stacks are no evidence.
 #[test]
-fn the_function_of_an_unknown_mistake_is_named() {
+fn without_line_tables_the_run_is_shown_and_no_wrong_line_is_right() {
     let only = std::env::var("ONLY").unwrap_or_default();
     let all = UNSEEN.iter().flat_map(|topic| topic.mutants);
     let rows = look_at_all(&all.filter(|it| it.name.contains(&only)).collect::<Vec<_>>());
-    let missed = rows.iter().filter(|row| !row.is_named).map(|row| &*row.text);
+    let missed = rows.iter().filter(|row| !row.is_right).map(|row| &*row.text);
     let missed = missed.collect::<Vec<_>>();
-    assert!(missed.len() <= MISSED, "of {}, these are missed:\n{}", rows.len(), missed.join("\n"));
+    assert!(missed.is_empty(), "of {}, these are missed:\n{}", rows.len(), missed.join("\n"));
 }
 
 /// A run says nothing about a mistake if a correct solution fails in it, too.

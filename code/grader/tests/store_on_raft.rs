@@ -66,14 +66,12 @@ fn a_store_is_explained_by_its_own_events_not_by_packets_of_raft() {
         assert!(shown.terminal.contains(part), "{part:?} is missing:\n{}", shown.terminal);
     }
     assert!(!shown.terminal.contains("term 1"), "these are packets of Raft:\n{}", shown.terminal);
-    let (_, event) = shown.parting.unwrap();
-    assert!(event.contains("is asked: get x"), "{event}");
 }
 
 #[test]
 fn a_function_that_is_not_written_yet_is_named_alone() {
     let unwritten = |_| Stale { is_unwritten: true, ..Stale::default() };
-    let (template, Explained { ask, functions, .. }) = explained(unwritten);
-    assert_eq!(functions, ["on_request"]);
+    let (template, Explained { ask, shown, .. }) = explained(unwritten);
+    assert_eq!(shown.finding.unwrap().0.function, "on_request");
     assert_eq!(ask, template.steps[0].ask);
 }
