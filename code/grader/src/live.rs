@@ -55,6 +55,7 @@ impl Live {
         // The builder may run the tests, which rebuild this program, while the picture is open.
         running::step_aside();
         println!("Compiling the live picture …");
+        println!("The first time, this takes a while. `cargo run -- --text` prints a run at once.");
         let error = shell::replace_process(&mut command);
         Err(format!("cannot start cargo: {error}; `cargo run -- --text` prints the run"))
     }

@@ -47,22 +47,7 @@ impl Template {
         source: &Source,
         texts: &Texts,
     ) -> Vec<(&'static str, String)> {
-        let fill = |text: &str| {
-            text.replace("{package}", package)
-                .replace("{source}", &source.of(""))
-                .replace("{source_of_grader}", &source.of("/grader"))
-                .replace("{source_of_live}", &source.of("/live"))
-                .replace("{source_of_zoo}", &source.of("/zoo"))
-                .replace("{source_of_net}", &source.of("/net"))
-                .replace("{topic}", self.topic())
-                .replace("{feature}", self.feature())
-                .replace("{scenario}", &self.made_of("mine"))
-                .replace("{title}", self.title)
-                .replace("{name}", self.name)
-                .replace("{steps}", self.steps_as_text().trim_end())
-                .replace("{guarantees}", texts.guarantees.trim_end())
-                .replace("{about}", texts.about.trim())
-        };
+        let fill = |text| self.fill(text, package, source, texts);
         let mut files = vec![
             ("Cargo.toml", fill(include_str!("../frame/Cargo.toml.txt"))),
             ("README.md", fill(include_str!("../frame/README.md"))),
@@ -91,6 +76,24 @@ impl Template {
         files[1].1 += &fill(include_str!("../frame/end.md"));
         files[1].1 += &texts.reference;
         files
+    }
+
+    /// Replaces the names in braces in a file of the folder `frame`.
+    fn fill(&self, text: &str, package: &str, source: &Source, texts: &Texts) -> String {
+        text.replace("{package}", package)
+            .replace("{source}", &source.of(""))
+            .replace("{source_of_grader}", &source.of("/grader"))
+            .replace("{source_of_live}", &source.of("/live"))
+            .replace("{source_of_zoo}", &source.of("/zoo"))
+            .replace("{source_of_net}", &source.of("/net"))
+            .replace("{topic}", self.topic())
+            .replace("{feature}", self.feature())
+            .replace("{scenario}", &self.made_of("mine"))
+            .replace("{title}", self.title)
+            .replace("{name}", self.name)
+            .replace("{steps}", self.steps_as_text().trim_end())
+            .replace("{guarantees}", texts.guarantees.trim_end())
+            .replace("{about}", texts.about.trim())
     }
 
     /// Returns the steps as a Markdown list.
