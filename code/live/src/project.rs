@@ -2,7 +2,7 @@
 
 use distsys::layer::SECONDS;
 use distsys::model::Nodes;
-use distsys::scenarios::{Parameter, Run, Scenario, scenarios};
+use distsys::scenarios::{Guarantee, Parameter, Run, Scenario, scenarios};
 use distsys::sim::FaultMenu;
 use lab::{CHAPTERS, Chapter, Lab, State};
 use std::sync::OnceLock;
@@ -15,7 +15,7 @@ static OWN: OnceLock<fn() -> Scenario> = OnceLock::new();
 
 /// Creates a chapter with the project's lab only.
 pub(crate) fn chapter(own: fn() -> Scenario) -> Chapter {
-    let own = OWN.get_or_init(|| own)();
+    let own = graded(*OWN.get_or_init(|| own));
     // A program has one lab, which it needs until it ends.
     let labs = Box::leak(Box::new([lab_of(&own)]));
     // Search for failing runs in the project's code only.
@@ -47,10 +47,15 @@ fn offered() -> Vec<Scenario> {
     let mut own = graded(*own);
     own.title = "your code";
     // These guarantees apply only to runs without faults, and are shown only if they are broken.
-    own.promises.retain(|it| ![grader::ANSWERS, grader::LEADS].contains(it));
+    let is_listed = |it: &Guarantee| ![grader::ANSWERS, grader::LEADS].contains(it);
+    own.promises.retain(is_listed);
     let mut all = scenarios();
-    if let Some(worked) = all.iter_mut().find(|it| it.name == own.name) {
+    if let Some(place) = all.iter().position(|it| it.name == own.name) {
+        // The grader's runs can have parameters that the notebook's scenario lacks.
+        let mut worked = grader::watched(all.remove(place));
+        worked.promises.retain(is_listed);
         (worked.name, worked.title) = (WORKED, "the worked solution");
+        all.push(worked);
     }
     all.push(own);
     all
@@ -60,17 +65,27 @@ fn offered() -> Vec<Scenario> {
 pub fn lab_of(own: &Scenario) -> Lab {
     let known = CHAPTERS.iter().flat_map(|chapter| chapter.labs);
     let lab = known.copied().find(|lab| lab.scenario == own.name).unwrap_or_else(|| any(own));
-    let rivals = [WORKED].into_iter().chain(lab.rivals.iter().copied()).collect();
+    let (parameters, all) = (with_room(own, lab.parameters), scenarios());
+    // A run names all parameters of its lab, so a rival must have them, too.
+    let has_all = |rival: &Scenario| {
+        parameters.iter().all(|choice| rival.parameters.iter().any(|it| it.name == choice.0))
+    };
+    let rivals =
+        lab.rivals.iter().filter(|name| all.iter().any(|it| it.name == **name && has_all(it)));
+    let rivals = [WORKED].into_iter().chain(rivals.copied()).collect();
     Lab {
         // The page has a title of its own.
         caption: "",
         rivals: Vec::leak(rivals),
-        parameters: Vec::leak(with_room(own, lab.parameters)),
+        parameters: Vec::leak(parameters),
         goals: &[],
         question: None,
         ..lab
     }
 }
+
+/// The value up to which a lab accepts any parameter, even without a control for it.
+const ROOM: u64 = 12;
 
 /// Parameter that a reader can set: its name, its values, and the usual one.
 type Choice = (&'static str, &'static [u64], u64);
@@ -80,6 +95,7 @@ type Choice = (&'static str, &'static [u64], u64);
 fn with_room(own: &Scenario, choices: &[Choice]) -> Vec<Choice> {
     let runs: Vec<Run> = own.hunts().into_iter().chain(own.scenes()).collect();
     let mut given = grader::parameters_in_grading(own);
+    given.retain(|(_, value)| *value > ROOM);
     given.extend(runs.into_iter().flat_map(|run| run.parameters));
     let choice = |&Parameter { name, default, .. }: &Parameter| {
         let known = choices.iter().find(|choice| choice.0 == name).copied();

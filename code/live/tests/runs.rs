@@ -2,10 +2,22 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 
-use distsys::scenarios::{Run, scenarios};
+use distsys::scenarios::{Run, Scenario, scenarios};
 use grader::{Effort, Plan};
 use lab::{Chapter, State};
+use std::cell::Cell;
 use templates::TEMPLATES;
+
+thread_local! {
+    /// The scenario that is being tried. Each question makes it again, which takes too long for all.
+    static TRIED: Cell<&'static str> = const { Cell::new("") };
+}
+
+/// Returns this scenario with the parameters that the grader adds.
+fn graded() -> Vec<Scenario> {
+    let all = scenarios().into_iter().filter(|it| it.name == TRIED.get());
+    all.map(grader::watched).collect()
+}
 
 #[test]
 fn every_run_of_the_grader_can_be_shown() {
@@ -13,14 +25,15 @@ fn every_run_of_the_grader_can_be_shown() {
     let known: Vec<Run> = known.map(|line| serde_json::from_str(line).unwrap()).collect();
     let mut wrong = Vec::new();
     for template in TEMPLATES {
-        let own = scenarios().into_iter().find(|it| it.name == template.scenario).unwrap();
+        TRIED.set(template.scenario);
+        let own = graded().remove(0);
         let labs = Box::leak(Box::new([live::lab_of(&own)]));
         let chapter = Chapter {
             name: "own",
             labs,
             explorers: &[],
-            scenarios,
-            opened: scenarios,
+            scenarios: graded,
+            opened: graded,
             judge: None,
             zoo: None,
         };
