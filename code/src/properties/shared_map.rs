@@ -81,7 +81,7 @@ where
         let held = |node: &NodeId| finally[node].get(key).map_or(&[][..], Vec::as_slice);
         let mut nodes = finally.keys();
         let Some(first) = nodes.next() else { continue };
-        if let Some(other) = nodes.find(|other| held(other) != held(first)) {
+        if let Some(other) = nodes.find(|other| !are_the_same(held(other), held(first))) {
             let explanation = format!(
                 "in the end, node {first} has {} for {key:?}, and node {other} has {}",
                 listed(held(first)),
@@ -91,6 +91,12 @@ where
         }
     }
     Ok(())
+}
+
+/// Returns whether two lists have the same values, in any order.
+fn are_the_same<T: Value>(one: &[T], other: &[T]) -> bool {
+    let count = |values: &[T], value| values.iter().filter(|it| *it == value).count();
+    one.len() == other.len() && one.iter().all(|value| count(one, value) == count(other, value))
 }
 
 /// [Convergence](convergence), checked only in runs without a crash.
