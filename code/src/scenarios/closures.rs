@@ -3,10 +3,12 @@
 
 use crate::world::Opened;
 use crate::{Guarantee, Judge, Parameter, Parameters, Scenario, Workload, erased};
+use contract::layer::{NodeId, Time, Value};
 use properties::Verdict;
 use simulator::Node;
 use simulator::erased::{Erased, Words};
 use simulator::trace::Trace;
+use std::any::TypeId;
 use std::sync::Arc;
 
 /// Closure that checks a guarantee of the service `S` in a trace.
@@ -33,5 +35,25 @@ impl Scenario {
             }),
             ..Scenario::new(name, title, parameters, Vec::new, no_nodes, |_| Ok(Vec::new()))
         }
+    }
+
+    /// Returns whether `R` is the type of the nodes' requests.
+    pub fn takes<R: Value>(&self) -> bool {
+        TypeId::of::<R>() == self.request
+    }
+
+    /// Replaces the parameters, and the workload of those runs for which `workload` returns one.
+    ///
+    /// Panics unless the scenario [takes](Scenario::takes) requests of the type `R`.
+    pub fn with_workload<R: Value>(
+        self,
+        parameters: &'static [Parameter],
+        workload: impl Fn(&Parameters) -> Option<Vec<(Time, NodeId, R)>> + Send + Sync + 'static,
+    ) -> Self {
+        assert!(self.takes::<R>(), "{} takes requests of another type", self.name);
+        let usual = self.requests;
+        let requests =
+            move |p: &Parameters| workload(p).map_or_else(|| usual(p), |it| Ok(erased(it)));
+        Scenario { parameters, requests: Box::new(requests), ..self }
     }
 }
