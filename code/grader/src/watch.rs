@@ -46,9 +46,13 @@ pub fn watched(mut scenario: Scenario) -> Scenario {
     if let Some(worked) = worked {
         scenario.model = worked.model;
     }
-    // A mutant has a name of its own, but the title of its original.
+    // A mutant has a name of its own, but the title of its original, or none and the same guarantees.
     let template = |it: &Scenario| Template::of_scenario(it.name).ok();
-    let original = || all.iter().filter(|it| it.title == scenario.title).find_map(template);
+    let is_original = |it: &&Scenario| match scenario.title {
+        "" => it.promises == scenario.promises && it.parameters == scenario.parameters,
+        title => it.title == title,
+    };
+    let original = || all.iter().filter(is_original).find_map(template);
     if let Some(template) = worked.map_or_else(original, template) {
         scenario = (Trials::of(template.name).graded)(scenario);
     }
