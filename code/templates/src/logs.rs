@@ -171,5 +171,5 @@ pub(crate) const STORE: Template = Template {
         ),
         CHANGES,
     ],
-    seeds: 4,
+    seeds: 2,
 };

@@ -97,6 +97,12 @@ const OF_LOG: &[Situation] = &[
         FOUR,
         members::snapshot_passed_on,
     ),
+    situation(
+        "a node compacts a change of the members",
+        (Cut, 1),
+        THREE,
+        members::changes_compacted,
+    ),
     situation("all members but one leave", (Crashes, 1), THREE, members::last_member),
     situation(
         "a leader in a minority is asked to remove two members",

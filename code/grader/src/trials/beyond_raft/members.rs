@@ -1,11 +1,13 @@
 //! Situations in which the members of a log change.
 
-use super::clients::{Clients, Log, MEMBERS, begin, commit, level, outrun, probe, request};
+use super::clients::{
+    Clients, Log, MEMBERS, begin, commit, level, outrun, probe, replaced, request,
+};
 use super::reads::go_on;
 use super::snapshots::installed;
 use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
-use distsys::layer::{MILLIS, NodeId};
+use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D, E};
 
 /// The first members of a log of five nodes.
@@ -59,9 +61,30 @@ pub(super) fn snapshot_passed_on(director: &mut Director) -> Steered {
     director.elected(&[B], director.term(A))?;
     director.hub(B, &ALL);
     request(director, A, "Add(")?;
-    director.reached();
+    Log::read(director, E)?;
     installed(director, E)?;
+    director.reached();
     probe::<Log>(director, &ALL)
+}
+
+/// D replaces A, and B compacts the entries that say so. If B forgot the changes, A and B would be a majority for it, and C
+/// and D for another leader.
+pub(super) fn changes_compacted(director: &mut Director) -> Steered {
+    begin::<Log>(director)?;
+    change(director, A, "Add(", &FOUR)?;
+    change(director, B, "Remove(A)", &[B, C, D])?;
+    let length = director.log(B).len();
+    let leader = level(director, &[B, C, D])?;
+    commit::<Log>(director, leader, 2)?;
+    level(director, &[B, C, D])?;
+    Log::compact(director, B);
+    director.until(|it| replaced(it, B) >= length)?;
+    director.groups(&[&[A, B], &[C, D]]);
+    Log::write(director, B, 2)?;
+    director.reached();
+    go_on::<Log>(director, &[C, D])?;
+    // Long enough for an election.
+    director.wait(2 * SECONDS)
 }
 
 /// A and B leave. C compacts the entries that say so, restarts, and goes on alone.

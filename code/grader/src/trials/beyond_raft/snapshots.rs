@@ -41,12 +41,9 @@ pub(super) fn needed<S: Clients>(director: &mut Director) -> Steered {
     S::read(director, behind)?;
     installed(director, behind)?;
     director.reached();
-    // Until here, no later change can hide what the snapshot lacks, or answer for it.
+    // A later change would hide what the snapshot lacks, and could end a request that the snapshot should have ended.
     director.wait(5 * MOMENT)?;
-    match director.seed() % 6 {
-        1 => Ok(()),
-        _ => probe::<S>(director, &MEMBERS),
-    }
+    if director.seed() % 6 == 4 { Ok(()) } else { probe::<S>(director, &MEMBERS) }
 }
 
 /// Crashes a node within its last event, after this number of effects. When it has recovered, all nodes restart,
