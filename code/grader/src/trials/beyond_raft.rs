@@ -99,7 +99,7 @@ const OF_LOG: &[Situation] = &[
     ),
     situation(
         "a node compacts a change of the members",
-        (Cut, 1),
+        (Cut, 3),
         THREE,
         members::changes_compacted,
     ),
