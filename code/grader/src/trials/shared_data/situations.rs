@@ -188,9 +188,9 @@ fn alone(d: &mut Director) -> Steered {
     d.fault(Fault::Step(A, -60 * SECONDS as i64));
     d.wait(MILLIS)?;
     if variant == 1 {
-        remove(d, A, 'a')?
+        remove(d, A, 'a')?;
     } else {
-        set(d, A, 'a')?
+        set(d, A, 'a')?;
     }
     d.wait(SECONDS)?;
     d.restart(A);
