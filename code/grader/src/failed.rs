@@ -52,6 +52,7 @@ pub(crate) fn explain(
 fn where_to_look(shown: &Shown) -> String {
     match &shown.finding {
         Some((Finding { function, line, evidence, .. }, event)) => {
+            let evidence = capitalised(evidence);
             format!("Look at `{function}` ({}). {evidence}\n  {event}\n", paint("1", line))
         }
         None if shown.wrong_at.is_some() => {

@@ -220,7 +220,7 @@ impl<'a> Case<'a> {
 
     /// Returns the name of a node, as pictures show it.
     pub(super) fn name(&self, node: NodeId) -> String {
-        self.scenario.style.name(node).to_string()
+        self.scenario.style.name(node)
     }
 
     /// Returns the events of a node.

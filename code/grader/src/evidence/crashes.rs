@@ -46,7 +46,7 @@ fn pausing(case: &Case, node: NodeId) -> Run {
     for record in &case.trace.records {
         match record.what {
             What::Crash { .. } if record.node == node => {
-                faults.push((record.at + 1, Fault::Pause(node)))
+                faults.push((record.at + 1, Fault::Pause(node)));
             }
             What::Lose { id, why: Loss::Down } if id.to == node && id.copy == 0 => {
                 run.script.fates.insert(id, Fate::Lost);
@@ -252,9 +252,11 @@ pub(super) fn not_resumed(case: &Case) -> Option<Clue> {
         let field = lost.iter().rfind(|(_, field, part)| {
             !field.within.contains(&case.source.stable) && (is_stored(part) || has_hash(part))
         });
-        let (what, origin) = if let Some((path, ..)) = field {
+        let (what, origin) = if let Some((path, _, part)) = field {
             let last = || case.at(recovery.node).rfind(|it| it.moves < recovery.moves);
-            let event = life.iter().copied().rfind(|it| changes(it, path)).or_else(last)?;
+            let has_it = |field: Field| subjects(part).iter().all(|it| field.lines.join(" ").contains(it));
+            let makes = |it: &&Event| changes(it, path) && value(it, path).is_some_and(has_it);
+            let event = life.iter().copied().find(makes).or_else(last)?;
             let origin = case.effect_site(event).or_else(|| case.reachable(event).get(1).copied());
             (format!("what it had in `{}`", path.join(".")), origin)
         } else {

@@ -118,16 +118,18 @@ fn obeys_the_past(case: &Case, event: &Event, sender: View) -> Option<Clue> {
     let is_forwarded = !sender.leads && !subjects(&event.text).is_empty();
     (!is_forwarded && !case.is_never && case.is_kept_without(event)).then_some(())?;
     let (handler, text) = case.handler(event)?;
+    // A function that clears the vote is the one that adopts a higher term.
     let is_for_this_packet = |called: &usize| {
-        case.source.callers(*called).len() == 1 && case.source.functions[*called].takes("term")
+        let function = &case.source.functions[*called];
+        case.source.callers(*called).len() == 1
+            && function.takes("term")
+            && function.line_of(&["None"]).is_none()
     };
     let called: Vec<_> = case.source.calls(handler, &text).into_iter().map(|(it, _)| it).collect();
     // The check belongs to the function that is given the packet's term.
     let site = match called.into_iter().filter(is_for_this_packet).collect::<Vec<_>>()[..] {
         [] => Some(handler),
-        [function] if case.source.functions[function].line_of(&["None"]).is_none() => {
-            Some(function)
-        }
+        [function] => Some(function),
         _ => None,
     };
     let (node, term) = (case.name(event.node), View::of(&event.before).term);

@@ -29,6 +29,9 @@ pub(super) fn first_slip(case: &Case) -> Option<Clue> {
         if let Some(clue) = erases(case, event) {
             return Some(clue);
         }
+        if let Some(key) = lost_write(event, &held) {
+            return too_old(case, event, key);
+        }
         for (key, new) in holds(event) {
             let old = held.insert((event.node, key), new);
             if let Some(old) = old.filter(|old| {
@@ -102,6 +105,32 @@ fn erases(case: &Case, event: &Event) -> Option<Clue> {
     Clue::at(event, case.caller_of(event, &["remove", "retain"]), evidence)
 }
 
+/// Returns the key of a write that changes nothing at its own node, although the node has another value.
+fn lost_write<'a>(event: &'a Event, held: &BTreeMap<(NodeId, &str), &str>) -> Option<&'a str> {
+    let write = event.text.strip_prefix("Set { key: ")?.strip_suffix(" }")?;
+    let (key, value) = write.split_once(", value: ").filter(|_| event.cause == Cause::Request)?;
+    let old = held.get(&(event.node, key)).filter(|old| **old != "[]" && !old.contains(value))?;
+    let is_kept = event.first("Store").is_none() && holds(event).iter().all(|(_, new)| new == old);
+    is_kept.then_some(key)
+}
+
+/// Blames the line that gives a write its timestamp.
+fn too_old(case: &Case, write: &Event, key: &str) -> Option<Clue> {
+    let evidence = format!(
+        "Here {} overwrites {key}, but the old value wins against the new one.",
+        case.name(write.node)
+    );
+    let stamps = |&function: &usize| {
+        let line = case.source.functions[function].line_of(&[".", "write", "("])?;
+        let calls = case.source.calls(function, "");
+        let is_own = |it: usize| {
+            case.source.functions[it].name == "write" && case.source.functions[it].takes("Context")
+        };
+        calls.iter().all(|(it, _)| !is_own(*it)).then_some(Site { function, line })
+    };
+    Clue::at(write, only(case.reachable(write).iter().filter_map(stamps)), evidence)
+}
+
 /// One event replaces a value of a key by another, and a later one does the opposite.
 fn goes_back(case: &Case, events: [&Event; 2], key: &str) -> Option<Clue> {
     let merges = |event: &Event| {
@@ -112,20 +141,7 @@ fn goes_back(case: &Case, events: [&Event; 2], key: &str) -> Option<Clue> {
     let unmerged = events.into_iter().rfind(|it| it.cause != Cause::Request && !merges(it));
     let Some(event) = unmerged else {
         // The old value has won a merge, so the new one has too low a timestamp.
-        let write = events.into_iter().find(|it| it.cause == Cause::Request)?;
-        let evidence = format!(
-            "Here {} overwrites {key}, but the old value later wins against the new one.",
-            case.name(write.node)
-        );
-        let stamps = |&function: &usize| {
-            let line = case.source.functions[function].line_of(&[".", "write", "("])?;
-            let calls = case.source.calls(function, "");
-            calls
-                .iter()
-                .all(|(it, _)| case.source.functions[*it].name != "write")
-                .then_some(Site { function, line })
-        };
-        return Clue::at(write, only(case.reachable(write).iter().filter_map(stamps)), evidence);
+        return too_old(case, events.into_iter().find(|it| it.cause == Cause::Request)?, key);
     };
     let effect = event.first("Store").or(event.first("Indicate"))?;
     let evidence = format!(

@@ -61,7 +61,7 @@ impl Clue {
 }
 
 /// The rules, those with the most direct evidence first.
-const RULES: [fn(&Case) -> Option<Clue>; 14] = [
+const RULES: [fn(&Case) -> Option<Clue>; 15] = [
     crashes::late_store,
     queues::first_slip,
     commits::acts_alone,
@@ -74,6 +74,7 @@ const RULES: [fn(&Case) -> Option<Clue>; 14] = [
     packets::repeat_ignored,
     timers::stops,
     timers::gives_up,
+    timers::asks_once,
     commits::keeps_locks,
     crashes::not_resumed,
 ];

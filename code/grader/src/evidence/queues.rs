@@ -34,11 +34,30 @@ pub(super) fn first_slip(case: &Case) -> Option<Clue> {
             }
             _ => return None,
         };
+        let clue = clue.or_else(|| starts_differently(case, event, &streams));
         if clue.is_some() {
             return clue;
         }
     }
     None
+}
+
+/// A request gives the first message for one receiver another number than that for another receiver.
+fn starts_differently(
+    case: &Case,
+    event: &Event,
+    streams: &BTreeMap<(String, String), Stream>,
+) -> Option<Clue> {
+    let me = format!("{:?}", event.node);
+    let own = streams.iter().filter(|((from, _), _)| *from == me && event.cause == Cause::Request);
+    let mut firsts = own.filter_map(|(_, stream)| only(&stream.sent.first()?.1));
+    let one = firsts.next()?;
+    let other = firsts.find(|other| *other != one)?;
+    let evidence = format!(
+        "{} numbers its first message for one receiver {one}, and that for another {other}. A receiver cannot know where its numbers begin.",
+        case.name(event.node)
+    );
+    Clue::at(event, counter(case, event), evidence)
 }
 
 /// Returns the names of the fields whose numbers change in an event, with the differences.

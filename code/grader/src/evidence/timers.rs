@@ -63,6 +63,21 @@ pub(super) fn stops(case: &Case) -> Option<Clue> {
     })
 }
 
+/// A timer makes a node ask once more. Then the node waits for ever, without a timer.
+pub(super) fn asks_once(case: &Case) -> Option<Clue> {
+    case.events.iter().filter(|it| case.is_never && it.cause == Cause::Timer).find_map(|event| {
+        let sent = event.first("Request").filter(|_| !sets_from(case, event, |_| true))?;
+        let mut from_now = case.at(event.node).filter(|it| it.moves >= event.moves);
+        from_now.all(|it| it.after.is_some() && !it.changes_state()).then_some(())?;
+        let evidence = format!(
+            "When its timer `{}` expires, {} sends a packet and sets no new timer. It gets no answer that helps, and never asks again.",
+            event.text,
+            case.name(event.node)
+        );
+        Clue::at(event, should_set(case, event, Some(sent)), evidence)
+    })
+}
+
 /// Returns the function that should have set a timer in an event: the one that does so only in another branch, or else
 /// the one that sends.
 fn should_set(case: &Case, event: &Event, sent: Option<&Effect>) -> Option<Site> {
