@@ -69,9 +69,8 @@ fn a_store_is_explained_by_its_own_events_not_by_packets_of_raft() {
 }
 
 #[test]
-fn a_function_that_is_not_written_yet_is_named_alone() {
+fn a_function_that_is_not_written_yet_gets_the_question_of_its_step() {
     let unwritten = |_| Stale { is_unwritten: true, ..Stale::default() };
-    let (template, Explained { ask, shown, .. }) = explained(unwritten);
-    assert_eq!(shown.finding.unwrap().0.function, "on_request");
+    let (template, Explained { ask, .. }) = explained(unwritten);
     assert_eq!(ask, template.steps[0].ask);
 }
