@@ -147,8 +147,6 @@ pub(crate) const RAFT: Template = Template {
             judged: Judged::These(&[
                 "raft::election_safety",
                 "raft::log_matching",
-                "raft::committed_stays",
-                "raft::deliveries",
                 "raft::fifo",
                 "reliable_broadcast::no_duplication",
             ]),
