@@ -2,8 +2,10 @@
 
 pub mod machine;
 pub mod measure;
-pub mod report;
+pub mod processes;
+mod report;
 
 pub use machine::Machine;
 pub use measure::{by_turns, cpu_nanos, nanos, wall_nanos};
+pub use processes::{below, children};
 pub use report::{Curve, Figure, Report, Section, Target, Wanted};
