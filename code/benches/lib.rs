@@ -2,8 +2,8 @@
 
 pub mod machine;
 pub mod measure;
-pub mod processes;
-mod report;
+mod processes;
+pub mod report;
 
 pub use machine::Machine;
 pub use measure::{by_turns, cpu_nanos, nanos, wall_nanos};

@@ -1,46 +1,70 @@
-//! How long builders wait to be graded.
+//! How long builders wait to be graded: each worked solution is written into a real project, and compiled before the
+//! clock starts. Linux only. Names of templates as arguments select some of them.
 
-use benches::{Figure, Section, cpu_nanos};
-use distsys::scenarios::scenarios;
-use grader::{Effort, Here, judge, watched};
-use std::thread;
-use templates::{TEMPLATES, Template};
+use benches::{Figure, Section, children};
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+use templates::{Source, TEMPLATES, Template, Texts, compile_in_own_target};
 
-/// Seconds of two cores that a grading may take: of Raft, and of anything else.
-const MOST: [f64; 2] = [10.0, 3.0];
+/// Seconds of processor time that a grading may take: of Raft, and of anything else.
+const MOST: [f64; 2] = [10.0, 8.0];
 const ROUNDS: usize = 3;
 
 fn main() -> Result<(), String> {
-    let figures = TEMPLATES.iter().map(|template| {
-        let runs = (0..ROUNDS).map(|_| seconds(template)).collect::<Result<_, _>>()?;
+    let names: Vec<_> = env::args().skip(1).filter(|it| !it.starts_with('-')).collect();
+    let mut templates: Vec<_> = TEMPLATES.iter().collect();
+    templates.retain(|template| names.is_empty() || names.iter().any(|it| it == template.name));
+    let code = Path::new(env!("CARGO_MANIFEST_DIR")).parent().ok_or("no folder above")?;
+    // All templates use one folder, so that the simulator is compiled once.
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("graded");
+    let (mut figures, mut slow) = (Vec::new(), Vec::new());
+    for template in templates {
+        write(template, code, &folder)?;
+        cargo_test(&folder, &["--no-run"])?;
+        let runs = (0..ROUNDS).map(|_| cargo_test(&folder, &[])).collect::<Result<_, _>>()?;
         let figure = Figure::new(template.title, "CPU s", runs);
         eprintln!("{}: {} CPU s", figure.name, figure.median);
-        Ok(figure)
-    });
-    let figures = figures.collect::<Result<Vec<_>, String>>()?;
-    let most = |figure: &Figure| 2.0 * MOST[usize::from(figure.name != TEMPLATES[0].title)];
-    let slow: Vec<_> = figures.iter().filter(|figure| figure.median > most(figure)).collect();
-    let slow: Vec<_> = slow.into_iter().map(|figure| figure.name.clone()).collect();
+        slow.extend(
+            (figure.median > MOST[usize::from(template.name != "raft")]).then_some(template.name),
+        );
+        figures.push(figure);
+    }
     let section = Section::new(
-        "The time that it takes to grade each worked solution, which passes every step. It is given in seconds of \
-         processor time, which all cores share.",
-        "cargo bench --manifest-path code/Cargo.toml --profile release -p benches --bench grading -- --record",
+        "The time that `cargo test` takes in a project with the worked solution, which passes every step, once it is \
+         compiled. It is given in seconds of processor time, which all cores share.",
+        "cargo bench --manifest-path code/Cargo.toml --profile dev -p benches --bench grading -- --record",
         figures,
     );
-    section.finish("grading")?;
+    if names.is_empty() {
+        section.finish("grading")?;
+    }
     if slow.is_empty() { Ok(()) } else { Err(format!("too slow: {}", slow.join(", "))) }
 }
 
-/// Returns the processor time of grading the worked solution by default.
-fn seconds(template: &Template) -> Result<f64, String> {
-    let worked = scenarios().into_iter().find(|scenario| scenario.name == template.scenario);
-    let worked = watched(worked.ok_or_else(|| format!("no scenario {}", template.scenario))?);
-    let threads = thread::available_parallelism().map_or(1, usize::from);
-    let mut here = Here { scenario: &worked, threads };
-    let grade = || judge(template, &worked, Effort::Usual, &mut here, &mut |_, _, _| {});
-    match cpu_nanos(grade) {
-        (nanos, Ok(None)) => Ok(nanos / 1e9),
-        (_, Ok(Some(failure))) => Err(format!("{} fails: {failure:?}", template.name)),
-        (_, Err(error)) => Err(error),
+/// Writes the files of a project with the worked solution.
+fn write(template: &Template, code: &Path, folder: &Path) -> Result<(), String> {
+    let (about, guarantees, reference) = Default::default();
+    let given = Template { bodies: &[], ..*template }.given(code)?;
+    let texts = Texts { given, about, guarantees, reference };
+    let told = |error: std::io::Error| format!("{}: {error}", folder.display());
+    for (name, text) in template.files("graded", &Source::Path(code.display().to_string()), &texts)
+    {
+        let file = folder.join(name);
+        fs::create_dir_all(file.parent().unwrap_or(folder)).map_err(told)?;
+        fs::write(file, text).map_err(told)?;
     }
+    fs::copy(code.join("Cargo.lock"), folder.join("Cargo.lock")).map(drop).map_err(told)
+}
+
+/// Runs `cargo test`, which must pass, and returns its processor time.
+fn cargo_test(folder: &Path, options: &[&str]) -> Result<f64, String> {
+    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    compile_in_own_target(cargo.arg("test").args(options).current_dir(folder), folder);
+    let before = children()?;
+    let output = cargo.output().map_err(|error| format!("cannot start cargo: {error}"))?;
+    if !output.status.success() {
+        return Err(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned());
+    }
+    Ok(children()? - before)
 }
