@@ -81,7 +81,8 @@ impl Variant {
 
     fn module(&self) -> String {
         let allowed = match self.head.is_empty() {
-            true => "dead_code, unreachable_pub",
+            // Solutions keep the style of their authors, within clippy's usual lints.
+            true => "dead_code, unreachable_pub, clippy::pedantic",
             false => "warnings, unreachable_pub, clippy::all, clippy::pedantic",
         };
         format!("#[allow({allowed})]\n#[path = {:?}]\nmod {};\n", self.file, identifier(&self.name))

@@ -177,3 +177,19 @@ pub(crate) fn capitalised(text: &str) -> String {
     let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
     first + letters.as_str() + if text.ends_with('.') { "" } else { "." }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::trials::Trials;
+
+    #[test]
+    fn no_sign_of_a_mistake_is_claimed_only_for_situations_that_were_reached() {
+        let [first, .., last] = Trials::of("raft").situations else { panic!("Raft has some") };
+        let text = reach(&[(first, true), (last, false)]);
+        let (reached, missed) = text.split_once("were not reached").unwrap();
+        assert!(reached.contains("no sign") && reached.contains(first.name), "{text}");
+        assert!(missed.contains(last.name) && missed.contains(last.unless), "{text}");
+        assert!(!reach(&[(last, false)]).contains("no sign"));
+    }
+}

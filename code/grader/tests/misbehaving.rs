@@ -4,10 +4,11 @@
 //! The grader starts its program again to run nodes, so this test has a `main` of its own.
 #![allow(clippy::disallowed_methods, reason = "which node it is stands in the environment")]
 
+use distsys::facts::{LEADER, ROLE};
 use distsys::layer::*;
 use distsys::link::Fifo;
-use distsys::scenarios::{Run, links};
-use distsys::service::{Deliver, FifoLink, ReliableLink, SendTo};
+use distsys::scenarios::{Run, links, raft};
+use distsys::service::*;
 use distsys::spec::Violation;
 use grader::OwnTests;
 use std::fs;
@@ -87,6 +88,27 @@ impl Layer for Misbehaving {
     }
 }
 
+/// A node of Raft that does nothing, and reports this role.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Idle(&'static str);
+
+impl Layer for Idle {
+    type Implements = FifoTotalOrderBroadcast<String>;
+    type Uses = FairLossLink<()>;
+    type Timer = NoTimer;
+    type Stable = ();
+    const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
+
+    fn on_request(&mut self, _: Broadcast<String>, _: &mut Context<Self>) {}
+    fn on_receive(&mut self, _: Deliver<()>, _: &mut Context<Self>) {}
+    fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+        fresh
+    }
+    fn facts(&self) -> Vec<Fact> {
+        vec![Fact::text(ROLE, self.0)]
+    }
+}
+
 /// Returns the FIFO link of the notebook after some milliseconds of computing.
 fn slow(nodes: u32) -> Fifo<String> {
     for number in 0..15_000_000_u64 {
@@ -99,6 +121,14 @@ fn main() -> ExitCode {
     if let Ok(which) = std::env::var(WHICH) {
         if which == "nothing" {
             return grader::run(links::fifo("fifo-link", Fifo::new, links::retransmit));
+        }
+        match which.as_str() {
+            "raft" => {
+                return grader::run(raft::replicated("raft", distsys::raft::course::Raft::new));
+            }
+            "leaderless" => return grader::run(raft::replicated("raft", |_| Idle("follower"))),
+            "two leaders" => return grader::run(raft::replicated("raft", |_| Idle(LEADER))),
+            _ => {}
         }
         if which == "slowness" {
             return grader::test(links::fifo("fifo-link", slow, links::retransmit));
@@ -185,12 +215,38 @@ fn reported(name: &str, passes: bool) -> bool {
 type Test = fn(&str) -> bool;
 
 /// The tests of a project's programs among other programs.
-const OTHERS: [(&str, Test); 4] = [
+const OTHERS: [(&str, Test); 6] = [
+    ("the_last_failure_changes_no_verdict", forgiven),
+    ("a_single_run_of_raft_gets_a_verdict", judged),
     ("the_program_of_another_project_gives_no_grade", another_project),
     ("tests_are_listed_and_filtered", listed),
     ("closed_output_changes_no_result", closed),
     ("a_run_is_replayed_from_utf_16", replayed),
 ];
+
+/// No link can deliver anything in the stored run.
+fn forgiven(test: &str) -> bool {
+    let folder = project(test).join("target/grade");
+    let run = r#"{"version":2,"subject":"fifo-link","script":{"calm":true,"faults":[[0,{"Cut":[["A"],["B"]]}]]}}"#;
+    let failure = format!(r#"{{"step":2,"promise":"reliable_link::delivery","run":{run}}}"#);
+    let stored =
+        fs::create_dir_all(&folder).and_then(|()| fs::write(folder.join("failure.json"), failure));
+    stored.is_ok()
+        && says(again("nothing", test).arg("--hint"), &["hint 1 of 3"], 0)
+        && says(again("nothing", test).arg("--grade"), &["Your solution kept every guarantee"], 0)
+}
+
+fn judged(test: &str) -> bool {
+    let lossy = ["--faults", "loss=80%"];
+    says(again("raft", test).arg("--text"), &["\nAll guarantees are kept.\n"], 0)
+        && says(
+            again("raft", test).args(lossy),
+            &["All safety guarantees are kept. Progress is not"],
+            0,
+        )
+        && says(again("leaderless", test).arg("--text"), &["no node leads", "(raft::progress)"], 1)
+        && says(again("two leaders", test).args(lossy), &["(raft::election_safety)"], 1)
+}
 
 /// This program stands for the one that cargo finds in a shared target folder. The project's own says something else.
 fn another_project(test: &str) -> bool {

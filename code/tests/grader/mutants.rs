@@ -71,16 +71,18 @@ fn known() -> BTreeMap<String, Found> {
     found.map(|found| (found.mutant.clone(), found)).collect()
 }
 
-/// Grades a mutant, and tries each kind of run by itself.
-fn look(template: &Template, mutant: &Mutant) -> Result<Found, String> {
+/// Grades a mutant, and tries each kind of the scenario's own runs by itself. Those do not change with the grader, so
+/// their results are taken from `known`.
+fn look(template: &Template, mutant: &Mutant, known: Option<&Found>) -> Result<Found, String> {
     let scenario = watched(mutant.scenario()?);
     let failure = graded(template, mutant.scenario()?, Effort::Usual);
     let Failure { step, run, why } = failure.ok_or_else(|| format!("{} passes", mutant.name))?;
     let Why::Broken(guarantee) = why else { return Err(format!("{}: {why:?}", mutant.name)) };
     let (scripts, drawn) = hunts(&scenario);
     let finds = |run: &Run| run.broken(&scenario).expect("it can be run").contains(&mutant.breaks);
-    let (seeds, changes) = match mutant.scenario {
-        LONG => (None, None),
+    let (seeds, changes) = match (mutant.scenario, known) {
+        (LONG, _) => (None, None),
+        (_, Some(known)) => (known.seeds, known.changes),
         _ => (
             median(|seed| drawn.iter().any(|run| finds(&run.with_seed(seed)))),
             found_after(mutant, &mutant.hunt_by_changes(2, CHANGES)?)?,
@@ -142,6 +144,7 @@ fn line(found: &Found) -> String {
 
 /// Grades the mutants on all cores, because it takes long.
 fn look_at_all(mutants: &[(&'static Template, &'static Mutant)]) -> Vec<Result<Found, String>> {
+    let known = known();
     let (next, found) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
@@ -149,7 +152,8 @@ fn look_at_all(mutants: &[(&'static Template, &'static Mutant)]) -> Vec<Result<F
                 while let Some((template, mutant)) =
                     mutants.get(next.fetch_add(1, Ordering::SeqCst))
                 {
-                    let row = look(template, mutant);
+                    let known = known.get(mutant.name).filter(|_| !effort::thorough());
+                    let row = look(template, mutant, known);
                     eprintln!("{}", row.as_ref().map_or_else(String::clone, line));
                     found.lock().expect("nobody panicked").push(row);
                 }
