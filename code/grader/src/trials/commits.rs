@@ -103,6 +103,7 @@ const SITUATIONS: &[Situation] = &[
     situation("old packets arrive again after a restart", Runs::Crashes, 24, |it| {
         copies(it, if it.seed() / 12 % 2 == 0 { &[B] } else { &[A, B, C, D] })
     }),
+    situation("old packets overtake a late one after a restart", Runs::Crashes, 60, overtaken),
     situation(
         "a participant restarts in doubt, and a rival wants its locks",
         Runs::Crashes,
@@ -270,6 +271,30 @@ fn interrupted_vote(it: &mut Director) -> Steered {
     it.repeat(|packet| is_repeated && packet.from == A);
     it.wait(5 * MILLIS)?;
     lock_again_and_restart(it)
+}
+
+/// Restarts nodes after each round of packets, and lets them go on without D. Then all old packets arrive again, and
+/// D's only after them. This finds answers that a node gives after a restart, and does not remember.
+fn overtaken(it: &mut Director) -> Steered {
+    let number = &mut it.seed();
+    let round = pick(number, &[2, 1, 3, 4, 0]);
+    let restarting = pick::<&[NodeId]>(number, &[&[B], &[C], &[D], &[A, B, C, D]]);
+    let (delay, restarts_again) = pick(number, &[(45, false), (45, true), (1_000, false)]);
+    transact(it, 1, false)?;
+    it.wait((10 * round + 5) * MILLIS)?;
+    it.hold(|packet| packet.from == D || packet.to == D);
+    it.connect(|from, to| from != D && to != D);
+    restarting.iter().for_each(|node| it.restart(*node));
+    it.reached();
+    it.wait(delay * MILLIS)?;
+    if restarts_again {
+        restarting.iter().for_each(|node| it.restart(*node));
+    }
+    it.connect(|_, _| true);
+    it.wait(MILLIS)?;
+    it.repeat(|_| true);
+    it.wait(MILLIS)?;
+    lock_again(it)
 }
 
 /// Crashes the coordinator or a participant before the outcome is known, and again within its recovery.

@@ -2,9 +2,10 @@
 
 use super::Trials;
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
+use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS, Time};
 use distsys::model::Nodes;
-use distsys::scenarios::{Parameter, Run, Scenario};
+use distsys::scenarios::{Parameter, Parameters, Run, Scenario};
+use distsys::service::SendTo;
 use distsys::sim::{Delay, Fate, Fault, FaultMenu, Network, PacketId, Rate, Script};
 use std::sync::OnceLock;
 
@@ -18,6 +19,11 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
 const MORE: &[Parameter] = &[
     switch("oneself", "1: each sender also sends to itself"),
     switch("burst", "1: the messages of a round are a microsecond apart, not a millisecond"),
+    Parameter {
+        most: 1_000,
+        ..switch("answers", "1 or more: A and B take turns; B sends this many")
+    },
+    Parameter { most: 1_000, ..switch("turn", "how many milliseconds such a turn lasts") },
 ];
 
 /// Returns a parameter that is 0 unless a run sets it to 1.
@@ -37,8 +43,43 @@ const WIDE: u64 = 1_000;
 
 fn graded(mut scenario: Scenario) -> Scenario {
     static ALL: OnceLock<Vec<Parameter>> = OnceLock::new();
-    scenario.parameters = ALL.get_or_init(|| widened(scenario.parameters, MORE));
-    scenario
+    let parameters = ALL.get_or_init(|| widened(scenario.parameters, MORE));
+    if !scenario.takes::<SendTo<String>>() {
+        scenario.parameters = parameters;
+        return scenario;
+    }
+    scenario.with_workload(parameters, |p| (p.get("answers") > 0).then(|| turns(p)))
+}
+
+/// Returns a workload in which A and B take turns to send each other a burst of messages.
+fn turns(p: &Parameters) -> Vec<(Time, NodeId, SendTo<String>)> {
+    let round = [(A, B, p.get("messages")), (B, A, p.get("answers"))];
+    let mut workload = Vec::new();
+    for (turn, (from, to, size)) in (0..2 * p.get("rounds")).zip(round.into_iter().cycle()) {
+        for place in 0..size {
+            let at = (1 + turn * p.get("turn")) * MILLIS + place * MICROS;
+            workload.push((at, from, SendTo { to, msg: format!("m{}", workload.len() + 1) }));
+        }
+    }
+    workload
+}
+
+/// Returns runs with unequal bursts in both directions, in which acknowledgements meet data at many different moments.
+/// Most are short, because a later message can make up for an acknowledgement that was never sent.
+fn conversations(scenario: &Scenario) -> Vec<Run> {
+    let talk = |network, (messages, answers), turn| {
+        let sizes = [("messages", messages), ("answers", answers), ("window", WIDE)];
+        without_crashes(run(scenario, network, &sizes)).with("turn", turn)
+    };
+    let mut runs = Vec::new();
+    for turn in [0, 1, 2, 3, 5, 8, 12, 20, 35, 60, 110, 210] {
+        // With equal delays, an acknowledgement would never catch up with earlier data.
+        for network in [Network::reliable(), Network::fair_loss()] {
+            runs.extend([(1, 150), (150, 1), (20, 100)].map(|sizes| talk(network, sizes, turn)));
+        }
+        runs.push(talk(Network::fair_loss(), (3, 20), turn).with("rounds", 4));
+    }
+    (0..).zip(runs).map(|(seed, run)| run.with_seed(seed)).collect()
 }
 
 fn scenes(scenario: &Scenario) -> Vec<Run> {
@@ -89,6 +130,7 @@ fn once(scenario: &Scenario) -> Vec<Run> {
         let long = stream(echoing(), 70).with("rounds", 4).with_faults(restarts(4));
         runs.extend((0..4).map(|seed| long.with_seed(seed)));
     }
+    runs.extend(conversations(scenario));
     runs.extend(long_waits(&calm(scenario, &[("messages", 3)])));
     // A node that never answers must not hold up the messages to another.
     let three = calm(scenario, &[("nodes", 3), ("messages", 70), ("window", 16)]);

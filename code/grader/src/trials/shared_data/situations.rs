@@ -4,6 +4,7 @@ use crate::director::{Director, Steered};
 use crate::trials::Situation;
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C};
+use distsys::sim::trace::Text;
 use distsys::sim::{Fault, What};
 use templates::Runs;
 
@@ -13,6 +14,7 @@ pub(super) const ALL: &[Situation] = &[
     situation("old packets arrive after a removal and a restart", Runs::Crashes, 2, old_packets),
     situation("a node crashes while it writes", Runs::Crashes, 24, crash_in_write),
     situation("a node crashes while it learns of a write", Runs::Crashes, 24, crash_in_learning),
+    situation("a node restarts just after a write, and no read follows", Runs::Crashes, 24, unread),
     situation("a write reaches one node, and its writer dies", Runs::Crashes, 6, writer_dies),
     situation("a node writes after a restart, while it is alone", Runs::Crashes, 6, alone),
 ];
@@ -158,6 +160,34 @@ fn crash_in_learning(d: &mut Director) -> Steered {
         set(d, B, 'a')?;
     }
     read_all(d)
+}
+
+/// Finds work that a node puts off, and forgets in a crash between two handlers. A read would make up for a forgotten
+/// indication, so there is none. The writer restarts at once, or B after one of its next packets or stores.
+fn unread(d: &mut Director) -> Steered {
+    let (moment, variant) = (d.seed() as usize % 8, d.seed() / 8 % 3);
+    if variant > 0 {
+        spread(d, C, 'a')?;
+    }
+    let began = d.now();
+    let count = |d: &Director, is_meant: fn(&What<Text>) -> bool| {
+        let records = d.trace().records.into_iter();
+        records.filter(|it| it.at > began && it.node == B && is_meant(&it.what)).count()
+    };
+    if variant == 2 {
+        remove(d, A, 'a')?;
+    } else {
+        set(d, A, 'a')?;
+    }
+    d.until(|d| match moment {
+        0 => true,
+        _ if count(d, |it| matches!(it, What::Deliver { .. })) > 0 => true,
+        1 | 2 => count(d, |it| matches!(it, What::Store { .. })) >= moment,
+        _ => count(d, |it| matches!(it, What::Receive { .. })) >= moment - 2,
+    })?;
+    d.restart(if moment == 0 { A } else { B });
+    d.reached();
+    Ok(())
 }
 
 /// Finds nodes that pass on only their own writes, or that forget to after a restart.
