@@ -216,9 +216,42 @@ fn bare_writer(case: &Case, event: &Event, path: &[String], is_copy: bool) -> Op
     only(sites.iter().filter(never_stores)).or(only(&sites).filter(|_| is_alone)).copied()
 }
 
-/// Returns the part of the recovery that should restore something: the one that names it, or else the one that has most
-/// fields in common with the function that made it.
-fn part_of_recovery(case: &Case, name: &str, origin: Option<usize>) -> Option<Site> {
+/// A recovery raises a number without storing it, so a node serves requests with the same number in two lives.
+pub(super) fn counts_in_memory(case: &Case) -> Option<Clue> {
+    let recoveries = case.events.iter().filter(|it| it.cause == Cause::Recovery);
+    recoveries.take(MOST_PROBES).find_map(|first| {
+        let mut later = case.at(first.node).filter(|it| it.moves > first.moves);
+        later.find(|it| it.cause == Cause::Request && it.after.is_some())?;
+        let second = later.find(|it| it.cause == Cause::Recovery && it.after.is_some())?;
+        later.find(|it| it.cause == Cause::Request)?;
+        let (parts, stores) = (only_in_recovery(case)?, first.all("Store").join(" "));
+        let fresh = case.events.first()?.before.fields();
+        first.after.as_ref()?.fields().into_iter().find_map(|(path, field)| {
+            let (name, number) = (path.last()?, only(&field.lines)?);
+            let raises = |&function: &usize| {
+                let code = &case.source.functions[function];
+                let line = code.line_of(&[name, "+="]).or_else(|| {
+                    let line = code.line_of(&[name, "+", "1"]);
+                    line.filter(|_| line == code.changes(name, "") || line == code.line_of(&[name, ":"]))
+                })?;
+                Some(Site { function, line })
+            };
+            let site = only(parts.iter().filter_map(raises))?;
+            let is_same = second.before.fields().get(&path) == Some(&field)
+                && value(second, &path).as_ref() == Some(&field);
+            let is_raised = fresh.get(&path) != Some(&field);
+            (is_same && is_raised && !values(&stores).contains(&&**number)).then_some(())?;
+            let evidence = format!(
+                "Here {} raises `{name}` to {number}, but does not store that. After its next crash, `{name}` is {number} again.",
+                case.name(first.node)
+            );
+            Clue::at(first, Some(site), evidence)
+        })
+    })
+}
+
+/// Returns the functions that run in a recovery and in no other event.
+fn only_in_recovery(case: &Case) -> Option<Vec<usize>> {
     let (source, handler) = (&case.source, case.source.handler("on_recovery")?);
     let mut parts = source.reachable(handler, "");
     let is_used_elsewhere = |part: usize| {
@@ -228,6 +261,13 @@ fn part_of_recovery(case: &Case, name: &str, origin: Option<usize>) -> Option<Si
             .any(|it| source.reachable(it, "").contains(&part))
     };
     parts.retain(|&part| !is_used_elsewhere(part) && source.functions[part].name != "new");
+    Some(parts)
+}
+
+/// Returns the part of the recovery that should restore something: the one that names it, or else the one that has most
+/// fields in common with the function that made it.
+fn part_of_recovery(case: &Case, name: &str, origin: Option<usize>) -> Option<Site> {
+    let (source, parts) = (&case.source, only_in_recovery(case)?);
     let names = |&function: &usize| {
         Some(Site { function, line: source.functions[function].line_of(&[name])? })
     };

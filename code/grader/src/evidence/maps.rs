@@ -8,7 +8,7 @@ use distsys::node::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the keys and values that an event reports.
-fn holds(event: &Event) -> Vec<(&str, &str)> {
+pub(super) fn holds(event: &Event) -> Vec<(&str, &str)> {
     let all = event.all("Indicate").into_iter();
     all.filter_map(|it| {
         it.strip_prefix("Holds { key: ")?.strip_suffix(" }")?.split_once(", values: ")

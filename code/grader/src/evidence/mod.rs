@@ -5,8 +5,10 @@
 //! rules would only see the consequences. The worked solution plays no part.
 
 mod case;
+mod clocks;
 mod commits;
 mod crashes;
+mod links;
 mod logs;
 mod maps;
 mod packets;
@@ -61,14 +63,16 @@ impl Clue {
 }
 
 /// The rules, those with the most direct evidence first.
-const RULES: [fn(&Case) -> Option<Clue>; 15] = [
+const RULES: [fn(&Case) -> Option<Clue>; 19] = [
     crashes::late_store,
     queues::first_slip,
     commits::acts_alone,
+    crashes::counts_in_memory,
     crashes::forgets,
     commits::not_stored,
     logs::first_slip,
     logs::lost_entry,
+    clocks::stays_behind,
     maps::first_slip,
     packets::repeat_counts,
     packets::repeat_ignored,
@@ -77,6 +81,8 @@ const RULES: [fn(&Case) -> Option<Clue>; 15] = [
     timers::asks_once,
     commits::keeps_locks,
     crashes::not_resumed,
+    links::skips_gap,
+    links::stays_unsent,
 ];
 
 /// Examines a run that breaks a guarantee, given its trace up to the violation. `is_never` says whether the violation

@@ -63,11 +63,10 @@ pub(super) fn repeat_ignored(case: &Case) -> Option<Clue> {
         let text = answer.of("Request")?;
         let has_arrived = |it: &Event| it.moves > event.moves && packet(it).is_some() && text.contains(&it.text);
         (!case.at(from).any(has_arrived) && !case.recovers_between(event, repeats[0])).then_some(())?;
-        let stack = case.stack(event, answer)?;
-        let site = stack.into_iter().rfind(|site| case.function(*site).decides());
+        let site = case.gate(event, answer);
         let (node, from) = (case.name(event.node), case.name(from));
         let evidence = format!(
-            "{node} answers the first copy of this packet in this line, but the answer does not arrive. {from} repeats the packet again and again, and {node} never answers it again."
+            "This line leads to the answer of {node} to the first copy of this packet, but the answer does not arrive. {from} repeats the packet again and again, and {node} never answers it again."
         );
         Clue::at(repeats[0], site, evidence)
     })

@@ -4,7 +4,7 @@
 use super::Clue;
 use super::case::{Case, Cause, Event};
 use super::source::{Site, only};
-use super::state::{subjects, sums, values};
+use super::state::{numbers, subjects, sums, values};
 use std::collections::BTreeMap;
 
 /// The messages from one node to another.
@@ -61,7 +61,7 @@ fn starts_differently(
 }
 
 /// Returns the names of the fields whose numbers change in an event, with the differences.
-fn counted(event: &Event) -> Vec<(&str, u64)> {
+pub(super) fn counted(event: &Event) -> Vec<(&str, u64)> {
     let before = sums(&event.before.text);
     let after = event.after.iter().flat_map(|after| sums(&after.text));
     let changes =
@@ -82,7 +82,7 @@ impl<'a> Stream<'a> {
     fn send(&mut self, case: &Case, event: &'a Event) -> Option<Option<Clue>> {
         let (message, packet) = (only(subjects(&event.text))?, only(event.all("Request"))?);
         self.sent.iter().all(|(other, ..)| *other != message).then_some(())?;
-        let numbers: Vec<u64> = values(packet).iter().filter_map(|it| it.parse().ok()).collect();
+        let numbers = numbers(packet);
         let last = self.sent.last().map(|(_, numbers, _)| numbers.clone());
         self.sent.push((message, numbers.clone(), None));
         let (Some(&[last]), &[next]) = (last.as_deref(), &numbers[..]) else { return Some(None) };

@@ -97,6 +97,20 @@ impl Case<'_> {
         stack.iter().rev().find(decides).or(stack.first()).copied()
     }
 
+    /// Returns the line that leads to an effect in the only function that chooses between this effect and none. A
+    /// function that serves several callers and is given no node cannot be meant to choose for one sender.
+    pub(super) fn gate(&self, event: &Event, effect: &Effect) -> Option<Site> {
+        let (handler, text) = self.handler(event)?;
+        let chooses = |site: &Site| {
+            let function = self.function(*site);
+            // The first `match` of a handler only tells the kinds of event apart.
+            let dispatches = site.function == handler && function.line_of(&["match"]).is_some();
+            function.branches(&text) > usize::from(dispatches)
+                && (self.source.callers(site.function).len() <= 1 || function.takes("NodeId"))
+        };
+        only(self.stack(event, effect)?.into_iter().filter(chooses))
+    }
+
     /// Returns the functions with a Boolean result that are called before a line, in its function.
     pub(super) fn conditions(&self, site: Site) -> Vec<usize> {
         let calls = self.source.calls(site.function, "").into_iter();

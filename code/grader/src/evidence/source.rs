@@ -192,6 +192,26 @@ impl Function {
         ["if", "match", "while", "else"].iter().any(|word| self.line_of(&[word]).is_some())
     }
 
+    /// Returns the number of words that begin a branch, in an event with this text.
+    pub(super) fn branches(&self, event: &str) -> usize {
+        let is_branch = |it: &&Token| ["if", "match", "while", "else"].contains(&&*it.text);
+        self.for_event(event).iter().filter(is_branch).count()
+    }
+
+    /// Whether every way through the line `from` goes on to the later line `to`, as far as blocks and `return` show.
+    pub(super) fn leads(&self, from: u32, to: u32) -> bool {
+        let mut depth = 0_usize;
+        for token in self.body.iter().filter(|it| (from..to).contains(&it.line)) {
+            match &*token.text {
+                "{" => depth += 1,
+                "}" => depth = depth.saturating_sub(1),
+                "return" => return false,
+                _ => {}
+            }
+        }
+        depth == 0
+    }
+
     /// Returns the first line with these tokens in a row.
     pub(super) fn line_of(&self, words: &[&str]) -> Option<u32> {
         let is_it = |row: &&[Token]| row.iter().map(|it| &it.text).eq(words);

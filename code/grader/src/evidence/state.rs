@@ -89,6 +89,24 @@ pub(super) fn sums(layer: &str) -> BTreeMap<&str, u64> {
     sums
 }
 
+/// Returns the names of the fields around the first line with this value, the innermost first.
+pub(super) fn around<'a>(layer: &'a str, value: &str) -> Vec<&'a str> {
+    let mut open = Vec::new();
+    for line in layer.lines() {
+        open.retain(|(depth, _)| *depth < indent(line));
+        open.extend(named(line).map(|(name, _)| (indent(line), name)));
+        if line.contains(value) {
+            return open.into_iter().rev().map(|(_, name)| name).collect();
+        }
+    }
+    Vec::new()
+}
+
+/// Returns the numbers in a text.
+pub(super) fn numbers(text: &str) -> Vec<u64> {
+    values(text).iter().filter_map(|it| it.parse().ok()).collect()
+}
+
 /// Returns the values in a text: literals with their quotation marks, numbers and capitalised names.
 pub(super) fn values(mut text: &str) -> Vec<&str> {
     let mut values = Vec::new();
@@ -131,6 +149,7 @@ mod tests {
         let paths: Vec<_> = fields(&layer).keys().map(|path| path.join(".")).collect();
         assert_eq!(paths, ["disk.log", "disk.term", "next"]);
         assert_eq!(sums(&layer), BTreeMap::from([("next", 5), ("term", 3)]));
+        assert_eq!(around(&layer, "\"a\""), ["log", "disk"]);
         assert_eq!(subjects("Yes(T1, B, \"a b\", 7)"), ["T1", "\"a b\""]);
     }
 }
