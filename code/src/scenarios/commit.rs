@@ -1,8 +1,9 @@
 //! Atomic commitment of chapter 7 as scenarios.
 
+mod data;
+mod workload;
+
 use crate::broadcasts::OwnLate;
-use crate::commit_data::Readable;
-use crate::commit_workload::workload;
 use crate::{Parameter, Parameters, Property, Run, Scenario};
 use algorithms::broadcast::{Eager, Fifo, Leader};
 use algorithms::commit::{FaultTolerantCommit, TwoPhaseCommit, fault_tolerant};
@@ -13,6 +14,7 @@ use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Service, Time, Value};
 use contract::model::{Links, Nodes, Timing};
 use contract::node::names::{A, B, C};
 use contract::service::*;
+use data::Readable;
 use figures::story::Flight;
 use figures::{Doubt, Show, Style, label};
 use properties::{atomic_commit, committed_data};
@@ -20,6 +22,7 @@ use simulator::{
     Delay, Fate, Fault, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script, Synchrony,
 };
 use std::collections::BTreeMap;
+use workload::workload;
 
 #[doc(hidden)]
 pub use self::scenarios as subjects;

@@ -46,10 +46,6 @@ pub mod clocks;
 mod closures;
 #[cfg(feature = "commit")]
 pub mod commit;
-#[cfg(feature = "commit")]
-mod commit_data;
-#[cfg(feature = "commit")]
-mod commit_workload;
 #[cfg(feature = "consensus")]
 pub mod consensus;
 #[cfg(feature = "detectors")]
