@@ -176,7 +176,7 @@ pub const PARAMETERS: &[Parameter] = &[
 ];
 
 /// Number of registers.
-pub(super) const KEYS: Parameter = parameter!(keys = 1 in 1..=24, "how many registers there are; with more than one, the operations choose among them");
+pub(super) const KEYS: Parameter = parameter!(keys = 1 in 1..=24, "how many registers");
 
 const WITH_KEYS: &[Parameter] = &[PARAMETERS[0], PARAMETERS[1], PARAMETERS[2], PARAMETERS[3], KEYS];
 

@@ -155,7 +155,8 @@ pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
     let [follower, rival, one, other] = d.others(&[leader])?;
     let (term, log) = (d.term(leader), d.log(leader));
     d.groups(&[&[leader, follower]]);
-    d.append(leader, 5)?;
+    // The messages are the follower's, so nobody hands them to the next leader.
+    d.ask(follower, 5)?;
     d.until(|d| d.log(follower).len() >= log.len() + 5)?;
     if d.seed().is_multiple_of(2) {
         d.hold(|packet| packet.from == follower);
@@ -163,13 +164,11 @@ pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
     d.groups(&[&[rival, one, other]]);
     let rival = d.elected(&[rival, one, other], term)?;
     let [one, other] = d.others(&[leader, follower, rival])?;
-    // The old leader hears the new one, but cannot hand over its messages.
-    d.connect(|from, to| ![from, to].contains(&follower) && from != leader);
+    let rest = [leader, rival, one, other];
+    d.groups(&[&rest]);
     d.commit(rival, 1)?;
-    let (term, replaced) = (d.term(rival), d.log(rival));
-    d.connect(|from, to| ![from, to].contains(&follower));
-    d.until(|d| d.log(leader).starts_with(&replaced))?;
-    d.lose(|packet| packet.from == leader || packet.from == rival);
+    let last = d.settled_among(&rest)?;
+    let term = d.term(last);
     d.hub(leader, &[one, other]);
     d.elected(&[leader], term)?;
     d.lose(|packet| packet.to == other);
