@@ -22,6 +22,7 @@ pub(super) fn scripts(scenario: &Scenario) -> Vec<Run> {
         doubled_refusal,
         lost_entry,
         unshared_entry,
+        restarted_sender,
     ];
     all.iter().map(|script| script(scenario)).collect()
 }
@@ -136,6 +137,13 @@ pub fn lost_entry(scenario: &Scenario) -> Run {
 pub fn unshared_entry(scenario: &Scenario) -> Run {
     let plan = Plan::default().patient(&[C]).without(&[1, 2]);
     plan.apart(&[A], &[B, C], (515, 1_070)).run(scenario, 3)
+}
+
+/// B restarts before it learns that its first message is in A's log, and then broadcasts two more.
+fn restarted_sender(scenario: &Scenario) -> Run {
+    let plan = Plan::default().patient(&[B, C]).without(&[0, 2, 3, 5, 6, 8]);
+    let run = plan.cut(&[A], &[B], (535, 650)).down(B, 600, 610).run(scenario, 3);
+    run.with("messages", 3).with("gap", 100).with("apart", 539)
 }
 
 /// A has three entries that all have, and does not know it, and then two that nobody else has. B leads twice, and commits

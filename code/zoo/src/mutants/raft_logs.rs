@@ -61,7 +61,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            self.append_entries(prefix_len, leader_commit, suffix, ctx);"
             + "            self.append_entries(prefix_len, leader_commit, suffix, ctx);
             let ack = ack.max(self.length());";
-        "raft-refuses-and-commits" breaks "raft::state_machine_safety": "a follower refuses a request because the logs differ, and still commits as many entries as the leader",
+        "raft-refuses-and-commits" breaks "raft::committed_stays": "a follower refuses a request because the logs differ, and still commits as many entries as the leader",
             - "        } else {
             LogResponse { term: self.current_term, ack: 0, success: false }"
             + "        } else {
@@ -74,7 +74,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-compares-the-first-entry" breaks "raft::state_machine_safety": "a follower compares only the first entry of the suffix with its own log, and keeps later entries that differ",
             - "            let index = self.length().min(end) - 1;"
             + "            let index = prefix_len;";
-        "raft-always-truncates" breaks "raft::committed_stays": "a follower discards everything after the prefix, so a request that arrives late removes entries that it has acknowledged since",
+        "raft-always-truncates" breaks "raft::committed_is_kept": "a follower discards everything after the prefix, so a request that arrives late removes entries that it has acknowledged since",
             - "            if self.log[index as usize].term != suffix[(index - prefix_len) as usize].term {"
             + "            if index >= prefix_len {";
         "raft-never-truncates" breaks "raft::state_machine_safety": "a follower keeps its own entries where the leader has others",
