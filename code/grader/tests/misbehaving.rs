@@ -227,7 +227,7 @@ const OTHERS: [(&str, Test); 6] = [
 /// No link can deliver anything in the stored run.
 fn forgiven(test: &str) -> bool {
     let folder = project(test).join("target/grade");
-    let run = r#"{"version":2,"subject":"fifo-link","script":{"calm":true,"faults":[[0,{"Cut":[["A"],["B"]]}]]}}"#;
+    let run = r#"{"version":2,"subject":"fifo-link","script":{"calm":true,"faults":[[0,{"Cut":[[0],[1]]}]]}}"#;
     let failure = format!(r#"{{"step":2,"promise":"reliable_link::delivery","run":{run}}}"#);
     let stored =
         fs::create_dir_all(&folder).and_then(|()| fs::write(folder.join("failure.json"), failure));

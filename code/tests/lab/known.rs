@@ -10,7 +10,7 @@ use tests::{golden, mutants};
 const FILE: &str = "../../../src/lab/known.js";
 
 /// Bugs whose runs are too long for a page.
-const TOO_LONG: [&str; 2] = ["raft-never-backs-off", "raft-timer-goes-on"];
+const TOO_LONG: [&str; 1] = ["raft-never-backs-off"];
 
 #[test]
 fn a_counterexample_is_stored_for_every_bug() {

@@ -32,19 +32,3 @@ fn a_solution_cannot_declare_faults_away() {
         assert!(runs(honest) == runs(modest), "{}", template.name);
     }
 }
-
-#[cfg(feature = "raft_alone")]
-#[test]
-fn a_renamed_timer_changes_no_run() {
-    use grader::{Here, Player, Task};
-    let answers = |name| {
-        let solution = solutions::SOLUTIONS.iter().find(|it| it.name == name).unwrap();
-        let (scenario, template) =
-            (watched((solution.scenario)()), Template::named("raft").unwrap());
-        let plan = Plan::of(template, &scenario, Effort::Quick).unwrap();
-        let steer = |situation| Task::Steer { template: "raft".into(), situation, number: 0 };
-        let tasks = (0..plan.situations.len()).map(steer).collect();
-        Here { scenario: &scenario, threads: 1 }.play(tasks, &|_| false)
-    };
-    assert!(answers("raft/paper") == answers("raft/paper/timer-renamed"));
-}

@@ -5,8 +5,9 @@ mod logs;
 
 use super::{Situation, Trials};
 use crate::director::BOUND;
+use distsys::layer::{MILLIS, NodeId};
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::{Script, Synchrony};
+use distsys::sim::{Fate, PacketId, Script, Synchrony};
 use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is Raft.
@@ -34,11 +35,20 @@ fn hunts(scenario: &Scenario) -> Vec<Run> {
         .collect()
 }
 
-/// Returns the same menus for clusters of other sizes.
+/// Returns the same menus for clusters of other sizes, and a run in which packets to oneself are slowest.
 fn once(scenario: &Scenario) -> Vec<Run> {
     let of_three = hunts(scenario).into_iter().filter(|run| !run.parameters.contains_key("nodes"));
     let sized = |run: Run| [1, 2, 4].map(|nodes| run.with_seed(nodes).with("nodes", nodes));
-    of_three.flat_map(sized).collect()
+    of_three.flat_map(sized).chain([slow_to_oneself(scenario)]).collect()
+}
+
+/// If a candidate asks itself for its vote, it has been elected by the time that the request arrives.
+fn slow_to_oneself(scenario: &Scenario) -> Run {
+    let own =
+        |node| (1..=50).map(move |ordinal| PacketId { from: node, to: node, ordinal, copy: 0 });
+    let fates = NodeId::all(3).flat_map(own).map(|packet| (packet, Fate::After(vec![40 * MILLIS])));
+    let script = Script { fates: fates.collect(), without: (0..3).collect(), ..Script::calm() };
+    Run::new(scenario, 0).with("messages", 1).with_script(script)
 }
 
 /// A workload from which scripts take messages.

@@ -20,9 +20,9 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            self.progress[node] = Progress { sent_length: self.length(), acked_length: 0 };"
             + "            let length = self.length();
             self.progress[node] = Progress { sent_length: length, acked_length: length };";
-        "raft-says-yes-once" breaks "": "a node does not repeat its vote when the same candidate asks again: if the answer was lost, the next election will do",
+        "raft-says-yes-once" breaks "": "a node does not repeat its vote when another node asks again: if the answer was lost, the next election will do",
             - "let is_free = self.voted_for.is_none_or(|node| node == candidate);"
-            + "let is_free = self.voted_for.is_none();";
+            + "let is_free = self.voted_for.is_none() || candidate == ctx.me;";
     }
     in "raft/course/log.rs" of "raft" {
         "raft-commits-to-its-own-end" breaks "": "a follower commits entries after the end of a request if its log has them: there are none, because each request carries the whole rest of the leader's log",
