@@ -48,6 +48,8 @@ fn write(template: &Template, code: &Path, folder: &Path) -> Result<(), String> 
     let given = Template { bodies: &[], ..*template }.given(code)?;
     let texts = Texts { given, about, guarantees, reference };
     let told = |error: std::io::Error| format!("{}: {error}", folder.display());
+    // Not every template has this file.
+    let _ = fs::remove_file(folder.join("tests/own.rs"));
     for (name, text) in template.files("graded", &Source::Path(code.display().to_string()), &texts)
     {
         let file = folder.join(name);
