@@ -44,7 +44,7 @@ impl StoredFailure {
     pub(crate) fn read() -> Result<Self, String> {
         let path = folder().join("failure.json");
         let text = fs::read_to_string(&path)
-            .map_err(|_| "no step has failed yet: run `cargo test` first".to_string())?;
+            .map_err(|_| "there is no failed step to give a hint about: `cargo test` finds one, if there is any".to_string())?;
         serde_json::from_str(&text).map_err(|error| format!("{}: {error}", path.display()))
     }
 }

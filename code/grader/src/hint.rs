@@ -68,6 +68,9 @@ fn conflict(shown: &Shown) {
         Some((_, event)) if !event.is_empty() => {
             println!("\nIt began with this event. What did the node know then?\n  {event}");
         }
+        _ if shown.wrong_at.is_none() => {
+            println!("\nWhat should have happened after that, and which node had to do it?");
+        }
         _ => {
             println!("\nWhat did each node know then? The last event was:\n  {}", shown.last_event);
         }

@@ -189,7 +189,7 @@ const QUESTIONS: &[Question] = &[
     },
     Question {
         guarantees: &["atomic_commit::once"],
-        ask: "The decision has come twice. How does the participant know that this transaction has ended?",
+        ask: "A packet about this transaction comes again, or late. How does the participant know that the transaction has ended?",
     },
     Question {
         guarantees: &["atomic_commit::isolation"],
@@ -221,7 +221,7 @@ const QUESTIONS: &[Question] = &[
     },
     Question {
         guarantees: &["atomic_commit::termination_after_recovery"],
-        ask: "A participant still waits for the decision. Who knows it, and when does that node say it again?",
+        ask: "A participant still waits for the decision. Who knows it, and which timer makes a node repeat it or ask for it?",
     },
     Question {
         guarantees: &["transactions::external_consistency"],
