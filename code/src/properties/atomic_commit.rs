@@ -2,7 +2,7 @@
 
 use crate::Verdict;
 use crate::calls::Place;
-use crate::commits::{Commits, has_settled};
+use crate::commits::{Commits, PROMPT, has_settled};
 use contract::node::NodeId;
 use contract::service::{CommitEvent, CommitRequest, Outcome};
 use simulator::trace::{Terms, Trace, What};
@@ -120,7 +120,7 @@ where
 
 /// Commits when calm: if no packet is lost or takes more than 50 ms, and no node crashes, a
 /// transaction for which all participants are ready is not aborted. A transaction that competes with another one for a
-/// key is exempt, because a participant that waits for the lock may vote too late.
+/// key before its votes have arrived is exempt, because a participant that waits for the lock may vote too late.
 ///
 /// Without this property, an algorithm could abort every transaction.
 pub fn commits_when_calm<V>(trace: &Trace<V>) -> Verdict
@@ -134,7 +134,10 @@ where
     for (place, tx, outcome) in commits.outcomes() {
         let ready = |node| commits.ready(node, tx).is_some_and(|it| it.record < place.record);
         let is_needless = outcome == Outcome::Abort && commits.participants(tx).all(ready);
-        if is_needless && commits.is_alone(tx, place.record) {
+        let votes = commits.participants(tx).filter_map(|node| commits.ready(node, tx));
+        let arrived = votes.map(|vote| vote.at + PROMPT).max().unwrap_or(0);
+        let counted = trace.records.partition_point(|record| record.at <= arrived) as u64;
+        if is_needless && commits.is_alone(tx, counted.min(place.record)) {
             let what =
                 format!("aborted {tx:?}, for which all had voted yes, and nothing was wrong");
             return Err(place.violates(&what, &[]));

@@ -24,7 +24,7 @@ pub(crate) struct Commits<'a> {
 }
 
 /// Maximum time in flight of a prompt packet.
-const PROMPT: Time = 50 * MILLIS;
+pub(crate) const PROMPT: Time = 50 * MILLIS;
 
 impl<'a> Commits<'a> {
     pub(crate) fn of<V>(trace: &'a Trace<V>) -> Self
