@@ -136,7 +136,7 @@ where
         let is_needless = outcome == Outcome::Abort && commits.participants(tx).all(ready);
         let votes = commits.participants(tx).filter_map(|node| commits.ready(node, tx));
         let arrived = votes.map(|vote| vote.at + PROMPT).max().unwrap_or(0);
-        let counted = trace.records.partition_point(|record| record.at <= arrived) as u64;
+        let counted = trace.records.partition_point(|record| record.at <= arrived) as u64 - 1;
         if is_needless && commits.is_alone(tx, counted.min(place.record)) {
             let what =
                 format!("aborted {tx:?}, for which all had voted yes, and nothing was wrong");
