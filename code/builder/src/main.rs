@@ -150,7 +150,7 @@ fn files_of(
         text.map_err(|error| format!("{}: {error}", path.display()))
     };
     let given = template.given(code)?;
-    let about = read(format!("templates/about/{}.md", template.name))?;
+    let about = read(format!("grader/templates/about/{}.md", template.name))?;
     let texts = Texts {
         guarantees: read(format!("tests/golden/promises-{}.md", template.name))?,
         reference: reference::reference(code, &given, &template.program(), &about)?,

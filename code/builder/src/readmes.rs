@@ -132,5 +132,5 @@ fn every_readme_says_what_is_required_and_what_is_free() {
         ["\n## What is required\n", "\n## What is free\n"].iter().all(|it| readme.contains(it))
     };
     let silent: Vec<_> = TEMPLATES.iter().filter(|it| !says(it)).map(|it| it.name).collect();
-    assert!(silent.is_empty(), "templates/about lacks these sections for {silent:?}");
+    assert!(silent.is_empty(), "grader/templates/about lacks these sections for {silent:?}");
 }

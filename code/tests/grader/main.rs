@@ -7,5 +7,5 @@ mod own;
 mod start;
 // The worked solutions are written like a builder's code, which needs no documentation.
 #[allow(missing_docs, unreachable_pub)]
-#[path = "../../templates/worked/mod.rs"]
+#[path = "../../grader/templates/worked/mod.rs"]
 mod worked;

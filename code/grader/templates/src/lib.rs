@@ -199,7 +199,7 @@ impl Template {
 /// Returns the texts that the pages of the notebook include, each with its path relative to the
 /// notebook: a table of all templates, the way to Raft, and the steps of each template.
 pub fn for_pages() -> Vec<(String, String)> {
-    let path = |name: &str| format!("code/templates/given/{name}.md");
+    let path = |name: &str| format!("code/grader/templates/given/{name}.md");
     let steps = TEMPLATES.iter().map(|it| (path(&it.module()), it.steps_as_text()));
     let tables = [(path("all"), table_of_all()), (path("ladder"), ladder::as_table())];
     tables.into_iter().chain(steps).collect()
