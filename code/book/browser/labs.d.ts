@@ -1,4 +1,4 @@
-// Types of the messages between a lab and its engine, as code/lab/src/view.rs, look.rs and labs/mod.rs define them.
+// Types of the messages between a lab and its engine, as code/live/lab/src/view.rs, look.rs and labs/mod.rs define them.
 
 /** All that a lab shows depends on it. Only the engine knows what is in it. */
 interface State {
@@ -36,7 +36,7 @@ interface Picture {
     times: number[];
 }
 
-/** A run as code/lab/src/stage.rs tells it. Times are in nanoseconds. */
+/** A run as code/live/lab/src/stage.rs tells it. Times are in nanoseconds. */
 interface Stage {
     trips: Trip[];
     scenes: Scene[];

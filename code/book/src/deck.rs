@@ -26,7 +26,7 @@ const NAME: &str = "Distributed Systems, runnable";
 pub(crate) const FILE: &str = "distributed-systems.apkg";
 /// The first file in the archive.
 const COLLECTION: &str = "collection.anki2";
-const LOOKS: &str = include_str!("../theme/runs.css");
+const LOOKS: &str = include_str!("../../live/theme/runs.css");
 
 /// The deck's pictures: the name of each file in Anki, and its content.
 type Pictures = BTreeMap<String, String>;

@@ -118,12 +118,12 @@ fn a_trace_that_makes_no_sense_is_still_drawn() {
 
 #[test]
 fn the_page_and_the_standalone_picture_have_the_same_looks() {
-    let page = include_str!("../../book/theme/runs.css");
+    let page = include_str!("../../live/theme/runs.css");
     for (looks, file) in [
         (distsys::draw::svg::CSS, "svg/looks.css"),
         (distsys::draw::history::CSS, "history/looks.css"),
         (distsys::draw::plot::CSS, "plot/looks.css"),
     ] {
-        assert!(page.contains(looks), "code/book/theme/runs.css must hold code/src/draw/{file}");
+        assert!(page.contains(looks), "code/live/theme/runs.css must hold code/src/draw/{file}");
     }
 }

@@ -12,9 +12,9 @@ use crate::page::files_below;
 use crate::project::Project;
 
 /// The folders of Rust that the labs are written in, below `code/`.
-const FOLDERS: [&str; 2] = ["lab/src", "lab/pages"];
+const FOLDERS: [&str; 2] = ["live/lab/src", "live/lab/pages"];
 /// Further sources.
-const FILES: [&str; 1] = ["lab/Cargo.toml"];
+const FILES: [&str; 1] = ["live/lab/Cargo.toml"];
 
 /// Returns a hash of all sources without comments and blank lines, so that a better comment needs no new modules.
 pub(super) fn hash(project: &Project) -> Result<String, String> {
@@ -49,7 +49,7 @@ mod tests {
         let others = FILES.map(|file| (format!("code/{file}"), String::new()));
         let mut files: Vec<(&str, &str)> =
             others.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect();
-        files.extend([("code/lab/src/a.rs", text), ("code/lab/pages/a.rs", "")]);
+        files.extend([("code/live/lab/src/a.rs", text), ("code/live/lab/pages/a.rs", "")]);
         hash(Fixture::new(&files).project()).unwrap()
     }
 

@@ -47,7 +47,7 @@ impl Links {
             hrefs.iter().find(move |href| href.starts_with(start) && href.ends_with(end)).cloned()
         };
         let styles =
-            ["fonts/fonts", "highlight", "code/book/theme/notebook", "code/book/theme/runs"];
+            ["fonts/fonts", "highlight", "code/book/theme/notebook", "code/live/theme/runs"];
         Self {
             icon: file("favicon", ".svg").or(file("favicon", ".png")).unwrap_or_default(),
             styles: styles.into_iter().filter_map(|start| file(start, ".css")).collect(),
