@@ -1,7 +1,7 @@
 //! Inputs of the fuzzer and mutations of them, in every run of the tests. For longer searches that
-//! are guided by code coverage, see code/fuzz.
+//! are guided by code coverage, see code/tests/fuzz.
 
-#[path = "../fuzz/inputs.rs"]
+#[path = "fuzz/inputs.rs"]
 mod inputs;
 
 use distsys::scenarios::{Run, scenarios};
@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use tests::effort;
 
 fn corpus(target: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../fuzz/corpus").join(target)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus").join(target)
 }
 
 /// Checks every input of the corpus, and `mutations` mutations of each.

@@ -18,7 +18,7 @@ const RAFT: &str = "code/src/algorithms/raft/course";
 const PAGE: &str = "src/ch02-models/2.4-fault-tolerance.md";
 const WRITE: &str = "src/write.md";
 const EXAMPLE: &str = "code/examples/chandy_lamport.rs";
-const HISTORY: &str = "code/fuzz/corpus/edn/lines";
+const HISTORY: &str = "code/tests/fuzz/corpus/edn/lines";
 const PORT: u16 = 4_321;
 
 fn main() -> Result<(), String> {

@@ -10,7 +10,7 @@ use crate::project::Project;
 
 /// Runs the browser tests with `npm`.
 pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
-    let dir = project.code().join("book").join("browser");
+    let dir = project.code().join("tests").join("browser");
     let Some(program) = npm_on(&env::var_os("PATH").unwrap_or_default()) else {
         return Ok(CheckResult::Skipped("there is no npm on the PATH".into()));
     };

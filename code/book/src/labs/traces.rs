@@ -17,7 +17,7 @@ pub(super) fn compare(
     let golden = project.code().join("tests/golden/lab-traces.txt");
     let expected =
         fs::read_to_string(&golden).map_err(|error| format!("{}: {error}", golden.display()))?;
-    let script = project.code().join("book/browser/traces.mjs");
+    let script = project.code().join("tests/browser/traces.mjs");
     let output = Command::new("node").arg(script).arg(modules).arg(&golden).output();
     let output = output.map_err(|error| format!("cannot start node: {error}"))?;
     let actual = String::from_utf8_lossy(&output.stdout);

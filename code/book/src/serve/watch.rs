@@ -161,7 +161,8 @@ mod tests {
     impl Folder {
         fn new(name: &str) -> Self {
             let root = std::env::temp_dir().join(format!("{name}-{}", std::process::id()));
-            for folder in ["src/sub", "code/src", "code/target", "code/book/browser/node_modules"] {
+            for folder in ["src/sub", "code/src", "code/target", "code/tests/browser/node_modules"]
+            {
                 fs::create_dir_all(root.join(folder)).unwrap();
             }
             Folder(root)
@@ -183,7 +184,7 @@ mod tests {
         let folder = Folder::new("look");
         let root = &folder.0;
         let empty = look(root);
-        for made in ["code/target/x", "code/book/browser/node_modules/x", "src/.swap", "x"] {
+        for made in ["code/target/x", "code/tests/browser/node_modules/x", "src/.swap", "x"] {
             folder.write(made, "");
         }
         assert!(look(root) == empty);

@@ -6,7 +6,7 @@ import globals from "globals";
 
 /** Scripts that are older than this configuration, generated, or from a third party. Add no handwritten script. */
 const EXEMPT = [
-    "code/book/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
+    "code/tests/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
     "code/book/src/run.js",
     "code/book/src/serve/page.js",
     "code/book/theme/{a11y,moved,progress,search}.js",
