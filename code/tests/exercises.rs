@@ -148,7 +148,7 @@ fn options_that_make_no_sense_are_refused_with_status_2() {
 #[test]
 fn help_is_what_the_programs_say() {
     let help = |name: &str, output: Output| {
-        golden::check(&format!("../../front/help/{name}.txt"), &text(&output));
+        golden::check(&format!("../../tools/front/help/{name}.txt"), &text(&output));
     };
     for exercise in tests::programs::exercises() {
         help(&format!("exercise-{}", &exercise[2..4]), run(&exercise, &["--help"]));

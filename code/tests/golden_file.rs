@@ -9,8 +9,9 @@ use std::sync::LazyLock;
 /// Returns the path of a golden file: in the package's own folder `golden`, or in that of `tests`.
 pub fn path(name: &str) -> PathBuf {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let own = package.join("golden");
-    if own.is_dir() { own } else { package.join("../tests/golden") }.join(name)
+    let shared = package.ancestors().map(|folder| folder.join("tests/golden"));
+    let mut folders = [package.join("golden")].into_iter().chain(shared);
+    folders.find(|folder| folder.is_dir()).expect("code/tests/golden is there").join(name)
 }
 
 /// Compares `actual` with the golden file, or writes the file if `BLESS` is set.

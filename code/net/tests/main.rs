@@ -102,12 +102,12 @@ fn thorough() -> bool {
 #[test]
 fn help_is_what_the_programs_say() {
     for (program, text) in [
-        (env!("CARGO_BIN_EXE_cluster"), include_str!("../../front/help/cluster.txt")),
-        (env!("CARGO_BIN_EXE_maelstrom"), include_str!("../../front/help/maelstrom.txt")),
+        (env!("CARGO_BIN_EXE_cluster"), include_str!("../../tools/front/help/cluster.txt")),
+        (env!("CARGO_BIN_EXE_maelstrom"), include_str!("../../tools/front/help/maelstrom.txt")),
     ] {
         let output = std::process::Command::new(program).arg("--help").output().unwrap();
         let said = String::from_utf8(output.stdout).unwrap().replace("\r\n", "\n");
-        assert_eq!(said, text.replace("\r\n", "\n"), "write this into code/front/help");
+        assert_eq!(said, text.replace("\r\n", "\n"), "write this into code/tools/front/help");
     }
 }
 

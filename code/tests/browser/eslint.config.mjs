@@ -7,9 +7,9 @@ import globals from "globals";
 /** Scripts that are older than this configuration, generated, or from a third party. Add no handwritten script. */
 const EXEMPT = [
     "code/tests/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
-    "code/book/src/run.js",
-    "code/book/src/serve/page.js",
-    "code/book/theme/{a11y,moved,progress,search}.js",
+    "code/tools/book/src/run.js",
+    "code/tools/book/src/serve/page.js",
+    "code/tools/book/theme/{a11y,moved,progress,search}.js",
     "code/live/theme/runs.js",
     "code/live/page/page.js",
     "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,known,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",

@@ -1,0 +1,60 @@
+//! The Cargo examples in `code/examples`: the course's exercises, and an owner's algorithms.
+
+use std::fs;
+use std::path::PathBuf;
+
+use crate::project::Project;
+
+/// The program that holds the course's exercises, each as a module.
+const EXERCISES: &str = include_str!("../../../examples/program/exercises.rs");
+
+/// Returns the name and the main file of each example, sorted by name. As for cargo, an example is
+/// a file `NAME.rs` or a folder `NAME` with a `main.rs`.
+pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
+    let entries = fs::read_dir(project.code().join("examples")).into_iter().flatten().flatten();
+    let example = |entry: fs::DirEntry| {
+        let name = entry.file_name().into_string().ok().filter(|name| !name.starts_with('.'))?;
+        let (name, file) = match name.strip_suffix(".rs") {
+            Some(stem) => (stem.to_owned(), entry.path()),
+            None => (name, entry.path().join("main.rs")),
+        };
+        file.is_file().then_some((name, file))
+    };
+    let mut examples: Vec<_> = entries.filter_map(example).collect();
+    examples.sort();
+    examples
+}
+
+/// Returns whether the example is one of the course's exercises.
+pub fn is_of_the_course(name: &str) -> bool {
+    EXERCISES.contains(&format!("\nmod {name};"))
+}
+
+/// Returns the names of the examples other than the course's exercises.
+pub fn own(project: &Project) -> Vec<String> {
+    let names = all(project).into_iter().map(|(name, _)| name);
+    names.filter(|name| !is_of_the_course(name)).collect()
+}
+
+/// Returns the number of the exercise that an example is named after: 23 for `ex23_ring` or `ex23`.
+pub fn exercise_of(name: &str) -> Option<u32> {
+    name.strip_prefix("ex")?.split(['_', '-']).next()?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_example_is_named_after_its_exercise() {
+        let names = ["ex04_fifo_link", "ex23", "ex230-ring", "exchange", "ex2pc", "ring"];
+        assert_eq!(names.map(exercise_of), [Some(4), Some(23), Some(230), None, None, None]);
+    }
+
+    #[test]
+    fn the_course_has_22_of_the_examples() {
+        let project = Project::find().unwrap();
+        assert_eq!(all(&project).len() - own(&project).len(), 22);
+        assert!(is_of_the_course("ex04_fifo_link") && !is_of_the_course("ex04_mine"));
+    }
+}

@@ -1,0 +1,117 @@
+//! Paths of the notebook, and the programs that come with `cargo`.
+
+use std::env;
+use std::ffi::OsString;
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+use std::process::Command;
+use std::time::SystemTime;
+
+/// A copy of the notebook on disk.
+#[derive(Clone, Debug)]
+pub struct Project {
+    root: PathBuf,
+}
+
+impl Project {
+    /// Finds the notebook to which this tool belongs, from any working directory.
+    pub fn find() -> Result<Self, String> {
+        // `cargo run` sets the current folder of the package. The folder at compile time is only a
+        // fallback.
+        let package = env::var_os("CARGO_MANIFEST_DIR")
+            .map(PathBuf::from)
+            .filter(|dir| dir.join("../front/src/course.rs").is_file())
+            .unwrap_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")));
+        match package.ancestors().nth(3) {
+            Some(root) if root.join("book.toml").is_file() => Ok(Self::at(root)),
+            _ => Err(format!(
+                "no book.toml three folders above {}: start the tool as `cargo book` inside the notebook",
+                package.display()
+            )),
+        }
+    }
+
+    /// Creates the project with this root folder.
+    pub fn at(root: &Path) -> Self {
+        Self { root: root.to_path_buf() }
+    }
+
+    /// Returns the folder with book.toml.
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
+    /// Returns the folder of the notes.
+    pub fn src(&self) -> PathBuf {
+        self.root.join("src")
+    }
+
+    /// Returns the folder of the Rust workspace.
+    pub fn code(&self) -> PathBuf {
+        self.root.join("code")
+    }
+
+    /// Returns the folder for all build results.
+    pub fn target(&self) -> PathBuf {
+        match env::var_os("CARGO_TARGET_DIR") {
+            Some(dir) => self.root.join(dir),
+            None => self.code().join("target"),
+        }
+    }
+
+    /// Returns the path relative to the root, with forward slashes.
+    pub fn name_of(&self, path: &Path) -> String {
+        let relative = path.strip_prefix(&self.root).unwrap_or(path);
+        relative.display().to_string().replace('\\', "/")
+    }
+
+    /// Returns a command for this workspace, with the cargo that started this tool.
+    pub fn cargo(&self, subcommand: &str) -> Command {
+        let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        command.arg(subcommand).arg("--manifest-path").arg(self.code().join("Cargo.toml"));
+        command
+    }
+
+    /// Returns the rustdoc that belongs to this cargo.
+    pub fn rustdoc() -> OsString {
+        env::var_os("RUSTDOC").unwrap_or_else(|| "rustdoc".into())
+    }
+}
+
+/// Removes `.` and `..` from a path, without looking at the file system.
+pub fn clean(path: &Path) -> PathBuf {
+    let mut cleaned = PathBuf::new();
+    for component in path.components() {
+        match component {
+            Component::CurDir => {}
+            Component::ParentDir => {
+                cleaned.pop();
+            }
+            other => cleaned.push(other),
+        }
+    }
+    cleaned
+}
+
+/// File with its modification time and length, which show changes.
+pub type File = (PathBuf, Option<SystemTime>, u64);
+
+/// Folders of generated files, which are not part of the book's sources.
+const MADE: [&str; 3] = ["target", "node_modules", "bundles"];
+
+/// Adds a file, or all files in a folder. Ignores unreadable entries, generated files and hidden
+/// files.
+pub fn list_files(path: &Path, files: &mut Vec<File>) {
+    let Ok(metadata) = fs::metadata(path) else { return };
+    if metadata.is_file() {
+        files.push((path.to_owned(), metadata.modified().ok(), metadata.len()));
+        return;
+    }
+    for entry in fs::read_dir(path).into_iter().flatten().flatten() {
+        let name = entry.file_name();
+        let is_made = MADE.iter().any(|made| name == *made);
+        if !is_made && !name.to_string_lossy().starts_with('.') {
+            list_files(&entry.path(), files);
+        }
+    }
+}
