@@ -6,5 +6,11 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let (mut out, mut err) = (std::io::stdout(), std::io::stderr());
     let arguments = std::env::args_os();
-    ExitCode::from(checker::run("check-history", arguments, std::io::stdin(), &mut out, &mut err))
+    ExitCode::from(check_history::run(
+        "check-history",
+        arguments,
+        std::io::stdin(),
+        &mut out,
+        &mut err,
+    ))
 }

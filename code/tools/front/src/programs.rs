@@ -21,8 +21,10 @@ fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static st
             &["-p", "net", "--bin", "cluster"]
         }
         // Optimised, because checks can be hard, replays are timed, and nodes have clients.
-        "check" => &["--release", "-p", "checker", "--bin", "checker"],
-        "replay" => &["--release", "-p", "checker", "--features", "replay", "--bin", "replay"],
+        "check" => &["--release", "-p", "check-history", "--features", "book", "--bin", "check"],
+        "replay" => {
+            &["--release", "-p", "check-history", "--features", "replay", "--bin", "replay"]
+        }
         "cluster" => &["--release", "-p", "net", "--bin", "cluster"],
         "maelstrom" => &["--release", "-p", "net", "--bin", "maelstrom"],
         "sweep" => &[

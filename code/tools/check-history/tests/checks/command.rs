@@ -6,7 +6,8 @@ use crate::golden;
 pub(crate) fn check(arguments: &[&str], input: &str) -> (String, String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let arguments = ["checker"].iter().chain(arguments).map(Into::into);
-    let status = checker::run("cargo book check", arguments, input.as_bytes(), &mut out, &mut err);
+    let status =
+        check_history::run("cargo book check", arguments, input.as_bytes(), &mut out, &mut err);
     (String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap(), status)
 }
 
@@ -15,7 +16,7 @@ pub(crate) fn checked(options: &str, input: &[u8]) -> (String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let arguments =
         ["checker", "-", "--model"].into_iter().chain(options.split(' ')).map(Into::into);
-    let status = checker::run("cargo book check", arguments, input, &mut out, &mut err);
+    let status = check_history::run("cargo book check", arguments, input, &mut out, &mut err);
     (String::from_utf8([out, err].concat()).unwrap(), status)
 }
 

@@ -9,5 +9,5 @@ fn main() -> ExitCode {
     let (mut out, mut err) = (std::io::stdout(), std::io::stderr());
     let start = Instant::now();
     let clock = || start.elapsed().as_secs_f64() * 1e3;
-    ExitCode::from(checker::replay(std::env::args_os(), clock, &mut out, &mut err))
+    ExitCode::from(check_history::replay(std::env::args_os(), clock, &mut out, &mut err))
 }

@@ -19,7 +19,7 @@ fn replay(name: &str, bytes: &[u8]) -> (String, String, u8) {
     std::fs::write(&file, bytes).unwrap();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let arguments = ["replay".into(), file.into_os_string()];
-    let status = checker::replay(arguments, || 0.0, &mut out, &mut err);
+    let status = check_history::replay(arguments, || 0.0, &mut out, &mut err);
     (String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap(), status)
 }
 
@@ -88,7 +88,7 @@ fn a_trace_of_several_writers_is_named() {
 #[test]
 fn help_is_what_the_program_says() {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    checker::replay(["replay", "--help"].map(Into::into), || 0.0, &mut out, &mut err);
+    check_history::replay(["replay", "--help"].map(Into::into), || 0.0, &mut out, &mut err);
     let help = include_str!("../../front/help/replay.txt");
     assert_eq!(String::from_utf8(out).unwrap(), help.replace("\r\n", "\n"));
 }
