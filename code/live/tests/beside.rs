@@ -7,8 +7,8 @@
 #[path = "../../tests/golden_file.rs"]
 mod golden;
 #[expect(dead_code, reason = "only the nodes of this program are needed")]
-#[path = "../src/bin/hasty.rs"]
-mod hasty;
+#[path = "../src/bin/unbuffered_link.rs"]
+mod unbuffered;
 
 use distsys::draw::{Style, figure};
 use distsys::layer::names::{A, B};
@@ -16,7 +16,7 @@ use distsys::layer::{Layer, MILLIS};
 use distsys::link::{Direct, Fifo};
 use distsys::service::{FifoLink, SendTo};
 use distsys::sim::{Fate, Network, Node, PacketId, Script, Text, Trace, What, World};
-use hasty::Hasty;
+use unbuffered::Unbuffered;
 
 /// A sends three messages to B, and the second of them takes longer than the others.
 fn with_a_late_message(node: impl Node<Implements = FifoLink<String>>) -> Trace<Text> {
@@ -39,8 +39,8 @@ fn draw(name: &str, caption: &str, trace: &Trace<Text>) {
 }
 
 #[test]
-fn the_worked_solution_buffers_what_a_hasty_link_delivers() {
-    let mine = with_a_late_message(Hasty::new().over(Direct::new()));
+fn the_worked_solution_buffers_what_an_unbuffered_link_delivers() {
+    let mine = with_a_late_message(Unbuffered::new().over(Direct::new()));
     let worked = with_a_late_message(Fifo::new(2).over(Direct::new()));
     draw("your-code.html", "Your code: B delivers m3 before m2, which is late.", &mine);
     let caption = "The worked solution: B buffers m3 until m2 arrives.";

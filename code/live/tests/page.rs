@@ -17,7 +17,7 @@ struct Program {
 
 impl Program {
     fn start(configure: impl FnOnce(&mut Command)) -> Self {
-        Self::start_file(env!("CARGO_BIN_EXE_hasty").as_ref(), configure)
+        Self::start_file(env!("CARGO_BIN_EXE_unbuffered-link").as_ref(), configure)
     }
 
     fn start_file(file: &std::path::Path, configure: impl FnOnce(&mut Command)) -> Self {
@@ -129,9 +129,9 @@ fn a_reader_steps_drops_doubles_and_crashes_the_builders_own_nodes() {
     let dropped = program.act(&view["state"], &json!({ "Move": { "Drop": first } }));
     assert!(!in_flight(&dropped).contains(&&first));
     // The second message overtakes the first, and this link does not buffer it.
-    let mut hasty = program.act(&view["state"], &json!({ "Move": { "Take": second } }));
-    hasty = program.act(&hasty["state"], &json!({ "Move": { "Take": first } }));
-    assert_eq!(broken(&hasty, 0), ["fifo_link::order"]);
+    let mut unbuffered = program.act(&view["state"], &json!({ "Move": { "Take": second } }));
+    unbuffered = program.act(&unbuffered["state"], &json!({ "Move": { "Take": first } }));
+    assert_eq!(broken(&unbuffered, 0), ["fifo_link::order"]);
     let crashed = program.act(&view["state"], &json!({ "Move": { "Fault": { "Crash": 1 } } }));
     assert_eq!(crashed["nodes"][1]["is"], "down");
 }
@@ -195,7 +195,7 @@ fn only_its_own_page_may_ask_and_no_path_leads_out_of_its_folders() {
 #[test]
 fn a_run_without_end_is_ended_and_told() {
     let program = Program::start(|command| {
-        command.env("HASTY_LOOPS", "1").env("LIVE_PATIENCE", "1");
+        command.env("LINK_LOOPS", "1").env("LIVE_PATIENCE", "1");
     });
     let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
     let answer = program.ask(&question);
@@ -210,7 +210,7 @@ fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
     let project = project.join(format!("reload-{}", std::process::id()));
     fs::create_dir_all(&project).unwrap();
     let built = project.join("mine-live");
-    fs::hard_link(env!("CARGO_BIN_EXE_hasty"), &built).unwrap();
+    fs::hard_link(env!("CARGO_BIN_EXE_unbuffered-link"), &built).unwrap();
     let program = Program::start_file(&built, |command| {
         command.env("CARGO_MANIFEST_DIR", &project).env("CARGO", env!("CARGO"));
     });
@@ -227,7 +227,7 @@ fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
 #[test]
 fn a_run_without_end_ends_when_the_server_is_killed() {
     let mut program = Program::start(|command| {
-        command.env("HASTY_LOOPS", "1").env("LIVE_PATIENCE", "600").stderr(Stdio::piped());
+        command.env("LINK_LOOPS", "1").env("LIVE_PATIENCE", "600").stderr(Stdio::piped());
     });
     let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
     let request = request(&program.host, &program.host, &program.token, &question.to_string());

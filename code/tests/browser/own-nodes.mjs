@@ -1,9 +1,9 @@
 // Tests the page that `cargo run` opens in a builder's project, in a real browser. The nodes are those of the program
-// `hasty`: a FIFO link that does not buffer messages.
+// `unbuffered-link`: a FIFO link that does not buffer messages.
 //
 //     node own-nodes.mjs
 //
-// CHROMIUM names the browser; HASTY the program, if the tests of the crates have compiled it.
+// CHROMIUM names the browser; UNBUFFERED_LINK the program, if the tests of the crates have compiled it.
 // @ts-check
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -26,14 +26,14 @@ const { default: axe } = await import("axe-core");
 
 /** Compiles the program, and returns its path. */
 async function compile() {
-    // `cargo run` would say that the project is the package of `hasty`.
-    const build = spawn("cargo", ["build", "--quiet", "--message-format=json", "-p", "live", "--bin", "hasty"], {
+    // `cargo run` would say that the project is the package of `unbuffered-link`.
+    const build = spawn("cargo", ["build", "--quiet", "--message-format=json", "-p", "live", "--bin", "unbuffered-link"], {
         cwd: CODE,
         stdio: ["ignore", "pipe", "inherit"],
     });
     let program = "";
     for await (const line of createInterface({ input: build.stdout })) program = JSON.parse(line).executable ?? program;
-    assert.ok(program, "the program `hasty` is compiled");
+    assert.ok(program, "the program `unbuffered-link` is compiled");
     return program;
 }
 
@@ -41,7 +41,7 @@ async function compile() {
 async function serve(project) {
     await mkdir(join(project, "target/grade"), { recursive: true });
     await writeFile(join(project, "target/grade/failure.json"), JSON.stringify(FAILURE));
-    const program = process.env.HASTY ?? (await compile());
+    const program = process.env.UNBUFFERED_LINK ?? (await compile());
     const env = { ...process.env, CARGO_MANIFEST_DIR: project };
     const server = spawn(program, ["--no-open"], { env, stdio: ["ignore", "pipe", "inherit"] });
     process.on("exit", () => server.kill());
@@ -101,7 +101,7 @@ await test("your nodes: the page draws the nodes of the project, and shows their
     }
     await click(box, "One event back");
     await box.locator(".lab-detail summary").click();
-    assert.match(await box.locator(".lab-detail pre").innerText(), /Hasty \{\s*sent: \d/);
+    assert.match(await box.locator(".lab-detail pre").innerText(), /Unbuffered \{\s*sent: \d/);
 });
 
 await test("your nodes: a reader drops, doubles and delivers packets, and crashes a node", async (_, box) => {

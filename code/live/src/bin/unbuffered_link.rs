@@ -7,17 +7,17 @@ use std::process::ExitCode;
 
 /// FIFO link that delivers every message as soon as it arrives, even out of order.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Hasty {
+pub(crate) struct Unbuffered {
     sent: u64,
 }
 
-impl Hasty {
+impl Unbuffered {
     pub(crate) fn new() -> Self {
-        Hasty { sent: 0 }
+        Unbuffered { sent: 0 }
     }
 }
 
-impl Layer for Hasty {
+impl Layer for Unbuffered {
     type Implements = FifoLink<String>;
     type Uses = ReliableLink<(String, u64)>;
     type Timer = NoTimer;
@@ -35,7 +35,7 @@ impl Layer for Hasty {
         ctx: &mut Context<Self>,
     ) {
         // A project's code may loop forever, as this does if the variable is set.
-        if std::env::var_os("HASTY_LOOPS").is_some() {
+        if std::env::var_os("LINK_LOOPS").is_some() {
             eprintln!("process {} loops", std::process::id());
             while std::hint::black_box(true) {}
         }
@@ -49,5 +49,5 @@ impl Layer for Hasty {
 }
 
 fn main() -> ExitCode {
-    live::run(|| links::fifo("fifo-link", |_| Hasty::new(), links::retransmit))
+    live::run(|| links::fifo("fifo-link", |_| Unbuffered::new(), links::retransmit))
 }
