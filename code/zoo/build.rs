@@ -111,8 +111,15 @@ fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
     println!("cargo::rerun-if-env-changed={ONLY}");
     let feature = match topic.name.trim_end_matches("-harmless") {
         "authenticated" => "auth",
-        "quorum" => "quorums",
+        "broadcasts" => "broadcast",
+        "clocks" | "logical" => "clock",
+        "detectors" => "detector",
+        "links" => "link",
         "raft-beyond" | "raft-logs" => "raft",
+        "registers" => "quorum",
+        "replicated" | "stores" => "replication",
+        "shared-data" => "crdt",
+        "transactions" => "spanner",
         name if name.starts_with("unseen") => "unseen",
         name => name,
     };

@@ -6,14 +6,14 @@ pub mod broadcast_services;
 pub(crate) mod broadcasts;
 pub(crate) mod calls;
 pub mod causal_broadcast;
-#[cfg(feature = "clocks")]
+#[cfg(feature = "clock")]
 pub mod causality;
-#[cfg(feature = "clocks")]
+#[cfg(feature = "clock")]
 pub mod clock_sync;
 pub(crate) mod commits;
 pub mod committed_data;
 pub mod consensus;
-#[cfg(feature = "clocks")]
+#[cfg(feature = "clock")]
 pub mod executions;
 pub mod failure_detector;
 pub mod fair_loss_link;
@@ -43,7 +43,7 @@ pub mod sale;
 pub(crate) mod shared_data;
 pub mod shared_map;
 pub mod shared_text;
-#[cfg(feature = "clocks")]
+#[cfg(feature = "clock")]
 mod stamps;
 pub mod total_order;
 #[cfg(feature = "histories")]

@@ -8,23 +8,23 @@ pub fn scenarios() -> Vec<Scenario> {
     let all: &[fn() -> Vec<Scenario>] = &[
         #[cfg(feature = "rpc")]
         crate::rpc::scenarios,
-        #[cfg(feature = "links")]
+        #[cfg(feature = "link")]
         crate::links::scenarios,
         #[cfg(feature = "auth")]
         crate::authenticated::scenarios,
         #[cfg(feature = "generals")]
         crate::generals::scenarios,
-        #[cfg(feature = "detectors")]
+        #[cfg(feature = "detector")]
         crate::detectors::scenarios,
-        #[cfg(feature = "clocks")]
+        #[cfg(feature = "clock")]
         crate::clocks::scenarios,
-        #[cfg(feature = "logical")]
+        #[cfg(feature = "clock")]
         crate::logical::scenarios,
-        #[cfg(feature = "broadcasts")]
+        #[cfg(feature = "broadcast")]
         crate::broadcasts::scenarios,
-        #[cfg(feature = "shared_data")]
+        #[cfg(feature = "crdt")]
         crate::shared_data::scenarios,
-        #[cfg(feature = "quorums")]
+        #[cfg(feature = "quorum")]
         crate::quorums::scenarios,
         #[cfg(feature = "commit")]
         crate::commit::scenarios,
@@ -32,15 +32,15 @@ pub fn scenarios() -> Vec<Scenario> {
         crate::consensus::scenarios,
         #[cfg(feature = "raft_alone")]
         crate::raft::scenarios,
-        #[cfg(feature = "registers")]
+        #[cfg(feature = "quorum")]
         crate::registers::scenarios,
-        #[cfg(feature = "transactions")]
+        #[cfg(feature = "spanner")]
         crate::transactions::scenarios,
         #[cfg(feature = "spanner")]
         crate::spanner::scenarios,
-        #[cfg(feature = "replicated")]
+        #[cfg(feature = "replication")]
         crate::replicated::scenarios,
-        #[cfg(feature = "stores")]
+        #[cfg(feature = "replication")]
         crate::stores::scenarios,
     ];
     all.iter().flat_map(|topic| topic()).collect()

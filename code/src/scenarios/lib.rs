@@ -38,48 +38,48 @@ macro_rules! parameter {
 mod active_mutant;
 #[cfg(feature = "auth")]
 pub mod authenticated;
-#[cfg(feature = "broadcasts")]
+#[cfg(feature = "broadcast")]
 pub mod broadcasts;
 mod catalogue;
-#[cfg(feature = "clocks")]
+#[cfg(feature = "clock")]
 pub mod clocks;
 mod closures;
 #[cfg(feature = "commit")]
 pub mod commit;
 #[cfg(feature = "consensus")]
 pub mod consensus;
-#[cfg(feature = "detectors")]
+#[cfg(feature = "detector")]
 pub mod detectors;
 #[cfg(feature = "generals")]
 pub mod generals;
-#[cfg(feature = "links")]
+#[cfg(feature = "link")]
 pub mod links;
-#[cfg(feature = "logical")]
+#[cfg(feature = "clock")]
 pub mod logical;
 mod old_names;
-#[cfg(feature = "quorums")]
+#[cfg(feature = "quorum")]
 pub mod quorums;
 #[cfg(feature = "raft_alone")]
 pub mod raft;
-#[cfg(feature = "registers")]
+#[cfg(feature = "quorum")]
 mod register_words;
-#[cfg(feature = "registers")]
+#[cfg(feature = "quorum")]
 pub mod registers;
-#[cfg(feature = "replicated")]
+#[cfg(feature = "replication")]
 pub mod replicated;
 #[cfg(feature = "rpc")]
 pub mod rpc;
 mod run;
-#[cfg(feature = "shared_data")]
+#[cfg(feature = "crdt")]
 pub mod shared_data;
 #[cfg(feature = "spanner")]
 pub mod spanner;
-#[cfg(feature = "stores")]
+#[cfg(feature = "replication")]
 pub mod stores;
-#[cfg(feature = "transactions")]
+#[cfg(feature = "spanner")]
 pub mod transactions;
 mod validate;
-#[cfg(any(feature = "registers", feature = "spanner", feature = "transactions"))]
+#[cfg(any(feature = "quorum", feature = "spanner"))]
 mod workloads;
 mod world;
 

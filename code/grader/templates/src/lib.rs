@@ -155,10 +155,18 @@ impl Template {
         found.ok_or_else(|| format!("there is no template for {scenario:?}"))
     }
 
-    /// Returns the topic of the template: the module that makes its scenario, and a feature of the
-    /// zoo.
+    /// Returns the topic to which the template's scenario belongs: a feature of `distsys` and of
+    /// the zoo.
     pub fn topic(&self) -> &'static str {
-        self.made_by.split("::").next().unwrap_or_default()
+        match self.made_by.split("::").next().unwrap_or_default() {
+            "broadcasts" => "broadcast",
+            "links" => "link",
+            "quorums" | "registers" => "quorum",
+            "shared_data" => "crdt",
+            "stores" => "replication",
+            "transactions" => "spanner",
+            module => module,
+        }
     }
 
     /// Returns the feature of `distsys` that a project needs: the topic, or a smaller part of it
