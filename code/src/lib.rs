@@ -23,23 +23,34 @@ pub use histories::txn;
 pub use lectures;
 #[cfg(feature = "check")]
 pub use model_checker as check;
+pub use {figures as draw, properties as spec, scenarios, search, simulator as sim};
+
+// These take the place of the modules above, to add the names of earlier releases.
+#[cfg(not(doc))]
+mod old_names;
+#[cfg(all(not(doc), feature = "commit"))]
+pub use old_names::commit;
+#[cfg(all(not(doc), feature = "crdt"))]
+pub use old_names::crdt;
+#[cfg(all(not(doc), feature = "generals"))]
+pub use old_names::generals;
+#[cfg(all(not(doc), feature = "link"))]
+pub use old_names::link;
+#[cfg(all(not(doc), feature = "quorum"))]
+pub use old_names::quorum;
+#[cfg(all(not(doc), feature = "raft_alone"))]
+pub use old_names::raft;
+#[cfg(all(not(doc), feature = "replication"))]
+pub use old_names::replication;
+#[cfg(all(not(doc), feature = "rpc"))]
+pub use old_names::rpc;
+#[cfg(all(not(doc), feature = "lectures"))]
+pub use old_names::runs;
+#[cfg(not(doc))]
 pub use {
-    figures as draw, properties as spec, properties, scenarios, search, simulator as sim, simulator,
+    old_names::{service, subject},
+    properties, simulator,
 };
-
-/// Old name of [`lectures`]. Its runs of Raft have nodes of [`crate::raft::Raft`].
-#[cfg(feature = "lectures")]
-pub mod runs {
-    #[cfg(feature = "with_options")]
-    pub use lectures::with_options::raft;
-    pub use lectures::*;
-}
-
-/// Old name of [`scenarios`] and [`search`] together.
-pub mod subject {
-    pub use scenarios::*;
-    pub use search::*;
-}
 
 /// Histories in the formats of other tools, and recordings of people editing a text.
 #[cfg(feature = "formats")]
@@ -49,16 +60,20 @@ pub mod formats {
 }
 
 /// Physical and logical clocks.
-#[cfg(feature = "lectures")]
+#[cfg(feature = "clock")]
 pub mod clock {
+    #[cfg(not(doc))]
+    pub use crate::old_names::clock::{Told, logical, sync};
     pub use algorithms::clock::*;
 
     /// Arrow labels for readings of clocks and replies of time servers.
+    #[cfg(feature = "lectures")]
     pub mod label {
         pub use figures::clock_label;
     }
 
     /// The error of a clock over simulated days, with and without NTP.
+    #[cfg(feature = "lectures")]
     pub mod days {
         pub use algorithms::clock::days::*;
         pub use lectures::days::{corrections, week};

@@ -17,7 +17,7 @@ pub mod transactions;
 pub use crate::node::NodeId;
 pub use commit::{AtomicCommit, CommitEvent, CommitRequest, Outcome, Transaction, Write};
 pub use consensus::{Consensus, Decide, Instance, Propose};
-pub use log::{Change, LogCall, LogEvent, MemberChange, ReplicatedLog};
+pub use log::{LogCall, LogEvent, MemberChange, ReplicatedLog};
 pub use register::{Key, RegisterOp, RegisterResult, Registers, SwapOp, SwapRegisters, SwapResult};
 pub use replicated::{
     Applied, Data, DatabaseEvent, Machine, Object, Operations, Perform, ReplicatedDatabase,

@@ -187,7 +187,3 @@ impl<T: Value, M: Value> Layer for Unaware<T, M> {
         fresh
     }
 }
-
-/// The old name of [`ClockRequest`].
-#[doc(hidden)]
-pub use self::ClockRequest as Step;

@@ -20,9 +20,7 @@ pub use durable_lamport::DurableLamport;
 pub use lamport::Lamport;
 pub use ntp::{Exchange, Ntp};
 pub use quartz::{Oscillator, Quartz};
-pub use sync::{
-    ClockReport, ClockSync, Correction, Estimate, Estimated, ReadClock, TimeEstimates, Told,
-};
+pub use sync::{ClockReport, ClockSync, Correction, Estimate, Estimated, ReadClock, TimeEstimates};
 pub use utc::Utc;
 pub use vector::{Vector, VectorTime};
 pub use wall::Wall;

@@ -92,7 +92,3 @@ pub enum ClockReport {
         error: Option<Time>,
     },
 }
-
-/// The old name of [`ClockReport`].
-#[doc(hidden)]
-pub use self::ClockReport as Told;

@@ -326,11 +326,3 @@ impl Stable for CommitState {
         }
     }
 }
-
-/// The old name of [`CommitState`].
-#[deprecated(note = "renamed to `CommitState`")]
-pub type Kept = CommitState;
-
-/// The old name of [`CommitWrite`].
-#[doc(hidden)]
-pub use self::CommitWrite as Step;

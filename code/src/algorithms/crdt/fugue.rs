@@ -185,7 +185,3 @@ impl Fugue {
         order
     }
 }
-
-/// The old name of [`TreeChange`].
-#[doc(hidden)]
-pub use self::TreeChange as Change;

@@ -160,7 +160,3 @@ pub fn between(before: &Position, after: &Position, new: Inserted) -> Position {
     position
 }
 // ANCHOR_END: between
-
-/// The old name of [`TextChange`].
-#[doc(hidden)]
-pub use self::TextChange as Change;

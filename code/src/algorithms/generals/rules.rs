@@ -81,7 +81,3 @@ fn plans(n: usize) -> impl Iterator<Item = Vec<Plan>> {
     let plan = |attack: bool| if attack { Attack } else { Retreat };
     (0..1_u32 << n).map(move |bits| (0..n).map(|bit| plan(bits >> bit & 1 == 1)).collect())
 }
-
-/// The old name of [`Orders`].
-#[deprecated(note = "renamed to `Orders`")]
-pub type Told = Orders;

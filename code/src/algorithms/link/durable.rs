@@ -246,11 +246,3 @@ impl<M: Value> Stable for DurableFifoState<M> {
         }
     }
 }
-
-/// The old name of [`DurableFifoState`].
-#[deprecated(note = "renamed to `DurableFifoState`")]
-pub type Kept<M> = DurableFifoState<M>;
-
-/// The old name of [`DurableFifoWrite`].
-#[doc(hidden)]
-pub use self::DurableFifoWrite as Step;

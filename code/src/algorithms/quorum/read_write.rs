@@ -297,11 +297,3 @@ impl<V: Value> Stable for RegisterState<V> {
         }
     }
 }
-
-/// The old name of [`RegisterState`].
-#[deprecated(note = "renamed to `RegisterState`")]
-pub type Kept<V> = RegisterState<V>;
-
-/// The old name of [`RegisterWrite`].
-#[doc(hidden)]
-pub use self::RegisterWrite as Step;

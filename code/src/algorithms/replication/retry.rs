@@ -203,11 +203,3 @@ impl Stable for RetryState {
         }
     }
 }
-
-/// The old name of [`RetryState`].
-#[deprecated(note = "renamed to `RetryState`")]
-pub type Kept = RetryState;
-
-/// The old name of [`RetryWrite`].
-#[doc(hidden)]
-pub use self::RetryWrite as Step;

@@ -170,7 +170,3 @@ impl<T: Value> Stable for Table<T> {
         }
     }
 }
-
-/// The old name of [`DedupWrite`].
-#[doc(hidden)]
-pub use self::DedupWrite as Step;

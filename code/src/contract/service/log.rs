@@ -77,7 +77,3 @@ impl<M: Value, S: Value> AtLeast<ReplicatedLog<M, S>> for ReplicatedLog<M, S> {
         indication
     }
 }
-
-/// The old name of [`MemberChange`].
-#[doc(hidden)]
-pub use self::MemberChange as Change;

@@ -2,7 +2,7 @@
 
 use super::clocks::nothing;
 use super::{Explorer, Scene, Slider, opening};
-use distsys::runs::broadcasts::{Heard, spread};
+use distsys::lectures::broadcasts::{Heard, spread};
 use distsys::sim::Rate;
 use std::fmt::Write as _;
 

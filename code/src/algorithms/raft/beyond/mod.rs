@@ -30,8 +30,6 @@ pub use crate::raft::course::{
     ELECTION, Entry, Forward, HEARTBEAT, LogRequest, LogResponse, RaftState, RaftWrite, Role, Term,
     Timer, VoteRequest, VoteResponse,
 };
-#[allow(deprecated, reason = "the old names go on working")]
-pub use crate::raft::course::{Kept, Step};
 pub use extended::{Command, Extended, Wire};
 pub use messages::Packet;
 pub use options::Options;

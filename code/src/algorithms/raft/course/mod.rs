@@ -48,8 +48,6 @@ mod stable;
 pub use messages::{
     Entry, Forward, LogRequest, LogResponse, Packet, Term, VoteRequest, VoteResponse,
 };
-#[allow(deprecated, reason = "the old names go on working")]
-pub use stable::{Kept, Step};
 pub use stable::{RaftState, RaftWrite};
 
 use crate::facts::{COMMIT_LENGTH, FactValue, LEADER, LOG, ROLE, TERM};

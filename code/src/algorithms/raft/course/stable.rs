@@ -73,11 +73,3 @@ impl<M: Value> Stable for RaftState<M> {
         log_tears(steps)
     }
 }
-
-/// The old name of [`RaftState`].
-#[deprecated(note = "renamed to `RaftState`")]
-pub type Kept<M> = RaftState<M>;
-
-/// The old name of [`RaftWrite`].
-#[doc(hidden)]
-pub use self::RaftWrite as Step;
