@@ -4,12 +4,13 @@
 #[cfg(feature = "zoo")]
 mod broken;
 #[cfg(not(feature = "zoo"))]
-#[path = "no_broken.rs"]
-mod broken;
+use no_broken as broken;
 #[cfg(feature = "own")]
 mod figure;
 #[cfg(feature = "rpc")]
 pub mod json;
+#[cfg(not(feature = "zoo"))]
+mod no_broken;
 mod options;
 #[cfg(feature = "own")]
 pub mod own;

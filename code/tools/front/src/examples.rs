@@ -27,7 +27,7 @@ pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
 
 /// Returns whether the example is one of the course's exercises.
 pub fn is_of_the_course(name: &str) -> bool {
-    EXERCISES.contains(&format!("\nmod {name};"))
+    EXERCISES.contains(&format!(" mod {name};"))
 }
 
 /// Returns the names of the examples other than the course's exercises.
