@@ -94,12 +94,12 @@ impl Recording {
         self.txns.iter().flat_map(|txn| &txn.patches)
     }
 
-    /// Makes every edit, one character after the other, as `me`; `tell` is told of each change that others would be told.
+    /// Makes every edit, one character after the other, as `me`, and passes each resulting change to `on_change`.
     pub fn replay(
         &self,
         text: &mut Indexed,
         me: NodeId,
-        mut tell: impl FnMut(TreeChange),
+        mut on_change: impl FnMut(TreeChange),
     ) -> Result<Replayed, Misfit> {
         let mut replayed = Replayed::default();
         let start = Patch(0, 0, self.start_content.clone());
@@ -110,13 +110,13 @@ impl Recording {
             let misfit = |length| Misfit::Edit { number, patch: patch.clone(), length };
             for gone in 0..*deleted {
                 let change = text.edit(Edit::Delete { index: *position }, me);
-                tell(change.ok_or_else(|| misfit(had(gone, 0, text)))?);
+                on_change(change.ok_or_else(|| misfit(had(gone, 0, text)))?);
                 replayed.deleted += 1;
             }
             for (come, value) in (0..).zip(inserted.chars()) {
                 let index = position.saturating_add(come);
                 let change = text.edit(Edit::Insert { index, value }, me);
-                tell(change.ok_or_else(|| misfit(had(*deleted, come, text)))?);
+                on_change(change.ok_or_else(|| misfit(had(*deleted, come, text)))?);
                 replayed.inserted += 1;
             }
             replayed.edits = number;

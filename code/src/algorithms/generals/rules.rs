@@ -44,7 +44,7 @@ fn is_safe(rules: &[Rule]) -> bool {
     // If the commander is the traitor, it may tell each lieutenant anything, and they must agree.
     let commander = plans(lieutenants).all(|said| {
         let decisions: Vec<_> =
-            (0..lieutenants).map(|me| decide(rules[me], &told(&said, me))).collect();
+            (0..lieutenants).map(|me| decide(rules[me], &heard_by(&said, me))).collect();
         decisions.iter().all(|decision| *decision == decisions[0])
     });
     // If a lieutenant is, it may report anything to each, and the others must obey the commander.
@@ -53,7 +53,7 @@ fn is_safe(rules: &[Rule]) -> bool {
             (0..lieutenants).filter(|&me| me != traitor).all(|me| {
                 let mut said = vec![order; lieutenants];
                 said[traitor] = reports[me];
-                decide(rules[me], &told(&said, me)) == order
+                decide(rules[me], &heard_by(&said, me)) == order
             })
         })
     };
@@ -62,7 +62,7 @@ fn is_safe(rules: &[Rule]) -> bool {
 }
 
 /// Returns the orders that lieutenant `me` hears, if each lieutenant reports the order in `said`.
-fn told(said: &[Plan], me: usize) -> Orders {
+fn heard_by(said: &[Plan], me: usize) -> Orders {
     let others = said.iter().enumerate().filter(|(other, _)| *other != me);
     std::iter::once(said[me]).chain(others.map(|(_, &plan)| plan)).collect()
 }
