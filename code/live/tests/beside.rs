@@ -3,9 +3,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-#[allow(dead_code, unreachable_pub, reason = "others need all of it")]
-#[path = "../../tests/golden_file.rs"]
-mod golden;
 #[expect(dead_code, reason = "only the nodes of this program are needed")]
 #[path = "../src/bin/unbuffered_link.rs"]
 mod unbuffered;
@@ -16,6 +13,7 @@ use distsys::layer::{Layer, MILLIS};
 use distsys::link::{Direct, Fifo};
 use distsys::service::{FifoLink, SendTo};
 use distsys::sim::{Fate, Network, Node, PacketId, Script, Text, Trace, What, World};
+use support::golden;
 use unbuffered::Unbuffered;
 
 /// A sends three messages to B, and the second of them takes longer than the others.

@@ -10,6 +10,7 @@
 mod batches;
 mod datagrams;
 mod disk;
+mod golden;
 mod history;
 mod hosts;
 mod listener;
@@ -27,10 +28,6 @@ use net::cluster::soak::{Report, judge};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::time::{Duration, Instant};
-
-#[allow(dead_code, unreachable_pub, reason = "it is shared with the tests of distsys")]
-#[path = "../../tests/golden.rs"]
-mod golden;
 
 /// Folder that is deleted at the end of the test.
 struct Folder(PathBuf);

@@ -1,0 +1,123 @@
+//! Golden files: expected outputs that a person has reviewed.
+//!
+//! The pages of the notebook include these files. `cargo book bless` rewrites them; review the difference afterwards.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+use snapbox::Data;
+use snapbox::report::{Palette, write_diff};
+use walkdir::WalkDir;
+
+const ADVICE: &str =
+    "If the new output is right, run `cargo book bless` and review the difference.";
+
+/// Returns the path of a file in `code/tests/golden`.
+pub fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("golden").join(name)
+}
+
+/// Compares `actual` with a file in `code/tests/golden`, or writes the file if `BLESS` is set.
+#[track_caller]
+pub fn check(name: &str, actual: &str) {
+    check_file(&path(name), actual);
+}
+
+/// Compares `actual` with the golden file at `path`, or writes the file if `BLESS` is set.
+#[track_caller]
+pub fn check_file(path: &Path, actual: &str) {
+    match difference(path, actual) {
+        None => {}
+        Some(_) if std::env::var_os("BLESS").is_some() => write(path, actual),
+        Some(difference) => panic!("{} {difference}\n{ADVICE}", path.display()),
+    }
+}
+
+/// Checks that the golden file contains all of these lines.
+#[track_caller]
+pub fn check_lines(name: &str, lines: &str) {
+    assert!(!lines.is_empty(), "there is nothing to compare with {name}");
+    let text = fs::read_to_string(path(name)).unwrap_or_default();
+    let known: BTreeSet<_> = text.lines().collect();
+    let missing: Vec<_> = lines.lines().filter(|line| !known.contains(line)).collect();
+    assert!(missing.is_empty(), "{name} lacks these lines:\n{}\n{ADVICE}", missing.join("\n"));
+}
+
+/// Describes how `actual` differs from the file, whose line endings may be those of Windows.
+fn difference(path: &Path, actual: &str) -> Option<String> {
+    let expected = match fs::read_to_string(path) {
+        Ok(text) => text.replace("\r\n", "\n"),
+        Err(error) => return Some(format!("cannot be read: {error}")),
+    };
+    (expected != actual).then(|| {
+        let (expected, actual) = (Data::text(expected), Data::text(actual));
+        let mut diff = "differs:
+"
+        .to_owned();
+        write_diff(&mut diff, &expected, &actual, None, None, Palette::plain())
+            .expect("a string can be written");
+        diff
+    })
+}
+
+/// Replaces the file atomically, because other tests may be reading it.
+fn write(path: &Path, text: &str) {
+    let mut new = path.as_os_str().to_owned();
+    new.push(".new");
+    let written = fs::write(&new, text).and_then(|()| fs::rename(&new, path));
+    written.expect("golden files can be written");
+}
+
+/// Formats a number with commas: `1,234,567`.
+pub fn thousands(number: u64) -> String {
+    match number {
+        0..1_000 => number.to_string(),
+        _ => format!("{},{:03}", thousands(number / 1_000), number % 1_000),
+    }
+}
+
+/// Returns whether a page includes the golden file.
+pub fn is_shown(name: &str) -> bool {
+    static PAGES: LazyLock<String> = LazyLock::new(|| {
+        let files = WalkDir::new(path("../../../src")).into_iter();
+        let files = files.map(|file| file.expect("the pages can be listed").into_path());
+        let pages = files.filter(|file| file.extension().is_some_and(|it| it == "md"));
+        pages.map(|page| fs::read_to_string(page).expect("a page is text")).collect()
+    });
+    PAGES.contains(&format!("/{name}}}}}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn compared(expected: &str, actual: &str) -> Option<String> {
+        let folder = tempfile::tempdir().expect("there is a temporary folder");
+        let file = folder.path().join("golden.txt");
+        write(&file, expected);
+        difference(&file, actual)
+    }
+
+    #[test]
+    fn a_difference_shows_every_changed_line() {
+        let diff = compared("one\nsame\ntwo\n", "first\nsame\nsecond\n").expect("they differ");
+        assert!(["one", "two", "first", "second"].iter().all(|it| diff.contains(it)), "{diff}");
+    }
+
+    #[test]
+    fn only_the_line_endings_of_the_file_may_differ() {
+        assert_eq!(compared("a\r\nb\r\n", "a\nb\n"), None);
+        let different =
+            [("a\n", "a\r\n"), ("a\n", "a"), ("...\n", "a\n"), ("[..]", "a"), ("a/b", "a\\b")];
+        for (expected, actual) in different {
+            assert!(compared(expected, actual).is_some(), "{expected:?} and {actual:?}");
+        }
+    }
+
+    #[test]
+    fn a_missing_file_differs_even_from_empty_output() {
+        assert!(difference(&path("there-is-no-such-file"), "").is_some());
+    }
+}

@@ -1,0 +1,4 @@
+//! What the tests of all packages share. It depends on no other package of the workspace.
+
+pub mod effort;
+pub mod golden;
