@@ -41,6 +41,17 @@ jobs:
       - run: rustup component add rust-src
       - run: cargo book labs --compare
 
+  # All tests in the unpacked source archive, and the installations with optimisation, once a week.
+  packages:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install stable --profile minimal
+      - run: rustup default stable
+      - run: .ci/packages --all
+
   # What readers do on other systems, and with the oldest compiler that is promised.
   readers:
     strategy:
