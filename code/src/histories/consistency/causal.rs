@@ -3,9 +3,9 @@
 use super::cycle::{Edges, path};
 use super::order::Order;
 use super::registers::{Access, Ambiguous, Seen};
-use super::{Because, ConsistencyVerdict, Why};
+use super::{ConsistencyVerdict, Reason, Why};
 use crate::basics::Value;
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 
 /// Maximum number of accesses, because the causal order takes one bit for each pair.
 const MOST: usize = 20_000;
@@ -26,7 +26,7 @@ pub fn causal<K: Value + Ord, V: Value + Ord>(
         return Ok(ConsistencyVerdict::Broken(vec![nowhere]));
     }
     if accesses.len() > MOST {
-        return Ok(ConsistencyVerdict::NotDecided(Lack::Bytes));
+        return Ok(ConsistencyVerdict::NotDecided(Exhausted::Bytes));
     }
     let mut view =
         View { order: Order::of(accesses.len()), because: Vec::new(), edges: Edges::new() };
@@ -59,7 +59,7 @@ pub fn causal<K: Value + Ord, V: Value + Ord>(
 struct View {
     order: Order,
     /// Reasons for the edges, by number.
-    because: Vec<Because>,
+    because: Vec<Reason>,
     edges: Edges,
 }
 
@@ -72,15 +72,15 @@ impl View {
         b: usize,
         accesses: Vec<usize>,
         why: Why,
-    ) -> Result<(), Vec<Because>> {
-        let because = Because { accesses, why };
+    ) -> Result<(), Vec<Reason>> {
+        let because = Reason { accesses, why };
         if self.order.add(a, b) {
             self.edges.entry(a).or_default().push((b, self.because.len()));
             self.because.push(because);
             return Ok(());
         }
         let way = path(&self.edges, b, a).unwrap_or_default();
-        let mut steps: Vec<Because> =
+        let mut steps: Vec<Reason> =
             way.into_iter().map(|number| self.because[number].clone()).collect();
         steps.push(because);
         Err(steps)
@@ -105,7 +105,7 @@ impl View {
                 let writes = writes.into_iter().flatten().rev().copied();
                 for other in writes.filter(|other| Some(*other) != *source) {
                     let Some(rest) = steps.checked_sub(1) else {
-                        return ConsistencyVerdict::NotDecided(Lack::Steps);
+                        return ConsistencyVerdict::NotDecided(Exhausted::Steps);
                     };
                     *steps = rest;
                     if !self.order.has(other, read) {
@@ -129,15 +129,15 @@ impl View {
     }
 
     /// Returns the steps that contradict a read of the initial value.
-    fn saw_nothing(&self, write: usize, read: usize) -> Vec<Because> {
-        let nothing = Because { accesses: vec![write, read], why: Why::SawNothing };
+    fn saw_nothing(&self, write: usize, read: usize) -> Vec<Reason> {
+        let nothing = Reason { accesses: vec![write, read], why: Why::SawNothing };
         self.explained(write, read, vec![nothing])
     }
 
     /// Returns these steps, after those that say why the write comes before the read.
-    fn explained(&self, write: usize, read: usize, steps: Vec<Because>) -> Vec<Because> {
+    fn explained(&self, write: usize, read: usize, steps: Vec<Reason>) -> Vec<Reason> {
         let way = path(&self.edges, write, read).unwrap_or_default();
-        let mut all: Vec<Because> =
+        let mut all: Vec<Reason> =
             way.into_iter().map(|number| self.because[number].clone()).collect();
         for step in steps {
             if !all.contains(&step) {

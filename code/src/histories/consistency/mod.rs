@@ -33,7 +33,7 @@ pub use sequential::{Rejection, Sequence, sequential};
 pub use sessions::{monotonic_reads, read_your_writes};
 pub use words::{explain, explain_of};
 
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 
 /// Step of a cycle.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,9 +52,9 @@ pub enum ConsistencyVerdict {
     /// The guarantee holds.
     Kept,
     /// The guarantee is broken, because these steps contradict each other.
-    Broken(Vec<Because>),
+    Broken(Vec<Reason>),
     /// Undecided, because the steps or the memory for a check ran out.
-    NotDecided(Lack),
+    NotDecided(Exhausted),
 }
 
 /// The old name of [`ConsistencyVerdict`].
@@ -63,7 +63,7 @@ pub use self::ConsistencyVerdict as Verdict;
 
 /// Step of a contradiction: reason why one access must come before another.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Because {
+pub struct Reason {
     /// Indices of the accesses, in the order that [`Why`] describes.
     pub accesses: Vec<usize>,
     /// The reason.

@@ -1,6 +1,6 @@
 //! Histories of registers, with the write that each read saw.
 
-use super::{Because, Why};
+use super::{Reason, Why};
 use crate::basics::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,7 +49,7 @@ pub(super) struct Seen<'a, K, V> {
     /// Accesses of each client, without writes that did not take effect.
     pub(super) clients: BTreeMap<u32, Vec<usize>>,
     /// A read of a value that was never written.
-    pub(super) nowhere: Option<Because>,
+    pub(super) nowhere: Option<Reason>,
 }
 
 impl<'a, K: Value + Ord, V: Value + Ord> Seen<'a, K, V> {
@@ -66,7 +66,7 @@ impl<'a, K: Value + Ord, V: Value + Ord> Seen<'a, K, V> {
             let What::Read(value) = &access.what else { continue };
             let source = value.as_ref().map(|value| writers.get(&(&access.key, value)).copied());
             if source == Some(None) {
-                seen.nowhere = Some(Because { accesses: vec![index], why: Why::FromNowhere });
+                seen.nowhere = Some(Reason { accesses: vec![index], why: Why::FromNowhere });
             }
             seen.source.insert(index, source.flatten());
         }

@@ -1,6 +1,6 @@
 //! Sequential consistency of any object.
 
-use crate::history::linearizability::{Budget, Lack, OperationOf};
+use crate::history::linearizability::{Budget, Exhausted, OperationOf};
 use crate::history::sequential::{Effect, Sequential};
 use std::collections::BTreeMap;
 #[expect(
@@ -18,7 +18,7 @@ pub enum Sequence {
     /// Not sequentially consistent.
     NotSequential(Rejection),
     /// Undecided, because the budget ran out.
-    NotDecided(Lack),
+    NotDecided(Exhausted),
 }
 
 /// Reason why a history is not sequentially consistent.
@@ -130,11 +130,11 @@ impl<S: Sequential> Search<'_, S> {
         reached: &Reached<S::State>,
         order: Option<usize>,
         open: &mut Vec<Open<S>>,
-    ) -> Result<(), Lack> {
+    ) -> Result<(), Exhausted> {
         let begin = open.len();
         for client in 0..self.clients.len() {
             let Some(&index) = self.clients[client].get(reached.done[client]) else { continue };
-            self.budget.steps = self.budget.steps.checked_sub(1).ok_or(Lack::Steps)?;
+            self.budget.steps = self.budget.steps.checked_sub(1).ok_or(Exhausted::Steps)?;
             let operation = &self.operations[index];
             let (call, result) = (&operation.call, operation.result.as_ref());
             let only_looks = result.is_some() && self.object.effect(call, result) == Effect::None;
@@ -151,7 +151,7 @@ impl<S: Sequential> Search<'_, S> {
                 next.done[client] += 1;
                 next.states.insert(part, after);
                 let bytes = self.size(&next);
-                self.budget.bytes = self.budget.bytes.checked_sub(bytes).ok_or(Lack::Bytes)?;
+                self.budget.bytes = self.budget.bytes.checked_sub(bytes).ok_or(Exhausted::Bytes)?;
                 self.orders.push((index, order));
                 open.push((next, Some(self.orders.len() - 1)));
             }

@@ -2,7 +2,7 @@
 
 use super::cycle::{Edges, cycle};
 use super::registers::{Access, Ambiguous, Seen};
-use super::{Because, ConsistencyVerdict, Why};
+use super::{ConsistencyVerdict, Reason, Why};
 use crate::basics::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ pub fn read_your_writes<K: Value + Ord, V: Value + Ord>(
 ) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     judge(accesses, |own, source, read| {
         let write = own.wrote?;
-        Some((write, source, Because { accesses: vec![write, read], why: Why::WroteBefore }))
+        Some((write, source, Reason { accesses: vec![write, read], why: Why::WroteBefore }))
     })
 }
 
@@ -22,7 +22,7 @@ pub fn monotonic_reads<K: Value + Ord, V: Value + Ord>(
 ) -> Result<ConsistencyVerdict, Ambiguous<K, V>> {
     judge(accesses, |own, source, read| {
         let (write, before) = own.read?;
-        Some((write, source, Because { accesses: vec![before, read], why: Why::ReadBefore }))
+        Some((write, source, Reason { accesses: vec![before, read], why: Why::ReadBefore }))
     })
 }
 
@@ -36,7 +36,7 @@ struct Own {
 }
 
 /// Two writes, the older one first, and the reason.
-type Older = (usize, usize, Because);
+type Older = (usize, usize, Reason);
 
 /// Checks whether the writes can be ordered for each client. For each of its reads, `tell` gets the
 /// client's previous accesses to the register, the write that the read saw, and the read itself; it
@@ -53,7 +53,7 @@ fn judge<K: Value + Ord, V: Value + Ord>(
     let keys: BTreeSet<&K> = accesses.iter().map(|access| &access.key).collect();
     let firsts: BTreeMap<&K, usize> = keys.into_iter().zip(accesses.len()..).collect();
     for indices in seen.clients.values() {
-        let mut older = told(&seen, &firsts, indices, &tell);
+        let mut older = write_order(&seen, &firsts, indices, &tell);
         older.extend(in_turn(&seen, &firsts, &older));
         let mut edges = Edges::new();
         for (number, (older, newer, _)) in older.iter().enumerate() {
@@ -69,7 +69,7 @@ fn judge<K: Value + Ord, V: Value + Ord>(
 }
 
 /// Returns the order between writes that follows from one client's accesses.
-fn told<K: Value + Ord, V: Value + Ord>(
+fn write_order<K: Value + Ord, V: Value + Ord>(
     seen: &Seen<K, V>,
     firsts: &BTreeMap<&K, usize>,
     indices: &[usize],
@@ -105,7 +105,7 @@ fn in_turn<K: Value + Ord, V: Value + Ord>(
     let mut turns = Vec::new();
     for write in writes {
         let Some(Access { client, key, .. }) = seen.accesses.get(write) else { continue };
-        let because = |accesses| Because { accesses, why: Why::InTurn };
+        let because = |accesses| Reason { accesses, why: Why::InTurn };
         turns.push((firsts[key], write, because(Vec::new())));
         if let Some(before) = last.insert((key, *client), write) {
             turns.push((before, write, because(vec![before, write])));

@@ -1,7 +1,7 @@
 //! Verdicts as text.
 
 use super::registers::{Access, What};
-use super::{Because, ConsistencyVerdict, Why};
+use super::{ConsistencyVerdict, Reason, Why};
 use crate::basics::Value;
 
 /// Returns the verdict as text: the result in the first line, then the reasons, one sentence per
@@ -23,7 +23,7 @@ pub fn explain_of<K: Value, V: Value>(
     place: &dyn Fn(usize) -> String,
     client: &dyn Fn(u32) -> String,
 ) -> String {
-    let told = Wording { accesses, place, client };
+    let wording = Wording { accesses, place, client };
     match verdict {
         ConsistencyVerdict::Kept => {
             let s = if accesses.len() == 1 { "" } else { "s" };
@@ -33,7 +33,7 @@ pub fn explain_of<K: Value, V: Value>(
         ConsistencyVerdict::Broken(steps) => {
             let mut text = format!("not {guarantee}: these cannot all be\n");
             for step in steps {
-                text += &format!("  {}\n", told.sentence(step));
+                text += &format!("  {}\n", wording.sentence(step));
             }
             text
         }
@@ -47,7 +47,7 @@ struct Wording<'a, K, V> {
 }
 
 impl<K: Value, V: Value> Wording<'_, K, V> {
-    fn sentence(&self, Because { accesses, why }: &Because) -> String {
+    fn sentence(&self, Reason { accesses, why }: &Reason) -> String {
         let called = |index: usize| (self.client)(self.accesses[index].client);
         let client = accesses.first().map(|&index| called(index)).unwrap_or_default();
         match (why, accesses.as_slice()) {

@@ -37,7 +37,7 @@ pub(super) struct Lines<'a> {
 impl<'a> Lines<'a> {
     pub(super) fn new(text: &'a str, is_damaged: bool, is_strict: bool) -> Self {
         let events = |is_logged| {
-            let all = text.lines().filter_map(told);
+            let all = text.lines().filter_map(event_in);
             all.filter(move |it| it.is_logged == is_logged).map(|it| it.event.trim_end())
         };
         let is_mixed =
@@ -58,7 +58,7 @@ impl<'a> Lines<'a> {
     pub(super) fn next(&mut self, clients: &mut Clients) -> Result<Option<Found>, FormatError> {
         let is_filled = |(line, _): &(&str, u64)| !line.trim_matches(is_blank).is_empty();
         let Some((line, number)) = self.lines.find(is_filled) else { return Ok(None) };
-        let doubt = match told(line) {
+        let doubt = match event_in(line) {
             Some(EventText { event, is_logged: true }) => {
                 self.is_in_report = Some(false);
                 return self.read(event, number, clients).map(Some);
@@ -90,14 +90,14 @@ impl<'a> Lines<'a> {
     }
 
     /// Returns the event in this text, unless bytes of it were lost.
-    fn read(&self, told: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatError> {
-        let found = read(told, number, clients);
+    fn read(&self, text: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatError> {
+        let found = read(text, number, clients);
         let is_lost = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
-        if !self.is_damaged || !is_lost(told) {
+        if !self.is_damaged || !is_lost(text) {
             return found;
         }
         // The reason for a failure is often a message of the operating system.
-        let is_intact = !told.split_whitespace().take(3).any(is_lost);
+        let is_intact = !text.split_whitespace().take(3).any(is_lost);
         match found {
             Ok(Found::Other) => found,
             Ok(Found::Event(Event { kind: Kind::Fail | Kind::Info, .. }, _)) if is_intact => found,
@@ -110,8 +110,8 @@ impl<'a> Lines<'a> {
         let [processes, names] = self.names.get_or_init(|| {
             let [mut processes, mut names] = [BTreeSet::new(), BTreeSet::new()];
             let is_of_run = |it: &EventText| it.is_logged || self.logged.is_none();
-            for told in self.text.lines().filter_map(told).filter(is_of_run) {
-                let mut words = told.event.split_whitespace().map(|it| it.trim_start_matches(':'));
+            for found in self.text.lines().filter_map(event_in).filter(is_of_run) {
+                let mut words = found.event.split_whitespace().map(|it| it.trim_start_matches(':'));
                 processes.extend(words.next());
                 names.extend(words.nth(1));
             }
@@ -182,12 +182,12 @@ pub(super) fn write(event: &Event) -> String {
 }
 
 /// Returns the event in this text.
-fn read(told: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatError> {
+fn read(text: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatError> {
     let wrong = |reason: String| Err(FormatError::new(number, reason));
-    if let Some(kind) = told.split_whitespace().nth(1).filter(|word| is_kind(word)) {
+    if let Some(kind) = text.split_whitespace().nth(1).filter(|word| is_kind(word)) {
         return wrong(format!("the type has a colon before it: :{kind}"));
     }
-    let mut reader = Reader::new(told, number, Notation::Edn);
+    let mut reader = Reader::new(text, number, Notation::Edn);
     let Some(process) = clients.number(Some(&reader.datum()?), number)? else {
         return Ok(Found::Other);
     };
@@ -216,7 +216,7 @@ struct EventText<'a> {
 }
 
 /// Returns the event in this line, at its beginning or after the name of the logger.
-fn told(line: &str) -> Option<EventText<'_>> {
+fn event_in(line: &str) -> Option<EventText<'_>> {
     let line = line.trim_start_matches(is_blank);
     if is_event(line) {
         return Some(EventText { event: line, is_logged: false });

@@ -7,7 +7,7 @@
 
 use super::{Ambiguous, Anomaly, Edge, Guarantee, Phenomenon, Report, Store, Transaction, judge};
 use crate::basics::Value;
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 
 /// A guarantee weaker than serializability.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,7 +29,7 @@ pub enum Isolated<K, V> {
     /// The guarantee is broken, because every order of the writes leads to a cycle such as this one.
     NoOrder(Vec<Edge<K, V>>),
     /// Undecided, because the steps or the memory for a check ran out.
-    NotDecided(Lack),
+    NotDecided(Exhausted),
 }
 
 /// Checks whether the transactions satisfy the guarantee. Gives up after examining about `steps` edges.

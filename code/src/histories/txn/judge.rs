@@ -7,7 +7,7 @@ use super::search::{Found, search};
 use super::writes::Writes;
 use super::{Action, Ambiguous, Anomaly, Outcome, Proof, Store, Transaction, survey};
 use crate::basics::Value;
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 use Guarantee::{
     ReadCommitted, ReadUncommitted, Serializable, SnapshotIsolation, StrictSerializable,
 };
@@ -27,7 +27,7 @@ pub enum Report<K, V> {
         holds: Option<Guarantee>,
     },
     /// Undecided, because the steps or the memory for a check ran out.
-    NotDecided(Lack),
+    NotDecided(Exhausted),
     /// The checker contradicts itself in this way, which is a bug.
     InternalError(String),
 }
@@ -100,7 +100,7 @@ impl<K: Value + Ord, V: Value + Ord> Judge<'_, '_, K, V> {
             }
         }
         if findings.weakest().is_none_or(|weakest| weakest > guarantee) {
-            let lack = if self.graph.is_full { Lack::Bytes } else { Lack::Steps };
+            let lack = if self.graph.is_full { Exhausted::Bytes } else { Exhausted::Steps };
             return Ok(Report::NotDecided(lack));
         }
         findings.0.sort_by_key(|finding| (finding.rules_out, finding.kind));

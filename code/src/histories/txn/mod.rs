@@ -66,7 +66,7 @@ pub use stamped::{anomaly, of_operations};
 pub use words::{explain, involved, name, steps};
 
 use crate::basics::Value;
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 use search::Found;
 
 /// Kind of store that transactions use.
@@ -131,7 +131,7 @@ pub enum Serializability<K, V> {
     /// Not serializable.
     NotSerializable(Anomaly<K, V>),
     /// Undecided, because the steps or the memory for a check ran out.
-    NotDecided(Lack),
+    NotDecided(Exhausted),
 }
 
 /// The old name of [`Serializability`].
@@ -242,7 +242,7 @@ pub fn check<K: Value + Ord, V: Value + Ord>(
     }
     let verdict = match cycles::worst(&graph) {
         Some(cycle) => Serializability::NotSerializable(Anomaly::Cycle(cycle)),
-        None if graph.is_full => Serializability::NotDecided(Lack::Bytes),
+        None if graph.is_full => Serializability::NotDecided(Exhausted::Bytes),
         None => match search::search(store, &graph, &seen, (guarantee, is_timed), steps) {
             Found::Order(proof) => Serializability::Serializable(proof.commits),
             _ => orders::search(&graph, &seen, steps, |order| replay(order).is_ok()),

@@ -6,7 +6,7 @@ use super::observed::Observed;
 use super::{Anomaly, Clash, Serializability};
 use crate::basics::Value;
 use crate::consistency::order::Order;
-use crate::history::linearizability::Lack;
+use crate::history::linearizability::Exhausted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum size in bytes of the order under construction, including the recorded changes.
@@ -22,7 +22,7 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
 ) -> Serializability<K, V> {
     let problem = Problem::of(seen);
     if Order::bytes(problem.transactions.len()) > BYTES {
-        return Serializability::NotDecided(Lack::Bytes);
+        return Serializability::NotDecided(Exhausted::Bytes);
     }
     let mut order = problem.start(graph);
     // For each choice, the mark of the state before it, and the alternative.
@@ -30,7 +30,7 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
     let (mut tried, mut first_clash) = (0, None);
     loop {
         match problem.settle(&mut order, &mut steps) {
-            Settled::OutOfSteps => return Serializability::NotDecided(Lack::Steps),
+            Settled::OutOfSteps => return Serializability::NotDecided(Exhausted::Steps),
             Settled::Clash(clash) => {
                 tried += 1;
                 let clash = first_clash.get_or_insert(clash);
@@ -53,7 +53,7 @@ pub(super) fn search<K: Value + Ord, V: Value + Ord>(
             Settled::Order => return Serializability::Serializable(problem.line_up(&order)),
         }
         if order.size() > BYTES {
-            return Serializability::NotDecided(Lack::Bytes);
+            return Serializability::NotDecided(Exhausted::Bytes);
         }
     }
 }

@@ -94,8 +94,8 @@ pub fn explain<K: Value, V: Value>(
             text
         }
         Serializability::NotSerializable(anomaly) => {
-            let told = Wording { store, call: &call };
-            let sentences = told.sentences(anomaly);
+            let wording = Wording { store, call: &call };
+            let sentences = wording.sentences(anomaly);
             let lines: String = sentences.iter().map(|line| format!("  {line}\n")).collect();
             format!("not {guarantee}: {}\n{lines}", name(anomaly))
         }
@@ -111,11 +111,11 @@ pub fn steps<K: Value, V: Value>(
     call: impl Fn(usize) -> String,
     text: impl Fn(usize) -> String,
 ) -> Vec<CycleStep> {
-    let told = Wording { store, call: &call };
+    let wording = Wording { store, call: &call };
     let step = |edge: &Edge<K, V>| CycleStep {
         name: call(edge.from),
         text: text(edge.from),
-        why: told.edge(edge),
+        why: wording.edge(edge),
     };
     edges.iter().map(step).collect()
 }
@@ -139,11 +139,11 @@ impl<K: Value, V: Value> Finding<K, V> {
 
     /// Returns the example as sentences. `call` returns the name of a transaction.
     pub fn sentences(&self, store: Store, call: impl Fn(usize) -> String) -> Vec<String> {
-        let told = Wording { store, call: &call };
-        let mut sentences = told.sentences(&self.example);
+        let wording = Wording { store, call: &call };
+        let mut sentences = wording.sentences(&self.example);
         if self.kind == Phenomenon::NoOrder {
             let indented = |sentence: String| format!("  {sentence}");
-            let first = self.alternative.iter().map(|edge| indented(told.edge(edge)));
+            let first = self.alternative.iter().map(|edge| indented(wording.edge(edge)));
             let mut all = vec![
                 "The reads leave the order of some writes open, but every order leads to a cycle. One order gives:"
                     .to_string(),
@@ -156,7 +156,7 @@ impl<K: Value, V: Value> Finding<K, V> {
             && self.kind != Phenomenon::LostUpdate
             && edges.iter().filter(|edge| matches!(edge.kind, Kind::ReadWrite(..))).count() > 1
         {
-            sentences.extend(self.rewritten.iter().filter_map(|at| told.rewritten(&edges[*at])));
+            sentences.extend(self.rewritten.iter().filter_map(|at| wording.rewritten(&edges[*at])));
         }
         if self.is_filtered {
             sentences.push("Values of transactions that did not commit are left out here.".into());

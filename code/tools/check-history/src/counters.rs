@@ -8,7 +8,7 @@ use crate::options::{Consistency, Model, Options};
 use crate::tally::{Anomaly, Tally};
 use crate::workload::{Object, Op, Workload, whole_number};
 use histories::formats::{Clients, FormatError, Log};
-use histories::history::linearizability::{Budget, Lack};
+use histories::history::linearizability::{Budget, Exhausted};
 use std::collections::BTreeMap;
 
 const WRONG_FINAL_READ: Anomaly = Anomaly { name: "wrong-final-read", unit: "read" };
@@ -64,7 +64,10 @@ pub(crate) fn judge(
         return Ok(tally.not_kept("the reads do not match the adds", &[Consistency::Eventual]));
     }
     if let Some(lack) = lack {
-        return Ok(Judgement { words: crate::lacking(lack, &[], options), ..Judgement::default() });
+        return Ok(Judgement {
+            words: crate::undecided_text(lack, &[], options),
+            ..Judgement::default()
+        });
     }
     let (finals, reads) =
         (counted(finals, "final read has", "final reads have"), plural(reads, "read"));
@@ -111,7 +114,7 @@ impl<'a> Counter<'a> {
         finals: &[Counted],
         steps: &mut u64,
         tally: &mut Tally,
-    ) -> Result<(), Lack> {
+    ) -> Result<(), Exhausted> {
         let deltas = |is_known: bool| {
             self.adds
                 .iter()
@@ -169,7 +172,7 @@ impl<'a> Counter<'a> {
 fn subset_sums(
     numbers: impl Iterator<Item = i128>,
     steps: &mut u64,
-) -> Result<Vec<(i128, i128)>, Lack> {
+) -> Result<Vec<(i128, i128)>, Exhausted> {
     let mut copies: BTreeMap<(i128, i128), i128> = BTreeMap::new();
     for number in numbers {
         *copies.entry((number.abs(), number)).or_default() += 1;
@@ -181,9 +184,9 @@ fn subset_sums(
         while left > 0 {
             let shift = number * bundle.min(left);
             (left, bundle) = (left - bundle, 2 * bundle);
-            *steps = steps.checked_sub(sums.len() as u64).ok_or(Lack::Steps)?;
+            *steps = steps.checked_sub(sums.len() as u64).ok_or(Exhausted::Steps)?;
             if sums.len() > RANGES {
-                return Err(Lack::Bytes);
+                return Err(Exhausted::Bytes);
             }
             let shifted: Vec<_> =
                 sums.iter().map(|(low, high)| (low + shift, high + shift)).collect();

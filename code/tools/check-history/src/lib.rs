@@ -22,9 +22,7 @@ mod workload;
 pub use replay::replay;
 
 use histories::formats::{Datum, Events, FormatError, Log};
-use histories::history::linearizability::Lack;
-#[allow(unused_imports)]
-use judgement::counted;
+use histories::history::linearizability::Exhausted;
 use judgement::{Judgement, plural};
 use options::{Answer, Model, Options};
 use outcome::Outcome;
@@ -53,19 +51,19 @@ pub fn run(
             let panicked = || (Judgement::internal_error("the checker panicked"), <_>::default());
             (outcome.unwrap_or_else(|_| Ok(panicked())), Some(options))
         }
-        Ok(Answer::Print(text)) => return told(out, &text, 0),
+        Ok(Answer::Print(text)) => return print(out, &text, 0),
         Err(error) => (Err(FormatError::new(0, format!("{error}; try `{command} --help`"))), None),
     };
     let (status, options) = (outcome::status(&outcome), options.as_ref());
     match outcome {
-        _ if is_json => told(out, &outcome::json(&outcome, options), status),
-        Ok(_) => told(out, &outcome::words(&outcome, options), status),
-        Err(_) => told(err, &outcome::words(&outcome, options), status),
+        _ if is_json => print(out, &outcome::json(&outcome, options), status),
+        Ok(_) => print(out, &outcome::text(&outcome, options), status),
+        Err(_) => print(err, &outcome::text(&outcome, options), status),
     }
 }
 
 /// Writes the text and returns the status. Ignores errors, because the reader may have closed the output.
-fn told(to: &mut dyn Write, text: &str, status: u8) -> u8 {
+fn print(to: &mut dyn Write, text: &str, status: u8) -> u8 {
     let _ = to.write_all(text.as_bytes()).and_then(|()| to.flush());
     status
 }
@@ -133,7 +131,7 @@ fn judge_events(events: &mut Events, options: &Options) -> Result<Judgement, For
 }
 
 /// Returns the text for an unfinished check: it says that this is a limit of the program, and what to do instead.
-fn lacking(lack: Lack, keys: &[&Datum], options: &Options) -> String {
+fn undecided_text(lack: Exhausted, keys: &[&Datum], options: &Options) -> String {
     let of = match keys {
         [] => String::new(),
         keys => {
@@ -143,7 +141,7 @@ fn lacking(lack: Lack, keys: &[&Datum], options: &Options) -> String {
         }
     };
     match lack {
-        Lack::Steps => {
+        Exhausted::Steps => {
             let steps = options
                 .budget
                 .unwrap_or(histories::history::linearizability::Budget::default().steps);
@@ -152,7 +150,7 @@ fn lacking(lack: Lack, keys: &[&Datum], options: &Options) -> String {
                 plural(steps, "step")
             )
         }
-        Lack::Bytes => format!(
+        Exhausted::Bytes => format!(
             "not decided: the memory that this program allows itself was used up{of}\nThat says nothing about the history. A larger --budget would not help: check a shorter one, or each key by itself.\n"
         ),
     }

@@ -27,7 +27,7 @@ pub(crate) struct Skipped {
 
 impl Skipped {
     /// Returns a note for the reader, to whom a name or a high number may reveal a typo.
-    fn words(&self) -> String {
+    fn note(&self) -> String {
         let fields = match self.fields.as_slice() {
             [] => String::new(),
             [field] => format!("The field `{field}` was ignored.\n"),
@@ -48,9 +48,9 @@ pub(crate) fn status(outcome: &Outcome) -> u8 {
 }
 
 /// Returns the text for people. `options` is `None` if they could not be parsed.
-pub(crate) fn words(outcome: &Outcome, options: Option<&Options>) -> String {
+pub(crate) fn text(outcome: &Outcome, options: Option<&Options>) -> String {
     narrowed(&match (outcome, options) {
-        (Ok((judgement, skipped)), _) => judgement.words.clone() + &skipped.words(),
+        (Ok((judgement, skipped)), _) => judgement.words.clone() + &skipped.note(),
         (Err(error), Some(options)) if error.line > 0 => {
             format!("error: {}, {error}\n", options.file.display())
         }
@@ -72,7 +72,7 @@ pub(crate) fn json(outcome: &Outcome, options: Option<&Options>) -> String {
         ("status", status.to_string()),
         ("model", or_null(options.map(|options| quoted(options.model)))),
         ("consistency", or_null(options.map(|options| quoted(options.consistency)))),
-        ("words", quoted(words(outcome, options))),
+        ("words", quoted(text(outcome, options))),
         ("line", or_null(line.map(|line| line.to_string()))),
         ("findings", array(judgement.findings.iter().map(finding))),
         ("rules_out", array(judgement.rules_out.iter().map(quoted))),

@@ -1,6 +1,6 @@
 //! `cargo book replay`: replays a recording of the edits that led to a text.
 
-use crate::told;
+use crate::print;
 use algorithms::crdt::Indexed;
 use algorithms::crdt::recording::Recording;
 use contract::node::NodeId;
@@ -32,10 +32,10 @@ pub fn replay(
 ) -> u8 {
     let arguments: Vec<OsString> = arguments.into_iter().skip(1).collect();
     let file = match arguments.as_slice() {
-        [help] if help == "--help" || help == "-h" => return told(out, &format!("{HELP}\n"), 0),
+        [help] if help == "--help" || help == "-h" => return print(out, &format!("{HELP}\n"), 0),
         [file] => Path::new(file),
         _ => {
-            return told(
+            return print(
                 err,
                 &format!("error: it takes the name of one file\n\n{HELP}\n"),
                 NOTHING,
@@ -45,7 +45,7 @@ pub fn replay(
     let recording = match read(file) {
         Ok(recording) => recording,
         Err(error) => {
-            return told(err, &format!("error: {}: {error}\n", file.display()), NOTHING);
+            return print(err, &format!("error: {}: {error}\n", file.display()), NOTHING);
         }
     };
     let (mut text, start) = (Indexed::new(), clock());
@@ -61,9 +61,9 @@ pub fn replay(
                 replayed.deleted,
                 text.len()
             );
-            told(out, &words, 0)
+            print(out, &words, 0)
         }
-        Err(misfit) => told(out, &format!("{misfit}\n"), 1),
+        Err(misfit) => print(out, &format!("{misfit}\n"), 1),
     }
 }
 

@@ -4,7 +4,7 @@ mod shown;
 
 use crate::judgement::{Finding, Judgement, plural};
 use crate::options::{Consistency, Model, Options};
-use crate::{NOTHING_SUCCEEDED, lacking};
+use crate::{NOTHING_SUCCEEDED, undecided_text};
 use figures::cycle;
 use histories::formats::words::{Numbered, Reader};
 use histories::formats::{Datum, Events, FormatError};
@@ -44,7 +44,7 @@ pub(crate) fn judge(events: &mut Events, options: &Options) -> Result<Judgement,
         Report::Holds(proof) => tested(kept(guarantee, adjective, &proof), &read, options),
         Report::Broken { findings, holds } => broken(adjective, &findings, holds, &names, options),
         Report::NotDecided(lack) => {
-            Judgement { words: lacking(lack, &[], options), ..Judgement::default() }
+            Judgement { words: undecided_text(lack, &[], options), ..Judgement::default() }
         }
         Report::InternalError(reason) => Judgement::internal_error(&reason),
         other => Judgement::internal_error(&format!("{other:?}")),

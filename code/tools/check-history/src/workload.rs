@@ -195,9 +195,9 @@ fn argument<'a>(name: &str, pair: &Pair<'a>) -> Result<&'a Datum, FormatError> {
             Err(FormatError::new(line, format!("this {name} has no value")))
         }
         Completion::Ok(event, _) if !repeats(&event.value) => {
-            let (asked, told) = (argument.shown(), event.value.shown());
+            let (asked, reported) = (argument.shown(), event.value.shown());
             let reason = format!(
-                "the {name} of {asked} in line {line} ends with the value {told}: its ok must repeat the value, or have none"
+                "the {name} of {asked} in line {line} ends with the value {reported}: its ok must repeat the value, or have none"
             );
             Err(FormatError::new(event.line, reason))
         }
@@ -218,17 +218,18 @@ fn take_key<'a>(op: &mut Op<'a>, pair: &Pair<'a>) -> Result<Option<&'a Datum>, F
 /// Returns the key of the completion, unless the invocation has another one.
 fn same_key<'a>(
     asked: Option<&'a Datum>,
-    told: Option<&'a Datum>,
+    reported: Option<&'a Datum>,
     op: &Op,
 ) -> Result<Option<&'a Datum>, FormatError> {
-    match (asked, told) {
-        (Some(asked), Some(told)) if asked != told => {
-            let (name, line, asked, told) = (op.name, op.invoked.line, asked.shown(), told.shown());
+    match (asked, reported) {
+        (Some(asked), Some(reported)) if asked != reported => {
+            let (name, line, asked, reported) =
+                (op.name, op.invoked.line, asked.shown(), reported.shown());
             let reason =
-                format!("the {name} of key {asked} in line {line} ends with the key {told}");
+                format!("the {name} of key {asked} in line {line} ends with the key {reported}");
             Err(FormatError::new(op.line(), reason))
         }
-        _ => Ok(told),
+        _ => Ok(reported),
     }
 }
 

@@ -81,11 +81,11 @@ fn place(action: &Action<u32, u32>) -> (u32, Option<u32>) {
 }
 
 /// Returns how the end of a transaction differs from its beginning, apart from the values that were read.
-fn difference(asked: &[Action<u32, u32>], told: &[Action<u32, u32>]) -> Option<String> {
-    match asked.iter().zip(told).position(|(asked, told)| place(asked) != place(told)) {
+fn difference(asked: &[Action<u32, u32>], reported: &[Action<u32, u32>]) -> Option<String> {
+    match asked.iter().zip(reported).position(|(asked, reported)| place(asked) != place(reported)) {
         Some(part) => Some(format!("part {} has another operation, key or value", part + 1)),
-        None if asked.len() == told.len() => None,
-        None => Some(format!("the number of its parts is {}, not {}", told.len(), asked.len())),
+        None if asked.len() == reported.len() => None,
+        None => Some(format!("the number of its parts is {}, not {}", reported.len(), asked.len())),
     }
 }
 
@@ -171,8 +171,8 @@ impl Reader {
         if kind != Kind::Ok {
             // The value may be an error, or only the part that was executed.
             let asked: BTreeSet<_> = begun.asked.iter().map(place).collect();
-            let told = self.actions(event).unwrap_or_default();
-            let new = told.iter().position(|it| is_write(it) && !asked.contains(&place(it)));
+            let reported = self.actions(event).unwrap_or_default();
+            let new = reported.iter().position(|it| is_write(it) && !asked.contains(&place(it)));
             if let Some(part) = new {
                 return another(format!("part {} is a write that was not asked for", part + 1));
             }

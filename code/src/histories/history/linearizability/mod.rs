@@ -111,12 +111,12 @@ pub struct Undecided<K> {
     /// Keys of the undecided parts; all others are linearizable.
     pub keys: Vec<K>,
     /// The resource that ran out.
-    pub lack: Lack,
+    pub lack: Exhausted,
 }
 
 /// Resource that can run out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lack {
+pub enum Exhausted {
     /// [`Budget::steps`].
     Steps,
     /// [`Budget::bytes`].
@@ -189,7 +189,7 @@ enum Round<'a, S: Sequential> {
     /// No part is refuted yet.
     Over,
     /// No search can continue, because this resource ran out.
-    Stuck(Lack),
+    Stuck(Exhausted),
 }
 
 impl<'a, S: Sequential> Check<'a, S> {

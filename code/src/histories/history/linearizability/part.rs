@@ -25,7 +25,7 @@ pub(super) struct Part {
     replacing: Vec<(u64, usize)>,
     /// The same for operations with an unknown effect.
     unknown: Vec<(u64, usize)>,
-    pub(super) words: Words,
+    pub(super) words: SetSizes,
     /// Whether the memory did not suffice to prepare the part.
     pub(super) is_cut_short: bool,
 }
@@ -58,7 +58,7 @@ pub(super) struct Pending {
 /// Sizes, in words of 64 bits, of the sets of open operations: one set holds the reads (`looks`),
 /// the other all other operations (`changes`).
 #[derive(Clone, Copy)]
-pub(super) struct Words {
+pub(super) struct SetSizes {
     pub(super) changes: usize,
     pub(super) looks: usize,
 }
@@ -83,7 +83,7 @@ impl Part {
             may_look_ahead: false,
             replacing: Vec::new(),
             unknown: Vec::new(),
-            words: Words { changes: 0, looks: 0 },
+            words: SetSizes { changes: 0, looks: 0 },
             is_cut_short: false,
         };
         let mut pending = Vec::new();
@@ -209,7 +209,7 @@ impl Part {
             let open = if operation.is_read() { &mut reads } else { &mut others };
             open.leave(level as u32, operation.bit);
         }
-        self.words = Words { changes: others.words(), looks: reads.words() };
+        self.words = SetSizes { changes: others.word_count(), looks: reads.word_count() };
     }
 
     fn sort_pending<S: Sequential>(
@@ -282,7 +282,7 @@ impl Open {
         self.numbers.retain(|other| *other != number);
         self.free.push(bit);
     }
-    fn words(&self) -> usize {
+    fn word_count(&self) -> usize {
         self.bits.div_ceil(64) as usize
     }
 }

@@ -3,7 +3,7 @@
 use super::part::Part;
 use super::seen::{Configuration, Seen};
 use super::tables::{Counts, NONE, Numbered};
-use super::{Budget, Lack, OperationOf, Point};
+use super::{Budget, Exhausted, OperationOf, Point};
 use crate::history::Sequential;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -58,7 +58,7 @@ pub(super) enum Outcome {
     /// No order exists.
     Refuted,
     /// The search is unfinished, because this resource ran out.
-    Ended(Lack),
+    Ended(Exhausted),
 }
 
 impl<'a, S: Sequential> Search<'a, S> {
@@ -99,7 +99,7 @@ impl<'a, S: Sequential> Search<'a, S> {
     /// `budget.bytes` in total.
     pub(super) fn run(&mut self, budget: Budget) -> Outcome {
         if self.part.is_cut_short {
-            return Outcome::Ended(Lack::Bytes);
+            return Outcome::Ended(Exhausted::Bytes);
         }
         let end = self.steps.saturating_add(budget.steps);
         if !std::mem::replace(&mut self.has_begun, true) {
@@ -111,10 +111,10 @@ impl<'a, S: Sequential> Search<'a, S> {
         }
         while self.found.is_none() {
             if self.bytes() > budget.bytes {
-                return Outcome::Ended(Lack::Bytes);
+                return Outcome::Ended(Exhausted::Bytes);
             }
             if self.steps >= end {
-                return Outcome::Ended(Lack::Steps);
+                return Outcome::Ended(Exhausted::Steps);
             }
             match self.frontier.pop() {
                 Some((.., Reverse(turn), Reverse(number))) => {

@@ -1,6 +1,6 @@
 //! Configurations that a search has met.
 
-use super::part::Words;
+use super::part::SetSizes;
 use super::tables::{Counts, Index, NONE, hash};
 
 /// Configuration of a search, except for its set of open operations, which [`Seen`] stores.
@@ -18,7 +18,7 @@ pub(super) struct Configuration {
 
 /// All configurations met, except those that are in no respect better than an earlier one.
 pub(super) struct Seen {
-    words: Words,
+    words: SetSizes,
     configurations: Vec<Configuration>,
     /// For each configuration, the previous one that differs only in its reads and in the pending
     /// operations used.
@@ -32,7 +32,7 @@ pub(super) struct Seen {
 
 impl Seen {
     /// Creates an empty table with room for `likely` configurations.
-    pub(super) fn new(words: Words, likely: usize) -> Self {
+    pub(super) fn new(words: SetSizes, likely: usize) -> Self {
         Seen {
             words,
             configurations: Vec::with_capacity(likely),

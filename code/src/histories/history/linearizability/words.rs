@@ -1,6 +1,6 @@
 //! Verdicts as text.
 
-use super::{Lack, Linearizability, OperationOf, Point, Rejection, Undecided, VerdictOf};
+use super::{Exhausted, Linearizability, OperationOf, Point, Rejection, Undecided, VerdictOf};
 use crate::history::Sequential;
 
 /// Maximum number of operations or keys in a text.
@@ -135,13 +135,13 @@ fn not_decided<K: std::fmt::Debug>(undecided: &Undecided<K>) -> String {
     undecided.lack.explain(&of)
 }
 
-impl Lack {
+impl Exhausted {
     /// Returns a text that says that this resource ran out, and what to do about it; `of` continues
     /// the first sentence.
     pub fn explain(self, of: &str) -> String {
         let (lack, advice) = match self {
-            Lack::Steps => ("steps", "Allow more with a larger budget."),
-            Lack::Bytes => ("memory", "More steps would not help: check a shorter history."),
+            Exhausted::Steps => ("steps", "Allow more with a larger budget."),
+            Exhausted::Bytes => ("memory", "More steps would not help: check a shorter history."),
         };
         format!("not decided: the budget of {lack} was used up{of}\n{advice}\n")
     }

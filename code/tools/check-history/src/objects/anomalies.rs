@@ -25,7 +25,7 @@ pub(super) enum Kind {
 
 impl Kind {
     /// Returns the name and the meaning of the anomaly.
-    fn words(self) -> (&'static str, &'static str) {
+    fn name_and_meaning(self) -> (&'static str, &'static str) {
         match self {
             Kind::NeverWritten => ("never-written", "a result has a value that was never written"),
             Kind::FailedWrite => ("failed-write-seen", "a result has the value of a failed write"),
@@ -110,17 +110,17 @@ impl Anomalies {
     /// Adds the anomalies to the judgement of a history that breaks this guarantee.
     pub(super) fn report(&self, history: &History, broken: Consistency, to: &mut Judgement) {
         for (kind, (count, example)) in &self.kinds {
-            let (name, meaning) = kind.words();
+            let (name, meaning) = kind.name_and_meaning();
             let mut example = example.clone();
             example.sort_by_key(|op| op.invoked);
             let mut words = format!("{meaning}\n");
             for op in &example {
                 let failed = history.groups.iter().any(|group| group.failed.contains(op));
-                let mut told = history.describe(op);
+                let mut described = history.describe(op);
                 if failed {
-                    told = told.replacen(" → ?`", "`", 1) + ", which failed";
+                    described = described.replacen(" → ?`", "`", 1) + ", which failed";
                 }
-                words += &format!("  line {}: {told}\n", history.line(op));
+                words += &format!("  line {}: {described}\n", history.line(op));
             }
             to.words += &format!("{name} ({}): {words}", plural(count, "time"));
             let mut lines: Vec<u64> = example.iter().map(|op| history.line(op)).collect();

@@ -6,7 +6,7 @@ use super::object::Operations;
 use super::{budget, queue, registers, replayed};
 use crate::judgement::{Judgement, counted, plural};
 use crate::options::{Consistency, Model, Options};
-use crate::{lacking, some_of};
+use crate::{some_of, undecided_text};
 use figures::history::{svg, window_of};
 use histories::history::linearizability::{
     Budget, Linearizability, Point, VerdictOf, explain_of, linearizable,
@@ -157,7 +157,7 @@ pub(super) fn judge(history: &History, options: &Options) -> Judgement {
         if let Linearizability::NotDecided(undecided) = &search.verdict {
             let keys: Vec<_> = undecided.keys.iter().filter_map(|part| part.0.as_ref()).collect();
             let svg = options.svg.is_some().then(|| search.svg(history));
-            let words = lacking(undecided.lack, &keys, options);
+            let words = undecided_text(undecided.lack, &keys, options);
             return Judgement { words, svg, ..Judgement::default() };
         }
         direct.note(search);
@@ -232,9 +232,9 @@ fn refuted(direct: &Direct, options: &Options) -> Judgement {
             }
         }
     }
-    let (told, line) = (history.describe(&op), history.line(&op));
+    let (described, line) = (history.describe(&op), history.line(&op));
     let words = format!(
-        "not linearizable: there is no place for {told}\nThe operation begins in line {line}.\n"
+        "not linearizable: there is no place for {described}\nThe operation begins in line {line}.\n"
     );
     Judgement::of(words, false)
 }

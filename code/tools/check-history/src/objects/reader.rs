@@ -83,8 +83,8 @@ impl Reader {
         let row = self.row(invoked);
         let here = |reason| FormatError::new(row.line.into(), reason);
         let (key, argument) = self.split(&row).map_err(here)?;
-        let told = self.history.has_keys.then_some(key);
-        let call = self.vocabulary.call(&mut self.history.tape, &row, told, argument);
+        let named_key = self.history.has_keys.then_some(key);
+        let call = self.vocabulary.call(&mut self.history.tape, &row, named_key, argument);
         let mut op = Op { key, call: call.map_err(here)?, result: NIL, invoked, returned: NEVER };
         let outcome = if end == NEVER { Kind::Invoke } else { self.row(end).kind };
         match outcome {
@@ -150,8 +150,8 @@ impl Reader {
             return Err(here(format!("this is of the key {key}, not {asked}")));
         }
         if reads {
-            let told = self.history.has_keys.then_some(key);
-            let result = self.vocabulary.result(tape, &row, told, value).map_err(here)?;
+            let named_key = self.history.has_keys.then_some(key);
+            let result = self.vocabulary.result(tape, &row, named_key, value).map_err(here)?;
             return without_argument(tape, &invoke, argument, value).map(|()| result);
         }
         // A mutex may answer with a value of its own, such as a fencing token.

@@ -6,8 +6,8 @@ use super::linearizability::failing;
 use super::object::Part;
 use super::{budget, weaker};
 use crate::judgement::{Finding, Judgement};
-use crate::lacking;
 use crate::options::{Consistency, Options};
+use crate::undecided_text;
 use histories::consistency::{
     Access, Ambiguous, ConsistencyVerdict, What, causal, explain_of, monotonic_reads,
     read_your_writes,
@@ -36,9 +36,12 @@ pub(super) fn judge(
             return Ok(Judgement::of(weaker::kept(history, level, 0), true));
         }
         ConsistencyVerdict::NotDecided(lack) => {
-            return Ok(Judgement { words: lacking(*lack, &[], options), ..Judgement::default() });
+            return Ok(Judgement {
+                words: undecided_text(*lack, &[], options),
+                ..Judgement::default()
+            });
         }
-        ConsistencyVerdict::Broken(_) => Judgement::of(check.words(history, level), false),
+        ConsistencyVerdict::Broken(_) => Judgement::of(check.explain(history, level), false),
     };
     let mut finding = check.finding(history, level);
     // Causal order spans all keys. The other guarantees hold for each key alone.
@@ -95,7 +98,7 @@ impl Check {
         Ok(Check { ops, accesses, verdict })
     }
 
-    fn words(&self, history: &History, level: Consistency) -> String {
+    fn explain(&self, history: &History, level: Consistency) -> String {
         let place = |index: usize| format!(" (line {})", history.line(&self.ops[index]));
         let client = |client| history.tape.clients.call(client);
         explain_of(adjective(level), &self.accesses, &self.verdict, &place, &client)
@@ -114,7 +117,7 @@ impl Check {
             Consistency::ReadYourWrites => "own-write-missed",
             _ => "read-goes-back",
         };
-        let words = self.words(history, level).trim_end().to_string();
+        let words = self.explain(history, level).trim_end().to_string();
         Finding { kind: kind.to_string(), count: 1, lines, words }
     }
 }

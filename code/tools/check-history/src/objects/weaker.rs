@@ -7,8 +7,8 @@ use super::linearizability::Direct;
 use super::object::Operations;
 use super::{budget, replayed, sessions};
 use crate::judgement::{Finding, Judgement, plural};
-use crate::lacking;
 use crate::options::{Consistency, Model, Options};
+use crate::undecided_text;
 use histories::consistency::{Sequence, sequential};
 use histories::formats::FormatError;
 
@@ -26,8 +26,9 @@ pub(super) fn judge(history: &History, options: &Options) -> Result<Judgement, F
     }
     let anomalies = direct.anomalies.timeless();
     if let Some(op) = anomalies.culprit() {
-        let (name, told) = (sessions::adjective(level), history.describe(&op));
-        let mut judgement = Judgement::of(format!("not {name}: no order explains {told}\n"), false);
+        let (name, described) = (sessions::adjective(level), history.describe(&op));
+        let mut judgement =
+            Judgement::of(format!("not {name}: no order explains {described}\n"), false);
         anomalies.report(history, level, &mut judgement);
         return Ok(judgement);
     }
@@ -79,7 +80,7 @@ fn sequence(history: &History, options: &Options) -> Judgement {
             return replayed(history, &order, options, |it| kept(history, options.consistency, it));
         }
         Sequence::NotDecided(lack) => {
-            return Judgement { words: lacking(lack, &[], options), ..Judgement::default() };
+            return Judgement { words: undecided_text(lack, &[], options), ..Judgement::default() };
         }
         Sequence::NotSequential(rejection) => rejection,
     };

@@ -6,7 +6,7 @@ use histories::consistency::{
     ConsistencyVerdict, Rejection, Sequence, causal, explain, monotonic_reads, read_your_writes,
     sequential,
 };
-use histories::history::linearizability::{Budget, Lack, linearizable};
+use histories::history::linearizability::{Budget, Exhausted, linearizable};
 
 /// Histories, and whether each is linearizable, sequential, causal, and has monotonic reads and
 /// read your writes. Their operations do not overlap, so only the order in the text can make them
@@ -126,8 +126,8 @@ fn a_hard_history_ends_with_the_budget() {
     text.push("10 r x 50".to_string());
     let operations = operations(&accesses(&text.join(", ")));
     for (budget, lack) in [
-        (Budget { steps: 10_000, ..Budget::default() }, Lack::Steps),
-        (Budget { bytes: 1 << 20, ..Budget::default() }, Lack::Bytes),
+        (Budget { steps: 10_000, ..Budget::default() }, Exhausted::Steps),
+        (Budget { bytes: 1 << 20, ..Budget::default() }, Exhausted::Bytes),
     ] {
         assert_eq!(sequential(&registers(), &operations, budget), Sequence::NotDecided(lack));
     }
@@ -139,7 +139,10 @@ fn orders_that_are_still_to_be_tried_count() {
     let text: Vec<String> = (0..100).map(|i| format!("{i} w x{i} 1")).collect();
     let operations = operations(&accesses(&text.join(", ")));
     let little = Budget { bytes: 1 << 20, ..Budget::default() };
-    assert_eq!(sequential(&registers(), &operations, little), Sequence::NotDecided(Lack::Bytes));
+    assert_eq!(
+        sequential(&registers(), &operations, little),
+        Sequence::NotDecided(Exhausted::Bytes)
+    );
     let order = sequential(&registers(), &operations, Budget::default());
     assert!(matches!(order, Sequence::Sequential(order) if order.len() == 100));
 }
@@ -152,7 +155,10 @@ fn causal_consistency_has_a_budget() {
     let reads = (0..all).map(|i| format!("{all} r x {i}"));
     let text: Vec<String> = writes.chain(reads).collect();
     let accesses = accesses(&text.join(", "));
-    assert_eq!(causal(&accesses, 10_000).unwrap(), ConsistencyVerdict::NotDecided(Lack::Steps));
+    assert_eq!(
+        causal(&accesses, 10_000).unwrap(),
+        ConsistencyVerdict::NotDecided(Exhausted::Steps)
+    );
     assert!(is_kept(&causal(&accesses, STEPS).unwrap()));
 }
 
@@ -169,7 +175,7 @@ fn long_histories_are_no_trouble() {
     assert!(is_kept(&causal(&accesses, STEPS).unwrap()));
     let many: Vec<String> = (0..20_001).map(|i| format!("0 w x {i}")).collect();
     let verdict = causal(&crate::consistency::accesses(&many.join(", ")), STEPS).unwrap();
-    assert_eq!(verdict, ConsistencyVerdict::NotDecided(Lack::Bytes));
+    assert_eq!(verdict, ConsistencyVerdict::NotDecided(Exhausted::Bytes));
 }
 
 #[test]

@@ -1,15 +1,15 @@
 //! Jepsen's and Maelstrom's maps.
 
-use crate::formats::{read, refused, told};
+use crate::formats::{event_texts, read, refused};
 use histories::formats::Format;
 
 #[test]
 fn maps_are_read_one_a_line_and_in_one_vector() {
     let lines = "{:process 0, :type :invoke, :f :write, :value 3}\n\n{:process 0 :type :ok :f :write :value 3}\n";
     let expected = ["1: 0 invoke write 3", "3: 0 ok write 3"];
-    assert_eq!(told(&read(lines)), expected);
-    assert_eq!(told(&read(&format!("[{lines}]"))), expected);
-    assert_eq!(told(&read(&format!("({lines})"))), expected);
+    assert_eq!(event_texts(&read(lines)), expected);
+    assert_eq!(event_texts(&read(&format!("[{lines}]"))), expected);
+    assert_eq!(event_texts(&read(&format!("({lines})"))), expected);
     assert_eq!(read(lines).format, Format::Edn);
 }
 
@@ -21,14 +21,14 @@ fn other_keys_tags_comments_and_the_nemesis_do_no_harm() {
 {:type :info, :process :nemesis, :f :start, :value {"n1" #{"n2"}}}
 #_ {:not "read"} {:process 4, :type :ok, :f "read", :value #jepsen.independent/tuple [1 #foo 2]}"##;
     let log = read(text);
-    assert_eq!(told(&log), ["2: 4 invoke read nil", "5: 4 ok read [1 2]"]);
+    assert_eq!(event_texts(&log), ["2: 4 invoke read nil", "5: 4 ok read [1 2]"]);
     assert_eq!(log.skipped, 1);
 }
 
 #[test]
 fn a_key_of_its_own_is_kept_apart() {
     let text = r#"{:process 0, :type :invoke, :f :append, :key "4", :value "x 0 1 y"}"#;
-    assert_eq!(told(&read(text)), [r#"1: 0 invoke append "4" "x 0 1 y""#]);
+    assert_eq!(event_texts(&read(text)), [r#"1: 0 invoke append "4" "x 0 1 y""#]);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn all_that_a_value_can_be_is_read() {
         ("foo/bar", "foo/bar"),
     ] {
         let text = format!("{{:process 0, :type :ok, :f :read, :value {value}}}");
-        assert_eq!(told(&read(&text)), [format!("1: 0 ok read {same}")], "{value}");
+        assert_eq!(event_texts(&read(&text)), [format!("1: 0 ok read {same}")], "{value}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! JSON lines.
 
-use crate::formats::{read, refused, told};
+use crate::formats::{event_texts, read, refused};
 use histories::formats::Format;
 
 #[test]
@@ -9,7 +9,7 @@ fn each_line_is_an_event() {
                 \r\n\
                 {\"process\":0,\"type\":\"ok\",\"f\":\"append\"}";
     let log = read(text);
-    assert_eq!(told(&log), ["1: 0 invoke append \"k\" [1 \"a\"]", "3: 0 ok append nil"]);
+    assert_eq!(event_texts(&log), ["1: 0 invoke append \"k\" [1 \"a\"]", "3: 0 ok append nil"]);
     assert_eq!(log.format, Format::Json);
 }
 
@@ -29,7 +29,7 @@ fn values_that_json_lacks_have_a_form() {
         (r#"":-)""#, r#"":-)""#),
     ] {
         let text = format!("{{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":{value}}}");
-        assert_eq!(told(&read(&text)), [format!("1: 0 ok read {same}")], "{value}");
+        assert_eq!(event_texts(&read(&text)), [format!("1: 0 ok read {same}")], "{value}");
     }
 }
 
@@ -67,7 +67,7 @@ fn a_process_is_a_number_or_a_name() {
         assert!(refused(&text(process), Format::Json).starts_with(error), "{process}");
     }
     for process in ["7", "7.0", "\"7\""] {
-        assert_eq!(told(&read(&text(process))), ["1: 7 ok read nil"]);
+        assert_eq!(event_texts(&read(&text(process))), ["1: 7 ok read nil"]);
     }
 }
 
@@ -82,5 +82,5 @@ fn what_the_nemesis_does_is_left_out() {
         + "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n"
         + &nemesis(":nemesis");
     let log = read(&text);
-    assert_eq!((told(&log), log.skipped), (vec!["2: 0 invoke read nil".to_string()], 2));
+    assert_eq!((event_texts(&log), log.skipped), (vec!["2: 0 invoke read nil".to_string()], 2));
 }

@@ -1,6 +1,6 @@
 //! Input that is too large, nested too deeply, or not text.
 
-use crate::formats::{refused, told};
+use crate::formats::{event_texts, refused};
 use histories::formats::{DEPTH, Format, Log, VALUES};
 
 #[test]
@@ -27,7 +27,7 @@ fn a_byte_order_mark_and_windows_line_ends_do_no_harm() {
         "\u{feff}{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\r\n{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1}\r\n",
     ] {
         let log = Log::read(text.as_bytes(), None).unwrap();
-        assert_eq!(told(&log), ["1: 0 invoke read nil", "2: 0 ok read 1"], "{text}");
+        assert_eq!(event_texts(&log), ["1: 0 invoke read nil", "2: 0 ok read 1"], "{text}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! The lines that Jepsen prints.
 
-use crate::formats::{read, refused, told};
+use crate::formats::{event_texts, read, refused};
 use histories::formats::Format;
 
 #[test]
@@ -14,7 +14,7 @@ fn tabs_blanks_and_what_stands_before_make_no_difference() {
                 7 :invoke :read\n";
     let log = read(text);
     assert_eq!(
-        told(&log),
+        event_texts(&log),
         [
             "2: 0 invoke write 3",
             "3: 1 invoke cas [1 2]",
@@ -41,17 +41,17 @@ fn failures_and_time_outs_tell_no_value_but_a_reason() {
         "3: 2 info write 4",
         "4: 3 fail write []",
     ];
-    let mut told = told(&log);
-    told[3].truncate(15);
-    assert_eq!(told[..3], expected[..3]);
-    assert_eq!(told[3], "4: 3 fail write");
+    let mut texts = event_texts(&log);
+    texts[3].truncate(15);
+    assert_eq!(texts[..3], expected[..3]);
+    assert_eq!(texts[3], "4: 3 fail write");
     assert_eq!(log.skipped, 1);
 }
 
 #[test]
 fn the_name_of_the_logger_may_be_a_value() {
     assert_eq!(
-        told(&read("0 :invoke :write \"jepsen.util 5 :ok :read 7\"")),
+        event_texts(&read("0 :invoke :write \"jepsen.util 5 :ok :read 7\"")),
         ["1: 0 invoke write \"jepsen.util 5 :ok :read 7\""]
     );
 }

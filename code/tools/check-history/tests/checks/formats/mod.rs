@@ -21,7 +21,7 @@ fn refused(text: &str, format: Format) -> String {
 }
 
 /// Returns a short text for each event.
-fn told(log: &Log) -> Vec<String> {
+fn event_texts(log: &Log) -> Vec<String> {
     let tell = |event: &Event| {
         let Event { line, process, kind, f, key, value } = event;
         let key = key.as_ref().map(|key| format!("{key} ")).unwrap_or_default();

@@ -8,13 +8,13 @@ use histories::history::objects::{CasRegister, Counter, Each, Queue, Register};
 use histories::txn::Store;
 
 /// Returns for each operation its line, its client, and its text.
-fn told<O: Words>(object: &O, log: &Log) -> Vec<String> {
+fn operation_texts<O: Words>(object: &O, log: &Log) -> Vec<String> {
     let Reading { operations, lines } = operations(object, log).unwrap();
-    let told = lines.iter().zip(&operations).map(|(line, operation)| {
+    let texts = lines.iter().zip(&operations).map(|(line, operation)| {
         let words = object.words(&operation.call, operation.result.as_ref());
         format!("{line}: {} {words}", operation.op.client)
     });
-    told.collect()
+    texts.collect()
 }
 
 fn refused<O: Words>(object: &O, text: &str) -> String {
@@ -33,7 +33,7 @@ fn registers_are_read_written_and_swapped() {
          0 :invoke :write 5\n0 :info :write :timed-out",
     );
     let expected = ["1: 0 write 3", "3: 1 cas 3 4 → true", "5: 2 read → 4", "9: 0 write 5 → ?"];
-    assert_eq!(told(&register(), &log), expected);
+    assert_eq!(operation_texts(&register(), &log), expected);
     assert!(!has_keys(&log));
     let reading = operations(&register(), &log).unwrap();
     let moments = reading.operations.iter().map(|operation| {
@@ -49,7 +49,7 @@ fn independent_registers_have_a_key_each() {
     let log = read(text);
     assert!(has_keys(&log));
     let each = Each::of(register());
-    assert_eq!(told(&each, &log), ["1: 0 7: cas 1 2 → true", "3: 1 8: read → 3"]);
+    assert_eq!(operation_texts(&each, &log), ["1: 0 7: cas 1 2 → true", "3: 1 8: read → 3"]);
     assert_eq!(
         refused(&each, "0 :invoke :read [7 nil]\n0 :ok :read [8 3]"),
         "line 2: this is of the key 8, not 7"
@@ -69,7 +69,7 @@ fn maps_are_of_texts_or_of_lists() {
          {:process 0, :type :ok, :f :get, :key \"4\", :value \"\"}",
     );
     assert_eq!(
-        told(&contents(&texts), &texts),
+        operation_texts(&contents(&texts), &texts),
         ["1: 0 append \"4\" \"x\"", "3: 0 get \"4\" → nil"]
     );
     let lists = read(
@@ -77,7 +77,7 @@ fn maps_are_of_texts_or_of_lists() {
          0 :invoke :put [5 []]\n0 :ok :put [5 []]",
     );
     let expected = ["1: 0 append 4 [1]", "3: 0 get 4 → [1]", "5: 0 put 5 nil"];
-    assert_eq!(told(&contents(&lists), &lists), expected);
+    assert_eq!(operation_texts(&contents(&lists), &lists), expected);
     for (text, error) in [
         ("0 :invoke :append [4 1]\n1 :invoke :put [4 1]", "line 2: 1 is no list, and others are"),
         (
@@ -104,9 +104,9 @@ fn queues_and_counters_have_their_words() {
     );
     let queue = Queue::default();
     let expected = ["1: 0 enqueue \"a\"", "3: 0 dequeue → nothing", "5: 0 dequeue → \"a\""];
-    assert_eq!(told(&queue, &log), expected);
+    assert_eq!(operation_texts(&queue, &log), expected);
     let log = read("0 :invoke :add -2\n0 :ok :add -2\n0 :invoke :read\n0 :ok :read -2");
-    assert_eq!(told(&Counter, &log), ["1: 0 add -2", "3: 0 read → -2"]);
+    assert_eq!(operation_texts(&Counter, &log), ["1: 0 add -2", "3: 0 read → -2"]);
 }
 
 #[test]
@@ -162,9 +162,9 @@ fn an_answer_to_something_else_is_refused() {
     let map = text("append [k \"a\"]", "append [k \"b\"]");
     assert_eq!(refused(&contents(&read(&map)), &map), differs("append", "[k \"b\"]", "[k \"a\"]"));
     // A result may leave out the value that was written.
-    assert_eq!(told(&register, &read(&text("write 1", "write"))), ["1: 0 write 1"]);
+    assert_eq!(operation_texts(&register, &read(&text("write 1", "write"))), ["1: 0 write 1"]);
     let put = read(&text("put [k 1]", "put [k nil]"));
-    assert_eq!(told(&contents(&put), &put), ["1: 0 put k 1"]);
+    assert_eq!(operation_texts(&contents(&put), &put), ["1: 0 put k 1"]);
 }
 
 #[test]

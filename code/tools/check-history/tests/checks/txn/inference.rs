@@ -1,7 +1,7 @@
 //! Orders that can be inferred, and orders that cannot.
 
 use crate::txn::{at_once, in_turn};
-use histories::history::linearizability::Lack;
+use histories::history::linearizability::Exhausted;
 use histories::txn::{
     Ambiguous, Anomaly, Clash, Level, STEPS, Serializability, Store, Transaction, check, explain,
     involved,
@@ -53,7 +53,7 @@ fn hard_histories_of_registers_end_with_the_budget() {
     let writes = (0..60).map(|i| format!("w x {i}"));
     let transactions = all_at_once(writes.chain((0..60).map(|i| format!("r x {i}"))).collect());
     let verdict = check(Store::Registers, Level::Serializable, &transactions, 100).unwrap();
-    assert_eq!(verdict, Serializability::NotDecided(Lack::Steps));
+    assert_eq!(verdict, Serializability::NotDecided(Exhausted::Steps));
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
     assert!(matches!(verdict, Serializability::Serializable(order) if order.len() == 120));
 }
@@ -79,7 +79,7 @@ fn too_many_edges_are_not_decided() {
     let edges = all_at_once(writes.chain((0..all).map(|_| "r x".to_string())).collect());
     for store in [Store::Lists, Store::Registers] {
         let verdict = check(store, Level::Serializable, &edges, STEPS).unwrap();
-        assert_eq!(verdict, Serializability::NotDecided(Lack::Bytes));
+        assert_eq!(verdict, Serializability::NotDecided(Exhausted::Bytes));
         let said = explain(store, "serializable", &verdict, |index| index.to_string());
         assert!(!said.contains("larger budget"), "{said}");
     }
