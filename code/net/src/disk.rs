@@ -17,7 +17,7 @@ const HEADER: usize = 12;
 
 /// How a node writes to its disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Care {
+pub struct DiskOptions {
     /// Whether a node waits until an entry is on disk, and not just with the operating system.
     /// Otherwise stable storage survives `kill -9` but no power failure.
     pub sync: bool,
@@ -30,7 +30,7 @@ pub struct Care {
 pub struct Disk {
     file: File,
     length: u64,
-    care: Care,
+    options: DiskOptions,
 }
 
 /// Content of an existing file.
@@ -44,7 +44,7 @@ pub struct Found {
 
 impl Disk {
     /// Opens or creates the file, and returns it with its content.
-    pub fn open(path: &Path, care: Care) -> io::Result<(Self, Found)> {
+    pub fn open(path: &Path, options: DiskOptions) -> io::Result<(Self, Found)> {
         // Not with `append`: Windows does not shorten a file that is open for appending.
         let mut file =
             OpenOptions::new().read(true).write(true).create(true).truncate(false).open(path)?;
@@ -58,7 +58,7 @@ impl Disk {
             file.set_len(whole)?;
             file.seek(SeekFrom::End(0))?;
         }
-        let mut disk = Disk { file, length: whole, care };
+        let mut disk = Disk { file, length: whole, options };
         if whole == 0 {
             disk.write(MARK)?;
             sync_folder_of(path)?;
@@ -79,14 +79,14 @@ impl Disk {
     }
 
     fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
-        let room = self.care.room.map_or(u64::MAX, |room| room.saturating_sub(self.length));
+        let room = self.options.room.map_or(u64::MAX, |room| room.saturating_sub(self.length));
         let fits = bytes.len().min(usize::try_from(room).unwrap_or(usize::MAX));
         self.file.write_all(&bytes[..fits])?;
         if fits < bytes.len() {
             return Err(io::ErrorKind::StorageFull.into());
         }
         self.length += bytes.len() as u64;
-        if self.care.sync { self.file.sync_data() } else { Ok(()) }
+        if self.options.sync { self.file.sync_data() } else { Ok(()) }
     }
 }
 

@@ -6,7 +6,7 @@
 //! disk never happened, because none of its effects left the node.
 
 use crate::clock::Clock;
-use crate::disk::{Care, Disk};
+use crate::disk::{Disk, DiskOptions};
 use crate::journal::{self, Entry};
 use crate::server::stores;
 use crate::wire::Real;
@@ -64,8 +64,9 @@ impl<N: Real> Recorded<N> {
 /// Reads the events of one node, without those that a crash undid.
 fn of_node<N: Real>(folder: &Path, node: NodeId) -> Result<Vec<Happened<N>>, String> {
     let entries = journal::read::<N>(&folder.join("events"))?;
-    let care = Care { sync: false, room: None };
-    let (_, found) = Disk::open(&folder.join("stable"), care).map_err(|error| error.to_string())?;
+    let options = DiskOptions { sync: false, room: None };
+    let (_, found) =
+        Disk::open(&folder.join("stable"), options).map_err(|error| error.to_string())?;
     // For each start, the number of events whose changes are on disk.
     let mut kept: Vec<usize> = Vec::new();
     for entry in found.entries {

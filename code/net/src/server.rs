@@ -6,7 +6,7 @@
 
 use crate::clock::Clock;
 use crate::datagrams::Datagrams;
-use crate::disk::{Care, Disk};
+use crate::disk::{Disk, DiskOptions};
 use crate::host::{Endless, Host, Out, Start};
 use crate::journal::Journal;
 use crate::listener::{Arrivals, In, Inside, Listener};
@@ -53,7 +53,7 @@ pub struct Options {
     /// Folder for its files.
     pub folder: PathBuf,
     /// How it writes to its disk.
-    pub care: Care,
+    pub disk: DiskOptions,
     /// Whether it records its events.
     pub record: bool,
     /// Whether packets that fit in a datagram are sent as one.
@@ -140,7 +140,7 @@ impl<N: Real> Recovered<N> {
     fn open(options: &Options) -> Result<Self, String> {
         let path = options.folder.join("stable");
         let failed = |error| format!("cannot use {}: {error}", path.display());
-        let (mut disk, found) = Disk::open(&path, options.care).map_err(failed)?;
+        let (mut disk, found) = Disk::open(&path, options.disk).map_err(failed)?;
         if found.torn > 0 {
             say(format_args!("{} bytes of an unfinished entry were cut off", found.torn));
         }

@@ -4,7 +4,7 @@ use super::Folder;
 use distsys::layer::NodeId;
 use net::cluster::algorithms::raft;
 use net::cluster::key_value::MapProtocol;
-use net::disk::{Care, Disk};
+use net::disk::{Disk, DiskOptions};
 use net::listener::In;
 use net::server::{Options, start};
 use std::sync::mpsc::sync_channel;
@@ -14,13 +14,13 @@ use std::time::{Duration, Instant};
 fn sixty_four_requests_take_no_more_writes_than_one() {
     let folder = Folder::new("batches");
     let listen = "127.0.0.1:0".parse().unwrap();
-    let care = Care { sync: false, room: None };
+    let on_disk = DiskOptions { sync: false, room: None };
     let options = Options {
         me: NodeId(0),
         listen,
         addresses: vec![listen],
         folder: folder.to_path_buf(),
-        care,
+        disk: on_disk,
         record: false,
         datagrams: false,
         began: None,
@@ -43,7 +43,7 @@ fn sixty_four_requests_take_no_more_writes_than_one() {
 
     let written = || {
         std::fs::copy(folder.join("stable"), folder.join("copy")).unwrap();
-        Disk::open(&folder.join("copy"), care).unwrap().1.entries.len()
+        Disk::open(&folder.join("copy"), on_disk).unwrap().1.entries.len()
     };
     let mut writes_for = |clients| {
         let before = written();

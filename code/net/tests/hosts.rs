@@ -43,15 +43,15 @@ impl Hosts {
                 ip(&format!("-n {name} link set to{to} up"))?;
             }
         }
-        if let Err(error) = hosts.wear_out() {
+        if let Err(error) = hosts.add_delay_and_loss() {
             // Not `eprintln!`, whose text the test harness hides.
             let _ = writeln!(std::io::stderr(), "skipped delay and loss between hosts: {error}");
         }
         Ok(hosts)
     }
 
-    /// Makes all cables slow and lossy. Not every kernel can do that.
-    fn wear_out(&self) -> Result<(), String> {
+    /// Makes all links slow and lossy. Fails if the kernel lacks netem.
+    fn add_delay_and_loss(&self) -> Result<(), String> {
         for (host, name) in self.names.iter().enumerate() {
             for other in (0..3).filter(|other| *other != host) {
                 let add = format!("netns exec {name} tc qdisc add dev to{other} root");

@@ -35,7 +35,7 @@ fn verdict<N: Real<Implements = Operations<KeyValue>>>(node: &N, seed: u64) -> R
     }
     world.run_until(30 * SECONDS).map_err(|error| error.to_string())?;
     let history = History::of(&world.trace()).map_err(|error| error.to_string())?;
-    let told = |operation: Operation<_, _>| Operation {
+    let as_map_operation = |operation: Operation<_, _>| Operation {
         result: operation.result.map(|answer| match answer {
             Answer::Got(value) => MapReturn::Got(value),
             Answer::Done | Answer::Refused(_) => MapReturn::Done,
@@ -46,7 +46,7 @@ fn verdict<N: Real<Implements = Operations<KeyValue>>>(node: &N, seed: u64) -> R
         invoked: operation.invoked,
         returned: operation.returned,
     };
-    let operations: Vec<_> = history.operations.into_iter().map(told).collect();
+    let operations: Vec<_> = history.operations.into_iter().map(as_map_operation).collect();
     assert!(operations.iter().filter(|it| it.returned.is_some()).count() > 10, "seed {seed}");
     let map = Map::<Datum, Datum>::default();
     match linearizable(&map, &operations, Budget::default()) {

@@ -89,7 +89,7 @@ pub fn start(program: PathBuf, options: &Options) -> Result<(Cluster, PathBuf), 
     let mut more = Vec::new();
     let flags = [
         (options.record, "--record"),
-        (!options.care.sync, "--no-fsync"),
+        (!options.disk.sync, "--no-fsync"),
         (options.datagrams, "--udp"),
     ];
     more.extend(flags.into_iter().filter(|(is_on, _)| *is_on).map(|(_, flag)| flag.to_string()));
@@ -166,7 +166,7 @@ fn node(algorithm: &Algorithm, options: &Options, one: &One) -> Result<(), Strin
         listen,
         addresses: peers,
         folder,
-        care: options.care,
+        disk: options.disk,
         record: options.record,
         datagrams: options.datagrams,
         began,

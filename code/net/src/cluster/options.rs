@@ -1,7 +1,7 @@
 //! Command line of `cargo book cluster`.
 
 use super::algorithms::Algorithm;
-use crate::disk::Care;
+use crate::disk::DiskOptions;
 use contract::layer::NodeId;
 use lexopt::{Arg, Parser, ValueExt as _};
 use std::ffi::OsString;
@@ -23,7 +23,7 @@ pub struct Options {
     /// Whether the nodes record their events.
     pub record: bool,
     /// How nodes write to their disks.
-    pub care: Care,
+    pub disk: DiskOptions,
     /// Whether packets that fit in a datagram are sent as one.
     pub datagrams: bool,
 }
@@ -144,30 +144,30 @@ struct Read {
 }
 
 /// An argument that no longer borrows from its parser.
-enum Said {
+enum OwnedArg {
     Option(String),
     Value(String),
 }
 
-impl From<Arg<'_>> for Said {
+impl From<Arg<'_>> for OwnedArg {
     fn from(argument: Arg) -> Self {
         match argument {
-            Arg::Long(name) => Said::Option(name.to_string()),
-            Arg::Short(name) => Said::Option(name.to_string()),
-            Arg::Value(value) => Said::Value(value.to_string_lossy().into_owned()),
+            Arg::Long(name) => OwnedArg::Option(name.to_string()),
+            Arg::Short(name) => OwnedArg::Option(name.to_string()),
+            Arg::Value(value) => OwnedArg::Value(value.to_string_lossy().into_owned()),
         }
     }
 }
 
 impl Read {
-    fn take(&mut self, said: Said, parser: &mut Parser) -> Result<(), String> {
-        let name = match said {
-            Said::Value(name) if self.algorithm.is_none() => {
+    fn take(&mut self, argument: OwnedArg, parser: &mut Parser) -> Result<(), String> {
+        let name = match argument {
+            OwnedArg::Value(name) if self.algorithm.is_none() => {
                 self.algorithm = Some(name);
                 return Ok(());
             }
-            Said::Value(value) => return Err(format!("unexpected argument {value:?}")),
-            Said::Option(name) => name,
+            OwnedArg::Value(value) => return Err(format!("unexpected argument {value:?}")),
+            OwnedArg::Option(name) => name,
         };
         match name.as_str() {
             "nodes" => self.nodes = value(&name, parser)?,
@@ -218,9 +218,9 @@ impl Read {
                 Task::Node(One { me, peers: self.peers, listen, began, with_parent })
             }
         };
-        let care = Care { sync: !self.no_sync, room: self.room };
+        let disk = DiskOptions { sync: !self.no_sync, room: self.room };
         let Read { nodes, folder, record, datagrams, .. } = self;
-        Ok(Options { algorithm, nodes, folder, task, record, care, datagrams })
+        Ok(Options { algorithm, nodes, folder, task, record, disk, datagrams })
     }
 }
 

@@ -14,14 +14,14 @@ pub trait Held: Value {
     /// Converts the value that a client sets.
     fn of(value: Datum) -> Self;
     /// Converts the value to the one that clients read.
-    fn told(self) -> Datum;
+    fn into_datum(self) -> Datum;
 }
 
 impl Held for Datum {
     fn of(value: Datum) -> Self {
         value
     }
-    fn told(self) -> Datum {
+    fn into_datum(self) -> Datum {
         self
     }
 }
@@ -31,7 +31,7 @@ impl Held for Option<Datum> {
     fn of(value: Datum) -> Self {
         Some(value).filter(|value| *value != Datum::Nil)
     }
-    fn told(self) -> Datum {
+    fn into_datum(self) -> Datum {
         self.unwrap_or_default()
     }
 }
@@ -74,7 +74,7 @@ impl<V: Held> CopyProtocol<V> {
         let is_it = |(_, event): &(u64, Event)| event.value.pair().is_some_and(|it| *it.0 == key);
         let (number, event) = self.asked.remove(self.asked.iter().position(is_it)?)?;
         let read = matches!(event.f.as_str(), "get" | "read");
-        let mut values: Vec<_> = values.into_iter().map(Held::told).collect();
+        let mut values: Vec<_> = values.into_iter().map(Held::into_datum).collect();
         values.sort();
         let value = read.then(|| match values.len() {
             0 | 1 => values.pop().unwrap_or_default(),

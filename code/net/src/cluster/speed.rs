@@ -49,7 +49,7 @@ pub fn measure(
     time: Duration,
 ) -> Result<Speed, String> {
     let mut options = options.clone();
-    options.care.sync = sync;
+    options.disk.sync = sync;
     options.folder =
         options.folder.map(|folder| folder.join(if sync { "sync" } else { "no-sync" }));
     let (cluster, folder) = super::start(program.to_path_buf(), &options)?;
