@@ -11,11 +11,11 @@
 pub use algorithms::*;
 #[doc(inline)]
 pub use contract::*;
-#[cfg(feature = "histories")]
+#[cfg(all(doc, feature = "histories"))]
 #[doc(inline)]
 pub use histories::{consistency, history};
 
-#[cfg(feature = "txn")]
+#[cfg(all(doc, feature = "txn"))]
 #[doc(inline)]
 pub use histories::txn;
 
@@ -46,6 +46,11 @@ pub use old_names::replication;
 pub use old_names::rpc;
 #[cfg(all(not(doc), feature = "lectures"))]
 pub use old_names::runs;
+#[cfg(feature = "txn")]
+#[cfg(not(doc))]
+pub use old_names::txn;
+#[cfg(all(not(doc), feature = "histories"))]
+pub use old_names::{consistency, history};
 #[cfg(not(doc))]
 pub use {
     old_names::{service, subject},

@@ -158,3 +158,27 @@ pub mod rpc {
         pub use algorithms::rpc::dedup::*;
     }
 }
+
+#[cfg(feature = "histories")]
+pub mod consistency {
+    pub use histories::consistency::ConsistencyVerdict as Verdict;
+    pub use histories::consistency::Reason as Because;
+    pub use histories::consistency::*;
+}
+
+#[cfg(feature = "histories")]
+pub mod history {
+    pub use histories::history::*;
+
+    pub mod linearizability {
+        pub use histories::history::linearizability::Exhausted as Lack;
+        pub use histories::history::linearizability::Linearizability as Verdict;
+        pub use histories::history::linearizability::*;
+    }
+}
+
+#[cfg(feature = "txn")]
+pub mod txn {
+    pub use histories::txn::Serializability as Verdict;
+    pub use histories::txn::*;
+}

@@ -2,7 +2,9 @@
 //! reason.
 
 use distsys::formats::Log;
-use distsys::history::linearizability::{Budget, Lack, Linearizability, OperationOf, Undecided};
+use distsys::history::linearizability::{
+    Budget, Exhausted, Linearizability, OperationOf, Undecided,
+};
 use distsys::history::objects::*;
 use distsys::history::{Moment, Operation, linearizable};
 use distsys::service::OpId;
@@ -35,7 +37,7 @@ fn subset_sum() -> Vec<OperationOf<Counter>> {
 #[test]
 fn sixty_pending_operations_are_not_decided_when_the_steps_are_used_up() {
     let verdict = linearizable(&Counter, &subset_sum(), SMALL);
-    let undecided = Undecided { keys: vec![()], lack: Lack::Steps };
+    let undecided = Undecided { keys: vec![()], lack: Exhausted::Steps };
     assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 
@@ -43,7 +45,7 @@ fn sixty_pending_operations_are_not_decided_when_the_steps_are_used_up() {
 fn sixty_pending_operations_are_not_decided_when_the_memory_is_used_up() {
     let budget = Budget { steps: u64::MAX, bytes: 4 << 20 };
     let verdict = linearizable(&Counter, &subset_sum(), budget);
-    let undecided = Undecided { keys: vec![()], lack: Lack::Bytes };
+    let undecided = Undecided { keys: vec![()], lack: Exhausted::Bytes };
     assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 
@@ -127,7 +129,7 @@ fn a_hundred_thousand_operations_on_one_key_are_decided() {
 fn a_value_that_grows_without_end_uses_up_the_memory() {
     let operations = on_one_key(20_000, true);
     let verdict = linearizable(&Map::<u8, String>::default(), &operations, SMALL);
-    let undecided = Undecided { keys: vec![0], lack: Lack::Bytes };
+    let undecided = Undecided { keys: vec![0], lack: Exhausted::Bytes };
     assert_eq!(verdict, Linearizability::NotDecided(undecided));
 }
 

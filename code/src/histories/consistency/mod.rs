@@ -57,10 +57,6 @@ pub enum ConsistencyVerdict {
     NotDecided(Exhausted),
 }
 
-/// The old name of [`ConsistencyVerdict`].
-#[doc(hidden)]
-pub use self::ConsistencyVerdict as Verdict;
-
 /// Step of a contradiction: reason why one access must come before another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {

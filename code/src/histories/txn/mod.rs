@@ -134,10 +134,6 @@ pub enum Serializability<K, V> {
     NotDecided(Exhausted),
 }
 
-/// The old name of [`Serializability`].
-#[doc(hidden)]
-pub use self::Serializability as Verdict;
-
 /// Reason why a history breaks the guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Anomaly<K, V> {

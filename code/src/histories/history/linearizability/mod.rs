@@ -70,10 +70,6 @@ pub enum Linearizability<K, T> {
     NotDecided(Undecided<K>),
 }
 
-/// The old name of [`Linearizability`].
-#[doc(hidden)]
-pub use self::Linearizability as Verdict;
-
 /// Point at which an operation takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Point {
