@@ -5,7 +5,7 @@ use std::io::Write as _;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-/// Three hosts, each with a cable to every other.
+/// Three hosts, each with a link to every other.
 struct Hosts {
     names: [String; 3],
     processes: Vec<Child>,
@@ -22,7 +22,7 @@ fn ip(arguments: &str) -> Result<(), String> {
     }
 }
 
-/// Returns the address of host `a` on its cable to host `b`.
+/// Returns the address of host `a` on its link to host `b`.
 fn address(a: usize, b: usize) -> String {
     format!("10.213.{}.{}", a.min(b) * 3 + a.max(b), if a < b { 1 } else { 2 })
 }
@@ -127,7 +127,7 @@ impl Drop for Hosts {
 
 #[test]
 #[ignore = "needs --thorough and network namespaces"]
-fn three_hosts_go_on_without_one_cable() {
+fn three_hosts_go_on_without_one_link() {
     let mut hosts = Hosts::new().unwrap();
     let folder = Folder::new("hosts");
     hosts.start(&folder);
