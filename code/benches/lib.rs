@@ -1,5 +1,7 @@
 //! Measures, and writes the results down. `README.md` says how to run the benches.
 
+#[cfg(feature = "database")]
+pub mod database;
 pub mod machine;
 pub mod measure;
 mod processes;

@@ -1,11 +1,9 @@
 //! What the checker of transactions takes for long histories, at each level.
 
+use benches::database::{self, Engine, History, Shape};
 #[allow(dead_code, reason = "the tests need the other engines")]
-mod database;
-
 use benches::measure::Contestant;
 use benches::{Section, Wanted, by_turns, nanos};
-use database::{Engine, History, Shape};
 use histories::txn::{Guarantee, Report, STEPS, Store, judge};
 
 const COMMAND: &str =

@@ -239,29 +239,27 @@ impl Options {
     }
 
     /// Adds the cause or the field with this name to those that are allowed.
-    fn allow(&mut self, name: &str) -> Result<(), String> {
+    fn allow(&mut self, name: &str) -> Result<(), lexopt::Error> {
         match (name.strip_prefix("field:"), Cause::ALL.iter().find(|it| it.to_string() == name)) {
             (Some(field), _) => self.ignored_fields.push(field.to_string()),
             (None, Some(cause)) => self.allowed.push(*cause),
             _ => {
-                return Err(format!(
-                    "--allow takes field:NAME, {}, not `{name}`",
-                    list(Cause::ALL)
-                ));
+                let causes = list(Cause::ALL);
+                return Err(format!("--allow takes field:NAME, {causes}, not `{name}`").into());
             }
         }
         Ok(())
     }
 
     /// Fails if options contradict each other.
-    fn validate(&self) -> Result<(), String> {
+    fn validate(&self) -> Result<(), lexopt::Error> {
         let model = self.model;
         if !model.guarantees().contains(&self.consistency) {
             let guarantees = list(model.guarantees());
-            return Err(format!("with --model {model}, --consistency takes {guarantees}"));
+            return Err(format!("with --model {model}, --consistency takes {guarantees}").into());
         }
         if self.initial.is_some() && !model.has_initial() {
-            return Err(format!("with --model {model}, --initial makes no sense"));
+            return Err(format!("with --model {model}, --initial makes no sense").into());
         }
         if self.sorts_by_time && self.allows(Cause::UnorderedTimes) {
             return Err("choose either --sort-by-time or --allow unordered-times".into());

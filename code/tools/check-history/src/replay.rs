@@ -3,6 +3,7 @@
 use crate::print;
 use algorithms::crdt::Indexed;
 use algorithms::crdt::recording::Recording;
+use anyhow::{Context as _, ensure};
 use contract::node::NodeId;
 use flate2::read::MultiGzDecoder;
 use std::ffi::OsString;
@@ -45,7 +46,7 @@ pub fn replay(
     let recording = match read(file) {
         Ok(recording) => recording,
         Err(error) => {
-            return print(err, &format!("error: {}: {error}\n", file.display()), NOTHING);
+            return print(err, &format!("error: {}: {error:#}\n", file.display()), NOTHING);
         }
     };
     let (mut text, start) = (Indexed::new(), clock());
@@ -68,18 +69,15 @@ pub fn replay(
 }
 
 /// Reads the file, and decompresses it if necessary.
-fn read(file: &Path) -> Result<Recording, String> {
+fn read(file: &Path) -> anyhow::Result<Recording> {
     let mut bytes = Vec::new();
-    let open = std::fs::File::open(file).map_err(|error| error.to_string())?;
-    open.take(BYTES + 1).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
+    std::fs::File::open(file)?.take(BYTES + 1).read_to_end(&mut bytes)?;
     if bytes.starts_with(&[0x1f, 0x8b]) {
         let mut plain = Vec::new();
         let mut decoder = MultiGzDecoder::new(bytes.as_slice()).take(BYTES + 1);
-        decoder.read_to_end(&mut plain).map_err(|error| format!("cannot decompress: {error}"))?;
+        decoder.read_to_end(&mut plain).context("cannot decompress")?;
         bytes = plain;
     }
-    if bytes.len() as u64 > BYTES {
-        return Err(format!("it has more than {} MiB", BYTES >> 20));
-    }
-    Recording::read(shell::decode(bytes).map_err(|error| error.to_string())?.as_bytes())
+    ensure!(bytes.len() as u64 <= BYTES, "it has more than {} MiB", BYTES >> 20);
+    Recording::read(shell::decode(bytes)?.as_bytes()).map_err(anyhow::Error::msg)
 }

@@ -160,3 +160,6 @@ impl Object {
         true
     }
 }
+
+#[cfg(test)]
+mod tests;

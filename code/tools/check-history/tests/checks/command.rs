@@ -5,7 +5,7 @@ use crate::golden;
 /// Returns the output of the command for this input, its error messages, and its exit status.
 pub(crate) fn check(arguments: &[&str], input: &str) -> (String, String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let arguments = ["checker"].iter().chain(arguments).map(Into::into);
+    let arguments = ["check"].iter().chain(arguments).map(Into::into);
     let status =
         check_history::run("cargo book check", arguments, input.as_bytes(), &mut out, &mut err);
     (String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap(), status)
@@ -14,8 +14,7 @@ pub(crate) fn check(arguments: &[&str], input: &str) -> (String, String, u8) {
 /// Returns the output and the error messages for this input, and the exit status. The options begin with the model.
 pub(crate) fn checked(options: &str, input: &[u8]) -> (String, u8) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let arguments =
-        ["checker", "-", "--model"].into_iter().chain(options.split(' ')).map(Into::into);
+    let arguments = ["check", "-", "--model"].into_iter().chain(options.split(' ')).map(Into::into);
     let status = check_history::run("cargo book check", arguments, input, &mut out, &mut err);
     (String::from_utf8([out, err].concat()).unwrap(), status)
 }
@@ -100,11 +99,11 @@ fn verdicts_are_explained() {
 
 /// Returns the figure that the command draws for this input, and its output.
 fn drawn(name: &str, arguments: &[&str], input: &str) -> (String, String) {
-    let file = std::env::temp_dir().join(format!("{name}-{}.svg", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join(format!("{name}.svg"));
     let path = file.display().to_string();
     let (out, ..) = check(&[arguments, &["--svg", &path]].concat(), input);
     let svg = std::fs::read_to_string(&file).unwrap_or_default();
-    let _ = std::fs::remove_file(&file);
     (svg, out)
 }
 
@@ -336,11 +335,11 @@ fn long_values_and_names_are_cut() {
 
 #[test]
 fn a_picture_never_replaces_the_history() {
-    let file = std::env::temp_dir().join(format!("history-{}.edn", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("history.edn");
     std::fs::write(&file, STALE).unwrap();
     let path = file.to_str().unwrap();
     let (.., status) = check(&[path, "--model", "register", "--svg", path], "");
     let left = std::fs::read_to_string(&file).unwrap();
-    std::fs::remove_file(&file).unwrap();
     assert_eq!((status, left.as_str()), (3, STALE));
 }

@@ -6,7 +6,6 @@ mod brute;
 mod damage;
 mod examples;
 mod made;
-mod sabotage;
 
 use crate::command::check;
 

@@ -3,7 +3,7 @@
 use crate::effort;
 use crate::golden;
 use crate::txn::brute::{State, carry_out, holds};
-use crate::txn::database::{Draws, History};
+use benches::database::{Draws, History};
 use histories::txn::{
     Action, Guarantee, Level, Outcome, STEPS, Serializability, Store, Transaction, check,
 };

@@ -1,6 +1,6 @@
 //! Every level by trying every order, which is slow but follows the definitions.
 
-use crate::txn::database::{History, writes};
+use benches::database::{History, writes};
 use histories::txn::{Action, Guarantee, Outcome, Store, Transaction};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Ways to damage one read of a history.
 
 use crate::txn::brute::{reads, values};
-use crate::txn::database::{Draws, History};
+use benches::database::{Draws, History};
 use histories::txn::{Action, Outcome, Store, Transaction};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

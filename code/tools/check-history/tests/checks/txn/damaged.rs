@@ -2,9 +2,9 @@
 
 use crate::txn::brute::holds;
 use crate::txn::damage::Damage;
-use crate::txn::database::{self, Draws, Engine, History, Shape};
 use crate::txn::{files, names};
 use crate::{effort, golden};
+use benches::database::{self, Draws, Engine, History, Shape};
 use histories::txn::{
     Action, Guarantee, Level, Report, STEPS, Serializability, Store, check, judge,
 };

@@ -4,7 +4,7 @@ use crate::effort;
 use crate::txn::agreement::sample;
 use crate::txn::at_once;
 use crate::txn::brute::holds;
-use crate::txn::database::Draws;
+use benches::database::Draws;
 use histories::txn::{Anomaly, Guarantee, Isolated, Isolation, STEPS, Store, isolated, name};
 
 fn agrees(store: Store, isolation: Isolation) {

@@ -5,8 +5,6 @@ mod anomalies;
 mod brute;
 mod damage;
 mod damaged;
-#[path = "../../../../../benches/transactions/database.rs"]
-mod database;
 mod files;
 mod inference;
 mod isolation;

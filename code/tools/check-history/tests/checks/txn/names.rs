@@ -4,7 +4,7 @@
 //! cycle of that kind, or of a more serious one.
 
 use crate::txn::brute::{reads, selections, values};
-use crate::txn::database::History;
+use benches::database::History;
 use histories::txn::{Anomaly, Finding, Outcome, Phenomenon, Store};
 
 /// Kinds of cycles, the most serious first.

@@ -3,8 +3,8 @@
 use crate::effort;
 use crate::txn::brute::holds;
 use crate::txn::damage::Damage;
-use crate::txn::database::{self, Draws, Engine, Shape};
 use crate::txn::{at_once, in_turn};
+use benches::database::{self, Draws, Engine, Shape};
 use histories::txn::{Guarantee, Outcome, Proof, Report, STEPS, Store, judge};
 
 #[test]

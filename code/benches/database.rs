@@ -2,13 +2,15 @@
 
 use histories::txn::{Action, Outcome, Store, Transaction};
 
-pub(crate) type History = Vec<Transaction<u32, u32>>;
+/// History of transactions on numbered keys.
+pub type History = Vec<Transaction<u32, u32>>;
 
 /// Random numbers that are the same in every run (SplitMix64).
-pub(crate) struct Draws(pub(crate) u64);
+pub struct Draws(pub u64);
 
 impl Draws {
-    pub(crate) fn below(&mut self, bound: usize) -> usize {
+    /// Returns the next number that is less than `bound`.
+    pub fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -19,7 +21,7 @@ impl Draws {
 
 /// Way in which the database executes transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Engine {
+pub enum Engine {
     /// All at once, at some moment between request and response: strictly serializable.
     Serial,
     /// The same, but a transaction that only reads gets an old snapshot: serializable.
@@ -34,17 +36,21 @@ pub(crate) enum Engine {
 
 /// Database and workload.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Shape {
-    pub(crate) store: Store,
-    pub(crate) engine: Engine,
-    pub(crate) transactions: usize,
-    pub(crate) clients: usize,
+pub struct Shape {
+    /// Kind of the values: lists or registers.
+    pub store: Store,
+    /// Isolation that the database provides.
+    pub engine: Engine,
+    /// Number of transactions in the history.
+    pub transactions: usize,
+    /// Number of concurrent clients.
+    pub clients: usize,
     /// Number of keys in use at a time. The first ones are used most.
-    pub(crate) keys: usize,
+    pub keys: usize,
     /// Number of writes after which a new key replaces a key.
-    pub(crate) writes: u32,
+    pub writes: u32,
     /// One of this many transactions fails, and one has an unknown outcome.
-    pub(crate) trouble: usize,
+    pub trouble: usize,
 }
 
 /// Transaction of a client that has not got its response yet.
@@ -69,7 +75,7 @@ struct Database {
 }
 
 /// Returns a history of transactions with one to four actions. Half of the actions are writes.
-pub(crate) fn history(shape: Shape, seed: u64) -> History {
+pub fn history(shape: Shape, seed: u64) -> History {
     let keys = (0..shape.keys as u32).map(|key| (key, 0)).collect();
     let (draws, logs) = (Draws(seed), vec![Vec::new(); shape.keys]);
     let mut database = Database { shape, draws, history: Vec::new(), logs, commits: 0, keys };
@@ -183,7 +189,7 @@ impl Database {
 }
 
 /// Returns the keys and values that these actions write.
-pub(crate) fn writes(actions: &[Action<u32, u32>]) -> impl DoubleEndedIterator<Item = (u32, u32)> {
+pub fn writes(actions: &[Action<u32, u32>]) -> impl DoubleEndedIterator<Item = (u32, u32)> {
     actions.iter().filter_map(|action| match action {
         Action::Write(key, value) => Some((*key, *value)),
         Action::Read(..) => None,

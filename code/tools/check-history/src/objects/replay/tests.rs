@@ -1,14 +1,8 @@
 //! The replay accepts a right order and rejects each kind of wrong one.
 
-#[path = "../../../src/objects/replay.rs"]
-mod replay;
-#[path = "../../../src/objects/tape.rs"]
-#[allow(dead_code, reason = "the checker needs all of it")]
-mod tape;
-
+use super::{Rules, replay};
+use crate::objects::tape::Tape;
 use histories::formats::Text;
-use replay::{Rules, replay};
-use tape::Tape;
 
 /// Checks what the replay says about each order, which names operations by their first lines.
 fn replays(model: &str, is_real_time: bool, log: &str, orders: &[(&[u32], &str)]) {
