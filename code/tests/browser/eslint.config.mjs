@@ -7,7 +7,7 @@ import globals from "globals";
 /** Scripts that are older than this configuration, generated, or from a third party. Add no handwritten script. */
 const EXEMPT = [
     "code/tests/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
-    "code/tools/book/src/run.js",
+    "code/tools/snippets/src/run.js",
     "code/tools/book/src/serve/page.js",
     "code/tools/book/theme/{a11y,moved,progress,search}.js",
     "code/live/theme/runs.js",

@@ -3,20 +3,18 @@
 use std::fmt::Display;
 use std::fs;
 
-use crate::project::Project;
-use crate::settings::Settings;
+use front::project::Project;
+use pages::settings::Settings;
 
-impl Settings {
-    /// Reads the environment and book.toml.
-    pub(crate) fn read(project: &Project) -> Result<Self, String> {
-        let book = read(project)?;
-        let keys = book.get("preprocessor").and_then(|table| table.get("notebook"));
-        Self::with_keys(|name| keys.and_then(|keys| keys.get(name)).map(as_text))
-    }
+/// Reads the environment and book.toml.
+pub fn settings(project: &Project) -> Result<Settings, String> {
+    let book = read(project)?;
+    let keys = book.get("preprocessor").and_then(|table| table.get("notebook"));
+    Settings::with_keys(|name| keys.and_then(|keys| keys.get(name)).map(as_text))
 }
 
 /// Returns the tables `[output.…]` by name.
-pub(crate) fn outputs(project: &Project) -> Result<toml::Table, String> {
+pub fn outputs(project: &Project) -> Result<toml::Table, String> {
     Ok(read(project)?.get("output").and_then(toml::Value::as_table).cloned().unwrap_or_default())
 }
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::page::files_below;
+use notes::page::files_below;
 
 /// The prefixes of the editor's file names.
 const FILES: [&str; 5] = ["ace-", "mode-rust-", "editor-", "theme-dawn-", "theme-tomorrow_night-"];

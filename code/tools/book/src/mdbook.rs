@@ -7,22 +7,23 @@ use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::Duration;
 
-use crate::preprocess::ONLY;
-use crate::project::Project;
+use front::project::Project;
+use pages::preprocess::ONLY;
+use pages::solutions::{self, refusals::REMOVES_FILES};
+use snippets::externs;
+
+use crate::book_toml;
 use crate::serve::Build;
-use crate::settings::Settings;
-use crate::solutions::{self, refusals::REMOVES_FILES};
-use crate::{book_toml, externs};
 
 /// The prefix of supported versions.
 const SERIES: &str = "0.5.";
 /// The setting that turns off content hashes in file names, with which an edit would change every page.
-pub(crate) const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
+pub const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
 /// The interval at which a build is polled.
 const LOOK: Duration = Duration::from_millis(20);
 
 /// Finds the program to use; where there is none, compiles it.
-pub(crate) fn find(project: &Project) -> Result<PathBuf, String> {
+pub fn find(project: &Project) -> Result<PathBuf, String> {
     let installed = Path::new("mdbook");
     if fits(installed) {
         return Ok(installed.to_path_buf());
@@ -38,14 +39,13 @@ pub(crate) fn find(project: &Project) -> Result<PathBuf, String> {
         );
     }
     // The same packages as for this tool, so that the crates that both use are compiled already.
-    let artifacts =
-        externs::compile(project, &["-p", "book", "-p", "renderer", "--bin", "renderer"])?;
+    let artifacts = externs::compile(project, &front::programs::tool_arguments("renderer"))?;
     let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
     running::private(program.ok_or("cargo did not say where the renderer is")?.as_ref())
 }
 
 /// Builds the notebook in `destination`.
-pub(crate) fn build(project: &Project, program: &Path, destination: &Path) -> Result<(), String> {
+pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<(), String> {
     let status = command(project, program, destination)?.status();
     judge(status.map_err(|error| cannot_start(program, &error))?.success())?;
     remove_withheld(project, destination)
@@ -53,14 +53,14 @@ pub(crate) fn build(project: &Project, program: &Path, destination: &Path) -> Re
 
 /// Removes the files of hidden solutions, which mdBook has copied like all others.
 fn remove_withheld(project: &Project, site: &Path) -> Result<(), String> {
-    if !Settings::read(project)?.hides_solutions {
+    if !book_toml::settings(project)?.hides_solutions {
         return Ok(());
     }
     solutions::zoo_and_withheld(project, false)?.1.remove_from(project, site)
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
-pub(crate) fn build_for_server(
+pub fn build_for_server(
     project: &Project,
     program: &Path,
     build: &Build<'_>,
@@ -102,17 +102,13 @@ fn cannot_start(program: &Path, error: &std::io::Error) -> String {
 }
 
 /// Returns the command that builds the notebook in `destination`.
-pub(crate) fn command(
-    project: &Project,
-    program: &Path,
-    destination: &Path,
-) -> Result<Command, String> {
+pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<Command, String> {
     let tool = env::current_exe()
         .map_err(|error| format!("cannot find the program that is running: {error}"))?;
     let mut mdbook = Command::new(program);
     mdbook.arg("build").arg(project.root()).arg("--dest-dir").arg(destination);
     keep_only_html(project, &mut mdbook)?;
-    mdbook.envs(Settings::read(project)?.for_mdbook());
+    mdbook.envs(book_toml::settings(project)?.for_mdbook());
     // This tool is the preprocessor, too: the one that book.toml names would have to be compiled first.
     mdbook.env(variable("command"), format!("{} preprocess", quoted(&tool)));
     // A build without the preprocessor would publish hidden solutions.
@@ -162,7 +158,7 @@ fn version_fits(said: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixture::Fixture;
+    use notes::fixture::Fixture;
 
     /// Returns a notebook with one page and this book.toml, and the program that builds it.
     fn notebook(book_toml: &str) -> (Fixture, PathBuf) {

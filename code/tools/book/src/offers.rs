@@ -4,33 +4,29 @@
 use std::fs;
 use std::path::Path;
 
-use crate::course::{Chapter, Course};
-use crate::deck;
-use crate::editor;
-use crate::paper;
-use crate::project::Project;
+use front::course::Chapter;
 
+use crate::editor;
+
+/// The deck's file in the built notebook.
+pub const DECK: &str = "distributed-systems.apkg";
+/// The folder of the PDFs in the built notebook.
+pub const PDFS: &str = "pdf";
 /// A line with links that is on each page of a section.
 const LINE: &str = "<div class=\"lecture\">";
 /// The marker of the list of chapters in the introduction.
 const COURSE: &str = "id=\"the-course\"";
 
-/// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
-pub(crate) fn complete(
-    project: &Project,
-    book: &Path,
-    chapters: &[&Chapter],
-) -> Result<(), String> {
-    deck::write_to(project, &book.join(deck::FILE))?;
-    paper::lighten(book, &Course::read(project)?)?;
-    link(book, chapters)
+/// Returns the path of a chapter's PDF in the built notebook: `pdf/ch04-broadcast.pdf`.
+pub fn pdf_of(chapter: &Chapter) -> String {
+    format!("{PDFS}/{}.pdf", chapter.name)
 }
 
 /// Links the pages to the deck, and to the PDFs of these chapters, and removes the scripts that they do not need.
-pub(crate) fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
+pub fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
     editor::leave_out(book)?;
     for chapter in chapters {
-        let file = paper::file_of(chapter);
+        let file = pdf_of(chapter);
         for page in chapter.pages() {
             let (root, number) = ("../".repeat(page.matches('/').count()), chapter.number);
             let link = format!(" ·\n<a href=\"{root}{file}\">chapter {number} as PDF</a>");
@@ -38,7 +34,7 @@ pub(crate) fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
             change(&page, |html| inserted(html, LINE, "</p>", &link))?;
         }
     }
-    let deck = format!("<a href=\"{}\">the questions as a deck for Anki</a>", deck::FILE);
+    let deck = format!("<a href=\"{}\">the questions as a deck for Anki</a>", DECK);
     let all = format!("<p>To take with you: {deck}{}.</p>\n", pdfs(chapters));
     for page in ["index.html", "introduction.html"] {
         change(&book.join(page), |html| {
@@ -53,7 +49,7 @@ pub(crate) fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
 fn pdfs(chapters: &[&Chapter]) -> String {
     let links = chapters
         .iter()
-        .map(|chapter| format!("<a href=\"{}\">{}</a>", paper::file_of(chapter), chapter.number));
+        .map(|chapter| format!("<a href=\"{}\">{}</a>", pdf_of(chapter), chapter.number));
     let links = links.collect::<Vec<_>>().join(", ");
     if links.is_empty() { links } else { format!(", and PDFs of chapters {links}") }
 }
@@ -78,6 +74,8 @@ fn inserted(html: &str, start: &str, end: &str, addition: &str) -> Option<String
 #[cfg(test)]
 mod tests {
     use super::*;
+    use front::course::Course;
+    use front::project::Project;
 
     #[test]
     fn pages_get_links_only_in_their_places() {

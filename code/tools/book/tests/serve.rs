@@ -2,13 +2,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 
-#[path = "../src/externs.rs"]
-#[allow(dead_code, reason = "the tool uses more of it")]
-mod externs;
-#[path = "../src/serve/mod.rs"]
-#[allow(dead_code, unused_imports, reason = "the tool uses more of it")]
-mod serve;
-
 mod tool;
 
 use front::project;
@@ -23,8 +16,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread::{scope, sleep};
 use std::time::Duration;
 
+use book::serve::{self, Limits, Notebook, Setup};
 use serde_json::{Value, json};
-use serve::{Limits, Notebook, Setup};
+use snippets::externs;
 
 const SECRET: &str = "nobody may read this";
 

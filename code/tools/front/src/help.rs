@@ -121,7 +121,14 @@ mod tests {
             let word = |rest: &'static str| rest.split(|c: char| !c.is_alphabetic()).next();
             text.split(start).skip(1).filter_map(word).filter(|it| !["", "help"].contains(it))
         };
-        let taken = after(include_str!("../../book/src/main.rs"), "Arg::Long(\"");
+        let sources = [
+            include_str!("../../book/src/main.rs"),
+            include_str!("../../paper/src/main.rs"),
+            include_str!("../../checks/src/main.rs"),
+            include_str!("../../maintenance/src/main.rs"),
+            include_str!("../../maintenance/src/bless.rs"),
+        ];
+        let taken = sources.into_iter().flat_map(|source| after(source, "Arg::Long(\""));
         let listed = OF_THE_TOOL.into_iter().flat_map(|command| after(text(command), "  --"));
         assert_eq!(BTreeSet::from_iter(listed), BTreeSet::from_iter(taken));
     }

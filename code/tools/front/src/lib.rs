@@ -8,7 +8,7 @@ pub mod examples;
 pub mod exercise;
 mod help;
 mod list;
-mod programs;
+pub mod programs;
 pub mod project;
 mod seed;
 
@@ -17,7 +17,7 @@ use std::process::ExitCode;
 
 use project::Project;
 
-/// Commands of the tool in `code/tools/book`, which handles pages, tests and generated files.
+/// Commands of the programs in `code/tools` that handle pages, tests and generated files.
 pub const OF_THE_TOOL: [&str; 10] = [
     "serve",
     "build",

@@ -64,11 +64,25 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
     become_program(program)
 }
 
-/// Compiles the tool, and replaces this process by it.
+/// Returns the arguments of `cargo build` for `program`, one of those that work on the pages.
+///
+/// All their packages are selected, so that the crates that they share get the same features and are compiled once.
+/// Cargo still compiles only the crates that this program needs.
+pub fn tool_arguments(program: &str) -> Vec<&str> {
+    let packages = ["book", "paper", "checks", "maintenance", "renderer"];
+    packages.into_iter().flat_map(|package| ["-p", package]).chain(["--bin", program]).collect()
+}
+
+/// Compiles the program of a command that works on the pages, and replaces this process by it.
 pub(crate) fn tool(command: &str, arguments: &[OsString]) -> Result<(), String> {
     let project = Project::find()?;
-    // With the renderer selected too, the crates that both use get the same features, and are compiled once.
-    let tool = compile(&project, &["-p", "book", "-p", "renderer", "--bin", "book"], &[])?;
+    let name = match command {
+        "build" | "pdf" | "cards" => "paper",
+        "test" => "checks",
+        "bless" | "labs" | "mutants" => "maintenance",
+        _ => "book",
+    };
+    let tool = compile(&project, &tool_arguments(name), &[])?;
     let mut program = Command::new(tool);
     program.arg(command).args(arguments);
     become_program(program)

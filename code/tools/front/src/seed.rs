@@ -5,6 +5,7 @@ use std::fs;
 use std::process::{Command, Stdio};
 
 use crate::compile::compile;
+use crate::programs::tool_arguments;
 use crate::project::Project;
 
 /// Returns the teacher's seed, if there is one.
@@ -53,7 +54,7 @@ fn in_book(text: &str) -> Result<Option<String>, Unclear> {
 
 /// Asks the tool, which has a full TOML parser, for the seed in book.toml.
 fn ask_the_tool(project: &Project) -> Result<Option<String>, String> {
-    let mut tool = Command::new(compile(project, &["-p", "book"], &[])?);
+    let mut tool = Command::new(compile(project, &tool_arguments("book"), &[])?);
     let output = tool.args(["setting", "seed"]).stderr(Stdio::inherit()).output();
     let output = output.map_err(|error| format!("cannot start the tool: {error}"))?;
     if !output.status.success() {

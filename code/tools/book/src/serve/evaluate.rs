@@ -14,21 +14,21 @@ use super::server::Setup;
 
 /// Limits of a program. The page waits longer than all of them together (`run.js`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Limits {
+pub struct Limits {
     /// The total time for queueing, compiling and running.
-    pub(crate) answer: Duration,
+    pub answer: Duration,
     /// The time for running alone.
-    pub(crate) run: Duration,
+    pub run: Duration,
     /// Bytes of output.
-    pub(crate) output: usize,
+    pub output: usize,
     /// Bytes of memory, the program and its children together.
-    pub(crate) memory: u64,
+    pub memory: u64,
     /// Processes at a time.
-    pub(crate) processes: usize,
+    pub processes: usize,
     /// Programs that run at once.
-    pub(crate) running: usize,
+    pub running: usize,
     /// Programs that may wait for their turn.
-    pub(crate) waiting: usize,
+    pub waiting: usize,
 }
 
 impl Default for Limits {

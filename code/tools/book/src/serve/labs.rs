@@ -10,7 +10,7 @@ use loopback::{Engine, MARK};
 const MOST: usize = 8;
 
 /// A function that compiles the program for the words of a `{{#run}}`, and returns its command.
-pub(crate) type CompileRun = dyn Fn(&str) -> Result<Command, String> + Send + Sync;
+pub type CompileRun = dyn Fn(&str) -> Result<Command, String> + Send + Sync;
 
 /// The running programs, by the names of their labs.
 pub(super) struct Labs {

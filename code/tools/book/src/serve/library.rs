@@ -4,7 +4,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 /// A function that compiles the crates and returns the compiler arguments that name them.
-pub(crate) type CompileCrates = dyn Fn() -> Result<Vec<String>, String> + Send + Sync;
+pub type CompileCrates = dyn Fn() -> Result<Vec<String>, String> + Send + Sync;
 
 /// The compiler's arguments by which a snippet finds the crates.
 pub(super) struct Library {

@@ -9,7 +9,7 @@ mod files;
 mod labs;
 mod library;
 mod page;
-pub(crate) use page::base64;
+pub use page::base64;
 mod pages;
 mod processes;
 mod sandbox;
@@ -24,40 +24,40 @@ use loopback::open_browser;
 use oxhttp::ListeningServer;
 use pages::Builder;
 
-pub(crate) use evaluate::Limits;
-pub(crate) use labs::CompileRun;
-pub(crate) use library::CompileCrates;
-pub(crate) use pages::{Build, BuildPages};
-pub(crate) use sandbox::evaluate_in_this_process;
-pub(crate) use server::{Notebook, Setup, start};
+pub use evaluate::Limits;
+pub use labs::CompileRun;
+pub use library::CompileCrates;
+pub use pages::{Build, BuildPages};
+pub use sandbox::evaluate_in_this_process;
+pub use server::{Notebook, Setup, start};
 
 /// The first port to try when none is asked for: the one of `mdbook serve`.
 const DEFAULT_PORT: u16 = 3000;
 /// The number of further ports to try if the default port is taken.
 const PORTS_TO_TRY: u16 = 20;
 /// The hidden command by which the server starts itself again to run one program.
-pub(crate) const EVALUATE: &str = "evaluate-in-this-process";
+pub const EVALUATE: &str = "evaluate-in-this-process";
 
 /// The options and build functions of `cargo book serve`.
-pub(crate) struct Options {
+pub struct Options {
     /// The port to listen on; without one, the first free port from 3000.
-    pub(crate) port: Option<u16>,
+    pub port: Option<u16>,
     /// The page to open in a browser, if any: empty for the first one.
-    pub(crate) open: Option<String>,
+    pub open: Option<String>,
     /// The folder with book.toml.
-    pub(crate) root: PathBuf,
+    pub root: PathBuf,
     /// Folder for the built pages and crates.
-    pub(crate) target: PathBuf,
+    pub target: PathBuf,
     /// Builds the pages.
-    pub(crate) build_pages: Box<BuildPages>,
+    pub build_pages: Box<BuildPages>,
     /// Compiles the crates that snippets use.
-    pub(crate) compile_crates: Box<CompileCrates>,
+    pub compile_crates: Box<CompileCrates>,
     /// Compiles the program of a `{{#run}}`.
-    pub(crate) compile_run: Box<CompileRun>,
+    pub compile_run: Box<CompileRun>,
 }
 
 /// Builds and serves the notebook until it is interrupted.
-pub(crate) fn run(options: Options) -> Result<(), String> {
+pub fn run(options: Options) -> Result<(), String> {
     let helper = std::env::current_exe()
         .map_err(|error| format!("cannot find the program that is running: {error}"))?;
     let scratch = options.target.join("snippets");
@@ -128,7 +128,7 @@ fn moved_to(port: u16) -> String {
 }
 
 /// Returns a port that is free now.
-pub(crate) fn free_port() -> std::io::Result<u16> {
+pub fn free_port() -> std::io::Result<u16> {
     Ok(TcpListener::bind(("127.0.0.1", 0))?.local_addr()?.port())
 }
 

@@ -4,17 +4,17 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// One build of the pages.
-pub(crate) struct Build<'a> {
+pub struct Build<'a> {
     /// Folder of the pages. Its former contents are deleted.
-    pub(crate) folder: &'a Path,
+    pub folder: &'a Path,
     /// The pages to build, as in `ch01/page.md`, if not all. The others may be left empty.
-    pub(crate) only: Option<&'a [String]>,
+    pub only: Option<&'a [String]>,
     /// Whether files have changed since the build began, so that it may end without a result.
-    pub(crate) is_outdated: &'a dyn Fn() -> bool,
+    pub is_outdated: &'a dyn Fn() -> bool,
 }
 
 /// A function that builds pages. It returns false if it stopped early because they were out of date.
-pub(crate) type BuildPages = dyn Fn(&Build<'_>) -> Result<bool, String> + Send + Sync;
+pub type BuildPages = dyn Fn(&Build<'_>) -> Result<bool, String> + Send + Sync;
 
 /// A builder that alternates between two folders, so that the old pages stay intact during a build and after a failed
 /// one.

@@ -34,7 +34,7 @@ const COMPILER_MEMORY: u64 = 2 * 1024 * 1024 * 1024;
 const EDITIONS: [&str; 4] = ["2015", "2018", "2021", "2024"];
 
 /// Reads a job from standard input and writes the reply to standard output.
-pub(crate) fn evaluate_in_this_process() -> Result<(), String> {
+pub fn evaluate_in_this_process() -> Result<(), String> {
     let mut line = String::new();
     io::stdin().lock().read_line(&mut line).map_err(|error| format!("no job: {error}"))?;
     let job: Job = serde_json::from_str(&line).map_err(|error| format!("not a job: {error}"))?;

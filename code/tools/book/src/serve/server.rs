@@ -18,23 +18,23 @@ use super::library::CompileCrates;
 use super::{files, page};
 
 /// Configuration of a server.
-pub(crate) struct Setup {
+pub struct Setup {
     /// The port to listen on.
-    pub(crate) port: u16,
+    pub port: u16,
     /// The program that runs one snippet when called with [`super::EVALUATE`].
-    pub(crate) helper: PathBuf,
+    pub helper: PathBuf,
     /// The parent of each program's private folder.
-    pub(crate) scratch: PathBuf,
+    pub scratch: PathBuf,
     /// Compiles the crates that snippets use.
-    pub(crate) compile_crates: Arc<CompileCrates>,
+    pub compile_crates: Arc<CompileCrates>,
     /// Compiles the program of a `{{#run}}`.
-    pub(crate) compile_run: Arc<CompileRun>,
+    pub compile_run: Arc<CompileRun>,
     /// Limits of the programs that it runs.
-    pub(crate) limits: Limits,
+    pub limits: Limits,
 }
 
 /// The notebook as it is being served.
-pub(crate) struct Notebook {
+pub struct Notebook {
     port: u16,
     guard: Guard,
     evaluator: Evaluator,
@@ -47,7 +47,7 @@ pub(crate) struct Notebook {
 }
 
 /// Listens on the notebook's port and answers requests, each connection on a thread of its own.
-pub(crate) fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
+pub fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
     let port = notebook.port;
     let notebook = Arc::clone(notebook);
     Server::new(move |request| notebook.handle(request)).bind((Ipv4Addr::LOCALHOST, port)).spawn()
@@ -55,7 +55,7 @@ pub(crate) fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
 
 impl Notebook {
     /// Creates a notebook that has no pages yet.
-    pub(crate) fn new(setup: Setup) -> Result<Self, String> {
+    pub fn new(setup: Setup) -> Result<Self, String> {
         Ok(Notebook {
             port: setup.port,
             guard: Guard::new()?,
@@ -68,19 +68,19 @@ impl Notebook {
     }
 
     /// Returns the server's port.
-    pub(crate) fn port(&self) -> u16 {
+    pub fn port(&self) -> u16 {
         self.port
     }
 
     /// Serves the pages in this folder from now on. Open pages reload if they, or files that every page uses, have
     /// changed.
-    pub(crate) fn show(&self, pages: PathBuf, concerns_all: bool) {
+    pub fn show(&self, pages: PathBuf, concerns_all: bool) {
         *self.pages.write().unwrap_or_else(PoisonError::into_inner) = Some(pages);
         self.changes.fetch_add(concerns_all.into(), Ordering::SeqCst);
     }
 
     /// Compiles the crate that snippets use, in the background.
-    pub(crate) fn prepare_library(&self) {
+    pub fn prepare_library(&self) {
         self.evaluator.prepare_library();
     }
 

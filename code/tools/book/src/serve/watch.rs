@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use crate::project::{File, list_files};
+use front::project::{File, list_files};
 
 use super::pages::Builder;
 use super::server::Notebook;

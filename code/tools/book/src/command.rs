@@ -1,0 +1,55 @@
+//! The start and the end of each program that builds pages, and its arguments.
+
+use std::process::ExitCode;
+
+use anyhow::{Error, Result, anyhow};
+use front::project::Project;
+use lexopt::{Arg, Parser};
+
+/// Calls `run` with the command that this program was started with, and prints its error.
+///
+/// The command `preprocess` is handled here, because a program that starts mdBook names itself as the preprocessor.
+pub fn main(run: impl FnOnce(&str, Parser) -> Result<()>) -> ExitCode {
+    shell::end_when_output_closes();
+    let mut arguments = std::env::args_os().skip(1);
+    let command = arguments.next().unwrap_or_default();
+    let arguments = Parser::from_args(arguments);
+    let result = match &*command.to_string_lossy() {
+        "preprocess" => preprocess(arguments),
+        command => run(command, arguments),
+    };
+    let Err(error) = result else { return ExitCode::SUCCESS };
+    // A failed check has already printed its problems.
+    if !error.to_string().is_empty() {
+        eprintln!("error: {error:#}");
+    }
+    ExitCode::FAILURE
+}
+
+fn preprocess(mut arguments: Parser) -> Result<()> {
+    // mdBook asks `supports RENDERER` where book.toml lists no renderers.
+    if arguments.values().is_ok_and(|mut values| values.next().is_some()) {
+        return Ok(());
+    }
+    pages::preprocess::run(&project()?).map_err(Error::msg)
+}
+
+/// Finds the notebook to which this program belongs.
+pub fn project() -> Result<Project> {
+    Project::find().map_err(Error::msg)
+}
+
+/// Refuses any further argument.
+pub fn no_more(mut arguments: Parser) -> Result<()> {
+    arguments.next()?.map_or(Ok(()), |more| Err(unexpected(more)))
+}
+
+/// Returns the error for an argument that the command does not take.
+pub fn unexpected(argument: Arg<'_>) -> Error {
+    anyhow!("{}; try `cargo book help`", argument.unexpected())
+}
+
+/// Returns the error for a command that belongs to another program.
+pub fn unknown(command: &str) -> Error {
+    anyhow!("this program has no command `{command}`; try `cargo book help`")
+}

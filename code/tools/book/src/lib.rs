@@ -1,0 +1,8 @@
+//! Builds the site with mdBook, and serves it.
+
+pub mod book_toml;
+pub mod command;
+mod editor;
+pub mod mdbook;
+pub mod offers;
+pub mod serve;

@@ -1,0 +1,154 @@
+//! Checks that each algorithm and run of the course is on its page and has its tests.
+
+use front::course::{ALGORITHMS, Course, Exercise, LESSONS, RUNS, lessons_of};
+use front::project::Project;
+use notes::include::Expanded;
+use notes::page::Page;
+use notes::problem::Problem;
+use pages::cards::{self, Card};
+use pages::glossary;
+
+use crate::CheckResult;
+
+/// Looks for each section's questions, each algorithm's code and tests, each run's picture, and each
+/// exercise's question and solution.
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+    let (course, cards) = (Course::read(project)?, cards::all(project, true)?);
+    let mut problems = glossary::problems(&course, pages);
+    for lesson in LESSONS {
+        problems.extend(questions(lesson, &cards));
+    }
+    for algorithm in ALGORITHMS {
+        let file = |file: &&str| format!("code/src/algorithms/{file}");
+        let shown = algorithm.code.iter().map(file).collect::<Vec<_>>();
+        let tests = format!("code/tests/{}", algorithm.tests);
+        let mut missing =
+            not_included(algorithm.page().as_slice(), algorithm.id, &shown, pages, project);
+        if !project.root().join(&tests).is_file() {
+            let what = format!("holds the tests of {}, but is missing", algorithm.id);
+            missing.push(Problem::new(&tests, what));
+        }
+        problems.extend(missing);
+    }
+    for run in RUNS {
+        let of_section = lessons_of(run.section);
+        for id in run.ids {
+            let picture = format!("code/tests/golden/{id}.html");
+            problems.extend(not_included(&of_section, id, &[picture], pages, project));
+        }
+    }
+    for exercise in course.exercises.all.iter().filter(|it| it.is_of_the_course()) {
+        problems.extend(solution(exercise, pages));
+    }
+    Ok(CheckResult::Checked(problems))
+}
+
+/// The page at that path below `src/`.
+fn page_at<'a>(path: &str, pages: &'a [Page]) -> Option<&'a Page> {
+    let name = format!("src/{path}");
+    pages.iter().find(|page| page.name == name)
+}
+
+/// A lesson has three to five questions to check oneself by. Those that an owner adds are not limited.
+fn questions(lesson: &str, cards: &[Card]) -> Vec<Problem> {
+    let all = || cards.iter().filter(|card| card.page == lesson && card.exercise.is_none());
+    if all().count() >= 3 && all().filter(|card| cards::is_of_the_course(&card.id)).count() <= 5 {
+        return Vec::new();
+    }
+    let what =
+        format!("has {} questions under \"Check yourself\", not three to five", all().count());
+    vec![Problem::new(&format!("src/{lesson}"), what)]
+}
+
+/// Whether one of the pages at `paths` includes one of these files, whatever is meant by them.
+fn not_included(
+    paths: &[&str],
+    what: &str,
+    files: &[String],
+    pages: &[Page],
+    project: &Project,
+) -> Vec<Problem> {
+    let found: Vec<&Page> = paths.iter().filter_map(|path| page_at(path, pages)).collect();
+    let Some(page) = found.first() else {
+        return vec![Problem::new(
+            "src/SUMMARY.md",
+            format!("does not list the lesson with {what}"),
+        )];
+    };
+    let mut included = found.iter().flat_map(|page| Expanded::of(project, page).included);
+    if included.any(|file| files.contains(&file)) {
+        return Vec::new();
+    }
+    vec![Problem::new(
+        &page.name,
+        format!("shows nothing of {what}: include {}", files.join(" or ")),
+    )]
+}
+
+/// An exercise has its heading, the command that runs it, a hint and a solution.
+fn solution(Exercise { number, page, line, .. }: &Exercise, pages: &[Page]) -> Vec<Problem> {
+    let Some(page) = page_at(page, pages) else { return Vec::new() };
+    let after: String = page.text.split_inclusive('\n').skip(*line).collect();
+    let block = after.split("\n### Exercise").next().unwrap_or_default();
+    let command = format!("cargo book exercise {number}");
+    let parts = [&*command, "<details class=\"hint\">", "<details class=\"solution\">"];
+    let missing = parts.iter().filter(|part| !block.contains(**part));
+    missing
+        .map(|part| Problem::new(&page.name, format!("exercise {number} lacks `{part}`")))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    const PATH: &str = "ch09-more/9.9-page.md";
+
+    fn page(text: &str) -> Fixture {
+        Fixture::new(&[(&format!("src/{PATH}"), text)])
+    }
+
+    #[test]
+    fn a_lesson_has_three_to_five_questions_and_any_number_of_an_owner_s() {
+        let question =
+            |i| format!("<details class=\"check\"><summary>Q{i}</summary>A</details>\n\n");
+        for (count, named, wrong) in
+            [(0, 0, 1), (2, 2, 1), (3, 3, 0), (5, 5, 0), (6, 6, 1), (7, 5, 0)]
+        {
+            let names: Vec<_> =
+                (0..named).map(|i| format!("\"1.1-{i}\": {{\"question\": \"Q{i}\"}}")).collect();
+            let fixture = Fixture::new(&[
+                (&format!("src/{}", LESSONS[0]), &(0..count).map(question).collect::<String>()),
+                ("code/tools/pages/cards.json", &format!("{{{}}}", names.join(","))),
+            ]);
+            let cards = cards::all(fixture.project(), true).unwrap();
+            assert_eq!(questions(LESSONS[0], &cards).len(), wrong, "{count} questions");
+        }
+    }
+
+    #[test]
+    fn a_picture_must_be_included_and_not_only_mentioned() {
+        let missing = |paths: &[&str], text: &str| {
+            let file = "code/tests/golden/R9.9.html";
+            let fixture = Fixture::new(&[(&format!("src/{PATH}"), text), (file, "<figure>")]);
+            not_included(paths, "R9.9", &[file.to_owned()], &fixture.pages(), fixture.project())
+                .len()
+        };
+        let include = "{{#include ../../code/tests/golden/R9.9.html}}";
+        assert_eq!(missing(&[PATH], include), 0);
+        assert_eq!(missing(&["other.md", PATH], include), 0);
+        assert_eq!(missing(&["other.md"], include), 1);
+        assert_eq!(missing(&[PATH], "See [the run](../../code/tests/golden/R9.9.html)."), 1);
+    }
+
+    #[test]
+    fn an_exercise_has_a_command_a_hint_and_a_solution() {
+        let whole = "# A\n\n### Exercise 4: A\n\ncargo book exercise 4\n<details class=\"hint\">\n\
+                     <details class=\"solution\">\n### Exercise 5: B\n";
+        let fixture = page(whole);
+        let exercises = Course::read(fixture.project()).unwrap().exercises.all;
+        let lacks = |exercise| solution(exercise, &fixture.pages()).len();
+        assert_eq!(exercises.iter().map(lacks).collect::<Vec<_>>(), [0, 3]);
+    }
+}

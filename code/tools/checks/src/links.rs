@@ -1,0 +1,168 @@
+//! Whether every link inside the notebook leads somewhere. Links to other sites are not followed.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use front::course::markdown::decoded;
+use front::course::{Exercise, Exercises};
+use front::project::{Project, clean};
+use notes::include::expand;
+use notes::page::{Link, Page};
+use notes::problem::Problem;
+use pages::generated;
+use pages::zoo::Zoo;
+
+use crate::CheckResult;
+
+/// Files and folders of the built notebook that are not in `src/`.
+const BUILT: [&str; 5] = ["index.html", "print.html", book::offers::DECK, "pdf", "bundles"];
+
+/// The pages with the ids that a link into each can name.
+type Ids<'a> = BTreeMap<&'a Path, Vec<String>>;
+
+/// Follows the links of all `pages`, and looks for programs of the course's exercises that no page mentions.
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+    // The check of the registry reports a zoo that cannot be read.
+    let zoo = Zoo::read(project, pages).ok();
+    let ids: Ids<'_> =
+        pages.iter().map(|page| (page.path.as_path(), ids(project, page, zoo.as_ref()))).collect();
+    let mut passed = 0;
+    let mut problems = Vec::new();
+    for page in pages {
+        // The preprocessor writes the tables anew, so their committed links are not published.
+        let tables = generated::blocks(&page.text);
+        let is_written = |link: &Link| !tables.iter().any(|it| it.lines().contains(&link.line));
+        for link in page.links().into_iter().filter(|it| is_internal(&it.target) && is_written(it))
+        {
+            match follow(project, &page.path, &link.target, &ids) {
+                Ok(()) => passed += 1,
+                Err(what) => problems.push(Problem::at(&page.name, link.line, what)),
+            }
+        }
+    }
+    problems.extend(unmentioned(project, pages)?);
+    Ok(CheckResult::Counted(passed, problems))
+}
+
+/// Returns the ids that a link into the page can name, with those of included files and of the zoo.
+fn ids(project: &Project, page: &Page, zoo: Option<&Zoo>) -> Vec<String> {
+    let (lines, _) = expand(project, page);
+    let text = lines.into_iter().map(|line| line.text + "\n").collect();
+    let own = Page { text, name: page.name.clone(), path: page.path.clone() }.ids();
+    [own, zoo.map(|zoo| zoo.ids(page.below_src())).unwrap_or_default()].concat()
+}
+
+/// Returns whether a link has neither a scheme nor a path from the root of its server.
+fn is_internal(target: &str) -> bool {
+    let start = target.split(['/', '#', '?']).next().unwrap_or_default();
+    !start.contains(':') && !target.starts_with('/')
+}
+
+fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result<(), String> {
+    let (file, fragment) = target.split_once('#').unwrap_or((target, ""));
+    let file = decoded(file.split('?').next().unwrap_or_default());
+    let to = match &*file {
+        "" => from.to_path_buf(),
+        file => clean(&from.parent().unwrap_or(Path::new("")).join(file)),
+    };
+    if BUILT.iter().any(|built| to.starts_with(project.src().join(built))) {
+        return Ok(());
+    }
+    // A text to highlight may follow the id, and `lab=…` is the state of a live lab.
+    let id = decoded(fragment.split(":~:").next().unwrap_or_default());
+    let is_no_id = id.is_empty() || id.starts_with("lab=");
+    match sources(&to).iter().find_map(|source| ids.get(source.as_path())) {
+        Some(ids) if is_no_id || ids.contains(&id) => Ok(()),
+        Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
+        None if !to.is_file() => Err(format!("the link to {target} leads nowhere")),
+        None if to.starts_with(project.src()) && to.extension() == Some("md".as_ref()) => {
+            Err(format!("the link to {target} leads to a page that SUMMARY.md does not list"))
+        }
+        None => Ok(()),
+    }
+}
+
+/// The pages that a path may mean; a link may name a page as it will be published.
+fn sources(to: &Path) -> Vec<PathBuf> {
+    match to.extension().and_then(|extension| extension.to_str()) {
+        Some("md" | "html") if to.file_stem() == Some("index".as_ref()) => {
+            vec![to.with_extension("md"), to.with_file_name("README.md")]
+        }
+        Some("md" | "html") => vec![to.with_extension("md")],
+        _ => vec![to.join("index.md"), to.join("README.md")],
+    }
+}
+
+/// The programs of the course's exercises that no page mentions.
+fn unmentioned(project: &Project, pages: &[Page]) -> Result<Vec<Problem>, String> {
+    let exercises = Exercises::read(project)?.all.into_iter().filter(Exercise::is_of_the_course);
+    let is_mentioned = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        pages.iter().any(|page| page.text.contains(&*name))
+    };
+    let unmentioned = exercises.filter_map(|it| it.program(project)).filter(|it| !is_mentioned(it));
+    Ok(unmentioned
+        .map(|path| Problem::new(&project.name_of(&path), "no page mentions it"))
+        .collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    fn problems(files: &[(&str, &str)]) -> Vec<String> {
+        let fixture = Fixture::new(&[files, &[("code/examples/mine.rs", "")]].concat());
+        let result = check(fixture.project(), &fixture.pages()).unwrap();
+        result.problems().iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn links_that_lead_somewhere_are_fine() {
+        let one = "# One\n\n[two](sub/b.md#two), [here](#one), [site](https://example.org/)\n";
+        let two = "# Two\n\n[one](../a.md), [as published](../a.html#one) ![picture](p.svg)\n";
+        let none: [String; 0] = [];
+        assert_eq!(
+            problems(&[("src/a.md", one), ("src/sub/b.md", two), ("src/sub/p.svg", "")]),
+            none
+        );
+    }
+
+    #[test]
+    fn a_link_may_lead_into_what_a_page_includes() {
+        let page = "# One\n\n{{#include ../lab.html}}\n\n[lab](#lab) [gone](#gone)\n";
+        let lab = ("lab.html", "<div id=\"lab\">\n</div>\n");
+        let expected = ["src/a.md:5: the link to #gone: there is no heading or element `gone`"];
+        assert_eq!(problems(&[("src/a.md", page), lab]), expected);
+    }
+
+    #[test]
+    fn a_dead_link_is_reported_with_page_and_line() {
+        let page = "# One\n\n[gone](b.md)\n\n[no such heading](#two)\n\n<img src=\"p.svg\">\n";
+        let expected = [
+            "src/a.md:3: the link to b.md leads nowhere",
+            "src/a.md:5: the link to #two: there is no heading or element `two`",
+            "src/a.md:7: the link to p.svg leads nowhere",
+        ];
+        assert_eq!(problems(&[("src/a.md", page)]), expected);
+    }
+
+    #[test]
+    fn only_an_exercise_of_the_course_must_mention_its_program() {
+        let lesson = ("src/ch05-replication/5.2-quorums.md", "### Exercise 4\n### Exercise 23\n");
+        let programs = [("code/examples/ex04_a.rs", ""), ("code/examples/ex23_b.rs", "")];
+        let expected = ["code/examples/ex04_a.rs: no page mentions it"];
+        assert_eq!(problems(&[lesson, programs[0], programs[1]]), expected);
+    }
+
+    #[test]
+    fn a_link_to_a_draft_is_reported_and_a_link_in_a_draft_is_not() {
+        let summary = ("src/SUMMARY.md", "- [A](a.md)\n");
+        let expected =
+            ["src/a.md:1: the link to b.md leads to a page that SUMMARY.md does not list"];
+        assert_eq!(
+            problems(&[summary, ("src/a.md", "[b](b.md)"), ("src/b.md", "[c](c.md)")]),
+            expected
+        );
+    }
+}

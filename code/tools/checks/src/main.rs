@@ -1,0 +1,45 @@
+//! `cargo book test`.
+
+use std::process::ExitCode;
+
+use anyhow::{Error, Result};
+use book::command::{self, no_more, project, unexpected};
+use checks::{Mode, Topic, published};
+use lexopt::{Arg, Parser};
+use paper::site;
+
+fn main() -> ExitCode {
+    command::main(|command, arguments| match command {
+        "test" => test(arguments),
+        published::BUILD => site::build(published::FOLDER),
+        published::PDF => site::pdf(arguments, published::FOLDER),
+        other => Err(command::unknown(other)),
+    })
+}
+
+fn test(mut arguments: Parser) -> Result<()> {
+    let (mut mode, mut topic) = (Mode::Usual, None);
+    while let Some(argument) = arguments.next()? {
+        match argument {
+            Arg::Long("solutions") if topic.is_none() => {
+                return no_more(arguments)
+                    .and_then(|()| checks::run_published(&project()?).map_err(Error::msg));
+            }
+            Arg::Long("commands") if topic.is_none() => {
+                return no_more(arguments)
+                    .and_then(|()| checks::run_commands(&project()?).map_err(Error::msg));
+            }
+            Arg::Long("thorough") => mode = Mode::Thorough,
+            Arg::Value(name) if topic.is_none() => {
+                topic = Some(Topic::named(&name.to_string_lossy()).map_err(Error::msg)?);
+            }
+            other => return Err(unexpected(other)),
+        }
+    }
+    let project = project()?;
+    match topic {
+        None => checks::run(&project, mode).map_err(Error::msg),
+        Some(_) => checks::run_only(&checks::compile(&project, topic).map_err(Error::msg)?, mode)
+            .map_err(Error::msg),
+    }
+}

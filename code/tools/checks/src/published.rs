@@ -1,0 +1,142 @@
+//! Whether a copy with hidden solutions publishes anything of a solution.
+//!
+//! The check shares no code with the hiding. It builds the notebook with its solutions, and takes their texts from the
+//! HTML that mdBook has rendered. Then it builds the notebook without them in the same folder, so that stale files would
+//! show, and searches every file.
+
+mod files;
+mod letters;
+mod secrets;
+
+use std::collections::BTreeMap;
+use std::env;
+use std::path::Path;
+use std::process::Command;
+
+use front::project::Project;
+use notes::problem::Problem;
+use paper::Chromium;
+
+use crate::CheckResult;
+use secrets::Secrets;
+
+/// The folder in which the check builds the notebook, below that of all build results.
+pub const FOLDER: &str = "checked-solutions";
+/// The hidden commands that are `cargo book build` and `cargo book pdf` for that folder.
+pub const BUILD: &str = "build-for-the-check";
+/// See [`BUILD`].
+pub const PDF: &str = "pdf-for-the-check";
+
+/// Returns why the PDFs cannot be checked on this machine, if they cannot.
+pub(crate) fn without_pdfs() -> Option<String> {
+    let reader = Command::new(files::PDF_READER).arg("-v").output();
+    let no_reader = |_| "there is no pdftotext (on Debian: apt install poppler-utils)".to_owned();
+    Chromium::find().err().or(reader.err().map(no_reader))
+}
+
+/// Builds the notebook with and without solutions, and searches the second for the solutions of the first.
+pub fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult, String> {
+    let site = project.target().join(FOLDER);
+    build("shown", false)?;
+    let secrets = Secrets::of(&site)?;
+    build("hidden", with_pdfs)?;
+    if secrets.texts.is_empty() {
+        return Err(
+            "no solution was found in the site that shows them, so none can be searched for".into(),
+        );
+    }
+    Ok(CheckResult::Checked(leaks(&secrets, &site)?))
+}
+
+/// Builds the notebook in a process of its own, with the variable that a teacher sets.
+fn build(solutions: &str, with_pdfs: bool) -> Result<(), String> {
+    let lost = |error| format!("cannot start the build: {error}");
+    let mut tool = Command::new(env::current_exe().map_err(lost)?);
+    tool.arg(if with_pdfs { PDF } else { BUILD }).env("DISTSYS_SOLUTIONS", solutions);
+    let output = tool.output().map_err(lost)?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let said = String::from_utf8_lossy(&output.stderr);
+    Err(format!("the notebook cannot be built with solutions {solutions}:\n{}", said.trim_end()))
+}
+
+/// Returns a problem for each file of the site, and each page whose solutions it gives away.
+fn leaks(secrets: &Secrets, site: &Path) -> Result<Vec<Problem>, String> {
+    let search = letters::Search::new(secrets.texts.iter().map(|text| text.letters.as_str()));
+    let mut problems = Vec::new();
+    for (name, bytes) in files::unpacked(site)? {
+        for file in secrets.files.iter().filter(|file| file.bytes == bytes) {
+            let what = format!("only a solution uses this file, but it is published as {name}");
+            problems.push(Problem::new(&file.page, what));
+        }
+        let text = String::from_utf8_lossy(&bytes);
+        if name.ends_with(".html") && secrets::has_solution(&text) {
+            problems.push(Problem::new(&name, "is published with a solution's fold"));
+        }
+        let mut by_page: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for found in search.find_in(&text).into_iter().map(|found| &secrets.texts[found]) {
+            by_page.entry(&found.page).or_default().push(&found.quotation);
+        }
+        problems.extend(by_page.into_iter().map(|(page, found)| {
+            let (count, first) = (found.len(), found[0]);
+            Problem::new(page, format!("{name} publishes {count} of its solutions' texts: {first}"))
+        }));
+    }
+    Ok(problems)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    const SHARED: &str = "<p>Both the lesson and the solution contain this long sentence.</p>";
+    const SENTENCE: &str =
+        "The receiver’s <em>counter</em> says which message &amp; packet comes next.";
+    const TABLE: &str = "<table><tr><td>first message</td><td>[1, 0, 0]</td></tr>\
+        <tr><td>second message</td><td>[2, 0, 0]</td></tr><tr><td>third message</td><td>[3, 0, 0]</td></tr></table>";
+    const PICTURE: &str =
+        "<g><text>A sends alfa to B and bravo to C</text><text>C receives bravo first</text></g>";
+    const OUTPUT: &str = "the first run keeps every guarantee of the link\nthe second run breaks the order of two messages\nafter 17 ms\n";
+    const FOOTNOTE: &str = "Only the solution refers to this footnote about sequence numbers.";
+
+    /// Returns the problems of a site that has one further file.
+    fn problems(name: &str, text: &str) -> Vec<String> {
+        let solution = format!(
+            "<details open=\"\" class=\"wide solution\"><summary>Solution</summary>{SHARED}\
+             <details><pre><code>{OUTPUT}</code></pre></details><p>{SENTENCE}<a href=\"#footnote-a\">1</a></p>{TABLE}\
+             <svg><title>A run</title>{PICTURE}</svg><img src=\"../my%20proof.png\"></details>"
+        );
+        let page = format!("<main>{SHARED}{solution}<li id=\"footnote-a\">{FOOTNOTE}</li></main>");
+        let shown = Fixture::new(&[("site/own/a.html", &page), ("site/my proof.png", "PNG")]);
+        let secrets = Secrets::of(&shown.project().root().join("site")).unwrap();
+        let hidden = Fixture::new(&[("site/own/a.html", SHARED), (&format!("site/{name}"), text)]);
+        let found = leaks(&secrets, &hidden.project().root().join("site")).unwrap();
+        found.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn a_text_that_the_lesson_has_too_is_no_leak() {
+        assert_eq!(problems("print.html", SHARED), [""; 0]);
+    }
+
+    #[test]
+    fn each_part_of_a_solution_is_found_in_the_form_that_a_file_gives_it() {
+        let indexed = r#"{"body":"The receiver\u2019s counter says which\nmessage &amp;amp; packet comes next."}"#;
+        for (name, text) in [
+            ("print.html", SENTENCE),
+            ("searchindex.js", indexed),
+            ("b.html", TABLE),
+            ("b.html", FOOTNOTE),
+            ("zoo/run.svg", &format!("<svg><title>Another title</title>{PICTURE}</svg>")),
+            ("bundles/a.js", &format!("if (a <b) recorded = {OUTPUT:?}; a > b")),
+            ("copy.png", "PNG"),
+        ] {
+            let found = problems(name, text);
+            assert!(found.len() == 1 && found[0].contains(name), "{text}: {found:?}");
+            assert!(found[0].starts_with("src/own/a.md: "), "{found:?}");
+        }
+        assert_eq!(problems("b.html", "<details class=\"solution\">42</details>").len(), 1);
+    }
+}

@@ -1,0 +1,118 @@
+//! Whether mdBook builds the notebook without a warning, and gives the headings the ids that the
+//! check of the links believes in.
+
+use std::fs;
+use std::path::Path;
+
+use book::book_toml;
+use book::mdbook;
+use book::serve::Build;
+use front::course::is_of_the_course;
+use front::project::Project;
+use notes::html;
+use notes::page::Page;
+use notes::problem::Problem;
+use pages::{cards, solutions};
+
+use crate::CheckResult;
+
+/// Builds the notebook with mdBook, beside the one that readers look at.
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+    let program = mdbook::find(project)?;
+    let destination = project.target().join("checked-book");
+    let output = mdbook::command(project, &program, &destination)?
+        .envs([mdbook::PLAIN_NAMES])
+        .output()
+        .map_err(|error| format!("cannot start {}: {error}", program.display()))?;
+    let said = String::from_utf8_lossy(&output.stderr);
+    let mut problems = complaints(&said);
+    if !output.status.success() {
+        problems.push(Problem::new("book.toml", "mdbook could not build the notebook"));
+        return Ok(CheckResult::Checked(problems));
+    }
+    // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked all the same.
+    let published = solutions::pages(project, !book_toml::settings(project)?.hides_solutions)?;
+    for page in published.iter().filter(|page| is_of_the_course(&page.name)) {
+        problems.extend(missing_ids(page, &destination.join(cards::address(page.below_src()))));
+    }
+    problems.extend(different_alone(project, &program, pages, &destination)?);
+    Ok(CheckResult::Checked(problems))
+}
+
+/// The pages that are not the same when they are built without the others, as `cargo book serve` does after an edit.
+fn different_alone(
+    project: &Project,
+    program: &Path,
+    pages: &[Page],
+    whole: &Path,
+) -> Result<Vec<Problem>, String> {
+    // Every other page, so that each lacks its neighbours.
+    let names = pages.iter().step_by(2).map(|page| page.name.trim_start_matches("src/").to_owned());
+    let names: Vec<String> = names.collect();
+    let folder = project.target().join("checked-pages");
+    let build = Build { folder: &folder, only: Some(&names), is_outdated: &|| false };
+    mdbook::build_for_server(project, program, &build)?;
+    let read = |folder: &Path, name: &str| fs::read(folder.join(cards::address(name))).ok();
+    let differ = names.iter().filter(|name| read(&folder, name) != read(whole, name));
+    let what = "is another page when it is built without its neighbours";
+    Ok(differ.map(|name| Problem::new(&format!("src/{name}"), what)).collect())
+}
+
+/// Lines of mdBook's output that are more than progress.
+fn complaints(said: &str) -> Vec<Problem> {
+    let lines = said.lines().map(str::trim).filter(|line| !line.is_empty());
+    let mut problems: Vec<Problem> = Vec::new();
+    let mut complaining = false;
+    for line in lines {
+        let is_level = |level: &str| line.starts_with(level);
+        if ["INFO ", "DEBUG "].into_iter().any(is_level) {
+            complaining = false;
+        } else if ["WARN ", "ERROR "].into_iter().any(is_level) {
+            complaining = true;
+            problems.push(Problem::new("mdbook", line));
+        } else if let Some(problem) = problems.last_mut().filter(|_| complaining) {
+            problem.what.push_str(&format!("\n    {line}"));
+        }
+    }
+    problems
+}
+
+/// The first heading that the page built from `page` has not.
+fn missing_ids(page: &Page, built: &Path) -> Option<Problem> {
+    let Ok(text) = fs::read_to_string(built) else {
+        return Some(Problem::new(
+            &page.name,
+            "is not in the built notebook: is it in SUMMARY.md?",
+        ));
+    };
+    let found = html::attributes(&text, &["id"]);
+    let missing = page.ids().into_iter().find(|id| !found.contains(id))?;
+    Some(Problem::new(&page.name, format!("the built page has no element `{missing}`")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    #[test]
+    fn progress_is_no_complaint_but_a_warning_is() {
+        let said =
+            " INFO Book building has started\n WARN unclosed HTML tag\n  in `a.md`\n INFO x\n y\n";
+        let problems = complaints(said);
+        assert_eq!(problems.len(), 1);
+        assert_eq!(problems[0].what, "WARN unclosed HTML tag\n    in `a.md`");
+    }
+
+    #[test]
+    fn a_heading_that_was_built_with_another_id_is_reported() {
+        let page = ("src/a.md", "# One\n");
+        let same = Fixture::new(&[page, ("a.html", "<h1 id=\"one\">")]);
+        let built = |fixture: &Fixture| fixture.project().root().join("a.html");
+        assert_eq!(missing_ids(&same.pages()[0], &built(&same)), None);
+        let other = Fixture::new(&[page, ("a.html", "<h1 id=\"one-1\">")]);
+        assert!(missing_ids(&other.pages()[0], &built(&other)).is_some());
+        let unbuilt = Fixture::new(&[page]);
+        assert!(missing_ids(&unbuilt.pages()[0], &built(&unbuilt)).is_some());
+    }
+}

@@ -1,0 +1,118 @@
+//! Whether `mdbook test` tests what the lessons show: a lesson's own snippets fail for each of its broken variants.
+//!
+//! Putting each variant on disk would take hours. Instead, the snippets are compiled with an `assert_guarantees` that
+//! records its calls, and the very runs of these calls are repeated with the variants that the zoo has compiled
+//! (`variants/driver.rs`).
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::fs;
+use std::process::Command;
+
+use front::course::is_lesson;
+use front::project::Project;
+use notes::include::Expanded;
+use notes::page::Page;
+use notes::problem::Problem;
+use pages::zoo::Zoo;
+use snippets::externs::Externs;
+use snippets::snippets_of;
+
+use crate::CheckResult;
+
+const DRIVER: &str = include_str!("variants/driver.rs");
+
+const ALGORITHMS: &str = "code/src/algorithms/";
+
+/// The function whose calls are recorded.
+const ASSERTION: &str = "distsys::search::assert_guarantees";
+
+/// Checks each pair of a lesson and a variant that it shows. `externs` must have the crate `zoo`.
+pub(crate) fn check(
+    project: &Project,
+    pages: &[Page],
+    externs: &Externs,
+) -> Result<CheckResult, String> {
+    let zoo = Zoo::read(project, pages)?;
+    let (mut lessons, mut problems) = (String::new(), Vec::new());
+    for page in pages {
+        let Some(name) = page.name.strip_prefix("src/").filter(|name| is_lesson(name)) else {
+            continue;
+        };
+        let expanded = Expanded::of(project, page);
+        let files = expanded.lines.iter().filter_map(|line| line.file.strip_prefix(ALGORITHMS));
+        let files: BTreeSet<_> = files.collect();
+        let tests = tests_of(&page.name, &expanded);
+        if !files.is_empty() && tests.is_empty() {
+            let what = "prints an algorithm, but no snippet asserts anything about `distsys`";
+            problems.push(Problem::new(&page.name, what));
+        }
+        let variants = shown(zoo.variants(), &files, &zoo.shown(project, name, &expanded.text())?);
+        let calls = tests.iter().filter(|code| code.contains(ASSERTION));
+        let calls = calls.map(|code| code.replace(ASSERTION, "crate::assert_guarantees"));
+        let calls: String =
+            calls.flat_map(|code| ["{\n", &code, "}\n"].map(String::from)).collect();
+        let _ = writeln!(lessons, "lesson({:?}, &{variants:?}, || {{\n{calls}}});", page.name);
+    }
+    let report = run(project, &format!("{DRIVER}\nfn main() {{\n{lessons}}}\n"), externs)?;
+    let survivors = report.lines().filter_map(|line| line.strip_prefix("survives\t"));
+    let survivors = survivors.filter_map(|line| line.split_once('\t'));
+    problems.extend(survivors.map(|(page, what)| Problem::new(page, what)));
+    Ok(CheckResult::Counted(report.lines().filter(|line| *line == "caught").count(), problems))
+}
+
+/// Returns the code of the snippets that `mdbook test` runs, and that assert something about the crate.
+fn tests_of(page: &str, expanded: &Expanded) -> Vec<String> {
+    let is_run = |info: &str| ["rust", "rust,editable", "rust,noplayground"].contains(&info);
+    let snippets = snippets_of(page, expanded).into_iter().filter(|it| is_run(&it.info));
+    let code = snippets.map(|snippet| snippet.code);
+    code.filter(|code| code.contains("distsys::") && code.contains("assert")).collect()
+}
+
+/// Returns the `variants`, given by name and file, that change one of the `files` that a lesson prints, or that its
+/// `text` names: in a link beside a line, a table, a picture or a command.
+fn shown<'a>(
+    variants: impl Iterator<Item = (&'a str, &'a str)>,
+    files: &BTreeSet<&str>,
+    text: &str,
+) -> Vec<&'a str> {
+    let words = text.split(|c: char| !c.is_alphanumeric() && c != '-');
+    let words: BTreeSet<_> = words.map(|word| word.trim_start_matches("zoo-")).collect();
+    let shown = variants.filter(|(name, file)| files.contains(file) || words.contains(name));
+    shown.map(|(name, _)| name).collect()
+}
+
+/// Compiles and runs a program, and returns its output.
+fn run(project: &Project, program: &str, externs: &Externs) -> Result<String, String> {
+    let folder = project.target().join("variants");
+    let (source, binary) = (folder.join("variants.rs"), folder.join("variants.exe"));
+    let written = fs::create_dir_all(&folder).and_then(|()| fs::write(&source, program));
+    written.map_err(|error| format!("{}: {error}", source.display()))?;
+    let mut rustc = Command::new(std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    rustc.arg(&source).args(["--edition", "2024", "-o"]).arg(&binary).args(externs.arguments());
+    output_of(&mut rustc)?;
+    output_of(&mut Command::new(binary))
+}
+
+fn output_of(command: &mut Command) -> Result<String, String> {
+    let name = command.get_program().display().to_string();
+    let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
+    if !output.status.success() {
+        return Err(format!("{name} fails:\n{}", String::from_utf8_lossy(&output.stderr)));
+    }
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lesson_shows_the_variants_of_its_files_and_those_that_it_names() {
+        let variants =
+            [("a-1", "a.rs"), ("b-1", "b.rs"), ("b-2", "b.rs"), ("b-3", "b.rs"), ("b-4", "b.rs")];
+        let text = "<figure id=\"zoo-b-1\"> [b](zoo.md#b-2) b-3-and-more `--zoo b-4`.";
+        let shown = shown(variants.into_iter(), &BTreeSet::from(["a.rs"]), text);
+        assert_eq!(shown, ["a-1", "b-1", "b-2", "b-4"]);
+    }
+}

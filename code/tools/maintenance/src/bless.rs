@@ -1,0 +1,66 @@
+//! `cargo book bless`: rewrites the golden files, the recordings and the generated tables.
+
+use anyhow::{Error, Result, anyhow};
+use book::command::{project, unexpected};
+use checks::{Mode, tables};
+use front::project::Project;
+use lexopt::{Arg, Parser};
+use notes::page::Page;
+use pages::runs;
+use paper::deck;
+use snippets::externs::Externs;
+use snippets::recorded;
+
+pub(crate) fn run(mut arguments: Parser) -> Result<()> {
+    let project = project()?;
+    let rewrite_tables = || -> Result<()> {
+        tables::bless(&project)
+            .map_err(Error::msg)?
+            .iter()
+            .for_each(|name| println!("{name} rewritten"));
+        Ok(())
+    };
+    let date_cards = || -> Result<()> {
+        deck::bless(&project)
+            .map_err(Error::msg)?
+            .iter()
+            .for_each(|name| println!("{name} rewritten"));
+        Ok(())
+    };
+    match arguments.next()? {
+        None => rewrite_tables()?,
+        Some(Arg::Long("outputs")) => {
+            return record(&project, &Externs::build(&project).map_err(Error::msg)?);
+        }
+        Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards()),
+        Some(other) => return Err(unexpected(other)),
+    }
+    let compiled = checks::compile(&project, None).map_err(Error::msg)?;
+    record(
+        &project,
+        &compiled
+            .externs()
+            .map_err(Error::msg)?
+            .with_all_of_rand(&project, "test")
+            .map_err(Error::msg)?,
+    )?;
+    let blessed = checks::run_only(&compiled, Mode::Bless);
+    blessed.map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;
+    // Cards show pictures from golden files.
+    date_cards()
+}
+
+/// Records the outputs of the snippets, and the pictures of `{{#run}}`.
+fn record(project: &Project, externs: &Externs) -> Result<()> {
+    if recorded::fresh::bless(project, &Page::all(project).map_err(Error::msg)?, externs)
+        .map_err(Error::msg)?
+    {
+        println!("{} rewritten", recorded::FILE);
+    }
+    if runs::recorded::bless(project, &Page::all(project).map_err(Error::msg)?)
+        .map_err(Error::msg)?
+    {
+        println!("{} rewritten", runs::recorded::FILE);
+    }
+    Ok(())
+}

@@ -1,0 +1,57 @@
+//! `cargo book bless`, `cargo book labs` and `cargo book mutants`.
+
+mod bless;
+mod labs;
+mod mutants;
+
+use std::process::ExitCode;
+
+use anyhow::{Error, Result};
+use book::command::{self, project, unexpected};
+use checks::{CheckResult, Summary};
+use lexopt::{Arg, Parser};
+use pages::edited_labs;
+
+fn main() -> ExitCode {
+    command::main(|command, arguments| match command {
+        "bless" => bless::run(arguments),
+        "labs" => labs(arguments),
+        "mutants" => mutants(arguments),
+        other => Err(command::unknown(other)),
+    })
+}
+
+fn labs(mut arguments: Parser) -> Result<()> {
+    let project = project()?;
+    match arguments.next()? {
+        None => labs::write(&project, false).map_err(Error::msg),
+        Some(Arg::Long("all")) => labs::write(&project, true).map_err(Error::msg),
+        Some(Arg::Long("record")) => edited_labs::record(&project).map_err(Error::msg),
+        Some(Arg::Long("check")) => report(|| {
+            labs::check(&project)
+                .map_err(Error::msg)
+                .map(|(same, problems)| CheckResult::Counted(same, problems))
+        }),
+        Some(Arg::Long("compare")) => report(|| labs::compare(&project).map_err(Error::msg)),
+        Some(other) => Err(unexpected(other)),
+    }
+}
+
+fn mutants(mut arguments: Parser) -> Result<()> {
+    let (mut noticed_by, mut names) = (mutants::NoticedBy::Tests, Vec::new());
+    while let Some(argument) = arguments.next()? {
+        match argument {
+            Arg::Long("graders") => noticed_by = mutants::NoticedBy::Graders,
+            Arg::Value(name) => names.push(name.to_string_lossy().into_owned()),
+            other => return Err(unexpected(other)),
+        }
+    }
+    mutants::run(&project()?, noticed_by, &names).map_err(Error::msg)
+}
+
+/// Makes a check of the labs, and prints its result.
+fn report(check: impl FnOnce() -> Result<CheckResult>) -> Result<()> {
+    let mut summary = Summary::default();
+    summary.add("runs of the labs", check);
+    summary.end().map_err(Error::msg)
+}

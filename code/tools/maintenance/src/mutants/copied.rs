@@ -1,0 +1,223 @@
+//! A copy of the notebook that holds all mutants at once, and its tests.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{fs, io};
+
+use front::project::Project;
+use serde_json::Value;
+
+use super::schemata::{self, Schemata};
+use super::{Mutant, NoticedBy, Tests};
+
+/// Names of folders that are not copied.
+const LEFT_BEHIND: [&str; 4] = [".git", "target", "node_modules", "artifacts"];
+
+/// The limit on processor time for one test program, in seconds. The tests need a tenth of it.
+const SECONDS: u32 = 300;
+
+/// The copy, compiled.
+pub(super) struct Copied {
+    /// The programs of the tests, by name.
+    programs: BTreeMap<String, PathBuf>,
+    /// The folder of their package.
+    folder: PathBuf,
+    /// The numbers of the mutants that can be activated.
+    pub(super) viable: BTreeSet<usize>,
+    /// The numbers of the mutants that cannot be switched on inside a function.
+    pub(super) left_out: BTreeSet<usize>,
+}
+
+impl Copied {
+    /// Makes the copy and compiles these tests in it, retrying without the mutants that the compiler rejects. The
+    /// graders get only these features of `distsys`.
+    pub(super) fn build(
+        project: &Project,
+        mutants: &[Mutant],
+        by: NoticedBy,
+        (programs, features): (&BTreeSet<&str>, &BTreeSet<&str>),
+    ) -> Result<Self, String> {
+        let root = project.target().join("mutants");
+        copy(project.root(), &root).map_err(|error| format!("{}: {error}", root.display()))?;
+        let code = root.join("code");
+        // The zoo's patches need the unmodified algorithms.
+        copy(&project.code().join("src"), &code.join("clean")).map_err(|e| e.to_string())?;
+        edit(&code.join("zoo/build.rs"), |text| {
+            text.replace("../src/algorithms", "../clean/algorithms")
+        })?;
+        edit(&code.join("src/algorithms/lib.rs"), |text| text + schemata::ACTING)?;
+        edit(&code.join("grader/Cargo.toml"), |text| with_features(&text, features))?;
+        let mut viable: BTreeSet<usize> = (1..=mutants.len()).collect();
+        let mut left_out = BTreeSet::new();
+        loop {
+            let files = put_in(project, &code, mutants, &viable)?;
+            left_out.extend(files.values().flat_map(|file| &file.left_out));
+            eprintln!("   Compiling {} mutants", viable.len() - left_out.len());
+            match compile(&code, by, programs)? {
+                Ok(programs) => {
+                    viable.retain(|number| !left_out.contains(number));
+                    return Ok(Self {
+                        programs,
+                        folder: code.join(by.package()),
+                        viable,
+                        left_out,
+                    });
+                }
+                Err(errors) => {
+                    let refused = refused(&files, &errors)?;
+                    viable.retain(|number| !refused.contains(number));
+                }
+            }
+        }
+    }
+
+    /// Checks that the tests pass without a mutant; otherwise a failure would prove nothing.
+    pub(super) fn can_notice(&self, tests: &[Tests]) -> Result<(), String> {
+        if self.notice(tests, 0)? {
+            let programs: Vec<_> = tests.iter().map(|tests| tests.program).collect();
+            return Err(format!("without a mutant, too, a test of {} fails", programs.join(", ")));
+        }
+        Ok(())
+    }
+
+    /// Returns whether one of these tests fails, hangs or crashes when that mutant acts.
+    pub(super) fn notice(&self, tests: &[Tests], mutant: usize) -> Result<bool, String> {
+        for tests in tests {
+            let name = tests.program;
+            let program = self.programs.get(name).ok_or_else(|| format!("no tests {name}"))?;
+            let fails = fails(program, &self.folder, tests, mutant);
+            if fails.map_err(|error| format!("{name}: {error}"))? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
+
+/// Runs these tests of a program, up to the first that fails.
+fn fails(program: &Path, folder: &Path, tests: &Tests, mutant: usize) -> io::Result<bool> {
+    let limited = format!("ulimit -t {SECONDS}; exec \"$0\" \"$@\"");
+    let mut running = Command::new("sh")
+        .args(["-c", &limited])
+        .arg(program)
+        .arg("--test-threads=1")
+        .args(&tests.names)
+        .current_dir(folder)
+        .env("CARGO_MANIFEST_DIR", folder)
+        .env("MUTANT", mutant.to_string())
+        .envs(tests.told.iter().copied())
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::null())
+        .spawn()?;
+    let lines = BufReader::new(running.stdout.take().expect("it is piped")).lines();
+    let failed = lines.map_while(Result::ok).any(|line| line.ends_with("... FAILED"));
+    if failed {
+        running.kill()?;
+    }
+    Ok(!running.wait()?.success() || failed)
+}
+
+/// Returns the manifest of the grader with only these features of `distsys`, and without the broken variants. To compile
+/// everything would take several times as long.
+fn with_features(manifest: &str, features: &BTreeSet<&str>) -> String {
+    let features: Vec<_> = features.iter().collect();
+    let (rest, _) = manifest.split_once("[dev-dependencies]").unwrap_or((manifest, ""));
+    format!(
+        "{rest}[dev-dependencies]\ndistsys = {{ path = \"..\", default-features = false, features = {features:?} }}\n"
+    )
+}
+
+/// Copies only changed files, so that cargo compiles nothing else again.
+fn copy(from: &Path, to: &Path) -> io::Result<()> {
+    if from.is_dir() {
+        fs::create_dir_all(to)?;
+        for entry in fs::read_dir(from)? {
+            let name = entry?.file_name();
+            if !LEFT_BEHIND.iter().any(|left| name == *left) {
+                copy(&from.join(&name), &to.join(&name))?;
+            }
+        }
+        return Ok(());
+    }
+    let text = fs::read(from)?;
+    if fs::read(to).is_ok_and(|old| old == text) { Ok(()) } else { fs::write(to, text) }
+}
+
+fn edit(file: &Path, change: impl Fn(String) -> String) -> Result<(), String> {
+    let text = fs::read_to_string(file).map(change);
+    text.and_then(|text| fs::write(file, text)).map_err(|e| format!("{}: {e}", file.display()))
+}
+
+/// Writes the files with their mutants. Returns each file's text and the lines of its mutants.
+fn put_in(
+    project: &Project,
+    code: &Path,
+    mutants: &[Mutant],
+    viable: &BTreeSet<usize>,
+) -> Result<BTreeMap<String, Schemata>, String> {
+    let mut files: BTreeMap<&str, Vec<(usize, &Mutant)>> = BTreeMap::new();
+    for (mutant, number) in mutants.iter().zip(1..) {
+        let held = files.entry(&mutant.file).or_default();
+        held.extend(viable.contains(&number).then_some((number, mutant)));
+    }
+    let mut made = BTreeMap::new();
+    for (file, mutants) in files {
+        let text = fs::read_to_string(project.code().join(file)).map_err(|e| e.to_string())?;
+        let schemata = schemata::with_all(&text, &mutants);
+        edit(&code.join(file), |_| schemata.text.clone())?;
+        made.insert(file.to_owned(), schemata);
+    }
+    Ok(made)
+}
+
+/// The programs by name, or the lines that the compiler refuses with its messages.
+type Compiled = Result<BTreeMap<String, PathBuf>, Vec<(String, usize, String)>>;
+
+fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Compiled, String> {
+    let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    cargo.args(["test", "--no-run", "--message-format=json", "-p", by.package()]);
+    cargo.args(programs.iter().flat_map(|program| ["--test", program]));
+    let output = cargo.current_dir(code).env_remove("CARGO_TARGET_DIR").args(by.profile()).output();
+    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
+    let report = String::from_utf8_lossy(&output.stdout);
+    let messages = report.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    if output.status.success() {
+        let program = |message: Value| {
+            let file = message["executable"].as_str()?;
+            Some((message["target"]["name"].as_str()?.to_owned(), PathBuf::from(file)))
+        };
+        return Ok(Ok(messages.filter_map(program).collect()));
+    }
+    let place = |error: &Value, span: &Value| {
+        let line = usize::try_from(span["line_start"].as_u64()?).ok()?;
+        let said = error["rendered"].as_str().unwrap_or_default();
+        Some((span["file_name"].as_str()?.to_owned(), line, said.to_owned()))
+    };
+    let places = |message: Value| {
+        let error = &message["message"];
+        let spans = error["spans"].as_array().filter(|_| error["level"] == "error");
+        let spans = spans.into_iter().flatten().filter(|span| span["is_primary"] == true);
+        spans.filter_map(|span| place(error, span)).collect::<Vec<_>>()
+    };
+    let errors: Vec<_> = messages.flat_map(places).collect();
+    if errors.is_empty() {
+        return Err(String::from_utf8_lossy(&output.stderr).into_owned());
+    }
+    Ok(Err(errors))
+}
+
+/// Returns the mutants in the lines that the compiler refuses.
+fn refused(
+    files: &BTreeMap<String, Schemata>,
+    errors: &[(String, usize, String)],
+) -> Result<BTreeSet<usize>, String> {
+    let mutant = |(file, line, said): &(String, usize, String)| {
+        let lines = files.get(file).into_iter().flat_map(|file| &file.lines);
+        let mut hit = lines.filter(|(lines, _)| lines.contains(line)).map(|&(_, number)| number);
+        hit.next().ok_or_else(|| format!("an error in the copy that no mutant made:\n{said}"))
+    };
+    errors.iter().map(mutant).collect()
+}

@@ -1,0 +1,238 @@
+//! Expands mdBook's `{{#include …}}`, `{{#rustdoc_include …}}` and `{{#playground …}}` to the text that mdBook makes of
+//! them, and keeps the origin of each line.
+//!
+//! It also reports the mistakes that mdBook accepts in silence: a missing anchor becomes an empty listing, and an
+//! unclosed one the rest of the file.
+
+mod directives;
+mod selection;
+#[cfg(test)]
+mod tests;
+
+use std::fs;
+use std::path::Path;
+
+use front::project::{Project, clean};
+
+use crate::page::Page;
+use crate::problem::Problem;
+use directives::{Directive, directives};
+use selection::{Selection, Wanted};
+
+/// The depth of nested includes at which mdBook gives up.
+const DEEPEST: usize = 10;
+
+/// A line of a page after its includes are expanded.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// The text, without its line break.
+    pub text: String,
+    /// The line's source file, relative to the root of the notebook.
+    pub file: String,
+    /// The number of the line in that file.
+    pub number: usize,
+}
+
+/// A page with every include in its place.
+#[derive(Default)]
+pub struct Expanded {
+    /// The lines of the page and of the included files.
+    pub lines: Vec<Line>,
+    /// For each of the lines, the line of the page that holds or includes it.
+    pub places: Vec<usize>,
+    /// The files of the page's own includes that are not broken, relative to the root of the notebook.
+    pub included: Vec<String>,
+    /// The includes that are broken.
+    pub problems: Vec<Problem>,
+}
+
+impl Expanded {
+    /// Expands the includes of a page.
+    pub fn of(project: &Project, page: &Page) -> Self {
+        let expanded = Self::default();
+        let mut writer = Writer { project, page: &page.name, expanded, open: None };
+        let line = |(number, text): (usize, &str)| Line {
+            text: text.to_owned(),
+            file: page.name.clone(),
+            number,
+        };
+        let text = page.text.trim_start_matches('\u{feff}');
+        let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
+        let folder = page.path.parent().unwrap_or(Path::new(""));
+        writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
+        writer.expanded
+    }
+
+    /// Returns the text as mdBook renders it.
+    pub fn text(&self) -> String {
+        self.lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect()
+    }
+}
+
+/// Returns the lines of `page` with every include in its place, and the includes that are broken.
+pub fn expand(project: &Project, page: &Page) -> (Vec<Line>, Vec<Problem>) {
+    let Expanded { lines, problems, .. } = Expanded::of(project, page);
+    (lines, problems)
+}
+
+/// Prints a warning for each broken include of the page with this path below `src/`.
+pub fn warn_about(project: &Project, page: &str) {
+    // Another preprocessor may have added a page that is not on disk.
+    if let Ok(page) = Page::read(project, &project.src().join(page)) {
+        warn(&Expanded::of(project, &page).problems);
+    }
+}
+
+/// Prints a warning for each of these broken includes.
+pub fn warn(problems: &[Problem]) {
+    for problem in problems {
+        eprintln!("warning: {problem}");
+    }
+}
+
+/// Returns whether `line` has an include.
+pub fn is_include(line: &str) -> bool {
+    directives(line).iter().any(|(_, directive)| matches!(directive, Directive::File { .. }))
+}
+
+/// Lines that may have includes: those of a page, or those that were included.
+struct Source<'a> {
+    lines: &'a [Line],
+    /// The folder from which their paths lead.
+    folder: &'a Path,
+    /// The line of the page that includes them.
+    place: Option<usize>,
+    depth: usize,
+}
+
+struct Writer<'a> {
+    project: &'a Project,
+    page: &'a str,
+    expanded: Expanded,
+    /// While the last line is unfinished, the depth of the source that counts as its origin.
+    open: Option<usize>,
+}
+
+impl Writer<'_> {
+    fn expand(&mut self, source: &Source<'_>) {
+        if source.lines.is_empty() {
+            return;
+        }
+        let text = Vec::from_iter(source.lines.iter().map(|line| line.text.as_str())).join("\n");
+        let (mut done, mut row) = (0, 0);
+        for (range, directive) in directives(&text) {
+            row = self.write(&text[done..range.start], source, row);
+            let written = &text[range.clone()];
+            let stays = match directive {
+                Directive::Escaped => &written[1..],
+                Directive::Title => "",
+                Directive::File { path, form } => {
+                    let is_read = self.include(path, &form, source, &source.lines[row]);
+                    if is_read { "" } else { written }
+                }
+            };
+            self.write(stays, source, row);
+            row += written.matches('\n').count();
+            done = range.end;
+        }
+        self.write(&text[done..], source, row);
+    }
+
+    /// Appends text that begins in this `row` of the source, and returns the row in which it ends.
+    fn write(&mut self, text: &str, source: &Source<'_>, mut row: usize) -> usize {
+        for (i, piece) in text.split('\n').enumerate() {
+            if i > 0 {
+                (row, self.open) = (row + 1, None);
+            }
+            let Line { file, number, .. } = &source.lines[row];
+            match self.open.zip(self.expanded.lines.last_mut()) {
+                Some((depth, last)) if depth >= source.depth => last.text.push_str(piece),
+                Some((_, last)) => {
+                    *last = Line { text: last.text.clone() + piece, ..source.lines[row].clone() };
+                }
+                None => {
+                    let line = Line { text: piece.to_owned(), file: file.clone(), number: *number };
+                    self.expanded.lines.push(line);
+                    self.expanded.places.push(source.place.unwrap_or(*number));
+                }
+            }
+            self.open = self.open.max(Some(source.depth));
+        }
+        row
+    }
+
+    /// Appends a file that the line `at` of `source` includes. Returns whether the file can be read.
+    fn include(&mut self, name: &str, form: &Form<'_>, source: &Source<'_>, at: &Line) -> bool {
+        let place = source.place.unwrap_or(at.number);
+        let path = source.folder.join(name);
+        let text = match fs::read_to_string(clean(&path)) {
+            Ok(text) => text,
+            Err(error) => {
+                self.report(place, format!("cannot include {name}: {error}"));
+                return false;
+            }
+        };
+        if source.depth == DEEPEST {
+            let what = format!("{name}: includes are nested more than {DEEPEST} deep");
+            self.report(place, what + "; does a file include itself?");
+            return true;
+        }
+        let file = self.project.name_of(&clean(&path));
+        let (lines, mistake) = form.lines(&text, &file, at);
+        match mistake {
+            Some(what) => self.report(place, format!("{name}: {what}")),
+            None if source.depth == 0 => self.expanded.included.push(file),
+            None => {}
+        }
+        let folder = path.parent().unwrap_or(source.folder);
+        self.expand(&Source { lines: &lines, folder, place: Some(place), depth: source.depth + 1 });
+        true
+    }
+
+    fn report(&mut self, place: usize, what: String) {
+        let problem = Problem::at(self.page, place, what);
+        if !self.expanded.problems.contains(&problem) {
+            self.expanded.problems.push(problem);
+        }
+    }
+}
+
+/// The way in which a file is included.
+#[derive(Debug, PartialEq, Eq)]
+enum Form<'a> {
+    /// Only the selected lines.
+    Plain(Selection<'a>),
+    /// All lines, with those hidden that are not selected.
+    Rustdoc(Selection<'a>),
+    /// All lines in a fence, which has these words after `rust`.
+    Playground(Vec<&'a str>),
+}
+
+impl Form<'_> {
+    /// Returns the lines that the line `at` includes from the `text` of `file`, and the mistake in the selection.
+    fn lines(&self, text: &str, file: &str, at: &Line) -> (Vec<Line>, Option<String>) {
+        let all: Vec<&str> = text.lines().collect();
+        let keeps_rest = matches!(self, Form::Rustdoc(_));
+        let (wanted, mistake) = match self {
+            Form::Plain(part) | Form::Rustdoc(part) => part.wanted(&all),
+            Form::Playground(_) => (vec![Wanted::Yes; all.len()], None),
+        };
+        let line = |(number, (text, wanted)): (usize, (&str, Wanted))| {
+            let text = match wanted {
+                Wanted::Yes => text.to_owned(),
+                Wanted::Again if keeps_rest => text.to_owned(),
+                Wanted::No if keeps_rest => format!("# {text}"),
+                Wanted::Again | Wanted::No | Wanted::Never => return None,
+            };
+            Some(Line { text, file: file.to_owned(), number })
+        };
+        let mut lines: Vec<_> = (1..).zip(all.into_iter().zip(wanted)).filter_map(line).collect();
+        if let Form::Playground(words) = self {
+            let own = |text: &str| Line { text: text.to_owned(), ..at.clone() };
+            lines.insert(0, own(&[&["```rust"], &words[..]].concat().join(",")));
+            lines.extend(text.is_empty().then(|| own("")));
+            lines.extend([own("```"), own("")]);
+        }
+        (lines, mistake)
+    }
+}

@@ -1,0 +1,244 @@
+//! Cards to learn with: every question under "Check yourself", and the small questions on the exercises that the page
+//! *Review* holds.
+//!
+//! The page *Review* shows them when they are due. It gets them as a script, since a page that was opened from a disk can
+//! load nothing else.
+
+mod folds;
+#[cfg(test)]
+mod forms;
+mod names;
+mod place;
+mod read;
+
+use std::fs;
+
+use front::course::{Course, Section};
+use front::project::Project;
+use notes::page::Page;
+use notes::problem::Problem;
+use serde_json::{Value, json};
+
+use crate::solutions;
+
+pub(crate) use folds::in_the_usual_form;
+pub use names::{compare, is_of_the_course};
+use place::Place;
+use read::Questions;
+pub use read::address;
+
+/// The page that shows the cards and holds the questions on the exercises.
+pub const PAGE: &str = "src/review.md";
+/// The file with all cards, relative to the folder of the notes or of the built notebook.
+const FILE: &str = "bundles/cards.js";
+/// The start of that file.
+const START: &str = "globalThis.notebookCards = ";
+/// Version of the file's format.
+const VERSION: u8 = 1;
+
+/// A question with its answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Card {
+    /// The id, which survives small edits of the question.
+    pub id: String,
+    /// The page that explains it, below `src/`.
+    pub page: String,
+    /// The section that it belongs to: `4.1`. Empty if the section has no number.
+    pub section: String,
+    /// The exercise that it is about, if it is about one.
+    pub exercise: Option<u32>,
+    /// The question, as inline HTML.
+    pub question: String,
+    /// HTML, in paragraphs: the answer, why it is right, and often why another one is not. Links lead from the root of the
+    /// notebook, like all of a card's addresses.
+    pub answer: String,
+    /// The paragraph that explains it: `ch04-broadcast/4.1-logical-time.html#vector-clocks:~:text=…`.
+    pub link: String,
+    /// The nearest live lab: `ch06-consensus/6.2-raft.html#lab-raft`.
+    pub lab: Option<String>,
+    /// The picture beside the explanation, as a file of the repository: `code/tests/golden/R4.1.html`.
+    pub picture: Option<String>,
+}
+
+/// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
+pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
+    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+    let questions = Questions::read(project, &course, &pages, solutions)?.all;
+    let names = names::of(project, &questions)?;
+    // A card quotes the paragraph that it links to, so that paragraph must be a published one.
+    let published = solutions::pages(project, solutions)?;
+    let mut places = place::Places::new(&published);
+    let cards = names.into_iter().zip(questions).map(|(name, question)| {
+        let place = places.find(&question, name.see());
+        card(name.id, &question, place)
+    });
+    Ok(cards.collect())
+}
+
+/// Returns the places where a question or an exercise cannot be read.
+pub fn unreadable(
+    project: &Project,
+    course: &Course,
+    pages: &[Page],
+) -> Result<Vec<Problem>, String> {
+    Ok(Questions::read(project, course, pages, true)?.unreadable)
+}
+
+/// A question as written on a page.
+struct Question<'a> {
+    section: &'a Section,
+    exercise: Option<u32>,
+    /// The page that explains it, below `src/`.
+    page: &'a str,
+    /// The page that contains the question.
+    from: &'a Page,
+    /// The `id` of its `<details>`.
+    anchor: Option<String>,
+    /// Inline HTML.
+    question: String,
+    /// Markdown.
+    answer: String,
+}
+
+fn card(id: String, question: &Question<'_>, place: Place) -> Card {
+    Card {
+        id,
+        page: question.page.to_owned(),
+        section: question.section.id.clone(),
+        exercise: question.exercise,
+        answer: read::html(&question.answer, question.from),
+        question: read::linked(&question.question, question.from),
+        link: place.link,
+        lab: place.lab,
+        picture: place.picture,
+    }
+}
+
+/// Writes the cards into `src/`, from where mdBook copies them beside the pages.
+pub fn write(project: &Project, solutions: bool) -> Result<(), String> {
+    let path = project.src().join(FILE);
+    let old = fs::read(&path).unwrap_or_default();
+    if !old.is_empty() && !old.starts_with(START.as_bytes()) {
+        return Err(format!(
+            "src/{FILE} is not the notebook's list of cards, and is not overwritten: give it another name"
+        ));
+    }
+    let text = script(&Course::read(project)?, &all(project, solutions)?);
+    let written = fs::create_dir_all(path.with_file_name("")).and_then(|()| fs::write(&path, text));
+    written.map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// Returns the script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
+fn script(course: &Course, cards: &[Card]) -> String {
+    let has_cards = |section: &&Section| cards.iter().any(|card| card.page == section.page);
+    let sections = course.chapters.iter().flat_map(|chapter| &chapter.sections);
+    let sections = sections.chain(course.others.iter().filter(has_cards)).map(|section| {
+        let pages = section.pages().into_iter().map(address).collect::<Vec<_>>();
+        json!({ "id": section.id, "title": section.title, "pages": pages })
+    });
+    let sections = sections.collect::<Vec<_>>();
+    let cards = cards.iter().map(to_json).collect::<Vec<_>>();
+    let all = json!({ "version": VERSION, "sections": sections, "cards": cards });
+    format!("{START}{all};\n")
+}
+
+fn to_json(card: &Card) -> Value {
+    json!({
+        "id": card.id,
+        "section": card.section,
+        "exercise": card.exercise,
+        "question": card.question,
+        "answer": card.answer,
+        "link": card.link,
+        "lab": card.lab,
+        "picture": card.picture,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    const PATH: &str = "src/ch01-introduction/1.1-about-distributed-systems.md";
+    const ID: &str = "own/1.1-about-distributed-systems/what-has-roots-ada60a";
+    const LESSON: &str = "# 1.1 A\n\nFirst.\n\n## Trees {#wood}\n\nA tree has *green* leaves, and roots.\n\n\
+        {{#include ../../code/tests/golden/lab-tree.html}}\n\n## Stones\n\nA stone has no leaves.\n\n## Check yourself\n\n\
+        <details class=\"check\">\n<summary>What has\nroots?</summary>\n\nA [tree](../a.md#x) has.\n\n</details>\n";
+    const EXERCISE: &str = "<details class=\"solution\">\n<summary>Exercise 4: What?</summary>\n\n**This.**\n\n</details>\n";
+
+    #[test]
+    fn a_question_becomes_a_card_that_leads_back() {
+        let fixture = Fixture::new(&[(PATH, LESSON)]);
+        let address = "ch01-introduction/1.1-about-distributed-systems.html";
+        let card = Card {
+            id: ID.into(),
+            page: PATH["src/".len()..].into(),
+            section: "1.1".into(),
+            exercise: None,
+            question: "What has roots?".into(),
+            answer: "<p>A <a href=\"a.html#x\">tree</a> has.</p>".into(),
+            link: format!(
+                "{address}#wood:~:text=A%20tree%20has%20green%20leaves%2C%20and%20roots%2E"
+            ),
+            lab: Some(format!("{address}#lab-tree")),
+            picture: Some("code/tests/golden/lab-tree.html".into()),
+        };
+        assert_eq!(all(fixture.project(), true).unwrap(), [card]);
+    }
+
+    #[test]
+    fn questions_on_exercises_are_hidden_with_the_solutions() {
+        let fixture = Fixture::new(&[
+            (PAGE, EXERCISE),
+            ("src/ch02-models/2.4-fifo-links.md", "### Exercise 4\n"),
+        ]);
+        let card = &all(fixture.project(), true).unwrap()[0];
+        assert_eq!((card.exercise, &*card.section, &*card.question), (Some(4), "2.4", "What?"));
+        assert_eq!(card.link, "ch02-models/2.4-fifo-links.html#exercise-4");
+        assert_eq!(all(fixture.project(), false), Ok(Vec::new()));
+    }
+
+    #[test]
+    fn no_card_takes_its_question_quotation_or_picture_from_a_hidden_solution() {
+        let solution = "<details class=\"solution\">\n\nWhat has roots? A SECRET tree has roots.\n\n\
+            {{#include ../../code/tests/golden/SECRET.html}}\n\n\
+            <details class=\"check\">\n<summary>SECRET?</summary>\n\nYes.\n\n</details>\n\n</details>\n\n## Stones";
+        let lesson = LESSON.replace("## Stones", &format!("## More\n\n{solution}"));
+        let fixture = Fixture::new(&[(PATH, &lesson)]);
+        let cards = |shown| all(fixture.project(), shown).unwrap();
+        let secrets = |shown| format!("{:?}", cards(shown).last()).matches("SECRET").count();
+        assert_eq!((cards(true).len(), secrets(true)), (2, 2));
+        assert_eq!((cards(false).len(), secrets(false)), (1, 0));
+    }
+
+    #[test]
+    fn the_file_is_a_script_with_json() {
+        let fixture = Fixture::new(&[(PATH, LESSON)]);
+        write(fixture.project(), true).unwrap();
+        let text = fs::read_to_string(fixture.project().src().join(FILE)).unwrap();
+        let json = text.strip_prefix("globalThis.notebookCards = ").unwrap();
+        let value: Value = serde_json::from_str(json.trim_end().trim_end_matches(';')).unwrap();
+        assert_eq!(value["cards"][0]["id"], ID);
+        assert_eq!(
+            value["sections"][0]["pages"][0],
+            "ch01-introduction/1.1-about-distributed-systems.html"
+        );
+    }
+
+    /// Every card of the notebook leads to a heading or an exercise that is there.
+    #[test]
+    fn every_card_leads_to_a_place_on_its_page() {
+        let project = Project::find().unwrap();
+        let pages = Page::all(&project).unwrap();
+        let cards = all(&project, true).unwrap();
+        assert!(cards.len() > 100);
+        for card in cards.into_iter().filter(|card| is_of_the_course(&card.id)) {
+            let (address, place) = card.link.split_once('#').unwrap_or_default();
+            let page = read::page_at(&address.replace(".html", ".md"), &pages);
+            let id = place.split(":~:").next().unwrap_or_default();
+            let ids = page.map(Page::ids).unwrap_or_default();
+            assert!(ids.iter().any(|found| found == id), "{}: {}", card.id, card.link);
+        }
+    }
+}

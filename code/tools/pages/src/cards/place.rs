@@ -1,0 +1,201 @@
+//! Finds the paragraph that explains the answer to a question, by the words that they share.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::ops::Range;
+
+use notes::page::{Page, parser};
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
+
+use super::Question;
+use super::read::{address, page_at};
+
+/// The weight of a word in the question, relative to a word in the answer.
+const OF_QUESTION: f64 = 2.0;
+/// Beginnings of the ids of headings below which nothing is explained.
+const ASK: [&str; 4] = ["exercise", "check-yourself", "further-reading", "try-it"];
+/// The number of a paragraph's words that a link quotes.
+const NAMED: usize = 7;
+
+/// The explanation, lab and picture that a card links to.
+pub(super) struct Place {
+    pub(super) link: String,
+    pub(super) lab: Option<String>,
+    pub(super) picture: Option<String>,
+}
+
+/// A paragraph that explains something.
+struct Paragraph {
+    /// The paragraph's offset in the page.
+    at: usize,
+    /// The ids of the headings above it, the nearest one last.
+    ids: Vec<String>,
+    text: String,
+    /// The word counts of the paragraph and its headings.
+    words: BTreeMap<String, u32>,
+}
+
+/// The paragraphs of the pages, read when they are first asked for.
+pub(super) struct Places<'a> {
+    pages: &'a [Page],
+    paragraphs: BTreeMap<String, Vec<Paragraph>>,
+}
+
+impl<'a> Places<'a> {
+    pub(super) fn new(pages: &'a [Page]) -> Self {
+        Self { pages, paragraphs: BTreeMap::new() }
+    }
+
+    /// Returns the place that explains the question best, below the heading `see` if there is one.
+    pub(super) fn find(&mut self, question: &Question<'_>, see: Option<&str>) -> Place {
+        let page = page_at(question.page, self.pages);
+        let own = self.paragraphs.entry(question.page.to_owned());
+        let paragraphs = own.or_insert_with(|| page.map(paragraphs).unwrap_or_default());
+        let best = best(question, paragraphs, see);
+        let at = best.map_or(0, |best| best.at);
+        let place = match (question.exercise, best) {
+            (Some(number), _) => format!("#exercise-{number}"),
+            (None, Some(Paragraph { ids, text, .. })) => {
+                format!("#{}:~:text={}", ids.last().map_or("", String::as_str), beginning(text))
+            }
+            (None, None) => String::new(),
+        };
+        Place {
+            link: address(question.page) + &place,
+            lab: lab(question, at, self.pages),
+            picture: page.and_then(|page| picture(page, at)),
+        }
+    }
+}
+
+/// Returns the paragraphs of a page that explain something.
+fn paragraphs(page: &Page) -> Vec<Paragraph> {
+    let mut paragraphs: Vec<Paragraph> = Vec::new();
+    let mut headings: Vec<(HeadingLevel, String, String)> = Vec::new();
+    let mut ids = page.headings().into_iter();
+    let mut text = String::new();
+    for (event, range) in parser(&page.text).into_offset_iter() {
+        match event {
+            Event::Start(Tag::Paragraph | Tag::Heading { .. }) => text.clear(),
+            Event::Text(more) | Event::Code(more) => text += &more,
+            Event::SoftBreak => text.push(' '),
+            Event::End(TagEnd::Heading(level)) => {
+                headings.retain(|heading| heading.0 < level);
+                headings.push((level, ids.next().unwrap_or_default(), text.clone()));
+            }
+            Event::End(TagEnd::Paragraph) => {
+                let above = headings.iter().skip(1).map(|heading| &*heading.2);
+                let words = above.chain([&*text]).collect::<Vec<_>>().join(" ");
+                let ids: Vec<_> = headings.iter().map(|heading| heading.1.clone()).collect();
+                let text = std::mem::take(&mut text);
+                if !ids.iter().any(|id| ASK.iter().any(|ask| id.starts_with(ask))) {
+                    let words = counted(&words);
+                    paragraphs.push(Paragraph { at: range.start, ids, text, words });
+                }
+            }
+            _ => {}
+        }
+    }
+    paragraphs
+}
+
+fn counted(text: &str) -> BTreeMap<String, u32> {
+    let mut words = BTreeMap::new();
+    stems(text).into_iter().for_each(|word| *words.entry(word).or_default() += 1);
+    words
+}
+
+/// Returns the paragraph that shares the most words with the question, where rare words count more and long paragraphs
+/// are no better than short ones (BM25).
+fn best<'a>(
+    question: &Question<'_>,
+    paragraphs: &'a [Paragraph],
+    see: Option<&str>,
+) -> Option<&'a Paragraph> {
+    let [asked, answered] = [&*question.question, &question.answer].map(counted);
+    let length = |paragraph: &Paragraph| f64::from(paragraph.words.values().sum::<u32>());
+    let count = |n: usize| f64::from(u32::try_from(n).unwrap_or(u32::MAX));
+    let all = count(paragraphs.len());
+    let usual = paragraphs.iter().map(length).sum::<f64>() / all;
+    let rare = |word: &String| {
+        let with = paragraphs.iter().filter(|paragraph| paragraph.words.contains_key(word));
+        ((all + 1.0) / (count(with.count()) + 0.5)).ln()
+    };
+    let asked = asked.keys().map(|word| (word, OF_QUESTION * rare(word)));
+    let answered = answered.keys().map(|word| (word, rare(word)));
+    let wanted: Vec<(&String, f64)> = asked.chain(answered).collect();
+    let score = |paragraph: &Paragraph| -> f64 {
+        let long = 0.3 + 0.9 * length(paragraph) / usual;
+        let shared = wanted.iter().map(|(word, weight)| {
+            let often = f64::from(paragraph.words.get(*word).copied().unwrap_or(0));
+            weight * often / (often + long)
+        });
+        shared.sum()
+    };
+    let fits =
+        |paragraph: &&Paragraph| see.is_none_or(|see| paragraph.ids.iter().any(|id| id == see));
+    let scores = paragraphs.iter().filter(fits).map(|paragraph| (score(paragraph), paragraph));
+    scores.max_by(|a, b| a.0.total_cmp(&b.0)).map(|best| best.1)
+}
+
+/// Returns the words of a text, without their endings.
+pub(super) fn stems(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(|word| word.to_lowercase().chars().take(6).collect()).collect()
+}
+
+/// Encodes the start of a paragraph as a text fragment, so that a browser highlights it.
+fn beginning(text: &str) -> String {
+    let words = text.split_whitespace().take(NAMED).collect::<Vec<_>>().join(" ");
+    let mut encoded = String::new();
+    for byte in words.bytes() {
+        if byte.is_ascii_alphanumeric() {
+            encoded.push(char::from(byte));
+        } else {
+            let _ = write!(encoded, "%{byte:02X}");
+        }
+    }
+    encoded
+}
+
+/// Returns the live lab of this part of the page, or else the last one before it, or the next; or else one of the
+/// section.
+fn lab(question: &Question<'_>, at: usize, pages: &[Page]) -> Option<String> {
+    let others = question.section.pages();
+    let own = std::iter::once((question.page, at));
+    own.chain(others.into_iter().map(|path| (path, 0))).find_map(|(path, at)| {
+        let page = page_at(path, pages)?;
+        let part = part(&page.text, at, "\n## ");
+        let labs = included(page, |name| name.starts_with("lab-"));
+        let inside = labs.iter().find(|lab| part.contains(&lab.0));
+        let before = labs.iter().rfind(|lab| lab.0 < at);
+        let (_, name) = inside.or(before).or(labs.first())?;
+        Some(format!("{}#{name}", address(path)))
+    })
+}
+
+/// Returns the first picture after this place, up to the next heading; or else the last one since the heading.
+fn picture(page: &Page, at: usize) -> Option<String> {
+    let part = part(&page.text, at, "\n#");
+    let mut pictures = included(page, |_| true);
+    pictures.retain(|picture| part.contains(&picture.0));
+    let after = pictures.iter().find(|picture| picture.0 > at);
+    let (_, name) = after.or(pictures.last())?;
+    Some(format!("code/tests/golden/{name}.html"))
+}
+
+/// Returns the part of a text around `at` that begins with `heading`, and ends before the next.
+fn part(text: &str, at: usize, heading: &str) -> Range<usize> {
+    let start = text[..at].rfind(heading).unwrap_or(0);
+    start..text[at..].find(heading).map_or(text.len(), |end| at + end)
+}
+
+/// Returns the pictures that a page includes, with their places.
+fn included(page: &Page, is_wanted: impl Fn(&str) -> bool) -> Vec<(usize, String)> {
+    let name = |(at, _): (usize, &str)| {
+        let (name, _) = page.text[at..].split_once("}}")?;
+        let name = name.strip_prefix("tests/golden/")?.strip_suffix(".html")?;
+        is_wanted(name).then(|| (at, name.to_owned()))
+    };
+    page.text.match_indices("tests/golden/").filter_map(name).collect()
+}

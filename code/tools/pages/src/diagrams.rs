@@ -1,0 +1,187 @@
+//! Diagrams from a few lines of text: fenced blocks of the kinds `spacetime` and `history` become figures.
+//!
+//! The crate `figures` draws them without the simulator and the algorithms, so that a first page waits for neither.
+
+mod figure;
+mod history;
+mod lines;
+mod names;
+mod spacetime;
+#[cfg(test)]
+mod tests;
+
+use std::ops::Range;
+
+use front::project::Project;
+use notes::include;
+use notes::page::{Page, parser};
+use notes::problem::Problem;
+use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
+use sha2::{Digest, Sha256};
+
+use figure::Figure;
+use lines::Mistake;
+
+/// Draws the text of a block; the ids in the picture start with the first argument.
+type Draw = fn(&str, &str) -> Result<Figure, Mistake>;
+
+/// The words after the opening fence, and their languages.
+const KINDS: [(&str, Draw); 3] = [
+    ("spacetime", spacetime::figure),
+    ("space-time", spacetime::figure),
+    ("history", history::figure),
+];
+
+/// Starts a line of HTML. Markdown ends such a block with its line, so no blank line has to follow it.
+const OPENING: &str = "<!-- diagram -->";
+
+/// A block that describes a diagram.
+struct Diagram {
+    draw: Draw,
+    /// The bytes from the opening fence to the closing one.
+    range: Range<usize>,
+    /// The line of the opening fence.
+    line: usize,
+    text: String,
+}
+
+/// Replaces the blocks in the `content` of a page by their pictures. `page` is its path below `src/`.
+///
+/// A block with a mistake is replaced by the message, which is also returned, with its line in the source file.
+pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Problem>) {
+    let mut source = None;
+    let mut problems = Vec::new();
+    let content = replaced(content, page, |diagram, mistake| {
+        let source = source.get_or_insert_with(|| Source::read(project, page));
+        let problem = source.locate(diagram, mistake);
+        problems.push(problem.clone());
+        problem.to_string()
+    });
+    (content, problems)
+}
+
+/// Replaces the blocks in a part of a page, such as the answer of a card. The ids depend on the text of the part, and
+/// mistakes are shown without their places, because [`drawn`] reports those.
+pub(crate) fn drawn_in_part(markdown: &str) -> String {
+    replaced(markdown, markdown, |_, mistake| mistake.what.clone())
+}
+
+/// Returns the number of diagrams on these pages that can be drawn, and the mistakes in the others.
+pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
+    let (mut passed, mut problems) = (0, Vec::new());
+    for page in pages {
+        let source = Source::of(project, page);
+        for diagram in &source.diagrams {
+            match (diagram.draw)("checked", &diagram.text) {
+                Ok(_) => passed += 1,
+                Err(mistake) => problems.push(source.problem(diagram, &mistake)),
+            }
+        }
+    }
+    (passed, problems)
+}
+
+/// Replaces each block by its picture, or by the message that `explain` returns for its mistake. Different `owner`s
+/// give different ids, because the print page shows all pages at once.
+fn replaced(
+    content: &str,
+    owner: &str,
+    mut explain: impl FnMut(&Diagram, &Mistake) -> String,
+) -> String {
+    let hash: String =
+        Sha256::digest(owner).iter().take(5).map(|byte| format!("{byte:02x}")).collect();
+    let (mut replaced, mut copied) = (String::new(), 0);
+    for (number, diagram) in (1..).zip(diagrams(content)) {
+        let id = format!("diagram-{hash}-{number}");
+        let html = match (diagram.draw)(&id, &diagram.text) {
+            Ok(figure) => figure.html(&id),
+            Err(mistake) => {
+                let line = mistake.line.checked_sub(1).and_then(|at| diagram.text.lines().nth(at));
+                figure::complaint(&explain(&diagram, &mistake), line.unwrap_or_default())
+            }
+        };
+        replaced.extend([&content[copied..diagram.range.start], OPENING, &html]);
+        // A block that is never closed includes its last line break.
+        copied = content[..diagram.range.end].trim_end_matches(['\r', '\n']).len();
+    }
+    replaced + &content[copied..]
+}
+
+/// Returns the blocks of a Markdown text that describe diagrams.
+fn diagrams(markdown: &str) -> Vec<Diagram> {
+    let (mut diagrams, mut open) = (Vec::new(), None);
+    for (event, range) in parser(markdown).into_offset_iter() {
+        match (event, &mut open) {
+            (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) => {
+                let word = info.split([',', ' ', '\t']).next().unwrap_or_default();
+                open = KINDS.iter().find(|(kind, _)| word.eq_ignore_ascii_case(kind)).map(
+                    |&(_, draw)| {
+                        let line = markdown[..range.start].matches('\n').count() + 1;
+                        Diagram { draw, range, line, text: String::new() }
+                    },
+                );
+            }
+            (Event::Text(text), Some(diagram)) => diagram.text += &text,
+            (Event::End(TagEnd::CodeBlock), open) => diagrams.extend(open.take()),
+            _ => {}
+        }
+    }
+    diagrams
+}
+
+/// A page as it is on disk, with the origin of each line after its includes are expanded.
+struct Source {
+    name: String,
+    lines: Vec<include::Line>,
+    diagrams: Vec<Diagram>,
+}
+
+impl Source {
+    fn read(project: &Project, page: &str) -> Self {
+        match Page::read(project, &project.src().join(page)) {
+            Ok(page) => Source::of(project, &page),
+            Err(_) => {
+                Source { name: format!("src/{page}"), lines: Vec::new(), diagrams: Vec::new() }
+            }
+        }
+    }
+
+    fn of(project: &Project, page: &Page) -> Self {
+        let (lines, _) = include::expand(project, page);
+        let text: String = lines.iter().flat_map(|line| [&line.text, "\n"]).collect();
+        Source {
+            name: page.name.clone(),
+            diagrams: diagrams(text.trim_start_matches('\u{feff}')),
+            lines,
+        }
+    }
+
+    /// Returns a mistake in one of the source's own diagrams, at its place.
+    fn problem(&self, diagram: &Diagram, mistake: &Mistake) -> Problem {
+        match self.lines.get(diagram.line - 1 + mistake.line) {
+            Some(line) if line.file == self.name => {
+                Problem::at(&line.file, line.number, &mistake.what)
+            }
+            Some(line) => Problem::at(
+                &line.file,
+                line.number,
+                format!("{} (included in {})", mistake.what, self.name),
+            ),
+            None => Problem::new(&self.name, &mistake.what),
+        }
+    }
+
+    /// Returns a mistake in a diagram of the prepared page, at its place in the source. The lines of the two differ, so
+    /// the diagram is recognised by its text. Each diagram of the source is used once.
+    fn locate(&mut self, diagram: &Diagram, mistake: &Mistake) -> Problem {
+        // mdBook has removed the backslash of `\{{#…}}`.
+        let words = |diagram: &Diagram| diagram.text.replace(['\\', '\r', ' ', '\t'], "");
+        match self.diagrams.iter().position(|own| words(own) == words(diagram)) {
+            Some(index) => {
+                let own = self.diagrams.remove(index);
+                self.problem(&own, mistake)
+            }
+            None => Problem::new(&self.name, &mistake.what),
+        }
+    }
+}

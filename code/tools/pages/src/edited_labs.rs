@@ -1,0 +1,250 @@
+//! Says at a compiled lab that it shows the published code, once the owner has edited one of its algorithms.
+//!
+//! `cargo book labs` records a hash of each source file that a lab runs. No check reads this record, so an edit fails
+//! no test because of it.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+
+use front::project::Project;
+use sha2::{Digest, Sha256};
+use snippets::bundle::tokens::tokens;
+
+/// The folder of the algorithms, from the root of the notebook.
+const ALGORITHMS: &str = "code/src/algorithms";
+
+const HEADER: &str = "# Made by `cargo book labs`: the lab, a file of code/src/algorithms that it runs, and a hash of that code.\n";
+
+/// Each lab, the scenario that it plays, and the modules of its layers, from the top. The `mod.rs` beside a module
+/// counts, too. The algorithms that a reader can put beside a lab's own do not.
+const LABS: [(&str, Option<&str>, &str); 17] = [
+    ("reliable-link", Some("reliable-link"), "link/retransmit"),
+    ("fifo-link", Some("fifo-link"), "link/fifo link/retransmit"),
+    ("failure-detector", Some("failure-detector"), "detector/heartbeat link/direct"),
+    ("leap-second", None, "clock/smear"),
+    ("clock-sync", None, "clock/discipline clock/quartz"),
+    ("reliable-broadcast", Some("eager-reliable-broadcast"), "broadcast/eager link/retransmit"),
+    ("gossip", Some("gossip"), "broadcast/gossip"),
+    (
+        "causal-broadcast",
+        Some("causal-broadcast"),
+        "broadcast/causal broadcast/eager link/retransmit",
+    ),
+    (
+        "lamport-total-order",
+        Some("lamport-total-order"),
+        "broadcast/lamport_order broadcast/fifo broadcast/eager link/fifo link/retransmit",
+    ),
+    ("quorums", None, "quorum/availability"),
+    ("quorum", Some("quorum"), "quorum/read_write quorum/replica"),
+    (
+        "raft",
+        Some("raft"),
+        "raft/course/election raft/course/log raft/course/messages raft/course/stable",
+    ),
+    ("two-phase-commit", Some("two-phase-commit"), "commit/two_phase commit/workspace"),
+    ("map-crdt", Some("operation-map"), "crdt/operation_map broadcast/eager link/retransmit"),
+    (
+        "transformation",
+        Some("transformation"),
+        "transform/server_order transform/operation broadcast/lamport_order broadcast/fifo broadcast/eager link/retransmit",
+    ),
+    (
+        "text",
+        Some("text"),
+        "crdt/text crdt/fraction broadcast/causal broadcast/eager link/retransmit",
+    ),
+    (
+        "commit-wait",
+        Some("commit-wait"),
+        "spanner/commit_wait spanner/commands spanner/versions link/retransmit",
+    ),
+];
+
+/// Returns the path of the record.
+pub fn path(project: &Project) -> PathBuf {
+    project.src().join("lab/algorithms.txt")
+}
+
+/// Records that the labs were compiled from the algorithms as they are now.
+pub fn record(project: &Project) -> Result<(), String> {
+    let mut text = HEADER.to_owned();
+    for (lab, _, modules) in LABS {
+        for file in files(modules) {
+            let hash = hash(project, &file).ok_or(format!("cannot read {ALGORITHMS}/{file}"))?;
+            text += &format!("{lab} {file} {hash}\n");
+        }
+    }
+    let path = path(project);
+    fs::write(&path, text).map_err(|error| format!("{}: {error}", project.name_of(&path)))
+}
+
+/// Returns the files of these modules, with the `mod.rs` of their folders.
+fn files(modules: &str) -> BTreeSet<String> {
+    let folder =
+        |module: &str| module.rsplit_once('/').map(|(folder, _)| format!("{folder}/mod.rs"));
+    let both = modules.split(' ').flat_map(|module| [Some(format!("{module}.rs")), folder(module)]);
+    both.flatten().collect()
+}
+
+/// Returns the files that differ from the record, with the labs that run them. `is_wanted` chooses the labs.
+pub fn edited(project: &Project, is_wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+    let record = fs::read_to_string(path(project)).unwrap_or_default();
+    let differs = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
+        [lab, file, recorded]
+            if is_wanted(lab) && hash(project, file).as_deref() != Some(recorded) =>
+        {
+            Some((lab.to_owned(), file.to_owned()))
+        }
+        _ => None,
+    };
+    record.lines().filter_map(differs).collect()
+}
+
+/// Puts a notice before each lab of a page that runs an edited file.
+pub(crate) fn with_notices(project: &Project, content: &str) -> String {
+    let opening = |lab: &str| format!("<div class=\"lab run\" id=\"lab-{lab}\"");
+    if !content.contains("<div class=\"lab run\"") {
+        return content.to_owned();
+    }
+    let edited = edited(project, |lab| content.contains(&opening(lab)));
+    LABS.iter().fold(content.to_owned(), |content, &(lab, scenario, _)| {
+        let files = edited.iter().filter(|(of, _)| of == lab);
+        let files: Vec<String> = files.map(|(_, file)| format!("<code>{file}</code>")).collect();
+        match files.is_empty() {
+            true => content,
+            false => content.replace(&opening(lab), &(notice(&files, scenario) + &opening(lab))),
+        }
+    })
+}
+
+fn notice(files: &[String], scenario: Option<&str>) -> String {
+    // The braces are escaped, so that no later step takes the advice for a directive.
+    let advice = match scenario {
+        Some(scenario) => format!(
+            "write <code>&#123;&#123;#run {scenario}&#125;&#125;</code> on a page to see a run of your version"
+        ),
+        None => "<code>cargo book labs</code> compiles your version".to_owned(),
+    };
+    let files = files.join(" and ");
+    format!(
+        "<p class=\"lab-edited\">This lab shows the published code, without your changes to {files}; {advice}.</p>\n"
+    )
+}
+
+/// Returns a hash of a file's code. Comments, white space and declarations of modules do not count, so that a better
+/// explanation, or a new algorithm in the same folder, changes nothing.
+fn hash(project: &Project, file: &str) -> Option<String> {
+    let text = fs::read_to_string(project.root().join(ALGORITHMS).join(file)).ok()?;
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let words: Vec<&str> = match tokens(&text) {
+        Ok(tokens) => tokens.iter().map(|token| token.text).collect(),
+        Err(_) => vec![&text],
+    };
+    let counts = |statement: &&[&str]| {
+        !matches!(statement, ["pub", "mod", _, ";"] | ["mod", _, ";"] | ["pub", "use", ..])
+    };
+    let code: Vec<&str> =
+        words.split_inclusive(|word| *word == ";").filter(counts).flatten().copied().collect();
+    Some(Sha256::digest(code.join(" ")).iter().take(8).map(|byte| format!("{byte:02x}")).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+    use notes::page::files_below;
+
+    fn golden(project: &Project) -> Vec<PathBuf> {
+        let is_lab =
+            |path: &PathBuf| path.file_name().unwrap().to_string_lossy().starts_with("lab-");
+        files_below(&project.code().join("tests/golden"), "html")
+            .unwrap()
+            .into_iter()
+            .filter(is_lab)
+            .collect()
+    }
+
+    /// A notebook with a line of code in each file that a lab runs, and a page with all the real labs.
+    struct Notebook(Fixture, String);
+
+    impl Notebook {
+        fn published() -> Self {
+            let paths = LABS.iter().flat_map(|lab| files(lab.2));
+            let paths: Vec<String> = paths.map(|file| format!("{ALGORITHMS}/{file}")).collect();
+            let code = paths
+                .iter()
+                .map(|path| (path.as_str(), "fn next(n: u64) -> u64 {\n    n + 1\n}\n"));
+            let fixture = Fixture::new(&code.chain([("src/lab/lab.js", "")]).collect::<Vec<_>>());
+            record(fixture.project()).unwrap();
+            let labs = golden(&Project::find().unwrap());
+            Notebook(fixture, labs.iter().map(|path| fs::read_to_string(path).unwrap()).collect())
+        }
+
+        fn file(&self, file: &str) -> PathBuf {
+            self.0.project().root().join(ALGORITHMS).join(file)
+        }
+
+        fn edit(&self, file: &str, change: impl Fn(String) -> String) {
+            fs::write(self.file(file), change(fs::read_to_string(self.file(file)).unwrap()))
+                .unwrap();
+        }
+
+        /// Returns the labs that follow a notice.
+        fn noticed(&self) -> Vec<String> {
+            let page = with_notices(self.0.project(), &self.1);
+            let lab = |after: &str| {
+                after.split("id=\"lab-").nth(1).unwrap().split('"').next().unwrap().to_owned()
+            };
+            page.split("class=\"lab-edited\"").skip(1).map(lab).collect()
+        }
+    }
+
+    #[test]
+    fn exactly_the_labs_that_run_an_edited_file_say_so_until_they_are_compiled() {
+        let notebook = Notebook::published();
+        assert_eq!(with_notices(notebook.0.project(), &notebook.1), notebook.1);
+        notebook.edit("link/fifo.rs", |code| code.replace("+ 1", "+ 2"));
+        assert_eq!(notebook.noticed(), ["fifo-link", "lamport-total-order"]);
+        let page = with_notices(notebook.0.project(), &notebook.1);
+        assert!(page.contains(
+            "changes to <code>link/fifo.rs</code>; write <code>&#123;&#123;#run fifo-link&#125;"
+        ));
+        record(notebook.0.project()).unwrap();
+        assert!(notebook.noticed().is_empty());
+    }
+
+    #[test]
+    fn a_file_that_is_deleted_or_half_written_is_edited() {
+        let notebook = Notebook::published();
+        notebook.edit("raft/course/mod.rs", |code| code + "fn open() {");
+        fs::remove_file(notebook.file("quorum/replica.rs")).unwrap();
+        assert_eq!(notebook.noticed(), ["quorum", "raft"]);
+    }
+
+    #[test]
+    fn comments_anchors_line_endings_and_new_modules_are_no_edit() {
+        let notebook = Notebook::published();
+        notebook.edit("link/fifo.rs", |code| {
+            let code = code.replace("n + 1", "n /* one */ + 1 // more").replace("    ", "\t");
+            format!("\u{feff}// ANCHOR: next\n/// The next.\n{code}// ANCHOR_END: next\n")
+                .replace('\n', "\r\n")
+        });
+        notebook
+            .edit("link/mod.rs", |code| format!("pub mod own;\npub use own::{{A, B}};\n{code}"));
+        assert!(notebook.noticed().is_empty());
+    }
+
+    #[test]
+    fn every_lab_that_runs_an_algorithm_is_listed() {
+        let labs = golden(&Project::find().unwrap());
+        assert!(labs.len() >= LABS.len());
+        for path in labs {
+            let html = fs::read_to_string(&path).unwrap();
+            let is_listed =
+                LABS.iter().any(|(lab, ..)| html.contains(&format!(" id=\"lab-{lab}\"")));
+            assert!(is_listed || html.contains("data-puzzle"), "add {} to LABS", path.display());
+        }
+    }
+}

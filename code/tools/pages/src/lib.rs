@@ -1,0 +1,19 @@
+//! The mdBook preprocessor ([`preprocess`]), and all that it adds to the pages or removes from them.
+//!
+//! A reader of `mdbook serve` waits until this package is compiled, so it needs neither a web server nor derived
+//! serialisation.
+
+pub mod cards;
+mod chapters;
+pub mod contents;
+mod dedent;
+pub mod diagrams;
+pub mod edited_labs;
+pub mod generated;
+pub mod glossary;
+pub mod outline;
+pub mod preprocess;
+pub mod runs;
+pub mod settings;
+pub mod solutions;
+pub mod zoo;

@@ -1,0 +1,64 @@
+//! Finds copies of pages below `src/`, such as an editor's backups. mdBook publishes every file that does not end in
+//! `.md` as it is, so no preprocessor can take the solutions out of these.
+
+use std::fs;
+use std::path::Path;
+
+use front::project::Project;
+
+use super::folds;
+
+/// The endings of backups, whatever they are backups of.
+const BACKUPS: [&str; 8] = ["~", "#", ".bak", ".orig", ".old", ".swp", ".swo", ".tmp"];
+/// The endings of files that are no copies of pages, although they may mention the tag of a solution.
+const OTHERS: [&str; 3] = [".md", ".js", ".css"];
+/// The size in bytes above which a file is not read, because it is no page.
+const LARGEST: u64 = 4 << 20;
+
+/// Returns the backups, and all other files that hold the fold of a solution, named from the root of the notebook.
+pub(super) fn find(project: &Project) -> Vec<String> {
+    let (mut folders, mut copies) = (vec![project.src()], Vec::new());
+    while let Some(folder) = folders.pop() {
+        for path in fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()) {
+            if path.is_dir() {
+                folders.push(path);
+            } else if is_copy(&path) {
+                copies.push(project.name_of(&path));
+            }
+        }
+    }
+    copies
+}
+
+fn is_copy(file: &Path) -> bool {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    if BACKUPS.iter().any(|ending| name.to_lowercase().ends_with(ending)) {
+        return true;
+    }
+    let is_large = fs::metadata(file).is_ok_and(|it| it.len() > LARGEST);
+    if is_large || OTHERS.iter().any(|ending| name.ends_with(ending)) {
+        return false;
+    }
+    let bytes = fs::read(file).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    ["olution", "OLUTION"].iter().any(|word| text.contains(word))
+        && folds::find(&text) != Ok(Vec::new())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::solutions::Withheld;
+    use notes::fixture::Fixture;
+
+    #[test]
+    fn backups_and_copies_of_a_page_are_withheld() {
+        let page = "# A\n\n<details class=\"solution\">\n\nsecret\n\n</details>\n";
+        let copies = ["sub/.a.md.swp", "sub/a - Copy.txt", "sub/a.md.bak", "sub/a.md~"];
+        let names = copies.map(|name| format!("src/{name}"));
+        let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), page)).collect();
+        files.extend([("src/sub/a.md", page), ("src/sub/notes.txt", "no solution here")]);
+        let fixture = Fixture::new(&files);
+        let withheld = Withheld::read(fixture.project()).unwrap();
+        assert_eq!(Vec::from_iter(withheld.files(fixture.project())), copies);
+    }
+}

@@ -1,0 +1,30 @@
+//! Builds in which mdBook would publish solutions that no preprocessor can take away.
+
+use front::project::Project;
+use serde_json::Value;
+
+use super::Withheld;
+
+/// The key of `[preprocessor.notebook]` by which `cargo book` promises to remove the withheld files after the build.
+pub const REMOVES_FILES: &str = "removes-files";
+
+/// Stops a build with hidden solutions that would publish some. `config` is book.toml as mdBook sends it.
+pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<(), String> {
+    let keys = &config["preprocessor"]["notebook"];
+    let mut outputs = config["output"].as_object().into_iter().flat_map(|all| all.keys());
+    if let Some(prepared) = keys["renderers"].as_array()
+        && let Some(output) = outputs.find(|output| !prepared.iter().any(|it| it == *output))
+    {
+        return Err(format!(
+            "book.toml: [output.{output}] would get the hidden solutions: add \"{output}\" to `renderers` in \
+             [preprocessor.notebook], or use `cargo book build`"
+        ));
+    }
+    match withheld.files(project).first() {
+        Some(file) if keys[REMOVES_FILES] != true => Err(format!(
+            "src/{file} may give a hidden solution away, but mdBook publishes every file below src/: use \
+             `cargo book build`, which leaves it out"
+        )),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,160 @@
+//! The things outside a page that go with its solutions: files and lines of files that only solutions use, and the
+//! places in them that the glossary links to.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use front::project::{Project, clean};
+use notes::page::{Page, parser};
+use pulldown_cmark::{Event, Tag};
+
+use super::cut::Parts;
+use super::tags::{self, Token};
+use super::{NESTED_INCLUDES, copies, expanded, folds, in_source};
+
+/// The page whose rows repeat the definitions of terms.
+const GLOSSARY: &str = "glossary.md";
+/// The attributes that name files.
+const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
+
+/// The things that some text uses. Files are named from the root of the notebook.
+#[derive(Debug, Default)]
+struct Uses {
+    /// The included lines, by file and number.
+    lines: BTreeSet<(String, usize)>,
+    /// The files that are linked or shown as pictures.
+    linked: BTreeSet<String>,
+    /// The elements with an id: `src/a.md#term-b`.
+    places: BTreeSet<String>,
+}
+
+/// The things that solutions use, and those that the rest of the pages use. The default withholds nothing.
+#[derive(Debug, Default)]
+pub struct Withheld {
+    secret: Uses,
+    public: Uses,
+}
+
+impl Withheld {
+    /// Reads the pages of a notebook whose solutions are hidden.
+    pub fn read(project: &Project) -> Result<Self, String> {
+        let mut withheld = Self::default();
+        for page in Page::all(project)? {
+            withheld.add(project, &page)?;
+        }
+        withheld.secret.linked.extend(copies::find(project));
+        Ok(withheld)
+    }
+
+    fn add(&mut self, project: &Project, page: &Page) -> Result<(), String> {
+        let lines = expanded(project, page, NESTED_INCLUDES);
+        let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
+        let tags = tags::in_markdown(&text);
+        let folds = folds::among(&text, &tags).map_err(|tag| in_source(page, &lines, &tag))?;
+        let parts = Parts::of(&text, folds);
+        let mut at = 0;
+        for line in &lines {
+            // A line may begin before a fold and end in it, or the other way round.
+            let is_secret = parts.any_secret(at..at + line.text.len() + 1);
+            if line.file != page.name {
+                self.uses(is_secret).lines.insert((line.file.clone(), line.number));
+            }
+            at += line.text.len() + 1;
+        }
+        for (event, range) in parser(&text).into_offset_iter() {
+            if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event {
+                self.uses(parts.is_secret(range.start)).link(page, &dest_url);
+            }
+        }
+        for (token, range) in &tags {
+            let Token::Start { attributes, .. } = token else { continue };
+            let uses = self.uses(parts.is_secret(range.start));
+            uses.places.extend(attributes.get("id").map(|id| format!("{}#{id}", page.name)));
+            for value in ADDRESSES.iter().filter_map(|name| attributes.get(*name)) {
+                // `srcset` holds a list.
+                value.split([',', ' ']).chain([&**value]).for_each(|it| uses.link(page, it));
+            }
+        }
+        Ok(())
+    }
+
+    fn uses(&mut self, is_secret: bool) -> &mut Uses {
+        if is_secret { &mut self.secret } else { &mut self.public }
+    }
+
+    /// Returns whether only solutions show this line of a file.
+    pub(crate) fn has_line(&self, file: &str, number: usize) -> bool {
+        let line = (file.to_owned(), number);
+        self.secret.lines.contains(&line) && !self.public.lines.contains(&line)
+    }
+
+    /// Returns whether solutions include parts of this file, and nothing else does.
+    pub(crate) fn has_file(&self, file: &str) -> bool {
+        let lines = (file.to_owned(), 0)..(file.to_owned(), usize::MAX);
+        let includes = |uses: &Uses| uses.lines.range(lines.clone()).next().is_some();
+        includes(&self.secret) && !includes(&self.public)
+    }
+
+    /// Withholds a file that gives a solution away in another way, unless a page links to it.
+    pub(crate) fn add_file(&mut self, file: String) {
+        self.secret.linked.insert(file);
+    }
+
+    /// Returns the files that mdBook would copy although they give a solution away, as paths below `src/`.
+    pub fn files(&self, project: &Project) -> BTreeSet<&str> {
+        let included = self.secret.lines.difference(&self.public.lines).map(|line| &line.0);
+        let files = included.chain(&self.secret.linked);
+        let files = files.filter(|file| !self.public.linked.contains(*file));
+        let files: BTreeSet<_> = files.filter_map(|file| file.strip_prefix("src/")).collect();
+        let is_copied = |file: &&str| !file.ends_with(".md") && project.src().join(file).is_file();
+        files.into_iter().filter(is_copied).collect()
+    }
+
+    /// Removes those files from a built notebook.
+    pub fn remove_from(&self, project: &Project, site: &Path) -> Result<(), String> {
+        let copies = self.files(project).into_iter().map(|file| site.join(file));
+        copies.filter(|copy| copy.exists()).try_for_each(|copy| {
+            fs::remove_file(&copy).map_err(|error| format!("{}: {error}", copy.display()))
+        })
+    }
+
+    /// Returns a page without the rows of the glossary whose terms a solution defines.
+    pub(crate) fn without_terms(&self, page: &str, content: String) -> String {
+        if page != GLOSSARY {
+            return content;
+        }
+        let is_secret = |event: Event<'_>| match event {
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                self.secret.places.contains(&format!("src/{}", decoded(&dest_url)))
+            }
+            _ => false,
+        };
+        let is_kept = |line: &&str| !(line.starts_with('|') && parser(line).any(is_secret));
+        content.split_inclusive('\n').filter(is_kept).collect()
+    }
+}
+
+impl Uses {
+    fn link(&mut self, page: &Page, address: &str) {
+        let file = decoded(address.split(['#', '?']).next().unwrap_or_default());
+        let path = match file.strip_prefix('/') {
+            Some(from_root) => Path::new("src").join(from_root),
+            None => Path::new(&page.name).with_file_name(file),
+        };
+        self.linked.insert(clean(&path).display().to_string().replace('\\', "/"));
+    }
+}
+
+/// Decodes the percent signs of an address.
+fn decoded(address: &str) -> String {
+    let mut parts = address.split('%');
+    let mut bytes = Vec::from(parts.next().unwrap_or_default());
+    for part in parts {
+        match part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
+            Some(byte) => bytes.extend([byte].into_iter().chain(part.bytes().skip(2))),
+            None => bytes.extend("%".bytes().chain(part.bytes())),
+        }
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}

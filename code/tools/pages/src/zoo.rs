@@ -1,0 +1,116 @@
+//! The bug zoo in the pages. The mutants of a chapter have a page on which readers guess the mistake in each
+//! ([`riddles`]). Beside embedded code, each line that a mutant changes links to that mutant ([`lines`]).
+
+pub mod change;
+pub mod lines;
+mod pictures;
+pub mod riddles;
+
+/// The tables are plain data: the package `zoo` itself would take a minute to compile.
+#[path = "../../../zoo/src/mutants/mod.rs"]
+#[allow(
+    dead_code,
+    unreachable_pub,
+    rustdoc::broken_intra_doc_links,
+    reason = "the zoo needs all of it"
+)]
+mod mutants;
+
+use std::path::Path;
+
+use front::course::ZOO;
+use front::project::Project;
+use notes::page::Page;
+
+use crate::solutions::Withheld;
+use change::Patch;
+use lines::Lines;
+use mutants::TOPICS;
+
+/// The parts of the zoo that pages use.
+pub struct Zoo {
+    changes: Vec<Patch>,
+    /// Messages about mutants whose patches no longer apply, as after a reader's edit of an algorithm.
+    pub misfits: Vec<String>,
+    lines: Lines,
+}
+
+impl Zoo {
+    /// Reads the algorithms, and finds the pages that embed their lines.
+    pub fn read(project: &Project, pages: &[Page]) -> Result<Self, String> {
+        let (mut changes, mut misfits) = (Vec::new(), Vec::new());
+        for topic in TOPICS {
+            let (page, _) = ZOO
+                .iter()
+                .find(|(.., topics)| topics.contains(&topic.name))
+                .ok_or_else(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
+            for mutant in topic.mutants {
+                match Patch::read(project, mutant, page)? {
+                    Some(change) => changes.push(change),
+                    None => misfits.push(format!(
+                        "the broken variant {} is left out: code/src/algorithms/{} was changed where it is",
+                        mutant.name, mutant.module
+                    )),
+                }
+            }
+        }
+        let lines = Lines::of(project, pages, &changes);
+        Ok(Self { changes, misfits, lines })
+    }
+
+    /// Leaves out the mutants whose riddles would show the code or the picture of a hidden solution, and puts the
+    /// pictures of all others where mdBook finds them.
+    pub(crate) fn withhold(
+        &mut self,
+        project: &Project,
+        pages: &[Page],
+        withheld: &mut Withheld,
+    ) -> Result<(), String> {
+        let gives_away = |Patch { mutant, lines, .. }: &mut Patch| {
+            let file = format!("code/src/algorithms/{}", mutant.module);
+            withheld.has_file(&file)
+                || lines.iter().any(|&line| withheld.has_line(&file, line))
+                || withheld.has_file(&format!("code/tests/golden/zoo-{}.html", mutant.name))
+        };
+        let left_out: Vec<_> = self.changes.extract_if(.., gives_away).collect();
+        if !left_out.is_empty() {
+            self.lines = Lines::of(project, pages, &self.changes);
+        }
+        left_out.iter().for_each(|it| withheld.add_file(pictures::of(project, it.mutant.name).0));
+        pictures::copy(project, &self.changes)
+    }
+
+    /// Returns the ids that [`Zoo::shown`] adds to a page below `src/`.
+    pub fn ids(&self, page: &str) -> Vec<String> {
+        let riddles = self.changes.iter().filter(|change| change.page == page);
+        let places = self.changes.iter().filter_map(|change| self.lines.place_of(change.mutant));
+        let lines = places
+            .filter_map(|place| Some(place.strip_prefix(page)?.strip_prefix('#')?.to_owned()));
+        riddles.map(|change| change.mutant.name.to_owned()).chain(lines).collect()
+    }
+
+    /// Returns the name of each mutant, and the file that it changes.
+    pub fn variants(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.changes.iter().map(|change| (change.mutant.name, change.mutant.module))
+    }
+
+    /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links
+    /// beside embedded lines.
+    pub fn shown(&self, project: &Project, page: &str, text: &str) -> Result<String, String> {
+        if let Some((page, _)) = ZOO.iter().find(|(known, _)| *known == page) {
+            return Ok(format!("{text}\n{}", self.riddles(project, page)?));
+        }
+        let to_root = "../".repeat(Path::new(page).components().count() - 1);
+        Ok(self.with_links(&self.lines.explained(page, text, &self.changes, &to_root), &to_root))
+    }
+
+    /// Returns the text with a link in each row of a table that begins with the name of a mutant.
+    fn with_links(&self, text: &str, to_root: &str) -> String {
+        let linked = |line: &str| {
+            let (name, rest) = line.strip_prefix("| ")?.split_once(" |")?;
+            let Patch { page, .. } = self.changes.iter().find(|it| it.mutant.name == name)?;
+            Some(format!("| [{name}]({to_root}{page}#{name}) |{rest}"))
+        };
+        text.split_inclusive('\n').map(|line| linked(line).unwrap_or_else(|| line.into())).collect()
+    }
+}

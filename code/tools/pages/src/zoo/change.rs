@@ -1,0 +1,155 @@
+//! The lines in which a mutant differs from the original.
+
+use std::fs;
+
+use front::project::Project;
+
+use super::mutants::Mutant;
+
+/// The number of context lines around a change.
+const AROUND: usize = 2;
+
+/// The change that makes an algorithm into a mutant.
+pub struct Patch {
+    pub(crate) mutant: &'static Mutant,
+    /// The page of the zoo with the mutant.
+    pub page: &'static str,
+    /// The lines that are removed or changed, counted from 1; where lines are only added, the one after them.
+    pub lines: Vec<usize>,
+    /// The change with the lines around it, as a diff.
+    pub(crate) diff: String,
+}
+
+impl Patch {
+    /// Reads the mutant's algorithm. Returns `None` if the patch does not apply.
+    pub fn read(
+        project: &Project,
+        mutant: &'static Mutant,
+        page: &'static str,
+    ) -> Result<Option<Self>, String> {
+        let path = project.code().join("src/algorithms").join(mutant.module);
+        let text = fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
+        let changed = changed(&text.replace("\r\n", "\n"), mutant.old, mutant.new);
+        Ok(changed.map(|(lines, diff)| Self { mutant, page, lines, diff }))
+    }
+}
+
+/// Returns the changed lines' numbers and the diff for replacing `old` with `new` in `text`.
+fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
+    let at = text.find(old)?;
+    let end = at + old.len();
+    let start_of_line = text[..at].rfind('\n').map_or(0, |newline| newline + 1);
+    let end_of_line = text[end..].find('\n').map_or(text.len(), |newline| end + newline);
+    let (before, after) = (&text[start_of_line..at], &text[end..end_of_line]);
+    let new = format!("{before}{new}{after}");
+    let old: Vec<_> = text[start_of_line..end_of_line].lines().collect();
+    let steps = steps(&old, &new.lines().collect::<Vec<_>>());
+    let all: Vec<_> = text.lines().collect();
+    let first = text[..start_of_line].matches('\n').count();
+    Some((numbers(&steps, first), diff(&all, first, old.len(), &steps)))
+}
+
+/// Returns a minimal edit from the old lines to the new ones: ' ' keeps a line, '-' removes it, '+' adds it.
+fn steps<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(char, &'a str)> {
+    // The length of the longest common subsequence for each pair of suffixes.
+    let mut shared = vec![vec![0; new.len() + 1]; old.len() + 1];
+    for i in (0..old.len()).rev() {
+        for j in (0..new.len()).rev() {
+            shared[i][j] = match old[i] == new[j] {
+                true => shared[i + 1][j + 1] + 1,
+                false => shared[i + 1][j].max(shared[i][j + 1]),
+            };
+        }
+    }
+    let (mut i, mut j, mut steps) = (0, 0, Vec::new());
+    while i < old.len() || j < new.len() {
+        if i < old.len() && j < new.len() && old[i] == new[j] {
+            steps.push((' ', old[i]));
+            (i, j) = (i + 1, j + 1);
+        } else if j == new.len() || i < old.len() && shared[i + 1][j] >= shared[i][j + 1] {
+            steps.push(('-', old[i]));
+            i += 1;
+        } else {
+            steps.push(('+', new[j]));
+            j += 1;
+        }
+    }
+    steps
+}
+
+/// Returns the lines that the steps remove; if they remove none, the one before which they add.
+fn numbers(steps: &[(char, &str)], first: usize) -> Vec<usize> {
+    let (mut number, mut removed, mut added) = (first, Vec::new(), None);
+    for (step, _) in steps {
+        number += usize::from(*step != '+');
+        match step {
+            '-' => removed.push(number),
+            '+' => added = added.or(Some(number + 1)),
+            _ => {}
+        }
+    }
+    if removed.is_empty() { added.into_iter().collect() } else { removed }
+}
+
+/// Formats the steps, which change `length` lines from `first` on, with context lines and their function's signature.
+fn diff(all: &[&str], first: usize, length: usize, steps: &[(char, &str)]) -> String {
+    let is_head = |line: &&str| {
+        let mut words = line.split_whitespace();
+        words.find(|word| !word.starts_with("pub") && *word != "const") == Some("fn")
+    };
+    let head = all[..=first].iter().rposition(is_head);
+    let from = first.saturating_sub(AROUND).max(head.unwrap_or(0));
+    let to = (first + length + AROUND).min(all.len());
+    let mut lines = Vec::new();
+    if let Some(head) = head.filter(|&head| head < from) {
+        lines.push((' ', all[head]));
+        if head + 1 < from {
+            lines.push((' ', "…"));
+        }
+    }
+    lines.extend(all[from..first].iter().map(|line| (' ', *line)));
+    lines.extend(steps);
+    lines.extend(all[first + length..to].iter().map(|line| (' ', *line)));
+    let is_text = |line: &&(char, &str)| !line.1.trim().is_empty() && line.1 != "…";
+    let margin = |line: &(char, &str)| line.1.len() - line.1.trim_start().len();
+    let margin = lines.iter().filter(is_text).map(margin).min().unwrap_or(0);
+    let line =
+        |(step, line): &(char, &str)| format!("{step}{}\n", line.get(margin..).unwrap_or(line));
+    lines.iter().map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TEXT: &str = "struct A;\n\n    fn a(&self) {\n        one();\n        two();\n        three();\n        \
+                        if four() {\n            five();\n        }\n    }\n";
+
+    #[test]
+    fn a_change_is_shown_with_the_lines_around_it_and_the_head_of_its_function() {
+        let (lines, diff) = changed(TEXT, "if four", "if !four").unwrap();
+        assert_eq!(lines, [7]);
+        let expected = " fn a(&self) {\n …\n     two();\n     three();\n-    if four() {\n+    if !four() {\n         \
+                        five();\n     }\n";
+        assert_eq!(diff, expected);
+    }
+
+    #[test]
+    fn lines_that_stay_between_those_that_change_are_not_marked() {
+        let (lines, _) = changed(
+            TEXT,
+            "one();\n        two();\n        three",
+            "1();\n        two();\n        3",
+        )
+        .unwrap();
+        assert_eq!(lines, [4, 6]);
+    }
+
+    #[test]
+    fn where_lines_are_only_added_the_next_one_is_marked() {
+        let (lines, diff) =
+            changed(TEXT, "        two();", "        zero();\n        two();").unwrap();
+        assert_eq!(lines, [5]);
+        assert!(diff.contains("\n+    zero();\n     two();\n"), "{diff}");
+    }
+}

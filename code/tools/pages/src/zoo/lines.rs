@@ -1,0 +1,200 @@
+//! "Why is this line here?": each line of embedded code that a mutant changes links to that mutant's run.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+
+use front::course::is_of_the_course;
+use front::project::Project;
+use notes::include::{self, Line};
+use notes::page::{Fence, Page, fences};
+
+use super::change::Patch;
+use super::mutants::Mutant;
+use super::riddles::capitalised;
+
+/// Lines of one block of code, from 0, each with the numbers of the changes that concern it.
+type Marks = BTreeMap<usize, Vec<usize>>;
+
+/// The lines of the pages that mutants change.
+#[derive(Default)]
+pub struct Lines {
+    /// For each page the code on it that is only for reading, block by block.
+    blocks: BTreeMap<String, Vec<(String, Marks)>>,
+    /// For each mutant the first page with one of its lines …
+    pages: BTreeMap<&'static str, String>,
+    /// … and for each file the first page with any of its lines.
+    files: BTreeMap<String, String>,
+}
+
+impl Lines {
+    pub(crate) fn of(project: &Project, pages: &[Page], changes: &[Patch]) -> Self {
+        let changed = by_line(changes);
+        let mut lines = Self::default();
+        // The zoo links to the first page that shows a line, which is a page of the course if there is one.
+        let (course, own): (Vec<_>, Vec<_>) =
+            pages.iter().partition(|page| is_of_the_course(&page.name));
+        for page in course.into_iter().chain(own) {
+            let name = page.name.trim_start_matches("src/");
+            // Problems with includes are reported by the check of the includes.
+            let (whole, _) = include::expand(project, page);
+            let text: String = whole.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
+            for fence in fences(&text).into_iter().filter(is_for_reading) {
+                let mut marks = Marks::new();
+                let end = fence.line + fence.code.lines().count();
+                let code = whole.get(fence.line..end).unwrap_or_default();
+                for (number, line) in code.iter().enumerate() {
+                    lines.files.entry(line.file.clone()).or_insert_with(|| name.to_owned());
+                    // A line with only punctuation gets no mark.
+                    let says_something = line.text.contains(char::is_alphanumeric);
+                    let mutants = changed.get(&(line.file.clone(), line.number));
+                    for &mutant in mutants.into_iter().flatten().filter(|_| says_something) {
+                        marks.entry(after_comment(code, number)).or_default().push(mutant);
+                        let mutant = changes[mutant].mutant.name;
+                        lines.pages.entry(mutant).or_insert_with(|| name.to_owned());
+                    }
+                }
+                lines.blocks.entry(name.to_owned()).or_default().push((fence.code, marks));
+            }
+        }
+        lines
+    }
+
+    /// Returns a link to the line that the mutant changes, or else to a page with other lines of its file.
+    pub(crate) fn place_of(&self, mutant: &Mutant) -> Option<String> {
+        let line = self.pages.get(mutant.name).map(|page| format!("{page}#why-{}", mutant.name));
+        line.or_else(|| self.files.get(&format!("code/src/algorithms/{}", mutant.module)).cloned())
+    }
+
+    /// Adds a mark beside each line that mutants change. The page's includes must already be expanded.
+    pub(crate) fn explained(
+        &self,
+        page: &str,
+        text: &str,
+        changes: &[Patch],
+        to_root: &str,
+    ) -> String {
+        let Some(blocks) = self.blocks.get(page) else { return text.to_owned() };
+        let mut lines: Vec<_> = text.split_inclusive('\n').map(str::to_owned).collect();
+        // Links to a mutant's line lead to the first one.
+        let mut seen = BTreeSet::new();
+        let mut is_first = |mutant: &'static str| {
+            self.pages.get(mutant).is_some_and(|first| first == page) && seen.insert(mutant)
+        };
+        let found = fences(text).into_iter().filter(is_for_reading);
+        for (fence, (code, marks)) in found.zip(blocks) {
+            let is_at_margin = lines[fence.line - 1].starts_with("```");
+            let is_closed = fence.line + code.lines().count() < lines.len();
+            if !marks.is_empty() && is_at_margin && is_closed && fence.code == *code {
+                lines[fence.line - 1].insert_str(0, "<div class=\"why\">\n\n");
+                lines[fence.line + code.lines().count()] +=
+                    &list(marks, changes, to_root, &mut is_first);
+            }
+        }
+        lines.concat()
+    }
+}
+
+/// Returns the number of the line, or if that is a comment, of the code below it.
+fn after_comment(code: &[Line], number: usize) -> usize {
+    let is_comment = |line: &Line| line.text.trim_start().starts_with("//");
+    let below = code[number..].iter().position(|line| !is_comment(line));
+    number + below.unwrap_or(0)
+}
+
+/// Returns the numbers of the changes that concern each line of each file, those first that change the fewest other
+/// lines.
+fn by_line(changes: &[Patch]) -> BTreeMap<(String, usize), Vec<usize>> {
+    let mut numbers: Vec<_> = (0..changes.len()).collect();
+    numbers.sort_by_key(|&number| changes[number].lines.len());
+    let mut changed: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for number in numbers {
+        let Patch { mutant, lines, .. } = &changes[number];
+        for &line in lines {
+            changed
+                .entry((format!("code/src/algorithms/{}", mutant.module), line))
+                .or_default()
+                .push(number);
+        }
+    }
+    changed
+}
+
+/// Renders the marks of one block, each a question that unfolds to show the line's mutants. A mutant that changes
+/// several lines is explained only beside the first.
+fn list(
+    marks: &Marks,
+    changes: &[Patch],
+    to_root: &str,
+    is_first: &mut impl FnMut(&'static str) -> bool,
+) -> String {
+    let mut html = String::from("\n<ul>\n");
+    let mut explained = BTreeSet::new();
+    for (line, mutants) in marks {
+        let mutants: Vec<_> = mutants.iter().filter(|&mutant| explained.insert(mutant)).collect();
+        if mutants.is_empty() {
+            continue;
+        }
+        // Writing to a String cannot fail.
+        let _ = write!(
+            html,
+            "<li style=\"--line: {line}\"><details name=\"why\"><summary aria-label=\"Why is line {} here?\">?</summary>\
+             <div>Why is this line here? These broken variants change it:",
+            line + 1
+        );
+        for &mutant in mutants {
+            let Patch { mutant, page, .. } = &changes[mutant];
+            let (name, bug) = (mutant.name, capitalised(mutant.bug));
+            let id = if is_first(name) { format!(" id=\"why-{name}\"") } else { String::new() };
+            let _ = write!(html, "<p{id}><a href=\"{to_root}{page}#{name}\">{bug}</a></p>");
+        }
+        html += "</div></details></li>\n";
+    }
+    html + "</ul>\n</div>\n"
+}
+
+/// Returns whether the block holds code of the notebook, and no snippet to run.
+fn is_for_reading(fence: &Fence) -> bool {
+    fence.says("rust") && fence.says("ignore")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::zoo::mutants::TOPICS;
+    use notes::fixture::Fixture;
+
+    #[test]
+    fn a_line_that_a_mutant_has_otherwise_leads_to_the_mutant() {
+        let mutant = &TOPICS[0].mutants[0];
+        let file = format!("code/src/algorithms/{}", mutant.module);
+        let source = format!("# P\n\n```rust,ignore\n{{{{#include ../{file}}}}}\n```\n\nText.\n");
+        let fixture = Fixture::new(&[("src/p.md", &source), (&file, "one();\ntwo();\n}\n")]);
+        let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![2, 3], diff: String::new() }];
+        let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
+        assert_eq!(lines.place_of(mutant), Some(format!("p.md#why-{}", mutant.name)));
+
+        let built = "# P\n\n```rust,ignore\none();\ntwo();\n}\n```\n\nText.\n";
+        let explained = lines.explained("p.md", built, &changes, "../");
+        let link = format!("<p id=\"why-{0}\"><a href=\"../zoo/z.md#{0}\">", mutant.name);
+        assert_eq!(explained.matches(&link).count(), 1, "{explained}");
+        assert_eq!(explained.matches("--line").count(), 1, "a brace has no mark: {explained}");
+        assert!(explained.contains("--line: 1\""), "{explained}");
+        assert!(explained.ends_with("</ul>\n</div>\n\nText.\n"), "{explained}");
+        assert_eq!(lines.explained("other.md", built, &changes, ""), built);
+        let unclosed = "# P\n\n```rust,ignore\none();\ntwo();\n}\n";
+        assert_eq!(lines.explained("p.md", unclosed, &changes, ""), unclosed);
+
+        let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![1, 2], diff: String::new() }];
+        let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
+        let explained = lines.explained("p.md", built, &changes, "../");
+        assert_eq!(explained.matches("--line").count(), 1, "both lines have one mark: {explained}");
+        assert!(explained.contains("--line: 0\""), "{explained}");
+    }
+
+    #[test]
+    fn a_mark_stands_beside_code_and_not_beside_its_comment() {
+        let line = |text: &str| Line { text: text.into(), file: String::new(), number: 1 };
+        let code = ["    // Why.", "one();", "// The end."].map(line);
+        assert_eq!([0, 1, 2].map(|number| after_comment(&code, number)), [1, 1, 2]);
+    }
+}

@@ -1,0 +1,42 @@
+//! `cargo book build`, `cargo book pdf` and `cargo book cards`.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use anyhow::{Error, Result, anyhow};
+use book::command::{self, no_more, project, unexpected};
+use lexopt::{Arg, Parser};
+use paper::{deck, site};
+
+/// The folder of the built notebook, below that of all build results.
+const SITE: &str = "book";
+
+fn main() -> ExitCode {
+    command::main(|command, mut arguments| match command {
+        "build" => no_more(arguments).and_then(|()| site::build(SITE)),
+        "pdf" => site::pdf(arguments, SITE),
+        "cards" => deck(arguments),
+        "complete" => site::complete(&project()?, arguments.value()?.as_ref(), &[]),
+        other => Err(command::unknown(other)),
+    })
+}
+
+/// Writes the Anki deck.
+fn deck(mut arguments: Parser) -> Result<()> {
+    let file = match arguments.next()? {
+        Some(Arg::Value(file)) => PathBuf::from(file),
+        Some(other) => return Err(unexpected(other)),
+        None => return Err(anyhow!("where to? As in `cargo book cards distributed-systems.apkg`")),
+    };
+    no_more(arguments)?;
+    if file.extension().is_none_or(|extension| extension != "apkg") {
+        return Err(anyhow!("{}: Anki imports only files that end in .apkg", file.display()));
+    }
+    deck::refuse_other(&file).map_err(Error::msg)?;
+    let (cards, pictures) = deck::write_to(&project()?, &file).map_err(Error::msg)?;
+    println!("{cards} cards and {pictures} pictures are in {}.", file.display());
+    println!(
+        "In Anki, choose File, Import. A newer deck replaces only the cards that have changed, and Anki keeps what you have learnt."
+    );
+    Ok(())
+}

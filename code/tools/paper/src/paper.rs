@@ -1,0 +1,52 @@
+//! The notebook on paper: the light page for printing all of it, and a PDF of each chapter.
+
+mod chromium;
+mod document;
+mod light;
+mod numbers;
+mod pdf;
+mod pictures;
+
+use std::fs;
+use std::path::Path;
+
+use front::course::Course;
+
+use crate::tree::{self, Element, Node};
+pub use chromium::Chromium;
+use document::{Document, Links};
+use light::FoldedCode;
+pub(crate) use pdf::make;
+
+/// The page that the print button opens.
+const PRINT: &str = "print.html";
+
+/// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
+pub(crate) fn lighten(book: &Path, course: &Course) -> Result<(), String> {
+    let (documents, links) = read(book, course, FoldedCode::Named)?;
+    write(&book.join(PRINT), &document::whole(documents, &links))
+}
+
+/// Returns the documents that the notebook consists of, from mdBook's page for printing.
+fn read(book: &Path, course: &Course, code: FoldedCode) -> Result<(Vec<Document>, Links), String> {
+    let path = book.join(PRINT);
+    let html = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let nodes = tree::parse(&html);
+    let links = Links::of(&html);
+    let main = find(&nodes, &|element| element.name == "main");
+    let main = main.ok_or_else(|| format!("{}: there is no <main>", path.display()))?;
+    Ok((document::documents(&pictures::fit(main.children.clone(), book), course, code), links))
+}
+
+/// Returns the first element, from the outside in, for which `fits` is true.
+fn find<'a>(nodes: &'a [Node], fits: &dyn Fn(&Element) -> bool) -> Option<&'a Element> {
+    nodes.iter().find_map(|node| match node {
+        Node::Element(element) if fits(element) => Some(element),
+        Node::Element(element) => find(&element.children, fits),
+        Node::Text(_) => None,
+    })
+}
+
+fn write(path: &Path, text: &str) -> Result<(), String> {
+    fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+}

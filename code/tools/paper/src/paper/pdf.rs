@@ -1,0 +1,50 @@
+//! The PDF of each chapter.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use book::offers::{PDFS, pdf_of};
+use front::course::{Chapter, Course};
+
+use super::chromium::Chromium;
+use super::document;
+use super::light::FoldedCode;
+use super::{numbers, read, write};
+
+/// Makes the PDFs of these chapters in the built notebook `book`, and returns their paths.
+pub(crate) fn make(
+    browser: &Chromium,
+    book: &Path,
+    course: &Course,
+    chapters: &[&Chapter],
+) -> Result<Vec<PathBuf>, String> {
+    let (documents, links) = read(book, course, FoldedCode::Printed)?;
+    let legend =
+        documents.iter().map(document::legend).find(|it| !it.is_empty()).unwrap_or_default();
+    let sections = document::sections(&documents);
+    let folder = book.join(PDFS);
+    fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let mut made = Vec::new();
+    for document in documents {
+        let chapter = chapters.iter().find(|chapter| Some(chapter.number) == document.number);
+        if let Some(chapter) = chapter {
+            let pdf = book.join(pdf_of(chapter));
+            let html = document::chapter(document, legend.clone(), &links, &sections);
+            print(browser, book, &html, &pdf)?;
+            made.push(pdf);
+        }
+    }
+    Ok(made)
+}
+
+/// Prints a document twice, because the headings' page numbers have to be read from the first PDF.
+fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<(), String> {
+    // The document goes beside the pages, because it uses the same files.
+    let page = book.join("paper.html");
+    write(&page, html)?;
+    browser.print(&page, pdf, book)?;
+    let first = fs::read(pdf).map_err(|error| format!("{}: {error}", pdf.display()))?;
+    write(&page, &document::with_numbers(html, &numbers::numbers(&first)))?;
+    browser.print(&page, pdf, book)?;
+    fs::remove_file(&page).map_err(|error| format!("{}: {error}", page.display()))
+}

@@ -1,0 +1,74 @@
+//! The whole site, as it is published: the pages with their downloads.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Error, Result, anyhow};
+use book::command::{project, unexpected};
+use book::{book_toml, mdbook, offers};
+use front::course::{Chapter, Course};
+use front::project::Project;
+use lexopt::{Arg, Parser};
+
+use crate::{deck, paper};
+
+/// Builds the notebook in `folder`, below that of all build results.
+pub fn build(folder: &str) -> Result<()> {
+    let project = project()?;
+    let destination = pages(&project, folder)?;
+    complete(&project, &destination, &[])?;
+    println!("The notebook is in {}.", destination.display());
+    Ok(())
+}
+
+/// Builds the pages, and returns their folder.
+fn pages(project: &Project, folder: &str) -> Result<PathBuf> {
+    let mdbook = mdbook::find(project).map_err(Error::msg)?;
+    let destination = project.target().join(folder);
+    mdbook::build(project, &mdbook, &destination).map_err(Error::msg)?;
+    for output in
+        book_toml::outputs(project).map_err(Error::msg)?.keys().filter(|output| *output != "html")
+    {
+        eprintln!(
+            "`cargo book` builds only the site; `mdbook build` also makes [output.{output}]."
+        );
+    }
+    Ok(destination)
+}
+
+/// Builds the notebook with PDFs: of the chapters that the arguments name, or of all.
+pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
+    let project = project()?;
+    let course = Course::read(&project).map_err(Error::msg)?;
+    let mut chapters = Vec::new();
+    while let Some(argument) = arguments.next()? {
+        match argument {
+            Arg::Value(number) => chapters.push(chapter(&course, &number.to_string_lossy())?),
+            other => return Err(unexpected(other)),
+        }
+    }
+    if chapters.is_empty() {
+        chapters = course.chapters.iter().collect();
+    }
+    // Checked first, so that a missing browser is reported before the pages are built.
+    let browser = paper::Chromium::find().map_err(Error::msg)?;
+    let destination = pages(&project, folder)?;
+    for pdf in paper::make(&browser, &destination, &course, &chapters).map_err(Error::msg)? {
+        println!("{}", pdf.display());
+    }
+    complete(&project, &destination, &chapters)
+}
+
+/// Returns the chapter with this number.
+fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
+    let numbers = || course.chapters.iter().map(|chapter| chapter.number.to_string());
+    let chapter = numbers().position(|known| known == number).map(|at| &course.chapters[at]);
+    let all = numbers().collect::<Vec<_>>().join(", ");
+    chapter.ok_or_else(|| anyhow!("there is no chapter '{number}'; the chapters are {all}"))
+}
+
+/// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
+pub fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
+    deck::write_to(project, &book.join(offers::DECK)).map_err(Error::msg)?;
+    paper::lighten(book, &Course::read(project).map_err(Error::msg)?).map_err(Error::msg)?;
+    offers::link(book, chapters).map_err(Error::msg)
+}

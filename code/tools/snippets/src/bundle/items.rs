@@ -1,0 +1,418 @@
+//! The items of all rooms as a tree: modules and their contents, and the functions of each `impl` and `trait`.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, HashMap};
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use super::COLLECTIONS;
+use super::tokens::{Kind as Sort, Token, tokens};
+
+/// The index of an item.
+pub(super) type Id = usize;
+
+/// The module `distsys` itself, which is the facade.
+pub(super) const ROOT: Id = 0;
+
+/// Kind of an item.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Kind<'a> {
+    Module,
+    /// A struct, enum or union.
+    Type,
+    Alias,
+    Trait,
+    /// A function, constant or static.
+    Value,
+    /// A macro's definition.
+    Macro,
+    /// A macro call in item position.
+    Call,
+    Impl,
+    /// One name of a `use`, with its full path.
+    Use(Vec<&'a str>),
+}
+
+/// An item of a module, an `impl` or a `trait`.
+#[derive(Clone, Debug)]
+pub(super) struct Item<'a> {
+    pub(super) kind: Kind<'a>,
+    /// The item's name; `*` for a `use` of all names.
+    pub(super) name: &'a str,
+    /// The enclosing item.
+    pub(super) home: Id,
+    pub(super) is_public: bool,
+    /// The index of the item's file.
+    pub(super) file: usize,
+    /// The item without its attributes and without `pub`.
+    pub(super) tokens: Range<usize>,
+    /// The token index at which the attributes begin.
+    pub(super) start: usize,
+    /// The token index of the brace that opens the item's parts.
+    pub(super) brace: Option<usize>,
+    pub(super) parts: Vec<Id>,
+}
+
+/// The items that a word names, and the modules and `use` lines through which they were found.
+type Found = (Vec<Id>, Vec<Id>);
+
+/// All items.
+pub struct Tree<'a> {
+    pub(super) items: Vec<Item<'a>>,
+    pub(super) files: Vec<Vec<Token<'a>>>,
+    /// The items of that name in a module.
+    pub(super) names: HashMap<(Id, &'a str), Vec<Id>>,
+    /// The macro call that generates an item, by module and item name.
+    pub(super) made: HashMap<(Id, &'a str), Id>,
+    /// The facade's modules that are rooms.
+    pub(super) rooms: Vec<Id>,
+    /// Cache: the items that the first word of a path names in a module.
+    pub(super) found: RefCell<HashMap<(Id, String), Found>>,
+    /// Cache: the items that each `use` brings in.
+    pub(super) targets: Vec<OnceCell<Vec<Id>>>,
+    texts: &'a BTreeMap<PathBuf, String>,
+}
+
+/// The location from which items are read.
+struct Place<'p> {
+    home: Id,
+    file: usize,
+    /// The folder that holds the modules declared here.
+    folder: &'p Path,
+}
+
+impl<'a> Tree<'a> {
+    /// Reads the facade, `lib.rs` in `folder`, and the rooms below it.
+    pub(super) fn read(
+        folder: &Path,
+        texts: &'a BTreeMap<PathBuf, String>,
+    ) -> Result<Self, String> {
+        let (items, files, names, made, rooms, found, targets) = Default::default();
+        let mut tree = Tree { items, files, names, made, rooms, found, targets, texts };
+        let root = Item {
+            kind: Kind::Module,
+            name: "distsys",
+            home: ROOT,
+            is_public: true,
+            file: 0,
+            tokens: 0..0,
+            start: 0,
+            brace: None,
+            parts: Vec::new(),
+        };
+        tree.items.push(root.clone());
+        tree.read_file(&folder.join("lib.rs"), ROOT, folder)?;
+        for path in texts.keys().filter(|path| path.ends_with("lib.rs")) {
+            let Some(room) = path.parent().filter(|room| *room != folder) else { continue };
+            let name = room.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+            // Skips the rooms that the facade names only with features that a bundle lacks.
+            let is_named =
+                |item: &Item<'_>| matches!(&item.kind, Kind::Use(path) if path[0] == name);
+            if name == COLLECTIONS.0 || tree.items.iter().any(is_named) {
+                let id = tree.add(Item { name, ..root.clone() });
+                tree.rooms.push(id);
+                tree.read_file(path, id, room)?;
+            }
+        }
+        tree.targets.resize_with(tree.items.len(), OnceCell::new);
+        tree.note_what_macros_make();
+        Ok(tree)
+    }
+
+    fn read_file(&mut self, path: &Path, home: Id, folder: &Path) -> Result<(), String> {
+        let text =
+            self.texts.get(path).ok_or_else(|| format!("{}: no such file", path.display()))?;
+        let mut tokens = tokens(text).map_err(|error| format!("{}: {error}", path.display()))?;
+        rename_steps(&mut tokens);
+        let (file, all) = (self.files.len(), 0..tokens.len());
+        self.files.push(tokens);
+        self.items[home].file = file;
+        let place = Place { home, file, folder };
+        if self.items[home].name != COLLECTIONS.0 {
+            for name in TRAITS {
+                let kind = Kind::Use(vec![COLLECTIONS.0, name]);
+                self.add(Item { kind, name, ..Head::default().item(&place) });
+            }
+        }
+        self.read_items(&place, all)
+    }
+
+    fn read_items(&mut self, place: &Place<'_>, range: Range<usize>) -> Result<(), String> {
+        let mut at = range.start;
+        while at < range.end {
+            let head = Head::read(&self.files[place.file], at);
+            at = head.end;
+            if !head.is_gated {
+                self.read_item(place, &head)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn read_item(&mut self, place: &Place<'_>, head: &Head) -> Result<(), String> {
+        let tokens = &self.files[place.file];
+        let text = |index: usize| tokens.get(index).map_or("", |token: &Token<'a>| token.text);
+        let keyword = text(head.keyword);
+        let (kind, name) = match keyword {
+            "use" => {
+                self.read_use(place, head);
+                return Ok(());
+            }
+            "macro_rules" => (Kind::Macro, text(head.keyword + 2)),
+            "impl" => (Kind::Impl, ""),
+            "mod" => (Kind::Module, text(head.keyword + 1)),
+            "struct" | "enum" | "union" => (Kind::Type, text(head.keyword + 1)),
+            "type" => (Kind::Alias, text(head.keyword + 1)),
+            "trait" => (Kind::Trait, text(head.keyword + 1)),
+            "fn" | "const" | "static" => (Kind::Value, text(head.keyword + 1)),
+            _ => (Kind::Call, keyword),
+        };
+        let has_parts = matches!(kind, Kind::Module | Kind::Impl | Kind::Trait);
+        let is_module = kind == Kind::Module;
+        let brace = head.brace.filter(|_| has_parts);
+        let item = Item { kind, name, brace, ..head.item(place) };
+        let id = self.add(item);
+        let folder = place.folder.join(name);
+        match brace {
+            Some(open) => {
+                let inside = open + 1..self.files[place.file][open].close;
+                let folder = if is_module { &folder } else { place.folder };
+                self.read_items(&Place { home: id, file: place.file, folder }, inside)
+            }
+            None if is_module => {
+                let alone = place.folder.join(format!("{name}.rs"));
+                let is_alone = self.texts.contains_key(&alone);
+                let path = if is_alone { alone } else { folder.join("mod.rs") };
+                self.read_file(&path, id, &folder)
+            }
+            None => Ok(()),
+        }
+    }
+
+    fn read_use(&mut self, place: &Place<'_>, head: &Head) {
+        let mut leaves = Vec::new();
+        let range = head.keyword + 1..head.end - 1;
+        read_leaves(&self.files[place.file], range, &mut Vec::new(), &mut leaves);
+        for (mut path, name) in leaves {
+            if path.starts_with(&["std", "collections"]) && is_replaced(name) {
+                path = vec![COLLECTIONS.0, name];
+            }
+            self.add(Item { kind: Kind::Use(path), name, ..head.item(place) });
+        }
+    }
+
+    fn add(&mut self, item: Item<'a>) -> Id {
+        let id = self.items.len();
+        self.items[item.home].parts.push(id);
+        self.names.entry((item.home, item.name)).or_default().push(id);
+        self.items.push(item);
+        id
+    }
+
+    /// Returns the tokens of an item, without its attributes and its visibility.
+    pub(super) fn tokens_of(&self, id: Id) -> &[Token<'a>] {
+        let item = &self.items[id];
+        &self.files[item.file][item.tokens.clone()]
+    }
+
+    /// Records the names that each macro call in item position may declare.
+    fn note_what_macros_make(&mut self) {
+        const KEYWORDS: [&str; 6] = ["struct", "enum", "fn", "const", "type", "trait"];
+        let is_call = |id: &Id| self.items[*id].kind == Kind::Call;
+        for id in (0..self.items.len()).filter(is_call).collect::<Vec<_>>() {
+            let Item { home, name, .. } = self.items[id];
+            let Some((definition, _)) = self.called(home, &[name]) else { continue };
+            let pairs = self.tokens_of(definition).windows(2);
+            let declared = pairs.filter(|pair| KEYWORDS.iter().any(|word| pair[0].is(word)));
+            if declared.clone().all(|pair| pair[0].is("fn") || pair[0].is("type")) {
+                continue;
+            }
+            let given = self.tokens_of(id).iter().filter(|token| token.kind == Sort::Word);
+            let names = declared.map(|pair| pair[1].text).chain(given.map(|token| token.text));
+            let names: Vec<&str> = names.collect();
+            // Two calls of a macro share some words, which must not make the first call depend on the second.
+            for name in names {
+                self.made.entry((home, name)).or_insert(id);
+            }
+        }
+    }
+}
+
+/// Traits of the bundle's own collections, which each module uses.
+pub(super) const TRAITS: [&str; 3] = ["OneStep", "Short", "Steps"];
+
+/// Iterator methods and their replacements.
+const STEPS: [(&str, &str); 14] = [
+    ("all", "all_"),
+    ("any", "any_"),
+    ("collect", "collect_"),
+    ("count", "count_"),
+    ("filter", "filter_"),
+    ("filter_map", "filter_map_"),
+    ("find", "find_"),
+    ("find_map", "find_map_"),
+    ("fold", "fold_"),
+    ("for_each", "for_each_"),
+    ("max", "max_"),
+    ("min", "min_"),
+    ("position", "position_"),
+    ("retain", "retain_"),
+];
+
+/// Replaces the names of these methods where they are called.
+fn rename_steps(tokens: &mut [Token<'_>]) {
+    for at in 1..tokens.len().saturating_sub(2) {
+        let (next, after) = (tokens[at + 1], tokens[at + 2]);
+        let is_called = tokens[at - 1].is(".") && (next.is("(") || next.is(":") && after.is(":"));
+        let Some((name, new)) = STEPS.iter().find(|(name, _)| is_called && tokens[at].is(name))
+        else {
+            continue;
+        };
+        // Other types have methods of these names, with other arguments.
+        let is_step = match *name {
+            "count" | "max" | "min" => after.is(")"),
+            "find" => after.is("|") && !tokens[at + 3..].iter().take(3).any(|it| it.is("char")),
+            _ => !after.is(")") || *name == "collect",
+        };
+        if is_step {
+            tokens[at].text = new;
+        }
+    }
+}
+
+/// Returns the names that a `use` brings in, each with its full path.
+pub(super) fn read_leaves<'a>(
+    tokens: &[Token<'a>],
+    range: Range<usize>,
+    prefix: &mut Vec<&'a str>,
+    leaves: &mut Vec<(Vec<&'a str>, &'a str)>,
+) {
+    let depth = prefix.len();
+    let mut at = range.start;
+    while at < range.end {
+        let token = &tokens[at];
+        at += 1;
+        match token.text {
+            "{" => {
+                read_leaves(tokens, at..token.close, prefix, leaves);
+                at = token.close + 1;
+            }
+            "," => prefix.truncate(depth),
+            ":" => {}
+            "*" => leaves.push((prefix.clone(), "*")),
+            word => {
+                prefix.push(word);
+                if at < range.end && tokens[at].is(":") {
+                    continue;
+                }
+                if word == "self" && prefix.len() > 1 {
+                    prefix.pop();
+                }
+                let mut name = prefix.last().copied().unwrap_or_default();
+                if at + 1 < range.end && tokens[at].is("as") {
+                    name = tokens[at + 1].text;
+                    at += 2;
+                }
+                leaves.push((prefix.clone(), name));
+            }
+        }
+    }
+    prefix.truncate(depth);
+}
+
+/// Returns whether the bundle has its own collection of this name.
+fn is_replaced(name: &str) -> bool {
+    ["BTreeMap", "BTreeSet", "VecDeque"].contains(&name)
+}
+
+/// Place of an item whose kind is not yet known.
+#[derive(Default)]
+struct Head {
+    start: usize,
+    is_gated: bool,
+    is_public: bool,
+    keyword: usize,
+    brace: Option<usize>,
+    end: usize,
+}
+
+impl Head {
+    fn read(tokens: &[Token<'_>], start: usize) -> Self {
+        let is = |index: usize, text: &str| tokens.get(index).is_some_and(|it| it.is(text));
+        let (mut at, mut is_gated) = (start, false);
+        while let Some(attribute) = attribute(tokens, at) {
+            is_gated |= is_gate(&tokens[attribute.clone()]);
+            at = attribute.end;
+        }
+        let is_public = is(at, "pub");
+        if is_public {
+            at = if is(at + 1, "(") { tokens[at + 1].close + 1 } else { at + 1 };
+        }
+        let mut keyword = at;
+        let is_function = |at| ["fn", "unsafe", "async", "extern"].iter().any(|word| is(at, word));
+        while ["unsafe", "async", "extern"].iter().any(|word| is(keyword, word))
+            || is(keyword, "const") && is_function(keyword + 1)
+        {
+            keyword += 1;
+        }
+        let ends_with_mark =
+            ["use", "type", "const", "static"].iter().any(|word| is(keyword, word));
+        let (mut end, mut brace) = (keyword, None);
+        while end < tokens.len() && brace.is_none() && !is(end, ";") {
+            brace = Some(end).filter(|end| is(*end, "{") && !ends_with_mark);
+            end = tokens[end].close.max(end) + 1;
+        }
+        end += usize::from(brace.is_none());
+        Head { start, is_gated, is_public, keyword, brace, end: end.min(tokens.len()) }
+    }
+
+    /// Makes the item, without the details that depend on its keyword.
+    fn item<'a>(&self, place: &Place<'_>) -> Item<'a> {
+        Item {
+            kind: Kind::Call,
+            name: "",
+            home: place.home,
+            is_public: self.is_public,
+            file: place.file,
+            tokens: self.keyword..self.end,
+            start: self.start,
+            brace: None,
+            parts: Vec::new(),
+        }
+    }
+}
+
+/// Returns the attribute at this place, if there is one.
+pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>> {
+    if !tokens.get(at)?.is("#") {
+        return None;
+    }
+    let open = if tokens.get(at + 1)?.is("!") { at + 2 } else { at + 1 };
+    let bracket = tokens.get(open)?;
+    bracket.is("[").then_some(at..bracket.close + 1)
+}
+
+/// Features that bundles lack, most because of their crates. All other features are topics, and a snippet gets the part of them that
+/// it reaches.
+const WITHOUT: [&str; 7] =
+    ["\"with_options\"", "\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
+
+/// Returns whether the Playground leaves out the item with this attribute: it is for tests, for documentation, for one
+/// of these features, or for builds without one of the others.
+pub(super) fn is_gate(attribute: &[Token<'_>]) -> bool {
+    // Names of features are literals, which `Token::is` passes over.
+    let says = |word: &&str| attribute.iter().any(|token| token.text == *word);
+    let is_absent = ["test", "doc"].iter().chain(&WITHOUT).any(says);
+    attribute.get(2).is_some_and(|token| token.is("cfg")) && is_absent != says(&"not")
+}
+
+/// Returns the end of the item, list element, arm or statement that begins at `at`.
+pub(super) fn end_of_part(tokens: &[Token<'_>], mut at: usize) -> usize {
+    while let Some(token) = tokens.get(at).filter(|token| token.kind != Sort::Close) {
+        at = token.close.max(at) + 1;
+        if [",", ";", "{"].iter().any(|end| token.is(end)) {
+            break;
+        }
+    }
+    at
+}

@@ -1,0 +1,357 @@
+use std::process::Command;
+
+use front::course::is_of_the_course;
+use front::project::Project;
+use notes::fixture::Fixture;
+use notes::include::expand;
+use notes::page::{Page, fences};
+
+use super::*;
+use crate::run_buttons::{MOST, has_button, unhidden};
+
+/// A crate of two rooms.
+pub(crate) const CRATE: [(&str, &str); 5] = [
+    (
+        "code/src/lib.rs",
+        "//! The crate.\npub use algorithms::*;\npub use contract::node;\n\
+         #[cfg(feature = \"check\")]\npub use checker as check;\n",
+    ),
+    ("code/src/checker/lib.rs", "pub struct Checker;"),
+    ("code/src/contract/lib.rs", "pub mod node;\npub trait Value {}\nimpl<T> Value for T {}\n"),
+    (
+        "code/src/contract/node.rs",
+        "/// A node.\n#[derive(Clone, Serialize)]\npub struct Node(pub u32);\n\
+         impl Node {\n    pub fn next(&self) -> Self { Self(self.0 + STEP) }\n    pub fn last() {}\n}\n\
+         impl From<u32> for Node { fn from(n: u32) -> Self { Node(n) } }\n\
+         const STEP: u32 = 1;\nconst OTHER: u32 = 2;\n",
+    ),
+    (
+        "code/src/algorithms/lib.rs",
+        "pub mod link {\n    use contract::node::Node;\n    use serde::Serialize;\n    pub struct Fifo(pub Node);\n\
+         \n    pub struct Lifo;\n    #[cfg(test)]\n    mod tests {}\n}\n",
+    ),
+];
+
+fn bundle_of(snippet: &str) -> String {
+    let fixture = Fixture::new(&CRATE);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap()
+}
+
+#[test]
+fn a_bundle_has_what_the_snippet_reaches_and_nothing_else() {
+    let expected = "#[allow(warnings)]\nmod distsys {\n\
+        pub mod algorithms{\npub mod link{pub struct Fifo(pub Node);\
+        use z::__::contract::node::Node;}}\n\
+        pub mod contract{\npub mod node{#[derive(Clone)]pub struct Node(pub u32);\
+        impl Node{pub fn next(&self)->Self{Self(self.0+STEP)}}\
+        impl From<u32>for Node{fn from(n:u32)->Self{Node(n)}}const STEP:u32=1;}}\
+        pub use z::__::algorithms::*;\n}\n#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n";
+    assert_eq!(bundle_of("use distsys::link::Fifo;\nfn f(x: Fifo) { x.0.next(); }"), expected);
+    assert_eq!(bundle_of("fn main() {}"), "");
+}
+
+#[test]
+fn names_are_found_by_every_way_that_leads_to_them() {
+    for snippet in [
+        "distsys::node::Node(1);",
+        "use distsys::node::{self, Node as N};",
+        "use distsys::node::*; Node(1);",
+        "use distsys::contract; contract::node::Node(1);",
+    ] {
+        assert!(bundle_of(snippet).contains("struct Node"), "{snippet}");
+    }
+    assert!(!bundle_of("use distsys::link::Lifo;").contains("struct Node"));
+}
+
+/// A room in which only some snippets reach all arms.
+const ARMS: &str = "pub enum Fault { Crash(u8), Cut }
+pub enum Event { Start, Fault(Fault) }
+#[derive(Default)]
+pub enum Mood { #[default] Calm, Wild }
+pub struct World { adversary: Option<u8> }
+impl World {
+    pub fn new() -> Self { World { adversary: None } }
+    pub fn with_adversary(self) -> Self { World { adversary: Some(1) } }
+    pub fn fault(&self, fault: Fault) { self.act(Event::Fault(fault)) }
+    pub fn start(&self) { self.act(Event::Start) }
+    fn act(&self, event: Event) {
+        if let Some(adversary) = &self.adversary { intercept(adversary); }
+        match event {
+            Event::Start | Event::Fault(Fault::Cut) if calm() => start(),
+            Event::Start => {}
+            Event::Fault(fault) => match fault { Fault::Crash(_) => crash(), Fault::Cut => cut() },
+        }
+        match Mood::default() { Mood::Calm => calm_down(), Mood::Wild => rage() }
+    }
+}
+fn intercept(_: &u8) {} fn calm() -> bool { true } fn start() {} fn crash() {} fn cut() {} fn calm_down() {} fn rage() {}
+";
+
+#[test]
+fn arms_for_variants_that_nothing_makes_are_left_out() {
+    let fixture = Fixture::new(&[
+        ("code/src/lib.rs", "pub use simulator as sim;"),
+        ("code/src/simulator/lib.rs", ARMS),
+    ]);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    let tree = sources.tree().unwrap();
+    let library = Library::new(&tree);
+    let all = ["intercept", "calm", "start", "crash", "cut", "calm_down", "rage"];
+    for (snippet, functions) in [
+        ("use distsys::sim::World; World::new().start();", &["calm", "start", "calm_down"][..]),
+        (
+            "use distsys::sim::World; World::new().with_adversary().start();",
+            &["intercept", "calm", "start", "calm_down"],
+        ),
+        // A reader may put another variant in the place of one that the snippet names.
+        (
+            "use distsys::sim::{Fault, World}; World::new().fault(Fault::Cut);",
+            &["calm", "start", "crash", "cut", "calm_down"],
+        ),
+    ] {
+        let bundle = library.bundle(snippet).unwrap();
+        let has = |name: &&&str| bundle.replace("pub fn", "").contains(&format!("fn {name}("));
+        let kept: Vec<&str> = all.iter().filter(has).copied().collect();
+        assert_eq!(kept, functions, "{bundle}");
+        let program = format!("#![allow(unused)]\nfn main() {{ {snippet} }}\n{bundle}");
+        assert_eq!(compile(&program), "");
+    }
+}
+
+#[test]
+fn an_arm_may_make_a_variant_for_an_earlier_one() {
+    let source = "pub enum Turn { Begin }\nenum Side { Upper, Lower }\n\
+        pub fn run(turn: Turn) {\nlet mut side = Side::Lower;\nfor _ in 0..2 {\n\
+        match side { Side::Upper => up(), Side::Lower => {} }\n\
+        match turn { Turn::Begin => side = Side::Upper }\n}\n}\nfn up() {}\n";
+    let fixture = Fixture::new(&[
+        ("code/src/lib.rs", "pub use simulator as sim;"),
+        ("code/src/simulator/lib.rs", source),
+    ]);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    let tree = sources.tree().unwrap();
+    let snippet = "distsys::sim::run(distsys::sim::Turn::Begin);";
+    let bundle = Library::new(&tree).bundle(snippet).unwrap();
+    assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
+}
+
+/// Compiles and runs a program, and returns its errors.
+fn compile(program: &str) -> String {
+    let fixture = Fixture::new(&[("main.rs", program)]);
+    let folder = fixture.project().root();
+    let mut compiler = Command::new(std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    let compiler =
+        compiler.current_dir(folder).args(["--edition", "2024", "main.rs", "-o", "main.exe"]);
+    let compiled = compiler.output().unwrap();
+    if !compiled.status.success() {
+        return String::from_utf8(compiled.stderr).unwrap();
+    }
+    String::from_utf8(Command::new(folder.join("main.exe")).output().unwrap().stderr).unwrap()
+}
+
+#[test]
+fn a_missing_file_is_named() {
+    let fixture = Fixture::new(&[("code/src/lib.rs", "mod absent;")]);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    let error = sources.tree().err().unwrap();
+    assert!(error.contains("absent"), "{error}");
+}
+
+#[test]
+fn the_collections_of_a_bundle_do_what_those_of_the_standard_library_do() {
+    let mut random = 7_u64;
+    let (mut map, mut set, mut queue) =
+        (collections::BTreeMap::new(), collections::BTreeSet::new(), collections::VecDeque::new());
+    let (mut std_map, mut std_set, mut std_queue) =
+        (BTreeMap::new(), std::collections::BTreeSet::new(), std::collections::VecDeque::new());
+    for _ in 0..3000 {
+        random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        let (key, value) = ((random >> 33) % 16, random >> 60);
+        match (random >> 40) % 7 {
+            0 | 1 => assert_eq!(map.insert(key, value), std_map.insert(key, value)),
+            2 => assert_eq!(map.remove(&key), std_map.remove(&key)),
+            3 => assert_eq!(map.entry(key).or_insert(value), std_map.entry(key).or_insert(value)),
+            4 => assert_eq!(set.insert(key), std_set.insert(key)),
+            5 => assert_eq!(set.remove(&key), std_set.remove(&key)),
+            _ => assert_eq!(queue.pop_front(), std_queue.pop_front()),
+        }
+        map.entry(key).and_modify(|it| *it = value);
+        std_map.entry(key).and_modify(|it| *it = value);
+        queue.push_back(value);
+        std_queue.push_back(value);
+        assert!(
+            map.range(key..).eq(std_map.range(key..))
+                && map.range(..=key).eq(std_map.range(..=key))
+        );
+        assert!(set.range(key + 1..).eq(std_set.range(key + 1..)));
+        assert_eq!(format!("{map:?} {set:?}"), format!("{std_map:?} {std_set:?}"));
+    }
+    assert!(queue.iter().eq(&std_queue) && map.get(&99) == std_map.get(&99));
+}
+
+#[test]
+fn the_lists_of_a_bundle_do_what_those_of_the_standard_library_do() {
+    use collections::Short;
+    let mut random = 7_u64;
+    for length in 0..40 {
+        let mut next = || {
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+            (random >> 33) % 16
+        };
+        let list: Vec<(u64, usize)> = (0..length).map(|place| (next(), place)).collect();
+        // The functions of slices are those of the standard library.
+        let (mut ours, mut theirs) = (list.clone(), list);
+        Short::sort_by_key(&mut ours, |it| it.0);
+        theirs[..].sort_by_key(|it| it.0);
+        assert_eq!(ours, theirs);
+        Short::sort(&mut ours);
+        theirs[..].sort();
+        assert_eq!(ours, theirs);
+        let at = length / 2;
+        Short::insert(&mut ours, at, (99, 0));
+        Vec::insert(&mut theirs, at, (99, 0));
+        assert_eq!(ours, theirs);
+        Short::retain_(&mut ours, |it| it.0 % 3 > 0 || it.0 == 99);
+        Vec::retain(&mut theirs, |it| it.0 % 3 > 0 || it.0 == 99);
+        assert_eq!(ours, theirs);
+        assert_eq!(Short::remove(&mut ours, 0), Vec::remove(&mut theirs, 0));
+        assert_eq!(ours, theirs);
+        let words: Vec<String> = ours.iter().map(|it| it.0.to_string()).collect();
+        assert_eq!(Short::join(&words, ", "), words[..].join(", "));
+    }
+}
+
+#[test]
+fn the_iterators_of_a_bundle_do_what_those_of_the_standard_library_do() {
+    use collections::{OneStep, Steps};
+    for length in 0..9_usize {
+        let all = || (0..length).map(|it| it * 5 % 7);
+        let is_big = |it: &usize| *it > 3;
+        let halved = |it: usize| (it > 2).then_some(it / 2);
+        assert_eq!(
+            all().filter_(is_big).collect_::<Vec<_>>(),
+            all().filter(is_big).collect::<Vec<_>>()
+        );
+        assert_eq!(
+            all().filter_map_(halved).collect_::<Vec<_>>(),
+            all().filter_map(halved).collect::<Vec<_>>()
+        );
+        assert_eq!(all().any_(|it| it > 3), all().any(|it| it > 3));
+        assert_eq!(all().all_(|it| it > 3), all().all(|it| it > 3));
+        assert_eq!(all().find_(is_big), all().find(is_big));
+        assert_eq!(all().find_map_(halved), all().find_map(halved));
+        assert_eq!(all().position_(|it| it > 3), all().position(|it| it > 3));
+        assert_eq!(all().fold_(1, |a, b| 2 * a + b), all().fold(1, |a, b| 2 * a + b));
+        assert_eq!(all().count_(), length);
+        // On a tie, `max` returns the last element and `min` the first.
+        let pairs = || all().map(|it| Half(it, it % 3));
+        assert_eq!(pairs().max_().map(|it| it.0), pairs().max().map(|it| it.0));
+        assert_eq!(pairs().min_().map(|it| it.0), pairs().min().map(|it| it.0));
+        assert_eq!(Some(length).filter_(is_big), Some(length).filter(is_big));
+    }
+}
+
+/// Two numbers of which only the second is compared.
+#[derive(Debug, Clone, Copy)]
+struct Half(usize, usize);
+
+impl PartialEq for Half {
+    fn eq(&self, other: &Self) -> bool {
+        self.1 == other.1
+    }
+}
+impl Eq for Half {}
+impl PartialOrd for Half {
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
+impl Ord for Half {
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        self.1.cmp(&other.1)
+    }
+}
+
+#[test]
+fn only_methods_of_iterators_get_short_names() {
+    let source = "pub fn run() -> Vec<u32> {\n\
+        let _ = \"a b\".find(|c: char| c == ' ');\nlet most = 2.max(3);\n\
+        let all: Vec<u32> = vec![0; 4].into_iter().filter(|it| *it < most).collect();\n\
+        assert!(all.iter().max() == Some(&0) && all.iter().any(|it| *it == 0));\nall\n}\n";
+    let fixture = Fixture::new(&[
+        ("code/src/lib.rs", "pub use simulator as sim;"),
+        ("code/src/simulator/lib.rs", source),
+    ]);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    let tree = sources.tree().unwrap();
+    let snippet = "assert_eq!(distsys::sim::run(), [0; 4]);";
+    let bundle = Library::new(&tree).bundle(snippet).unwrap();
+    for call in [".find(|", ".max(3)", ".filter_(", ".collect_(", ".max_()", ".any_("] {
+        assert!(bundle.contains(call), "{call} in {bundle}");
+    }
+    assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
+}
+
+/// A snippet with a Run button.
+struct Snippet {
+    page: String,
+    /// The program that is sent to the Playground.
+    program: String,
+    compiles: bool,
+}
+
+fn snippets(project: &Project) -> Vec<Snippet> {
+    let sources = Sources::read(&project.code()).unwrap();
+    let tree = sources.tree().unwrap();
+    let library = Library::new(&tree);
+    let mut snippets = Vec::new();
+    for page in Page::all(project).unwrap().iter().filter(|page| is_of_the_course(&page.name)) {
+        let lines = expand(project, page).0;
+        let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
+        for fence in fences(&text).iter().filter(|fence| has_button(fence)) {
+            let code = unhidden(&fence.code);
+            let program = format!("{code}\n{}", library.bundle(&code).unwrap());
+            let compiles = !fence.says("compile_fail");
+            snippets.push(Snippet { page: page.name.clone(), program, compiles });
+        }
+    }
+    snippets
+}
+
+#[test]
+fn every_snippet_is_small_enough_for_the_playground() {
+    for Snippet { page, program, .. } in snippets(&Project::find().unwrap()) {
+        let size = program.len();
+        assert!(size <= MOST, "a snippet in {page} has {size} bytes with its part of the crate");
+    }
+}
+
+/// Compiles programs with `rand`, the only crate of the Playground that they need. The first time, this needs the network.
+fn check(project: &Project, snippets: &[Snippet]) {
+    let manifest = "[package]\nname = \"playground\"\nversion = \"0.0.1\"\nedition = \"2024\"\n\
+         [dependencies]\nrand = \"0.10\"\n[workspace]\n";
+    let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap();
+    let names: Vec<String> =
+        (0..snippets.len()).map(|i| format!("src/bin/snippet{i}.rs")).collect();
+    let mut files = vec![("Cargo.toml", manifest), ("Cargo.lock", &lock)];
+    files.extend(names.iter().zip(snippets).map(|(name, it)| (name.as_str(), it.program.as_str())));
+    let playground = Fixture::new(&files);
+    let output = Command::new(env!("CARGO"))
+        .args(["check", "--quiet", "--keep-going"])
+        .current_dir(playground.project().root())
+        .env("CARGO_TARGET_DIR", project.target().join("playground"))
+        .output()
+        .unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    for (i, Snippet { page, compiles, .. }) in snippets.iter().enumerate() {
+        let fails = errors.contains(&format!("(bin \"snippet{i}\") due to"));
+        assert_eq!(!fails, *compiles, "a snippet in {page}:\n{errors}");
+    }
+}
+
+#[test]
+fn all_snippets_compile_with_the_crates_of_the_playground() {
+    let project = Project::find().unwrap();
+    check(&project, &snippets(&project));
+}

@@ -1,0 +1,137 @@
+//! Compiles and runs the snippets of pages with rustdoc, as `mdbook test` does in a stock book, but with the crates that
+//! snippets may use. A failure names the page and the line.
+
+mod blocks;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::fs;
+use std::path::Path;
+use std::process::{self, Command};
+
+pub use blocks::{Snippet, snippets_of};
+use front::project::Project;
+use notes::include::Expanded;
+use notes::page::Page;
+use notes::problem::Problem;
+
+/// The file that rustdoc gets. It is Markdown, as in a stock book: in a crate, some blocks would be read differently.
+const FILE: &str = "snippets.md";
+
+/// Number of snippets that passed, and the problems of the others.
+#[derive(Debug, Default)]
+pub struct Outcome {
+    /// The number of snippets that passed.
+    pub passed: usize,
+    /// The snippets that failed.
+    pub problems: Vec<Problem>,
+}
+
+/// Runs the snippets of all `pages` in one run of rustdoc, which merges most of them into one program. `crates` are
+/// the compiler's arguments that name the crates.
+pub fn test<'a>(
+    project: &Project,
+    pages: impl IntoIterator<Item = &'a Page>,
+    crates: &[String],
+) -> Result<Outcome, String> {
+    let of_page = |page: &Page| snippets_of(&page.name, &Expanded::of(project, page));
+    let snippets: Vec<_> = pages.into_iter().flat_map(of_page).collect();
+    // `mdbook test` and `cargo book test` may run at the same time.
+    let dir = project.target().join("doctests").join(process::id().to_string());
+    let text: String = snippets.iter().enumerate().map(|(i, it)| section(i, it)).collect();
+    let written = fs::create_dir_all(&dir).and_then(|()| fs::write(dir.join(FILE), text));
+    written.map_err(|error| format!("{}: {error}", dir.display()))?;
+    let report = rustdoc(&dir, crates);
+    // A leftover folder does no harm.
+    let _ = fs::remove_dir_all(&dir);
+    let (has_passed, report) = report?;
+    let passed = report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
+    let passed = passed.filter_map(number_in).count();
+    let problems = failures(&report, &snippets);
+    if !has_passed && problems.is_empty() {
+        return Err(format!("rustdoc failed:\n{report}"));
+    }
+    Ok(Outcome { passed, problems })
+}
+
+/// Returns a snippet as Markdown. rustdoc names its test after the heading.
+fn section(number: usize, Snippet { info, code, .. }: &Snippet) -> String {
+    let longest = code.split(|c| c != '~').map(str::len).max().unwrap_or(0);
+    let fence = "~".repeat(longest + 3);
+    format!("# snippet_{number}\n{fence} {info}\n{code}{fence}\n")
+}
+
+/// Returns whether all snippets in `dir` pass, and rustdoc's output.
+fn rustdoc(dir: &Path, crates: &[String]) -> Result<(bool, String), String> {
+    let output = Command::new(Project::rustdoc())
+        .current_dir(dir)
+        .args([FILE, "--test", "--edition", "2024"])
+        .args(crates)
+        .env_remove("RUST_BACKTRACE")
+        .output()
+        .map_err(|error| format!("cannot start rustdoc: {error}"))?;
+    let report = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
+    Ok((output.status.success(), report.into_owned()))
+}
+
+/// Returns the failed snippets in rustdoc's report, each with the compiler's or the program's output.
+fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
+    let mut said: BTreeMap<usize, String> = BTreeMap::new();
+    let mut current = None;
+    for line in report.lines() {
+        let after = |start| line.strip_prefix(start).and_then(number_in);
+        if let Some(number) = after("test ") {
+            said.extend(line.ends_with("... FAILED").then(|| (number, String::new())));
+            current = None;
+        } else if let Some(number) = after("---- ") {
+            current = Some(number);
+        } else if after("    ").is_some() {
+            // The list of all failures follows the output of the last one.
+            current = None;
+        } else if let Some(number) = current.filter(|_| line != "failures:") {
+            let said = said.entry(number).or_default();
+            let line = with_origin(line, snippets);
+            let line = if said.contains("--> ") { without_number(&line) } else { line };
+            let _ = write!(said, "\n    {line}");
+        }
+    }
+    let problem = |(number, said): (usize, String)| {
+        let Snippet { page, line, .. } = snippets.get(number)?;
+        Some(Problem::at(page, *line, format!("this snippet fails:{}", said.trim_end())))
+    };
+    said.into_iter().filter_map(problem).collect()
+}
+
+/// Extracts the snippet's number from the name of its test: 7 in `snippets.md - snippet_7 (line 30)`.
+fn number_in(name: &str) -> Option<usize> {
+    name.strip_prefix(FILE)?.strip_prefix(" - snippet_")?.split(' ').next()?.parse().ok()
+}
+
+/// Blanks the number before a line that the compiler quotes, because it counts the lines of a generated file.
+fn without_number(line: &str) -> String {
+    let code = line.trim_start().trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_quoted = [" |", " +", " -", " ~"].iter().any(|mark| code.starts_with(mark));
+    if is_quoted { " ".repeat(line.len() - code.len()) + code } else { line.to_owned() }
+}
+
+/// Rewrites a line of a compiler message to name the code's original file and line.
+fn with_origin(line: &str, snippets: &[Snippet]) -> String {
+    let place = line.split_once("--> ").and_then(|(margin, place)| {
+        let (row, column) = place.strip_prefix(FILE)?.strip_prefix(':')?.split_once(':')?;
+        // Each section has two lines before its code, and one after it.
+        let rows = snippets.iter().flat_map(|snippet| {
+            [None, None].into_iter().chain(snippet.origins.iter().map(Some)).chain([None])
+        });
+        let (file, line) = { rows }.nth(row.parse::<usize>().ok()?.checked_sub(1)?)??;
+        Some(format!("{margin}--> {file}:{line}:{column}"))
+    });
+    // rustdoc puts lines of its own before a snippet, so the place of a panic in it would mislead.
+    let panic = || {
+        let (thread, place) = line.split_once(" panicked at ")?;
+        let is_ours = place.starts_with(FILE) || place.contains("doctest_bundle");
+        is_ours.then(|| format!("{thread} panicked:"))
+    };
+    place.or_else(panic).unwrap_or_else(|| line.to_owned())
+}

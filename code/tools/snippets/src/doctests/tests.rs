@@ -1,0 +1,184 @@
+use std::collections::BTreeSet;
+
+use notes::fixture::Fixture;
+use notes::stock;
+
+use super::*;
+
+/// A block of every form. `MARK` is replaced by a statement that fails and names its line.
+const FORMS: &str = r###"# Forms
+
+> ```rust
+> MARK
+> ```
+>
+> > - ~~~rust,editable
+> >   MARK
+> >   ~~~
+
+10. ```
+    let text = "
+      two blanks";
+    assert_eq!(text, "\n  two blanks");
+    MARK
+    ```
+
+Indented:
+
+    MARK
+
+`````rust
+let fences = "
+````
+~~~~
+";
+MARK
+`````
+
+```rust
+# let snippets = "
+## a hash";
+#
+assert_eq!(snippets, "\n# a hash");
+MARK
+```
+
+``` edition2015
+let dyn = 1; let async = dyn;
+MARK
+```
+
+```rust	edition2021
+let gen = 1;
+MARK
+```
+
+```rust
+fn main() -> Result<(), String> {
+    MARK
+    Ok(())
+}
+```
+
+```rust,noplayground
+{{#include parts.rs:first}} {{#include parts.rs:second}}
+```
+
+```rust
+{{#rustdoc_include whole.rs:3}}
+```
+
+{{#playground whole.rs editable}}
+
+{{#include sub/nested.txt}}
+
+```test_harness
+#[test]
+fn it() { MARK }
+```
+
+Note.[^a]
+
+[^a]: With code:
+
+    ```rust
+    MARK
+    ```
+
+```should_panic
+panic!("on purpose");
+```
+
+```rust,compile_fail
+let number: u8 = "one";
+```
+
+```no_run
+MARK
+```
+
+```rust,ignore,mdbook-runnable
+MARK
+```
+
+```text
+MARK
+```
+
+```editable
+MARK
+```
+
+```rusty
+MARK
+```
+
+<!--
+```rust
+MARK
+```
+-->
+"###;
+
+/// Returns a stock book with [`FORMS`]. If `fails`, each marked block that is run panics.
+fn book(fails: bool) -> Fixture {
+    let statement = |name: &str| format!("assert!({}, \"<<{name}>>\");", !fails);
+    let line = |(i, line): (usize, &str)| line.replace("MARK", &statement(&i.to_string())) + "\r\n";
+    let page: String = (1..).zip(FORMS.lines()).map(line).collect();
+    let parts = "// ANCHOR: first\nlet a = 1;\n// ANCHOR_END: first\n// ANCHOR: second\n";
+    Fixture::new(&[
+        ("book.toml", "[rust]\nedition = \"2024\"\n"),
+        ("src/SUMMARY.md", "- [Forms](forms.md)\n"),
+        ("src/forms.md", &format!("\u{feff}{page}")),
+        ("src/parts.rs", &format!("{parts}let _ = a; {}\n// ANCHOR_END: second\n", statement("p"))),
+        ("src/whole.rs", &format!("fn f() {{}}\nfn main() {{\nf(); {}\n}}\n", statement("w"))),
+        ("src/sub/nested.txt", "```rust\n{{#include inner.rs}}\n```\n"),
+        ("src/sub/inner.rs", &statement("n")),
+    ])
+}
+
+fn tested(fixture: &Fixture) -> Outcome {
+    test(fixture.project(), &fixture.pages(), &[]).unwrap()
+}
+
+/// Returns the names of the statements that have failed.
+fn marks(report: &str) -> BTreeSet<&str> {
+    let lines = report.lines().map(str::trim);
+    lines.filter_map(|line| line.strip_prefix("<<")?.strip_suffix(">>")).collect()
+}
+
+#[test]
+fn every_form_of_block_passes() {
+    let outcome = tested(&book(false));
+    assert_eq!((outcome.passed, outcome.problems), (18, Vec::new()));
+}
+
+#[test]
+fn a_failure_names_its_line() {
+    let problems = tested(&book(true)).problems;
+    let lines: Vec<_> = problems.iter().filter_map(|problem| problem.line).collect();
+    assert_eq!(lines, [3, 7, 11, 20, 22, 30, 38, 43, 48, 55, 59, 63, 65, 67, 76]);
+    assert!(problems.iter().all(|problem| problem.file == "src/forms.md"));
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn the_same_blocks_are_run_as_in_stock_mdbook() {
+    let fixture = book(true);
+    let Outcome { passed, problems } = tested(&fixture);
+    let output = stock::mdbook("test", &fixture);
+    let theirs = String::from_utf8_lossy(&output.stderr);
+    let ours: String = problems.iter().map(|problem| format!("{problem}\n")).collect();
+    assert_eq!(marks(&ours), marks(&theirs));
+    assert_eq!(marks(&ours).len(), 14, "{ours}");
+    assert_eq!(passed, theirs.matches("... ok").count());
+}
+
+#[test]
+fn a_compiler_error_names_the_file_and_the_line_of_the_code() {
+    let page = "Text.\n\n> ```rust\n> {{#include x.rs:2}}\n> foo();\n> ```\n";
+    let fixture = Fixture::new(&[("src/p.md", page), ("src/x.rs", "\nbar();\n")]);
+    let text = tested(&fixture).problems[0].to_string();
+    assert!(text.starts_with("src/p.md:3: this snippet fails:\n"), "{text}");
+    assert!(text.contains("--> src/x.rs:2:1") && text.contains("--> src/p.md:5:1"), "{text}");
+}

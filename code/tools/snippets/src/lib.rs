@@ -1,0 +1,10 @@
+//! The Rust snippets of the pages: their tests, their Run buttons, their recorded outputs, and the bundles that take
+//! them to the Playground.
+
+pub mod bundle;
+mod doctests;
+pub mod externs;
+pub mod recorded;
+pub mod run_buttons;
+
+pub use doctests::{Outcome, Snippet, snippets_of, test};

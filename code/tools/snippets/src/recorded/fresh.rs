@@ -1,0 +1,204 @@
+//! Runs the recorded snippets as one program, so that the linker runs only once.
+
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use front::course::is_of_the_course;
+use front::project::Project;
+use notes::include::expand;
+use notes::page::{Fence, Page, fences};
+use notes::problem::Problem;
+
+use super::{FILE, Recording, Recordings, hash_of, read, text_of};
+use crate::bundle::{Library, Sources};
+use crate::externs::Externs;
+use crate::run_buttons::{has_button, unhidden};
+
+/// A snippet that can be run.
+struct Snippet {
+    page: String,
+    /// The line of its fence.
+    line: usize,
+    code: String,
+    hash: String,
+}
+
+/// Writes the recordings anew; returns whether that has changed the file.
+pub fn bless(project: &Project, pages: &[Page], externs: &Externs) -> Result<bool, String> {
+    let recordings = Recordings::from_iter(run(project, &snippets(project, pages)?, externs)?);
+    if read(project).is_ok_and(|old| old == recordings) {
+        return Ok(false);
+    }
+    let file = project.root().join(FILE);
+    fs::write(file, text_of(&recordings)).map_err(|error| format!("{FILE}: {error}"))?;
+    Ok(true)
+}
+
+/// Compares the recordings with fresh runs. Returns the number of equal ones, and the problems.
+pub fn check(
+    project: &Project,
+    pages: &[Page],
+    externs: &Externs,
+) -> Result<(usize, Vec<Problem>), String> {
+    let mut recorded = read(project)?;
+    let snippets = snippets(project, pages)?;
+    let fresh = run(project, &snippets, externs)?;
+    let (mut passed, mut problems) = (0, Vec::new());
+    for (hash, recording) in fresh {
+        let why = match recorded.remove(&hash) {
+            Some(old) if old.output == recording.output => {
+                passed += 1;
+                continue;
+            }
+            Some(_) => "this snippet prints something else than is recorded",
+            None => "the output of this snippet, as it is now, is not recorded",
+        };
+        let line = snippets.iter().find(|snippet| snippet.hash == hash).map_or(1, |it| it.line);
+        let what = format!("{why}: run `cargo book bless`");
+        problems.push(Problem::at(&recording.page, line, what));
+    }
+    for Recording { page, .. } in recorded.values() {
+        let what = format!("{page} has no such snippet any more: run `cargo book bless`");
+        problems.push(Problem::new(FILE, what));
+    }
+    Ok((passed, problems))
+}
+
+/// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
+/// recordings, so their snippets may print and do anything.
+fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
+    let sources = Sources::read(&project.code())?;
+    let tree = sources.tree()?;
+    let library = Library::new(&tree);
+    let mut snippets: Vec<Snippet> = Vec::new();
+    for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
+        let lines = expand(project, page).0;
+        let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
+        for fence in fences(&text).iter().filter(|fence| ends_well(fence)) {
+            let code = unhidden(&fence.code);
+            let hash = hash_of(&code, &library.bundle(&code)?);
+            let line = lines.get(fence.line - 1).map_or(1, |line| line.number);
+            if snippets.iter().all(|snippet| snippet.hash != hash) {
+                snippets.push(Snippet { page: page.name.clone(), line, code, hash });
+            }
+        }
+    }
+    Ok(snippets)
+}
+
+fn ends_well(fence: &Fence) -> bool {
+    let others = ["compile_fail", "ignore", "no_run", "should_panic"];
+    // The recorded snippets are compiled as one program, which has one edition.
+    has_button(fence) && !others.iter().any(|it| fence.says(it)) && !fence.info.contains("edition")
+}
+
+/// Returns the output of each snippet that prints the same whenever it is run.
+fn run(
+    project: &Project,
+    snippets: &[Snippet],
+    externs: &Externs,
+) -> Result<Vec<(String, Recording)>, String> {
+    let program = compile(&project.target().join("recorded"), snippets, externs)?;
+    let rounds = [outputs(&program, snippets.len())?, outputs(&program, snippets.len())?];
+    let recording = |(i, snippet): (usize, &Snippet)| {
+        let output = rounds[0][i].clone().filter(|output| rounds[1][i].as_ref() == Some(output))?;
+        // Two runs may read the same time from a clock.
+        let is_timed = snippet.code.contains("::now()");
+        let page = snippet.page.clone();
+        (!is_timed).then(|| (snippet.hash.clone(), Recording { page, output }))
+    };
+    Ok(snippets.iter().enumerate().filter_map(recording).collect())
+}
+
+fn compile(folder: &Path, snippets: &[Snippet], externs: &Externs) -> Result<PathBuf, String> {
+    let file = folder.join("snippets.rs");
+    let written = fs::create_dir_all(folder).and_then(|()| fs::write(&file, program(snippets)));
+    written.map_err(|error| format!("{}: {error}", file.display()))?;
+    let program = folder.join("snippets.exe");
+    let compiler = std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
+    let output = Command::new(compiler)
+        .arg(&file)
+        .args(["--edition", "2024", "-o"])
+        .arg(&program)
+        .args(externs.arguments())
+        .output()
+        .map_err(|error| format!("cannot start rustc: {error}"))?;
+    if output.status.success() {
+        return Ok(program);
+    }
+    let said = String::from_utf8_lossy(&output.stderr);
+    Err(format!("the snippets do not compile as one program:\n{}", said.trim_end()))
+}
+
+/// Returns a program that runs the snippet whose number it is given.
+fn program(snippets: &[Snippet]) -> String {
+    let mut text = "#![allow(warnings)]\n".to_owned();
+    let mut arms = String::new();
+    for (i, Snippet { code, .. }) in snippets.iter().enumerate() {
+        let has_main = code.contains("fn main()");
+        let (begin, end) = if has_main { ("", "") } else { ("fn main() {", "}") };
+        let _ = write!(
+            text,
+            "mod snippet_{i} {{\n{begin}{code}{end}\n\
+             pub fn run() -> std::process::ExitCode {{ std::process::Termination::report(main()) }}\n}}\n"
+        );
+        let _ = write!(arms, "Some(\"{i}\") => snippet_{i}::run(), ");
+    }
+    text + "fn main() -> std::process::ExitCode {\nmatch std::env::args().nth(1).as_deref() { "
+        + &arms
+        + "_ => std::process::ExitCode::FAILURE }\n}\n"
+}
+
+/// Returns the output of each snippet; none for a snippet that fails or writes to standard error.
+fn outputs(program: &Path, snippets: usize) -> Result<Vec<Option<String>>, String> {
+    let output = |i: usize| {
+        let output = Command::new(program).arg(i.to_string()).output();
+        let output = output.map_err(|error| format!("{}: {error}", program.display()))?;
+        let ended_well = output.status.success() && output.stderr.is_empty();
+        Ok(String::from_utf8(output.stdout).ok().filter(|_| ended_well))
+    };
+    (0..snippets).map(output).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    const PAGE: &str = "```rust\nprintln!(\"<b> & 1\");\n```\n\n\
+        ```rust\nfn main() -> Result<(), String> {\n    println!(\"2\");\n    Ok(())\n}\n```\n\n\
+        ```rust\nprintln!(\"{:?}\", std::time::Instant::now());\n```\n\n\
+        ```rust,compile_fail\nmissing();\n```\n\n\
+        ```rust\nprintln!(\"{}\", std::process::id());\n```\n";
+
+    fn notebook(page: &str) -> Fixture {
+        let own = ("src/own.md", "```rust\nprintln!(\"mine\");\n```\n\n```rust\n(\n```\n");
+        Fixture::new(&[
+            ("src/introduction.md", page),
+            own,
+            ("code/src/lib.rs", ""),
+            ("code/tools/snippets/Cargo.toml", ""),
+        ])
+    }
+
+    #[test]
+    fn what_prints_the_same_each_time_is_recorded_and_compared() {
+        let externs = Externs { crates: Vec::new() };
+        let fixture = notebook(PAGE);
+        let (project, pages) = (fixture.project(), fixture.pages());
+        assert_eq!(bless(project, &pages, &externs), Ok(true));
+        assert_eq!(bless(project, &pages, &externs), Ok(false));
+        let outputs: Vec<_> = read(project).unwrap().into_values().map(|it| it.output).collect();
+        assert!(outputs.contains(&"<b> & 1\n".into()) && outputs.contains(&"2\n".into()));
+        assert_eq!(outputs.len(), 2, "{outputs:?}");
+        assert_eq!(check(project, &pages, &externs).unwrap().0, 2);
+
+        // After a snippet is edited, its recording is stale and its new output is missing.
+        fs::write(project.src().join("introduction.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
+        let (passed, problems) = check(project, &fixture.pages(), &externs).unwrap();
+        let places: Vec<_> = problems.iter().map(|it| (it.file.as_str(), it.line)).collect();
+        assert_eq!((passed, places), (1, vec![("src/introduction.md", Some(5)), (FILE, None)]));
+    }
+}
