@@ -1,28 +1,26 @@
 //! Reads the settings directly from book.toml, without mdBook.
 
-use std::fmt::Display;
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 use pages::settings::Settings;
 
 /// Reads the environment and book.toml.
-pub fn settings(project: &Project) -> Result<Settings, String> {
+pub fn settings(project: &Project) -> Result<Settings> {
     let book = read(project)?;
     let keys = book.get("preprocessor").and_then(|table| table.get("notebook"));
     Settings::with_keys(|name| keys.and_then(|keys| keys.get(name)).map(as_text))
 }
 
 /// Returns the tables `[output.…]` by name.
-pub fn outputs(project: &Project) -> Result<toml::Table, String> {
+pub fn outputs(project: &Project) -> Result<toml::Table> {
     Ok(read(project)?.get("output").and_then(toml::Value::as_table).cloned().unwrap_or_default())
 }
 
-fn read(project: &Project) -> Result<toml::Table, String> {
-    let named = |error: &dyn Display| format!("book.toml: {error}");
-    let text =
-        fs::read_to_string(project.root().join("book.toml")).map_err(|error| named(&error))?;
-    text.parse().map_err(|error| named(&error))
+fn read(project: &Project) -> Result<toml::Table> {
+    let text = fs::read_to_string(project.root().join("book.toml")).context("book.toml")?;
+    text.parse().context("book.toml")
 }
 
 fn as_text(value: &toml::Value) -> String {

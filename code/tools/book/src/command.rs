@@ -1,10 +1,23 @@
 //! The start and the end of each program that builds pages, and its arguments.
 
+use std::fmt;
 use std::process::ExitCode;
 
 use anyhow::{Error, Result, anyhow};
 use front::project::Project;
 use lexopt::{Arg, Parser};
+
+/// The error of a command that has printed its problems already.
+#[derive(Debug)]
+pub struct Reported;
+
+impl fmt::Display for Reported {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("see above")
+    }
+}
+
+impl std::error::Error for Reported {}
 
 /// Calls `run` with the command that this program was started with, and prints its error.
 ///
@@ -19,8 +32,7 @@ pub fn main(run: impl FnOnce(&str, Parser) -> Result<()>) -> ExitCode {
         command => run(command, arguments),
     };
     let Err(error) = result else { return ExitCode::SUCCESS };
-    // A failed check has already printed its problems.
-    if !error.to_string().is_empty() {
+    if !error.is::<Reported>() {
         eprintln!("error: {error:#}");
     }
     ExitCode::FAILURE
@@ -31,7 +43,7 @@ fn preprocess(mut arguments: Parser) -> Result<()> {
     if arguments.values().is_ok_and(|mut values| values.next().is_some()) {
         return Ok(());
     }
-    pages::preprocess::run(&project()?).map_err(Error::msg)
+    pages::preprocess::run(&project()?)
 }
 
 /// Finds the notebook to which this program belongs.

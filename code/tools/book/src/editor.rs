@@ -3,18 +3,19 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use notes::page::files_below;
 
 /// The prefixes of the editor's file names.
 const FILES: [&str; 5] = ["ace-", "mode-rust-", "editor-", "theme-dawn-", "theme-tomorrow_night-"];
 
 /// Removes the editor from all pages of a built book that have no code to edit.
-pub(crate) fn leave_out(book: &Path) -> Result<(), String> {
+pub(crate) fn leave_out(book: &Path) -> Result<()> {
     for path in files_below(book, "html")? {
-        let named = |error| format!("{}: {error}", path.display());
-        let html = fs::read_to_string(&path).map_err(named)?;
+        let named = || path.display().to_string();
+        let html = fs::read_to_string(&path).with_context(named)?;
         if let Some(html) = without(&html) {
-            fs::write(&path, html).map_err(named)?;
+            fs::write(&path, html).with_context(named)?;
         }
     }
     Ok(())

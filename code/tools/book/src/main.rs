@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::{Command, ExitCode};
 
-use anyhow::{Error, Result, anyhow};
+use anyhow::{Context as _, Error, Result, anyhow};
 use book::command::{self, project, unexpected};
 use book::{book_toml, mdbook, offers, serve};
 use front::project::Project;
@@ -36,7 +36,7 @@ fn serve(mut arguments: Parser) -> Result<()> {
 
 fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
     let project = project()?;
-    let mdbook = mdbook::find(&project).map_err(Error::msg)?;
+    let mdbook = mdbook::find(&project)?;
     serve::run(serve::Options {
         port,
         open,
@@ -59,18 +59,19 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
             move |run| runs::program::command(&project, run)
         }),
         compile_crates: Box::new(move || {
-            externs::Externs::build(&project).map(|crates| crates.arguments())
+            externs::Externs::build(&project)
+                .map(|crates| crates.arguments())
+                .map_err(|error| format!("{error:#}"))
         }),
     })
-    .map_err(Error::msg)
 }
 
 /// Adds the deck and the page for printing to a built notebook.
-fn complete(project: &Project, site: &Path) -> Result<(), String> {
+fn complete(project: &Project, site: &Path) -> Result<()> {
     let paper = front::compile::compile(project, &front::programs::tool_arguments("paper"), &[])?;
     let status = Command::new(paper).arg("complete").arg(site).status();
-    let status = status.map_err(|error| format!("cannot start paper: {error}"))?;
-    if status.success() { Ok(()) } else { Err("the downloads cannot be made: see above".into()) }
+    let status = status.context("cannot start paper")?;
+    if status.success() { Ok(()) } else { Err(anyhow!("the downloads cannot be made: see above")) }
 }
 
 /// Returns the value of `--port`.
@@ -83,7 +84,7 @@ fn port_of(arguments: &mut Parser) -> Result<u16> {
 fn setting(mut arguments: Parser) -> Result<()> {
     match arguments.next()? {
         Some(Arg::Value(name)) if name == "seed" => {
-            if let Some(seed) = book_toml::settings(&project()?).map_err(Error::msg)?.seed {
+            if let Some(seed) = book_toml::settings(&project()?)?.seed {
                 println!("{seed}");
             }
             Ok(())

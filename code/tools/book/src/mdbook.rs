@@ -7,6 +7,7 @@ use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::Duration;
 
+use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
 use pages::preprocess::ONLY;
 use pages::solutions::{self, refusals::REMOVES_FILES};
@@ -23,7 +24,7 @@ pub const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false
 const LOOK: Duration = Duration::from_millis(20);
 
 /// Finds the program to use; where there is none, compiles it.
-pub fn find(project: &Project) -> Result<PathBuf, String> {
+pub fn find(project: &Project) -> Result<PathBuf> {
     let installed = Path::new("mdbook");
     if fits(installed) {
         return Ok(installed.to_path_buf());
@@ -41,18 +42,19 @@ pub fn find(project: &Project) -> Result<PathBuf, String> {
     // The same packages as for this tool, so that the crates that both use are compiled already.
     let artifacts = externs::compile(project, &front::programs::tool_arguments("renderer"))?;
     let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
-    running::private(program.ok_or("cargo did not say where the renderer is")?.as_ref())
+    running::private(program.context("cargo did not say where the renderer is")?.as_ref())
+        .map_err(Error::msg)
 }
 
 /// Builds the notebook in `destination`.
-pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<(), String> {
+pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<()> {
     let status = command(project, program, destination)?.status();
-    judge(status.map_err(|error| cannot_start(program, &error))?.success())?;
+    judge(status.with_context(|| cannot_start(program))?.success())?;
     remove_withheld(project, destination)
 }
 
 /// Removes the files of hidden solutions, which mdBook has copied like all others.
-fn remove_withheld(project: &Project, site: &Path) -> Result<(), String> {
+fn remove_withheld(project: &Project, site: &Path) -> Result<()> {
     if !book_toml::settings(project)?.hides_solutions {
         return Ok(());
     }
@@ -60,17 +62,13 @@ fn remove_withheld(project: &Project, site: &Path) -> Result<(), String> {
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
-pub fn build_for_server(
-    project: &Project,
-    program: &Path,
-    build: &Build<'_>,
-) -> Result<bool, String> {
+pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) -> Result<bool> {
     let mut mdbook = command(project, program, build.folder)?;
     mdbook.envs([PLAIN_NAMES]);
     if let Some(pages) = build.only {
         mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }
-    let mut mdbook = mdbook.spawn().map_err(|error| cannot_start(program, &error))?;
+    let mut mdbook = mdbook.spawn().with_context(|| cannot_start(program))?;
     let is_done = wait(&mut mdbook, build.is_outdated)?;
     if is_done && build.only.is_none() {
         remove_withheld(project, build.folder)?;
@@ -79,32 +77,31 @@ pub fn build_for_server(
 }
 
 /// Waits for the end of a build, or ends it once it is out of date.
-fn wait(mdbook: &mut Child, is_outdated: &dyn Fn() -> bool) -> Result<bool, String> {
-    let lost = |error| format!("lost mdbook: {error}");
+fn wait(mdbook: &mut Child, is_outdated: &dyn Fn() -> bool) -> Result<bool> {
+    let lost = "lost mdbook";
     loop {
-        if let Some(status) = mdbook.try_wait().map_err(lost)? {
+        if let Some(status) = mdbook.try_wait().context(lost)? {
             return judge(status.success()).map(|()| true);
         }
         if is_outdated() {
-            mdbook.kill().and_then(|()| mdbook.wait()).map_err(lost)?;
+            mdbook.kill().and_then(|()| mdbook.wait()).context(lost)?;
             return Ok(false);
         }
         sleep(LOOK);
     }
 }
 
-fn judge(is_success: bool) -> Result<(), String> {
-    if is_success { Ok(()) } else { Err("mdbook could not build the notebook".into()) }
+fn judge(is_success: bool) -> Result<()> {
+    if is_success { Ok(()) } else { Err(anyhow!("mdbook could not build the notebook")) }
 }
 
-fn cannot_start(program: &Path, error: &std::io::Error) -> String {
-    format!("cannot start {}: {error}", program.display())
+fn cannot_start(program: &Path) -> String {
+    format!("cannot start {}", program.display())
 }
 
 /// Returns the command that builds the notebook in `destination`.
-pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<Command, String> {
-    let tool = env::current_exe()
-        .map_err(|error| format!("cannot find the program that is running: {error}"))?;
+pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<Command> {
+    let tool = env::current_exe().context("cannot find the program that is running")?;
     let mut mdbook = Command::new(program);
     mdbook.arg("build").arg(project.root()).arg("--dest-dir").arg(destination);
     keep_only_html(project, &mut mdbook)?;
@@ -118,7 +115,7 @@ pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<
 }
 
 /// Switches off all outputs but the site. With several outputs, mdBook would put the site into a subfolder.
-fn keep_only_html(project: &Project, mdbook: &mut Command) -> Result<(), String> {
+fn keep_only_html(project: &Project, mdbook: &mut Command) -> Result<()> {
     let mut outputs = book_toml::outputs(project)?;
     let html = outputs.remove("html").unwrap_or_else(|| toml::Table::new().into());
     if !outputs.is_empty() {

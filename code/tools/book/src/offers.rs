@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use front::course::Chapter;
 
 use crate::editor;
@@ -23,7 +24,7 @@ pub fn pdf_of(chapter: &Chapter) -> String {
 }
 
 /// Links the pages to the deck, and to the PDFs of these chapters, and removes the scripts that they do not need.
-pub fn link(book: &Path, chapters: &[&Chapter]) -> Result<(), String> {
+pub fn link(book: &Path, chapters: &[&Chapter]) -> Result<()> {
     editor::leave_out(book)?;
     for chapter in chapters {
         let file = pdf_of(chapter);
@@ -55,13 +56,13 @@ fn pdfs(chapters: &[&Chapter]) -> String {
 }
 
 /// Changes a page if it exists. Only pages listed in SUMMARY.md are built.
-fn change(page: &Path, change: impl Fn(&str) -> Option<String>) -> Result<(), String> {
+fn change(page: &Path, change: impl Fn(&str) -> Option<String>) -> Result<()> {
     if !page.is_file() {
         return Ok(());
     }
-    let named = |error| format!("{}: {error}", page.display());
-    let html = fs::read_to_string(page).map_err(named)?;
-    change(&html).map_or(Ok(()), |html| fs::write(page, html).map_err(named))
+    let named = || page.display().to_string();
+    let html = fs::read_to_string(page).with_context(named)?;
+    change(&html).map_or(Ok(()), |html| fs::write(page, html).with_context(named))
 }
 
 /// Returns the page with `addition` before the first `end` that follows `start`, if it has both.

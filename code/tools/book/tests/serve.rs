@@ -200,7 +200,9 @@ fn a_snippet_may_use_distsys_and_rand() {
     let project = project::Project::at(&root);
     let compile = move || match std::env::var("DISTSYS_CRATES") {
         Ok(arguments) => Ok(arguments.lines().map(str::to_owned).collect()),
-        Err(_) => externs::Externs::build(&project).map(|crates| crates.arguments()),
+        Err(_) => externs::Externs::build(&project)
+            .map(|crates| crates.arguments())
+            .map_err(|error| format!("{error:#}")),
     };
     let site = Site::start_with(patient(), Arc::new(compile));
     let reply = site.run(

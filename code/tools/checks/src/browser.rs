@@ -4,20 +4,21 @@ use std::env;
 use std::ffi::OsStr;
 use std::process::Command;
 
+use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use notes::problem::Problem;
 
 use crate::CheckResult;
 
 /// Runs the browser tests with `npm`.
-pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project) -> Result<CheckResult> {
     let dir = project.code().join("tests").join("browser");
     let Some(program) = npm_on(&env::var_os("PATH").unwrap_or_default()) else {
         return Ok(CheckResult::Skipped("there is no npm on the PATH".into()));
     };
     let npm = |arguments: &[&str]| {
         let npm = Command::new(program).args(arguments).current_dir(&dir).output();
-        npm.map_err(|error| format!("cannot start npm: {error}"))
+        npm.context("cannot start npm")
     };
     if !npm(&["ci", "--no-audit", "--no-fund"])?.status.success() {
         return Ok(CheckResult::Skipped("`npm ci` fails: is there a network?".into()));
@@ -35,7 +36,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
     if !output.status.success() {
         print!("{said}");
         if problems.is_empty() {
-            return Err(String::from_utf8_lossy(&output.stderr).into_owned());
+            bail!("{}", String::from_utf8_lossy(&output.stderr));
         }
     }
     Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })

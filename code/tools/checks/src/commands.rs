@@ -8,6 +8,7 @@ mod typing;
 use std::collections::BTreeMap;
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::course::{EXERCISES_OF_THE_COURSE, is_of_the_course};
 use front::project::Project;
 use notes::page::{Page, parser};
@@ -46,7 +47,7 @@ impl Entry {
 }
 
 /// Types every command, and reports those that fail or warn at the page that prints them.
-pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project) -> Result<CheckResult> {
     let mut pages = Page::all(project)?;
     pages.retain(|page| is_of_the_course(&page.name));
     pages.insert(0, Page::read(project, &project.root().join("README.md"))?);
@@ -54,9 +55,8 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
     for number in 1..=EXERCISES_OF_THE_COURSE {
         commands.entry(format!("cargo book exercise {number}")).or_insert("README.md");
     }
-    let text = fs::read_to_string(project.root().join(FILE)).map_err(|e| format!("{FILE}: {e}"))?;
-    let mut table: BTreeMap<String, Vec<Entry>> =
-        toml::from_str(&text).map_err(|error| format!("{FILE}: {error}"))?;
+    let text = fs::read_to_string(project.root().join(FILE)).context(FILE)?;
+    let mut table: BTreeMap<String, Vec<Entry>> = toml::from_str(&text).context(FILE)?;
     let entries = table.remove("command").unwrap_or_default();
     let terminal = Terminal::new(project)?;
     let mut results = Vec::new();

@@ -1,5 +1,6 @@
 //! Checks that each algorithm and run of the course is on its page and has its tests.
 
+use anyhow::{Error, Result};
 use front::course::{ALGORITHMS, Course, Exercise, LESSONS, RUNS, lessons_of};
 use front::project::Project;
 use notes::include::Expanded;
@@ -12,8 +13,8 @@ use crate::CheckResult;
 
 /// Looks for each section's questions, each algorithm's code and tests, each run's picture, and each
 /// exercise's question and solution.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
-    let (course, cards) = (Course::read(project)?, cards::all(project, true)?);
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
+    let (course, cards) = (Course::read(project).map_err(Error::msg)?, cards::all(project, true)?);
     let mut problems = glossary::problems(&course, pages);
     for lesson in LESSONS {
         problems.extend(questions(lesson, &cards));

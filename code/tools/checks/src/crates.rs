@@ -68,12 +68,12 @@ pub fn compile(project: &Project, topic: Option<Topic>) -> Result<Compiled, Stri
 
 impl Compiled {
     /// Adds the compiled broken variants to these crates.
-    pub(crate) fn with_zoo(&self, externs: Externs) -> Result<Externs, String> {
+    pub(crate) fn with_zoo(&self, externs: Externs) -> anyhow::Result<Externs> {
         externs.with("zoo", &self.artifacts)
     }
 
     /// The crates that snippets use.
-    pub fn externs(&self) -> Result<Externs, String> {
+    pub fn externs(&self) -> anyhow::Result<Externs> {
         Externs::among(&self.artifacts)
     }
 
@@ -92,7 +92,7 @@ impl Compiled {
     /// busy. So here as many programs as there are cores run side by side.
     pub fn run(&self, mode: Mode) -> Result<Report, String> {
         let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
-        let crates = self.externs()?.arguments().join("\n");
+        let crates = self.externs().map_err(|error| format!("{error:#}"))?.arguments().join("\n");
         let programs = programs(&self.artifacts);
         eprintln!("     Testing {} programs", programs.len());
         let names = self.topic.map(|topic| topic.tests).unwrap_or_default();

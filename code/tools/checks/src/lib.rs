@@ -27,7 +27,7 @@ use std::time::Instant;
 pub use summary::{CheckResult, Summary};
 pub use topics::{SURVIVAL, Topic};
 
-use anyhow::Error;
+use anyhow::{Error, Result};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include;
@@ -36,7 +36,7 @@ use pages::diagrams;
 use snippets::recorded;
 
 /// Runs every check. The searches that take long, and the browser, are only for [`Mode::Thorough`].
-pub fn run(project: &Project, mode: Mode) -> Result<(), String> {
+pub fn run(project: &Project, mode: Mode) -> Result<()> {
     let start = Instant::now();
     let pages = Page::all(project)?;
     let mut summary = Summary::default();
@@ -51,37 +51,22 @@ pub fn run(project: &Project, mode: Mode) -> Result<(), String> {
         anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
     if let Some(compiled) = compiled {
-        let of_snippets = || {
-            compiled
-                .externs()
-                .map_err(Error::msg)?
-                .with_all_of_rand(project, "test")
-                .map_err(Error::msg)
-        };
+        let of_snippets = || compiled.externs()?.with_all_of_rand(project, "test");
         sum.add("snippets", || {
-            let old = Page::read(project, &project.code().join("tests/released.md"))
-                .map_err(Error::msg)?;
+            let old = Page::read(project, &project.code().join("tests/released.md"))?;
             let pages = pages.iter().chain([&old]);
             let snippets::Outcome { passed, problems } =
                 snippets::test(project, pages, &of_snippets()?.arguments()).map_err(Error::msg)?;
             anyhow::Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
         });
         sum.add("recorded outputs", || {
-            let (passed, problems) =
-                recorded::fresh::check(project, &pages, &of_snippets()?).map_err(Error::msg)?;
+            let (passed, problems) = recorded::fresh::check(project, &pages, &of_snippets()?)?;
             anyhow::Ok(CheckResult::Counted(passed, problems))
         });
         sum.add("pairs of a lesson and a broken variant", || {
-            variants::check(
-                project,
-                &pages,
-                &compiled.with_zoo(of_snippets()?).map_err(Error::msg)?,
-            )
-            .map_err(Error::msg)
+            variants::check(project, &pages, &compiled.with_zoo(of_snippets()?)?)
         });
-        sum.add("layers that do not fit", || {
-            misfits::check(project, &compiled.externs().map_err(Error::msg)?).map_err(Error::msg)
-        });
+        sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
         if mode == Mode::Thorough {
             // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
             let usual = || {
@@ -126,7 +111,7 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
 }
 
 /// Checks a copy with hidden solutions, PDFs included, and nothing else.
-pub fn run_published(project: &Project) -> Result<(), String> {
+pub fn run_published(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
     hidden_solutions(project, &mut summary, true);
     summary.end()
@@ -141,11 +126,10 @@ fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
 }
 
 /// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm.
-pub fn run_commands(project: &Project) -> Result<(), String> {
+pub fn run_commands(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
     summary.add("recorded runs", || {
-        let (passed, problems) =
-            pages::runs::recorded::check(project, &Page::all(project).map_err(Error::msg)?);
+        let (passed, problems) = pages::runs::recorded::check(project, &Page::all(project)?);
         anyhow::Ok(CheckResult::Counted(passed, problems))
     });
     summary.add("commands", || commands::check(project));
@@ -153,7 +137,7 @@ pub fn run_commands(project: &Project) -> Result<(), String> {
 }
 
 /// Runs the compiled tests, and no other check.
-pub fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<(), String> {
+pub fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<()> {
     let mut summary = Summary::default();
     summary.add("tests", || compiled.run(mode).map(CheckResult::from));
     summary.end()

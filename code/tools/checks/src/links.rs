@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Error, Result};
 use front::course::markdown::decoded;
 use front::course::{Exercise, Exercises};
 use front::project::{Project, clean};
@@ -21,7 +22,7 @@ const BUILT: [&str; 5] = ["index.html", "print.html", book::offers::DECK, "pdf",
 type Ids<'a> = BTreeMap<&'a Path, Vec<String>>;
 
 /// Follows the links of all `pages`, and looks for programs of the course's exercises that no page mentions.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     // The check of the registry reports a zoo that cannot be read.
     let zoo = Zoo::read(project, pages).ok();
     let ids: Ids<'_> =
@@ -94,8 +95,12 @@ fn sources(to: &Path) -> Vec<PathBuf> {
 }
 
 /// The programs of the course's exercises that no page mentions.
-fn unmentioned(project: &Project, pages: &[Page]) -> Result<Vec<Problem>, String> {
-    let exercises = Exercises::read(project)?.all.into_iter().filter(Exercise::is_of_the_course);
+fn unmentioned(project: &Project, pages: &[Page]) -> Result<Vec<Problem>> {
+    let exercises = Exercises::read(project)
+        .map_err(Error::msg)?
+        .all
+        .into_iter()
+        .filter(Exercise::is_of_the_course);
     let is_mentioned = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         pages.iter().any(|page| page.text.contains(&*name))

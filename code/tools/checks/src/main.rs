@@ -22,12 +22,10 @@ fn test(mut arguments: Parser) -> Result<()> {
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("solutions") if topic.is_none() => {
-                return no_more(arguments)
-                    .and_then(|()| checks::run_published(&project()?).map_err(Error::msg));
+                return no_more(arguments).and_then(|()| checks::run_published(&project()?));
             }
             Arg::Long("commands") if topic.is_none() => {
-                return no_more(arguments)
-                    .and_then(|()| checks::run_commands(&project()?).map_err(Error::msg));
+                return no_more(arguments).and_then(|()| checks::run_commands(&project()?));
             }
             Arg::Long("thorough") => mode = Mode::Thorough,
             Arg::Value(name) if topic.is_none() => {
@@ -38,8 +36,7 @@ fn test(mut arguments: Parser) -> Result<()> {
     }
     let project = project()?;
     match topic {
-        None => checks::run(&project, mode).map_err(Error::msg),
-        Some(_) => checks::run_only(&checks::compile(&project, topic).map_err(Error::msg)?, mode)
-            .map_err(Error::msg),
+        None => checks::run(&project, mode),
+        Some(_) => checks::run_only(&checks::compile(&project, topic).map_err(Error::msg)?, mode),
     }
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::Result;
 use front::project::Project;
 use notes::page::files_below;
 use notes::problem::Problem;
@@ -16,7 +17,7 @@ use crate::CheckResult;
 const FOLDER: &str = "tests/misfits";
 
 /// Compiles each of the programs, which must fail as its page says.
-pub(crate) fn check(project: &Project, externs: &Externs) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project, externs: &Externs) -> Result<CheckResult> {
     let (mut passed, mut problems) = (0, Vec::new());
     let out = project.target().join("misfits");
     for program in files_below(&project.code().join(FOLDER), "rs")? {

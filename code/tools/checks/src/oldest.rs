@@ -49,7 +49,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
         .map_err(|_| format!("cargo metadata: {}", String::from_utf8_lossy(&output.stderr)))?;
     let packages = metadata["packages"].as_array().map_or(&[][..], Vec::as_slice);
     problems.extend(packages.iter().filter_map(|package| too_new(package, oldest)));
-    for path in files_below(&project.code(), "rs")? {
+    for path in files_below(&project.code(), "rs").map_err(|error| format!("{error:#}"))? {
         let name = project.name_of(&path);
         if name.split('/').any(|folder| folder == "target") {
             continue;

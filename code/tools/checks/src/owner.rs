@@ -188,7 +188,9 @@ fn no_command_overwrites_what_a_person_wrote() {
         let old = read(&copy, name);
         let typed = old.replacen("<!-- end -->", "My own note.\n<!-- end -->", 1);
         write(&copy, name, &typed);
-        assert!(tables::bless(copy.project()).unwrap_err().starts_with(&format!("{name}:")));
+        assert!(
+            tables::bless(copy.project()).unwrap_err().to_string().starts_with(&format!("{name}:"))
+        );
         assert_eq!(read(&copy, name), typed);
         let outline = Outline::read(copy.project(), true).unwrap();
         assert!(outline.shown(&name[4..], &typed).contains("My own note."));

@@ -5,6 +5,7 @@ mod plot;
 use std::fmt::Write as _;
 use std::fs;
 
+use anyhow::{Context as _, Error, Result, anyhow};
 use benches::{Figure, Machine, Report, Section, Target};
 use front::project::Project;
 
@@ -16,33 +17,34 @@ const BEGIN: &str = "<!-- measured: ";
 const END: &str = "<!-- end -->";
 
 /// Returns the page's name, its current text and its expected text.
-pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String), String> {
+pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String)> {
     let found = fs::read_to_string(project.root().join(PAGE));
-    let found = found.map_err(|error| format!("{PAGE}: {error}"))?.replace("\r\n", "\n");
-    let report = Report::read(&project.code().join("benches/results.json"))?;
+    let found = found.context(PAGE)?.replace("\r\n", "\n");
+    let report = Report::read(&project.code().join("benches/results.json")).map_err(Error::msg)?;
     let wanted = with_measured(&found, &report)?;
     Ok((PAGE, found, wanted))
 }
 
 /// Replaces the tables between the markers in `text`. Fails unless each section of the report has its markers, and each
 /// pair of markers its section.
-fn with_measured(text: &str, report: &Report) -> Result<String, String> {
+fn with_measured(text: &str, report: &Report) -> Result<String> {
     let mut pieces = text.split(BEGIN);
     let mut page = pieces.next().unwrap_or_default().to_owned();
     let mut shown = Vec::new();
     for piece in pieces {
-        let (name, rest) = piece.split_once(" -->").ok_or(format!("{PAGE}: a broken marker"))?;
+        let (name, rest) =
+            piece.split_once(" -->").with_context(|| format!("{PAGE}: a broken marker"))?;
         let (_, after) = rest
             .split_once(END)
-            .ok_or_else(|| format!("{PAGE}: the end marker of {name} is missing"))?;
-        let section = report.0.get(name).ok_or_else(|| {
+            .with_context(|| format!("{PAGE}: the end marker of {name} is missing"))?;
+        let section = report.0.get(name).with_context(|| {
             format!("{PAGE}: there is no measurement of {name}: see code/benches/README.md")
         })?;
         let _ = write!(page, "{BEGIN}{name} -->\n\n{}\n{END}{after}", measured(name, section));
         shown.push(name);
     }
     match report.0.keys().find(|name| !shown.contains(&name.as_str())) {
-        Some(name) => Err(format!("{PAGE}: {name} was measured, and is not on the page")),
+        Some(name) => Err(anyhow!("{PAGE}: {name} was measured, and is not on the page")),
         None => Ok(page),
     }
 }
@@ -133,7 +135,7 @@ mod tests {
 
     #[test]
     fn what_nobody_measured_and_what_nobody_shows_is_refused() {
-        let refused = |text: &str| with_measured(text, &report()).unwrap_err();
+        let refused = |text: &str| with_measured(text, &report()).unwrap_err().to_string();
         assert!(refused("").contains("work was measured, and is not on the page"));
         assert!(
             refused("<!-- measured: play --><!-- end -->")

@@ -13,6 +13,7 @@ use std::env;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context as _, Result, anyhow, bail};
 use front::project::Project;
 use notes::problem::Problem;
 use paper::Chromium;
@@ -31,38 +32,36 @@ pub const PDF: &str = "pdf-for-the-check";
 pub(crate) fn without_pdfs() -> Option<String> {
     let reader = Command::new(files::PDF_READER).arg("-v").output();
     let no_reader = |_| "there is no pdftotext (on Debian: apt install poppler-utils)".to_owned();
-    Chromium::find().err().or(reader.err().map(no_reader))
+    Chromium::find().err().map(|why| format!("{why:#}")).or(reader.err().map(no_reader))
 }
 
 /// Builds the notebook with and without solutions, and searches the second for the solutions of the first.
-pub fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult, String> {
+pub fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult> {
     let site = project.target().join(FOLDER);
     build("shown", false)?;
     let secrets = Secrets::of(&site)?;
     build("hidden", with_pdfs)?;
     if secrets.texts.is_empty() {
-        return Err(
-            "no solution was found in the site that shows them, so none can be searched for".into(),
-        );
+        bail!("no solution was found in the site that shows them, so none can be searched for");
     }
     Ok(CheckResult::Checked(leaks(&secrets, &site)?))
 }
 
 /// Builds the notebook in a process of its own, with the variable that a teacher sets.
-fn build(solutions: &str, with_pdfs: bool) -> Result<(), String> {
-    let lost = |error| format!("cannot start the build: {error}");
-    let mut tool = Command::new(env::current_exe().map_err(lost)?);
+fn build(solutions: &str, with_pdfs: bool) -> Result<()> {
+    let lost = "cannot start the build";
+    let mut tool = Command::new(env::current_exe().context(lost)?);
     tool.arg(if with_pdfs { PDF } else { BUILD }).env("DISTSYS_SOLUTIONS", solutions);
-    let output = tool.output().map_err(lost)?;
+    let output = tool.output().context(lost)?;
     if output.status.success() {
         return Ok(());
     }
     let said = String::from_utf8_lossy(&output.stderr);
-    Err(format!("the notebook cannot be built with solutions {solutions}:\n{}", said.trim_end()))
+    Err(anyhow!("the notebook cannot be built with solutions {solutions}:\n{}", said.trim_end()))
 }
 
 /// Returns a problem for each file of the site, and each page whose solutions it gives away.
-fn leaks(secrets: &Secrets, site: &Path) -> Result<Vec<Problem>, String> {
+fn leaks(secrets: &Secrets, site: &Path) -> Result<Vec<Problem>> {
     let search = letters::Search::new(secrets.texts.iter().map(|text| text.letters.as_str()));
     let mut problems = Vec::new();
     for (name, bytes) in files::unpacked(site)? {

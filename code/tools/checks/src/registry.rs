@@ -1,5 +1,6 @@
 //! Checks that the course is complete, and that the outline of the notebook can be read.
 
+use anyhow::{Error, Result};
 use front::course::{ALGORITHMS, Course, EXERCISES_OF_THE_COURSE, is_lesson, is_of_the_course};
 use front::project::Project;
 use notes::page::Page;
@@ -11,8 +12,8 @@ use crate::CheckResult;
 
 /// Looks for the files of the algorithms, the exercises and their programs, and the videos. A question that cannot be
 /// read is a problem on a page of the course, and a warning on any other.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
-    let course = Course::read(project)?;
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
+    let course = Course::read(project).map_err(Error::msg)?;
     let files: Vec<_> = ALGORITHMS.iter().flat_map(|algorithm| algorithm.code).collect();
     let names = files.iter().map(|file| format!("code/src/algorithms/{file}"));
     let missing = names.filter(|name| !project.root().join(name).is_file());

@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use book::book_toml;
 use book::mdbook;
 use book::serve::Build;
@@ -17,13 +18,13 @@ use pages::{cards, solutions};
 use crate::CheckResult;
 
 /// Builds the notebook with mdBook, beside the one that readers look at.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let program = mdbook::find(project)?;
     let destination = project.target().join("checked-book");
     let output = mdbook::command(project, &program, &destination)?
         .envs([mdbook::PLAIN_NAMES])
         .output()
-        .map_err(|error| format!("cannot start {}: {error}", program.display()))?;
+        .with_context(|| format!("cannot start {}", program.display()))?;
     let said = String::from_utf8_lossy(&output.stderr);
     let mut problems = complaints(&said);
     if !output.status.success() {
@@ -45,7 +46,7 @@ fn different_alone(
     program: &Path,
     pages: &[Page],
     whole: &Path,
-) -> Result<Vec<Problem>, String> {
+) -> Result<Vec<Problem>> {
     // Every other page, so that each lacks its neighbours.
     let names = pages.iter().step_by(2).map(|page| page.name.trim_start_matches("src/").to_owned());
     let names: Vec<String> = names.collect();

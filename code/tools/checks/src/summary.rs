@@ -3,6 +3,7 @@
 use std::fmt;
 use std::time::Instant;
 
+use anyhow::Result;
 use notes::problem::Problem;
 
 use super::report::{Report, Skip};
@@ -115,9 +116,13 @@ impl Summary {
     }
 
     /// Prints the closing line, and fails if a check did.
-    pub fn end(self) -> Result<(), String> {
+    pub fn end(self) -> Result<()> {
         println!("{}", self.closing_line());
-        if self.tests.failed == 0 && self.failed.is_empty() { Ok(()) } else { Err(String::new()) }
+        if self.tests.failed == 0 && self.failed.is_empty() {
+            Ok(())
+        } else {
+            Err(book::command::Reported.into())
+        }
     }
 
     /// Counts tests and snippets, and names the other checks that did not pass. `.ci/run` reads this line.

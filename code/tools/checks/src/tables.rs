@@ -7,6 +7,7 @@
 use std::fs;
 use std::io::ErrorKind;
 
+use anyhow::{Context as _, Error, Result, bail};
 use front::course::{Course, EXERCISES_OF_THE_COURSE, LESSONS};
 use front::project::Project;
 use notes::page::Page;
@@ -39,12 +40,12 @@ struct File {
 }
 
 /// Rewrites the files that are out of date, and returns their names. Writes nothing if a table was edited by hand.
-pub fn bless(project: &Project) -> Result<Vec<String>, String> {
+pub fn bless(project: &Project) -> Result<Vec<String>> {
     let files = compare(project)?;
     let edited: Vec<_> =
         files.iter().flat_map(|file| &file.edited).map(Problem::to_string).collect();
     if !edited.is_empty() {
-        return Err(edited.join("\n"));
+        bail!(edited.join("\n"));
     }
     let mut changed = Vec::new();
     for File { name, mut wanted, .. } in files.into_iter().filter(|it| it.found != it.wanted) {
@@ -52,7 +53,7 @@ pub fn bless(project: &Project) -> Result<Vec<String>, String> {
         if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
             wanted = wanted.replace('\n', "\r\n");
         }
-        fs::write(path, wanted).map_err(|error| format!("{name}: {error}"))?;
+        fs::write(path, wanted).with_context(|| name.to_string())?;
         changed.push(name);
     }
     Ok(changed)
@@ -60,7 +61,7 @@ pub fn bless(project: &Project) -> Result<Vec<String>, String> {
 
 /// Returns the number of files that are right about the course, and the problems of the others. Prints a note for a
 /// file that only lags behind.
-pub fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> {
+pub fn check(project: &Project) -> Result<(usize, Vec<Problem>)> {
     let (mut passed, mut problems) = (0, Vec::new());
     for File { name, found, wanted, edited, outdated } in compare(project)? {
         if edited.is_empty() && outdated.is_empty() {
@@ -76,12 +77,12 @@ pub fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> {
     Ok((passed, problems))
 }
 
-fn compare(project: &Project) -> Result<Vec<File>, String> {
+fn compare(project: &Project) -> Result<Vec<File>> {
     let read = |name: &str| match fs::read_to_string(project.root().join(name)) {
-        Err(error) if error.kind() != ErrorKind::NotFound => Err(format!("{name}: {error}")),
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(error).context(name.to_owned()),
         text => Ok(text.unwrap_or_default().replace("\r\n", "\n")),
     };
-    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let mut files = Vec::new();
     for (name, base) in FILES {
         let table = |block: &Block<'_>| contents::table(block.name, &course, &pages, base);
@@ -92,7 +93,7 @@ fn compare(project: &Project) -> Result<Vec<File>, String> {
     files.push(with_blocks(name, found, |block| {
         measured.iter().find(|new| new.name == block.name).map(|new| new.text.to_owned())
     }));
-    let whole = |name: &str, wanted: String, is_strict: bool| -> Result<File, String> {
+    let whole = |name: &str, wanted: String, is_strict: bool| -> Result<File> {
         let found = read(name)?;
         let outdated = (is_strict && found != wanted).then(|| Problem::new(name, OUTDATED));
         let outdated = outdated.into_iter().collect();

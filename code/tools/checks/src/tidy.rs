@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Error, Result};
 use front::course::{ALGORITHMS, is_of_the_course};
 use front::project::Project;
 use notes::include::is_include;
@@ -29,13 +30,14 @@ const HEADINGS: [&str; 7] = [
 ];
 
 /// Checks the documentation of the algorithms, and looks for Rust on the pages that is never compiled.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let source = project.code().join("src");
-    let files = files_below(&source, "rs")?;
+    let files =
+        files_below(&source, "rs").map_err(|error| format!("{error:#}")).map_err(Error::msg)?;
     let mut problems = Vec::new();
     for path in &files {
         let name = project.name_of(path);
-        let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
+        let text = fs::read_to_string(path).with_context(|| name.to_string())?;
         problems.extend(too_long(&name, &text));
         let algorithm = path.strip_prefix(source.join("algorithms"));
         if algorithm.is_ok_and(|path| is_algorithm(path, &text)) {

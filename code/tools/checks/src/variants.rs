@@ -9,6 +9,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::process::Command;
 
+use anyhow::{Context as _, Result, bail};
 use front::course::is_lesson;
 use front::project::Project;
 use notes::include::Expanded;
@@ -28,11 +29,7 @@ const ALGORITHMS: &str = "code/src/algorithms/";
 const ASSERTION: &str = "distsys::search::assert_guarantees";
 
 /// Checks each pair of a lesson and a variant that it shows. `externs` must have the crate `zoo`.
-pub(crate) fn check(
-    project: &Project,
-    pages: &[Page],
-    externs: &Externs,
-) -> Result<CheckResult, String> {
+pub(crate) fn check(project: &Project, pages: &[Page], externs: &Externs) -> Result<CheckResult> {
     let zoo = Zoo::read(project, pages)?;
     let (mut lessons, mut problems) = (String::new(), Vec::new());
     for page in pages {
@@ -83,22 +80,22 @@ fn shown<'a>(
 }
 
 /// Compiles and runs a program, and returns its output.
-fn run(project: &Project, program: &str, externs: &Externs) -> Result<String, String> {
+fn run(project: &Project, program: &str, externs: &Externs) -> Result<String> {
     let folder = project.target().join("variants");
     let (source, binary) = (folder.join("variants.rs"), folder.join("variants.exe"));
     let written = fs::create_dir_all(&folder).and_then(|()| fs::write(&source, program));
-    written.map_err(|error| format!("{}: {error}", source.display()))?;
+    written.with_context(|| source.display().to_string())?;
     let mut rustc = Command::new(std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
     rustc.arg(&source).args(["--edition", "2024", "-o"]).arg(&binary).args(externs.arguments());
     output_of(&mut rustc)?;
     output_of(&mut Command::new(binary))
 }
 
-fn output_of(command: &mut Command) -> Result<String, String> {
+fn output_of(command: &mut Command) -> Result<String> {
     let name = command.get_program().display().to_string();
-    let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
+    let output = command.output().with_context(|| format!("cannot start {name}"))?;
     if !output.status.success() {
-        return Err(format!("{name} fails:\n{}", String::from_utf8_lossy(&output.stderr)));
+        bail!("{name} fails:\n{}", String::from_utf8_lossy(&output.stderr));
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }

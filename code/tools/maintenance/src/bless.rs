@@ -14,10 +14,7 @@ use snippets::recorded;
 pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let project = project()?;
     let rewrite_tables = || -> Result<()> {
-        tables::bless(&project)
-            .map_err(Error::msg)?
-            .iter()
-            .for_each(|name| println!("{name} rewritten"));
+        tables::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
         Ok(())
     };
     let date_cards = || -> Result<()> {
@@ -30,20 +27,13 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     match arguments.next()? {
         None => rewrite_tables()?,
         Some(Arg::Long("outputs")) => {
-            return record(&project, &Externs::build(&project).map_err(Error::msg)?);
+            return record(&project, &Externs::build(&project)?);
         }
         Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards()),
         Some(other) => return Err(unexpected(other)),
     }
     let compiled = checks::compile(&project, None).map_err(Error::msg)?;
-    record(
-        &project,
-        &compiled
-            .externs()
-            .map_err(Error::msg)?
-            .with_all_of_rand(&project, "test")
-            .map_err(Error::msg)?,
-    )?;
+    record(&project, &compiled.externs()?.with_all_of_rand(&project, "test")?)?;
     let blessed = checks::run_only(&compiled, Mode::Bless);
     blessed.map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;
     // Cards show pictures from golden files.
@@ -52,14 +42,10 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
 
 /// Records the outputs of the snippets, and the pictures of `{{#run}}`.
 fn record(project: &Project, externs: &Externs) -> Result<()> {
-    if recorded::fresh::bless(project, &Page::all(project).map_err(Error::msg)?, externs)
-        .map_err(Error::msg)?
-    {
+    if recorded::fresh::bless(project, &Page::all(project)?, externs)? {
         println!("{} rewritten", recorded::FILE);
     }
-    if runs::recorded::bless(project, &Page::all(project).map_err(Error::msg)?)
-        .map_err(Error::msg)?
-    {
+    if runs::recorded::bless(project, &Page::all(project)?)? {
         println!("{} rewritten", runs::recorded::FILE);
     }
     Ok(())

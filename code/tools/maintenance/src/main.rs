@@ -53,5 +53,5 @@ fn mutants(mut arguments: Parser) -> Result<()> {
 fn report(check: impl FnOnce() -> Result<CheckResult>) -> Result<()> {
     let mut summary = Summary::default();
     summary.add("runs of the labs", check);
-    summary.end().map_err(Error::msg)
+    summary.end()
 }

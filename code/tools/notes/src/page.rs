@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context as _, Error, Result};
 use front::course::{Exercise, listed_pages, markdown};
 use front::project::Project;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
@@ -49,9 +50,9 @@ impl Fence {
 
 impl Page {
     /// Reads the page at `path`.
-    pub fn read(project: &Project, path: &Path) -> Result<Self, String> {
+    pub fn read(project: &Project, path: &Path) -> Result<Self> {
         let name = project.name_of(path);
-        let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
+        let text = fs::read_to_string(path).with_context(|| name.to_string())?;
         Ok(Self {
             name,
             path: path.to_path_buf(),
@@ -60,9 +61,12 @@ impl Page {
     }
 
     /// Reads the pages that SUMMARY.md lists, sorted by name. Other files are drafts, which are neither built nor checked.
-    pub fn all(project: &Project) -> Result<Vec<Self>, String> {
-        let mut paths: Vec<_> =
-            listed_pages(project)?.iter().map(|page| project.src().join(page)).collect();
+    pub fn all(project: &Project) -> Result<Vec<Self>> {
+        let mut paths: Vec<_> = listed_pages(project)
+            .map_err(Error::msg)?
+            .iter()
+            .map(|page| project.src().join(page))
+            .collect();
         paths.sort();
         paths.dedup();
         paths.iter().map(|path| Self::read(project, path)).collect()
@@ -223,11 +227,11 @@ fn line_of(text: &str, offset: usize) -> usize {
 }
 
 /// Returns every file below `dir` whose name ends in `.extension`, in the order of their paths.
-pub fn files_below(dir: &Path, extension: &str) -> Result<Vec<PathBuf>, String> {
-    let entries = fs::read_dir(dir).map_err(|error| format!("{}: {error}", dir.display()))?;
+pub fn files_below(dir: &Path, extension: &str) -> Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(dir).with_context(|| dir.display().to_string())?;
     let mut files = Vec::new();
     for entry in entries {
-        let path = entry.map_err(|error| format!("{}: {error}", dir.display()))?.path();
+        let path = entry.with_context(|| dir.display().to_string())?.path();
         if path.is_dir() {
             files.extend(files_below(&path, extension)?);
         } else if path.extension().is_some_and(|found| found == extension) {

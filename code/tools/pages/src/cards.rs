@@ -13,6 +13,7 @@ mod read;
 
 use std::fs;
 
+use anyhow::{Context as _, Error, Result, bail};
 use front::course::{Course, Section};
 use front::project::Project;
 use notes::page::Page;
@@ -61,8 +62,8 @@ pub struct Card {
 }
 
 /// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
-pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
-    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
+    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let questions = Questions::read(project, &course, &pages, solutions)?.all;
     let names = names::of(project, &questions)?;
     // A card quotes the paragraph that it links to, so that paragraph must be a published one.
@@ -76,11 +77,7 @@ pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>, String> {
 }
 
 /// Returns the places where a question or an exercise cannot be read.
-pub fn unreadable(
-    project: &Project,
-    course: &Course,
-    pages: &[Page],
-) -> Result<Vec<Problem>, String> {
+pub fn unreadable(project: &Project, course: &Course, pages: &[Page]) -> Result<Vec<Problem>> {
     Ok(Questions::read(project, course, pages, true)?.unreadable)
 }
 
@@ -115,17 +112,17 @@ fn card(id: String, question: &Question<'_>, place: Place) -> Card {
 }
 
 /// Writes the cards into `src/`, from where mdBook copies them beside the pages.
-pub fn write(project: &Project, solutions: bool) -> Result<(), String> {
+pub fn write(project: &Project, solutions: bool) -> Result<()> {
     let path = project.src().join(FILE);
     let old = fs::read(&path).unwrap_or_default();
     if !old.is_empty() && !old.starts_with(START.as_bytes()) {
-        return Err(format!(
+        bail!(
             "src/{FILE} is not the notebook's list of cards, and is not overwritten: give it another name"
-        ));
+        );
     }
-    let text = script(&Course::read(project)?, &all(project, solutions)?);
+    let text = script(&Course::read(project).map_err(Error::msg)?, &all(project, solutions)?);
     let written = fs::create_dir_all(path.with_file_name("")).and_then(|()| fs::write(&path, text));
-    written.map_err(|error| format!("{}: {error}", path.display()))
+    written.with_context(|| path.display().to_string())
 }
 
 /// Returns the script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
@@ -196,7 +193,7 @@ mod tests {
         let card = &all(fixture.project(), true).unwrap()[0];
         assert_eq!((card.exercise, &*card.section, &*card.question), (Some(4), "2.4", "What?"));
         assert_eq!(card.link, "ch02-models/2.4-fifo-links.html#exercise-4");
-        assert_eq!(all(fixture.project(), false), Ok(Vec::new()));
+        assert_eq!(all(fixture.project(), false).unwrap(), []);
     }
 
     #[test]

@@ -12,6 +12,7 @@ use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 use std::{env, fs, process, slice};
 
+use anyhow::{Context as _, Error, Result, anyhow};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include::{Expanded, warn};
@@ -35,9 +36,8 @@ pub(crate) fn stand_ins(
     project: &Project,
     pages: &[Page],
     crates: &[String],
-) -> Result<Vec<String>, String> {
-    let program =
-        env::current_exe().map_err(|error| format!("cannot find this program: {error}"))?;
+) -> Result<Vec<String>> {
+    let program = env::current_exe().context("cannot find this program")?;
     // mdBook runs the tests in a temporary folder, which it deletes. No other run uses this name.
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let results = format!("results-{}-{}.json", process::id(), now.as_nanos());
@@ -73,20 +73,15 @@ fn starter(program: &Path, package: &Path, job: &str) -> String {
 }
 
 /// Does the job if a chapter's test has started this program. Otherwise returns `None`.
-pub(crate) fn run_job(project: &Project) -> Option<Result<(), String>> {
+pub(crate) fn run_job(project: &Project) -> Option<Result<()>> {
     let job: Value = serde_json::from_str(&env::var(JOB).ok()?).ok()?;
     let list = |key: &str| serde_json::from_value::<Vec<String>>(job[key].clone()).ok();
     Some(report(project, &list("pages")?, &list("crates")?, job["results"].as_str()?))
 }
 
 /// Prints the problems of the first of the `pages`, and fails if it has any.
-fn report(
-    project: &Project,
-    pages: &[String],
-    crates: &[String],
-    file: &str,
-) -> Result<(), String> {
-    let page = pages.first().ok_or("a job needs a page")?;
+fn report(project: &Project, pages: &[String], crates: &[String], file: &str) -> Result<()> {
+    let page = pages.first().context("a job needs a page")?;
     let earlier =
         fs::read(file).ok().and_then(|text| serde_json::from_slice::<Results>(&text).ok());
     let results = match earlier {
@@ -98,15 +93,15 @@ fn report(
     let _ = fs::write(file, json!(results).to_string());
     match results[page].as_slice() {
         [] => Ok(()),
-        messages => Err(format!("{page} fails its test:\n{}", messages.join("\n"))),
+        messages => Err(anyhow!("{page} fails its test:\n{}", messages.join("\n"))),
     }
 }
 
 /// Runs the snippets of the pages with these names.
-fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Results, String> {
+fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Results> {
     let read = |name: &String| Page::read(project, &project.root().join(name));
     let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let failures = snippets::test(project, &pages, crates)?.problems;
+    let failures = snippets::test(project, &pages, crates).map_err(Error::msg)?.problems;
     let result = |(name, page): (&String, &Page)| {
         let mut mistakes = mistakes(project, page, Expanded::of(project, page));
         mistakes.extend(runs::check(project, slice::from_ref(page)).1);

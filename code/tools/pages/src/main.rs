@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use anyhow::Error;
 use front::project::Project;
 use pages::preprocess;
 
@@ -10,10 +11,10 @@ fn main() -> ExitCode {
     if std::env::args().len() > 1 {
         return ExitCode::SUCCESS;
     }
-    match Project::find().and_then(|project| preprocess::run(&project)) {
+    match Project::find().map_err(Error::msg).and_then(|project| preprocess::run(&project)) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(what) => {
-            eprintln!("error: {what}");
+        Err(error) => {
+            eprintln!("error: {error:#}");
             ExitCode::FAILURE
         }
     }

@@ -1,6 +1,7 @@
 //! The preprocessor's step that follows the outline of the notebook: it fills in the tables, and gives an owner's
 //! exercises and questions the anchors and classes that those of the lessons have.
 
+use anyhow::{Error, Result};
 use front::course::markdown::headings;
 use front::course::{Course, Exercise, is_of_the_course};
 use front::project::Project;
@@ -21,12 +22,15 @@ pub struct Outline {
 
 impl Outline {
     /// Reads the outline, and the pages with or without their `solutions`.
-    pub fn read(project: &Project, solutions: bool) -> Result<Self, String> {
-        Ok(Self { course: Course::read(project)?, pages: solutions::pages(project, solutions)? })
+    pub fn read(project: &Project, solutions: bool) -> Result<Self> {
+        Ok(Self {
+            course: Course::read(project).map_err(Error::msg)?,
+            pages: solutions::pages(project, solutions)?,
+        })
     }
 
     /// Prints a warning for each question or exercise of a page below `src/` that has to be left out.
-    pub(crate) fn warn_about(&self, project: &Project, page: &str) -> Result<(), String> {
+    pub(crate) fn warn_about(&self, project: &Project, page: &str) -> Result<()> {
         let Ok(source) = Page::read(project, &project.src().join(page)) else { return Ok(()) };
         let mut warnings = duplicates(&self.course);
         warnings.retain(|warning| warning.file == source.name);

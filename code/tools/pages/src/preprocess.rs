@@ -6,6 +6,7 @@
 
 use std::io::{self, Read as _, Write as _};
 
+use anyhow::{Context as _, Error, Result, bail};
 use front::project::Project;
 use notes::include;
 use notes::page::Page;
@@ -29,33 +30,32 @@ use crate::solutions;
 pub const ONLY: &str = "only";
 
 /// Answers mdBook.
-pub fn run(project: &Project) -> Result<(), String> {
+pub fn run(project: &Project) -> Result<()> {
     if let Some(result) = chapters::run_job(project) {
         return result;
     }
     let mut input = String::new();
-    io::stdin().read_to_string(&mut input).map_err(|error| format!("standard input: {error}"))?;
-    let (context, mut book) = serde_json::from_str::<(Value, Value)>(&input).map_err(|error| {
-        format!("`preprocess` is for mdBook, which sends a book as JSON: {error}")
-    })?;
+    io::stdin().read_to_string(&mut input).context("standard input")?;
+    let (context, mut book) = serde_json::from_str::<(Value, Value)>(&input)
+        .context("`preprocess` is for mdBook, which sends a book as JSON")?;
     if !book["items"].is_array() {
         let version = context["mdbook_version"].as_str().unwrap_or("of this version");
-        return Err(format!(
+        bail!(
             "mdBook {version} cannot build this notebook: install mdBook 0.5, or use `cargo book build`"
-        ));
+        );
     }
     match context["renderer"].as_str() {
         Some("test") => test(project, &mut book)?,
         _ => prepare(project, &context["config"], &mut book)?,
     }
-    io::stdout().write_all(book.to_string().as_bytes()).map_err(|error| format!("output: {error}"))
+    io::stdout().write_all(book.to_string().as_bytes()).context("output")
 }
 
 /// Calls `change` with each chapter of the book that has a page.
 fn each_chapter(
     items: &mut Value,
-    change: &mut impl FnMut(&mut Value) -> Result<(), String>,
-) -> Result<(), String> {
+    change: &mut impl FnMut(&mut Value) -> Result<()>,
+) -> Result<()> {
     for item in items.as_array_mut().into_iter().flatten() {
         let Some(chapter) = item.get_mut("Chapter") else { continue };
         if chapter["source_path"].is_string() {
@@ -66,7 +66,7 @@ fn each_chapter(
     Ok(())
 }
 
-fn test(project: &Project, book: &mut Value) -> Result<(), String> {
+fn test(project: &Project, book: &mut Value) -> Result<()> {
     let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
@@ -82,7 +82,7 @@ fn test(project: &Project, book: &mut Value) -> Result<(), String> {
 }
 
 /// Prepares the pages for their readers; `config` is book.toml.
-fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), String> {
+fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
     let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let (zoo, withheld) = solutions::zoo_and_withheld(project, !settings.hides_solutions)?;
@@ -126,26 +126,23 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<(), St
 
 /// Warns about pictures that cannot be drawn. With hidden solutions they stop the build, because the message in a
 /// picture's place may quote the code of a solution.
-fn report(problems: &[Problem], settings: &Settings) -> Result<(), String> {
+fn report(problems: &[Problem], settings: &Settings) -> Result<()> {
     problems.iter().for_each(|problem| eprintln!("warning: {problem}"));
     if settings.hides_solutions && !problems.is_empty() {
-        return Err(
-            "a picture cannot be drawn, so no copy with hidden solutions is built: see above"
-                .into(),
-        );
+        bail!("a picture cannot be drawn, so no copy with hidden solutions is built: see above");
     }
     Ok(())
 }
 
 /// Adds the data of the Run buttons to the pages. If `all` pages are there, files that no page needs are deleted.
-fn add_buttons(project: &Project, book: &mut Value, all: bool) -> Result<(), String> {
-    let sources = Sources::read(&project.code())?;
-    let tree = sources.tree()?;
-    let mut buttons = RunButtons::new(project, Library::new(&tree))?;
+fn add_buttons(project: &Project, book: &mut Value, all: bool) -> Result<()> {
+    let sources = Sources::read(&project.code()).map_err(Error::msg)?;
+    let tree = sources.tree().map_err(Error::msg)?;
+    let mut buttons = RunButtons::new(project, Library::new(&tree)).map_err(Error::msg)?;
     each_chapter(&mut book["items"], &mut |chapter| {
         let content = chapter["content"].as_str().unwrap_or_default();
         if has_buttons(content) {
-            chapter["content"] = json!(buttons.add_to(content)?);
+            chapter["content"] = json!(buttons.add_to(content).map_err(Error::msg)?);
         }
         Ok(())
     })?;

@@ -3,6 +3,8 @@
 
 use std::env;
 
+use anyhow::{Result, anyhow, bail};
+
 /// The settings of one copy of the notebook.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settings {
@@ -22,22 +24,22 @@ pub struct Settings {
 impl Settings {
     /// Reads the settings from the environment, or else from `in_book`, which looks up keys of
     /// `[preprocessor.notebook]`.
-    pub fn with_keys(in_book: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+    pub fn with_keys(in_book: impl Fn(&str) -> Option<String>) -> Result<Self> {
         let in_environment = |name: &str| env::var(variable(name)).ok().filter(|v| !v.is_empty());
         Self::from(|name| in_environment(name).or_else(|| in_book(name)))
     }
 
     /// Returns the settings, looked up one by one.
-    fn from(look_up: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+    fn from(look_up: impl Fn(&str) -> Option<String>) -> Result<Self> {
         let hides_solutions = match look_up("solutions").as_deref() {
             None | Some("shown") => false,
             Some("hidden") => true,
             Some(other) => {
-                return Err(format!("solutions are \"shown\" or \"hidden\", not \"{other}\""));
+                bail!("solutions are \"shown\" or \"hidden\", not \"{other}\"");
             }
         };
         let seed = look_up("seed").map(|seed| {
-            seed.parse().map_err(|_| format!("a seed is a whole number, not \"{seed}\""))
+            seed.parse().map_err(|_| anyhow!("a seed is a whole number, not \"{seed}\""))
         });
         Ok(Self {
             repository: look_up("repository").map(|url| url.trim_end_matches('/').to_owned()),
@@ -72,7 +74,7 @@ fn variable(name: &str) -> String {
 mod tests {
     use super::*;
 
-    fn settings(pairs: &[(&str, &str)]) -> Result<Settings, String> {
+    fn settings(pairs: &[(&str, &str)]) -> Result<Settings> {
         let find = |name: &str| pairs.iter().find(|pair| pair.0 == name);
         Settings::from(|name| find(name).map(|pair| pair.1.to_owned()))
     }

@@ -12,6 +12,7 @@ pub(crate) mod tags;
 mod tests;
 mod withheld;
 
+use anyhow::{Result, anyhow};
 use front::project::Project;
 use notes::include::{self, Line};
 use notes::page::Page;
@@ -25,20 +26,20 @@ pub use withheld::Withheld;
 const NESTED_INCLUDES: usize = 10;
 
 /// Reads the pages as they are published: with their solutions only if these are `shown`.
-pub fn pages(project: &Project, shown: bool) -> Result<Vec<Page>, String> {
+pub fn pages(project: &Project, shown: bool) -> Result<Vec<Page>> {
     if shown {
         return Page::all(project);
     }
     let mut pages = Page::all(project)?;
     for page in &mut pages {
         let public = cut::without_solutions(&page.text);
-        page.text = public.map_err(|tag| in_text(&page.name, &page.text, &tag))?;
+        page.text = public.map_err(|tag| anyhow!(in_text(&page.name, &page.text, &tag)))?;
     }
     Ok(pages)
 }
 
 /// Returns the zoo as it is published, and the things that are withheld unless the solutions are `shown`.
-pub fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld), String> {
+pub fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld)> {
     let mut withheld = if shown { Withheld::default() } else { Withheld::read(project)? };
     let pages = pages(project, shown)?;
     let mut zoo = Zoo::read(project, &pages)?;
@@ -47,8 +48,9 @@ pub fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld
 }
 
 /// Returns the `content` that mdBook has for a page below `src/`, includes expanded, without its solutions.
-pub fn hidden(page: &str, content: &str) -> Result<String, String> {
-    cut::without_solutions(content).map_err(|tag| in_text(&format!("src/{page}"), content, &tag))
+pub fn hidden(page: &str, content: &str) -> Result<String> {
+    cut::without_solutions(content)
+        .map_err(|tag| anyhow!(in_text(&format!("src/{page}"), content, &tag)))
 }
 
 /// Returns the lines of a page with its includes, and with those in included files down to this depth.

@@ -18,6 +18,7 @@ mod mutants;
 
 use std::path::Path;
 
+use anyhow::{Context as _, Error, Result};
 use front::course::ZOO;
 use front::project::Project;
 use notes::page::Page;
@@ -37,15 +38,15 @@ pub struct Zoo {
 
 impl Zoo {
     /// Reads the algorithms, and finds the pages that embed their lines.
-    pub fn read(project: &Project, pages: &[Page]) -> Result<Self, String> {
+    pub fn read(project: &Project, pages: &[Page]) -> Result<Self> {
         let (mut changes, mut misfits) = (Vec::new(), Vec::new());
         for topic in TOPICS {
             let (page, _) = ZOO
                 .iter()
                 .find(|(.., topics)| topics.contains(&topic.name))
-                .ok_or_else(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
+                .with_context(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
             for mutant in topic.mutants {
-                match Patch::read(project, mutant, page)? {
+                match Patch::read(project, mutant, page).map_err(Error::msg)? {
                     Some(change) => changes.push(change),
                     None => misfits.push(format!(
                         "the broken variant {} is left out: code/src/algorithms/{} was changed where it is",
@@ -65,7 +66,7 @@ impl Zoo {
         project: &Project,
         pages: &[Page],
         withheld: &mut Withheld,
-    ) -> Result<(), String> {
+    ) -> Result<()> {
         let gives_away = |Patch { mutant, lines, .. }: &mut Patch| {
             let file = format!("code/src/algorithms/{}", mutant.module);
             withheld.has_file(&file)
@@ -96,9 +97,9 @@ impl Zoo {
 
     /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links
     /// beside embedded lines.
-    pub fn shown(&self, project: &Project, page: &str, text: &str) -> Result<String, String> {
+    pub fn shown(&self, project: &Project, page: &str, text: &str) -> Result<String> {
         if let Some((page, _)) = ZOO.iter().find(|(known, _)| *known == page) {
-            return Ok(format!("{text}\n{}", self.riddles(project, page)?));
+            return Ok(format!("{text}\n{}", self.riddles(project, page).map_err(Error::msg)?));
         }
         let to_root = "../".repeat(Path::new(page).components().count() - 1);
         Ok(self.with_links(&self.lines.explained(page, text, &self.changes, &to_root), &to_root))

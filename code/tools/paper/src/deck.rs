@@ -32,7 +32,7 @@ type Pictures = BTreeMap<String, String>;
 
 /// Writes the deck, and returns how many cards and pictures are in it.
 pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String> {
-    let settings = book_toml::settings(project)?;
+    let settings = book_toml::settings(project).map_err(|error| format!("{error:#}"))?;
     let course = Course::read(project)?;
     let mut times = Times::read(project);
     let (notes, pictures) = notes(project, &course, &settings, &mut times)?;
@@ -55,7 +55,7 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String
 
 /// Records when each card last changed. Returns the name of the record if it was out of date.
 pub fn bless(project: &Project) -> Result<Option<&'static str>, String> {
-    let mut settings = book_toml::settings(project)?;
+    let mut settings = book_toml::settings(project).map_err(|error| format!("{error:#}"))?;
     settings.hides_solutions = false;
     let mut times = Times::read(project);
     notes(project, &Course::read(project)?, &settings, &mut times)?;
@@ -76,7 +76,9 @@ fn notes(
     times: &mut Times,
 ) -> Result<(Vec<Note>, Pictures), String> {
     let (mut notes, mut all) = (Vec::new(), Pictures::new());
-    for card in cards::all(project, !settings.hides_solutions)? {
+    for card in
+        cards::all(project, !settings.hides_solutions).map_err(|error| format!("{error:#}"))?
+    {
         let mut pictures = Pictures::new();
         let mut show = |paths: &[String]| -> Result<String, String> {
             // A word such as R2D2 looks like the name of a run.

@@ -22,12 +22,10 @@ pub fn build(folder: &str) -> Result<()> {
 
 /// Builds the pages, and returns their folder.
 fn pages(project: &Project, folder: &str) -> Result<PathBuf> {
-    let mdbook = mdbook::find(project).map_err(Error::msg)?;
+    let mdbook = mdbook::find(project)?;
     let destination = project.target().join(folder);
-    mdbook::build(project, &mdbook, &destination).map_err(Error::msg)?;
-    for output in
-        book_toml::outputs(project).map_err(Error::msg)?.keys().filter(|output| *output != "html")
-    {
+    mdbook::build(project, &mdbook, &destination)?;
+    for output in book_toml::outputs(project)?.keys().filter(|output| *output != "html") {
         eprintln!(
             "`cargo book` builds only the site; `mdbook build` also makes [output.{output}]."
         );
@@ -70,5 +68,5 @@ fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
 pub fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
     deck::write_to(project, &book.join(offers::DECK)).map_err(Error::msg)?;
     paper::lighten(book, &Course::read(project).map_err(Error::msg)?).map_err(Error::msg)?;
-    offers::link(book, chapters).map_err(Error::msg)
+    offers::link(book, chapters)
 }

@@ -45,7 +45,7 @@ impl Sources {
         let folder = crate_dir.join("src");
         let mut texts = BTreeMap::new();
         for extension in ["rs", "css"] {
-            for path in files_below(&folder, extension)? {
+            for path in files_below(&folder, extension).map_err(|error| format!("{error:#}"))? {
                 let text = fs::read_to_string(&path)
                     .map_err(|error| format!("{}: {error}", path.display()))?;
                 texts.insert(path, text);

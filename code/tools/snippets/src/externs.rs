@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
+use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use serde_json::Value;
 
@@ -19,7 +20,7 @@ pub struct Externs {
 
 impl Externs {
     /// Builds the crates, showing cargo's progress, and asks cargo where they are.
-    pub fn build(project: &Project) -> Result<Self, String> {
+    pub fn build(project: &Project) -> Result<Self> {
         // The lessons print the authenticated link and the small Spanner, too.
         let artifacts = compile(project, &["--lib", "-p", "distsys", "--features", "auth,txn"])?;
         Self::among(&artifacts)?.with_all_of_rand(project, "dev")
@@ -27,19 +28,19 @@ impl Externs {
 
     /// Replaces the simulator's `rand` by one with the features of the Playground. It is compiled by itself, so that
     /// the simulator does not get these features. With the same `profile`, both have the same traits (`rand_core`).
-    pub fn with_all_of_rand(self, project: &Project, profile: &str) -> Result<Self, String> {
+    pub fn with_all_of_rand(self, project: &Project, profile: &str) -> Result<Self> {
         self.with("rand", &compile(project, &["-p", "playground", "--profile", profile])?)
     }
 
     /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name.
-    pub fn with(mut self, name: &'static str, artifacts: &[Value]) -> Result<Self, String> {
+    pub fn with(mut self, name: &'static str, artifacts: &[Value]) -> Result<Self> {
         self.crates.retain(|(known, _)| *known != name);
         self.crates.push((name, library(artifacts, name)?));
         Ok(self)
     }
 
     /// Picks the crates out of cargo's artifacts.
-    pub fn among(artifacts: &[Value]) -> Result<Self, String> {
+    pub fn among(artifacts: &[Value]) -> Result<Self> {
         let crates = CRATES.map(|name| library(artifacts, name).map(|path| (name, path)));
         let crates = crates.into_iter().collect::<Result<_, _>>()?;
         Ok(Self { crates })
@@ -67,16 +68,16 @@ fn dependencies_of(path: &Path) -> Option<PathBuf> {
 }
 
 /// Compiles the targets that `arguments` select, showing cargo's progress. Returns cargo's report of each artifact.
-pub fn compile(project: &Project, arguments: &[&str]) -> Result<Vec<Value>, String> {
+pub fn compile(project: &Project, arguments: &[&str]) -> Result<Vec<Value>> {
     let output = project
         .cargo("build")
         .args(arguments)
         .arg("--message-format=json-render-diagnostics")
         .stderr(Stdio::inherit())
         .output()
-        .map_err(|error| format!("cannot start cargo: {error}"))?;
+        .context("cannot start cargo")?;
     if !output.status.success() {
-        return Err(format!("compiling `{}` fails: see above", arguments.join(" ")));
+        bail!("compiling `{}` fails: see above", arguments.join(" "));
     }
     Ok(artifacts(&String::from_utf8_lossy(&output.stdout)))
 }
@@ -95,7 +96,7 @@ fn version(artifact: &Value) -> Vec<u64> {
 
 /// Returns the path of the library `name` among cargo's artifacts. If there are several, it is the newest: the model
 /// checker has an older `rand`.
-fn library(artifacts: &[Value], name: &str) -> Result<PathBuf, String> {
+fn library(artifacts: &[Value], name: &str) -> Result<PathBuf> {
     let mut named: Vec<_> =
         artifacts.iter().filter(|artifact| artifact["target"]["name"] == name).collect();
     named.sort_by_key(|artifact| Reverse(version(artifact)));
@@ -107,7 +108,7 @@ fn library(artifacts: &[Value], name: &str) -> Result<PathBuf, String> {
         let own = own.map(|file| file.with_extension("rlib")).filter(|file| file.is_file());
         own.or_else(|| files.into_iter().find(|file| file.extension().is_some_and(|e| e == "rlib")))
     });
-    files.next().ok_or_else(|| format!("cargo did not say where the crate {name} is"))
+    files.next().with_context(|| format!("cargo did not say where the crate {name} is"))
 }
 
 #[cfg(test)]
@@ -123,7 +124,7 @@ mod tests {
     #[test]
     fn the_library_that_cargo_names_is_taken() {
         let artifacts = artifacts(REPORT);
-        assert_eq!(library(&artifacts, "rand"), Ok(PathBuf::from("/t/deps/librand-1.rlib")));
+        assert_eq!(library(&artifacts, "rand").unwrap(), PathBuf::from("/t/deps/librand-1.rlib"));
         assert!(library(&artifacts, "distsys").is_err());
     }
 
@@ -135,7 +136,7 @@ mod tests {
             ) + &format!(r#""target":{{"name":"rand"}},"filenames":["/t/{version}.rlib"]}}"#)
         };
         let artifacts = artifacts(&format!("{}\n{}", report("0.9.5"), report("0.10.4")));
-        assert_eq!(library(&artifacts, "rand"), Ok(PathBuf::from("/t/0.10.4.rlib")));
+        assert_eq!(library(&artifacts, "rand").unwrap(), PathBuf::from("/t/0.10.4.rlib"));
     }
 
     #[test]

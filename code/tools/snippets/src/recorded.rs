@@ -9,6 +9,7 @@ pub mod fresh;
 use std::collections::BTreeMap;
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -28,7 +29,7 @@ pub struct Recording {
 pub type Recordings = BTreeMap<String, Recording>;
 
 /// Reads the file. Without one, nothing is recorded.
-pub fn read(project: &Project) -> Result<Recordings, String> {
+pub fn read(project: &Project) -> Result<Recordings> {
     let Ok(text) = fs::read_to_string(project.root().join(FILE)) else {
         return Ok(Recordings::new());
     };
@@ -38,9 +39,9 @@ pub fn read(project: &Project) -> Result<Recordings, String> {
         let page = value["page"].as_str()?.to_owned();
         Some((hash.clone(), Recording { page, output }))
     };
-    let value: Value = serde_json::from_str(&text).map_err(|error| format!("{FILE}: {error}"))?;
+    let value: Value = serde_json::from_str(&text).context(FILE)?;
     let recordings = value.as_object().and_then(|all| all.iter().map(recording).collect());
-    recordings.ok_or_else(|| format!("{FILE} holds something else than recordings"))
+    recordings.with_context(|| format!("{FILE} holds something else than recordings"))
 }
 
 /// Serialises the recordings with one line for each line of output, so that diffs are readable.
@@ -75,8 +76,8 @@ mod tests {
         let recordings =
             Recordings::from([("01".into(), recording("a\n  b\n")), ("02".into(), recording(""))]);
         let fixture = Fixture::new(&[(FILE, &text_of(&recordings))]);
-        assert_eq!(read(fixture.project()), Ok(recordings));
-        assert_eq!(read(Fixture::new(&[]).project()), Ok(Recordings::new()));
+        assert_eq!(read(fixture.project()).unwrap(), recordings);
+        assert_eq!(read(Fixture::new(&[]).project()).unwrap(), Recordings::new());
         assert!(read(Fixture::new(&[(FILE, "[1]")]).project()).is_err());
     }
 

@@ -41,7 +41,12 @@ impl<'t, 'a> RunButtons<'t, 'a> {
     /// Prepares the buttons, whose bundles come from `library`.
     pub fn new(project: &Project, library: Library<'t, 'a>) -> Result<Self, String> {
         let (folder, files) = (project.src().join(FOLDER), BTreeSet::new());
-        Ok(Self { library, folder, files, recordings: recorded::read(project)? })
+        Ok(Self {
+            library,
+            folder,
+            files,
+            recordings: recorded::read(project).map_err(|error| format!("{error:#}"))?,
+        })
     }
 
     /// Returns the page with working Run buttons.

@@ -20,6 +20,7 @@ use std::net::TcpListener;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use anyhow::{Context as _, Result, anyhow};
 use loopback::open_browser;
 use oxhttp::ListeningServer;
 use pages::Builder;
@@ -57,9 +58,8 @@ pub struct Options {
 }
 
 /// Builds and serves the notebook until it is interrupted.
-pub fn run(options: Options) -> Result<(), String> {
-    let helper = std::env::current_exe()
-        .map_err(|error| format!("cannot find the program that is running: {error}"))?;
+pub fn run(options: Options) -> Result<()> {
+    let helper = std::env::current_exe().context("cannot find the program that is running")?;
     let scratch = options.target.join("snippets");
     let compile_crates: Arc<CompileCrates> = options.compile_crates.into();
     let compile_run: Arc<CompileRun> = options.compile_run.into();
@@ -76,7 +76,7 @@ pub fn run(options: Options) -> Result<(), String> {
     let mut builder = Builder::new(&folder, options.build_pages);
     let root = options.root;
     let seen = watch::look(&root);
-    let pages = builder.build(&|| false)?.ok_or("the build ended early")?;
+    let pages = builder.build(&|| false)?.context("the build ended early")?;
     notebook.show(pages, true);
 
     let address = format!("http://127.0.0.1:{}/", notebook.port());
@@ -86,20 +86,20 @@ pub fn run(options: Options) -> Result<(), String> {
     }
     notebook.prepare_library();
     std::thread::spawn(move || watch::rebuild_on_change(&root, seen, &mut builder, &notebook));
-    server.join().map_err(|error| format!("the server stopped: {error}"))
+    server.join().context("the server stopped")
 }
 
 /// Serves on the port asked for, or on the first free one.
 fn listen(
     port: Option<u16>,
-    notebook: &dyn Fn(u16) -> Result<Notebook, String>,
-) -> Result<(Arc<Notebook>, ListeningServer), String> {
+    notebook: &dyn Fn(u16) -> Result<Notebook>,
+) -> Result<(Arc<Notebook>, ListeningServer)> {
     if let Some(port) = port {
         // As elsewhere, 0 stands for any free port.
         let port = if port == 0 { free_port().unwrap_or(0) } else { port };
         let notebook = Arc::new(notebook(port)?);
         let server = start(&notebook).map_err(|error| {
-            format!(
+            anyhow!(
                 "cannot listen on port {port}: {error}; choose another with --port, or leave it out"
             )
         })?;
@@ -115,7 +115,7 @@ fn listen(
         }
     }
     let last = DEFAULT_PORT + PORTS_TO_TRY;
-    Err(format!("the ports {DEFAULT_PORT} to {last} are all taken; choose one with --port"))
+    Err(anyhow!("the ports {DEFAULT_PORT} to {last} are all taken; choose one with --port"))
 }
 
 /// Returns the message for a server that does not get the default port.
@@ -136,7 +136,7 @@ pub fn free_port() -> std::io::Result<u16> {
 mod tests {
     use super::*;
 
-    fn listen_on(port: Option<u16>) -> Result<(Arc<Notebook>, ListeningServer), String> {
+    fn listen_on(port: Option<u16>) -> Result<(Arc<Notebook>, ListeningServer)> {
         listen(port, &|port| {
             Notebook::new(Setup {
                 port,
@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn a_taken_port_is_an_error_only_for_who_asked_for_it() {
         let (taken, _server) = listen_on(None).unwrap();
-        let error = listen_on(Some(taken.port())).err().unwrap();
+        let error = listen_on(Some(taken.port())).err().unwrap().to_string();
         let port = format!("port {}", taken.port());
         assert!(error.contains(&port) && error.contains("--port"), "{error}");
         assert!(listen_on(None).is_ok());

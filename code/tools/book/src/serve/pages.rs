@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context as _, Result};
+
 /// One build of the pages.
 pub struct Build<'a> {
     /// Folder of the pages. Its former contents are deleted.
@@ -14,7 +16,7 @@ pub struct Build<'a> {
 }
 
 /// A function that builds pages. It returns false if it stopped early because they were out of date.
-pub type BuildPages = dyn Fn(&Build<'_>) -> Result<bool, String> + Send + Sync;
+pub type BuildPages = dyn Fn(&Build<'_>) -> Result<bool> + Send + Sync;
 
 /// A builder that alternates between two folders, so that the old pages stay intact during a build and after a failed
 /// one.
@@ -34,10 +36,7 @@ impl Builder {
     }
 
     /// Builds all pages; returns the folder in which they are now, or nothing if files have changed meanwhile.
-    pub(super) fn build(
-        &mut self,
-        is_outdated: &dyn Fn() -> bool,
-    ) -> Result<Option<PathBuf>, String> {
+    pub(super) fn build(&mut self, is_outdated: &dyn Fn() -> bool) -> Result<Option<PathBuf>> {
         let build = Build { folder: &self.folders[0], only: None, is_outdated };
         if !(self.build)(&build)? {
             return Ok(None);
@@ -47,7 +46,7 @@ impl Builder {
     }
 
     /// Builds these pages and puts them among the others. `first` is the one that is also index.html.
-    pub(super) fn build_only(&self, pages: &[String], first: Option<&str>) -> Result<(), String> {
+    pub(super) fn build_only(&self, pages: &[String], first: Option<&str>) -> Result<()> {
         (self.build)(&Build { folder: &self.single, only: Some(pages), is_outdated: &|| false })?;
         let mut files: Vec<_> =
             pages.iter().map(|page| Path::new(page).with_extension("html")).collect();
@@ -58,7 +57,7 @@ impl Builder {
         for file in files.iter().filter(|file| self.single.join(file).is_file()) {
             // A reader gets the old page or the new one, never a part of it.
             fs::rename(self.single.join(file), self.folders[1].join(file))
-                .map_err(|error| format!("{}: {error}", file.display()))?;
+                .with_context(|| file.display().to_string())?;
         }
         Ok(())
     }
@@ -82,7 +81,7 @@ mod tests {
         let build = move |build: &Build<'_>| {
             fs::create_dir_all(build.folder).unwrap();
             fs::write(build.folder.join("index.html"), "").unwrap();
-            if flag.load(Ordering::SeqCst) { Err("broken".to_owned()) } else { Ok(true) }
+            if flag.load(Ordering::SeqCst) { Err(anyhow::anyhow!("broken")) } else { Ok(true) }
         };
         let mut builder = Builder::new(&folder, Box::new(build));
         let mut build = || builder.build(&|| false);

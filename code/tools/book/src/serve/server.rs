@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
+use anyhow::{Error, Result};
 use loopback::{Answer, Guard, Refusal, answer, json_of, random_hex, refuse, secure, set, text};
 use oxhttp::model::{Body, Method, Request};
 use oxhttp::{ListeningServer, Server};
@@ -55,14 +56,14 @@ pub fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
 
 impl Notebook {
     /// Creates a notebook that has no pages yet.
-    pub fn new(setup: Setup) -> Result<Self, String> {
+    pub fn new(setup: Setup) -> Result<Self> {
         Ok(Notebook {
             port: setup.port,
-            guard: Guard::new()?,
+            guard: Guard::new().map_err(Error::msg)?,
             labs: Labs::new(Arc::clone(&setup.compile_run)),
-            evaluator: Evaluator::new(setup)?,
+            evaluator: Evaluator::new(setup).map_err(Error::msg)?,
             pages: RwLock::default(),
-            start: random_hex()?,
+            start: random_hex().map_err(Error::msg)?,
             changes: AtomicU64::new(0),
         })
     }

@@ -51,7 +51,7 @@ pub(super) fn rebuild_on_change(
             }
             Ok(None) => false,
             Err(error) => {
-                eprintln!("{error}. The pages stay as they were.");
+                eprintln!("{error:#}. The pages stay as they were.");
                 true
             }
         };

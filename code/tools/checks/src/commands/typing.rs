@@ -6,6 +6,7 @@ use std::process::{self, Command, Stdio};
 use std::time::Instant;
 use std::{env, fs};
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 
 use super::Entry;
@@ -22,9 +23,9 @@ pub(super) struct Terminal {
 }
 
 impl Terminal {
-    pub(super) fn new(project: &Project) -> Result<Self, String> {
+    pub(super) fn new(project: &Project) -> Result<Self> {
         let scratch = env::temp_dir().join(format!("commands-{}", process::id()));
-        fs::create_dir_all(&scratch).map_err(|error| format!("{}: {error}", scratch.display()))?;
+        fs::create_dir_all(&scratch).with_context(|| scratch.display().to_string())?;
         let root = project.root().to_path_buf();
         Ok(Terminal { projects: fs::read(root.join(PROJECTS)).ok(), root, scratch })
     }

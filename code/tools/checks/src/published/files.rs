@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context as _, Result, anyhow};
+
 /// The program that extracts the text of a PDF.
 pub(super) const PDF_READER: &str = "pdftotext";
 
@@ -11,16 +13,16 @@ pub(super) const PDF_READER: &str = "pdftotext";
 pub(super) type File = (String, Vec<u8>);
 
 /// Returns every file below a folder, in the order of their paths.
-pub(super) fn all(folder: &Path) -> Result<Vec<File>, String> {
-    let named = |error| format!("{}: {error}", folder.display());
+pub(super) fn all(folder: &Path) -> Result<Vec<File>> {
+    let named = || folder.display().to_string();
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(named)? {
-        let entry = entry.map_err(named)?;
+    for entry in fs::read_dir(folder).with_context(named)? {
+        let entry = entry.with_context(named)?;
         let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
         if path.is_dir() {
             files.extend(all(&path)?.into_iter().map(|it| (format!("{name}/{}", it.0), it.1)));
         } else {
-            files.push((name, fs::read(path).map_err(named)?));
+            files.push((name, fs::read(path).with_context(named)?));
         }
     }
     files.sort();
@@ -28,11 +30,11 @@ pub(super) fn all(folder: &Path) -> Result<Vec<File>, String> {
 }
 
 /// Returns every file of a site, the files in its deck, and the texts of its chapters' PDFs.
-pub(super) fn unpacked(site: &Path) -> Result<Vec<File>, String> {
+pub(super) fn unpacked(site: &Path) -> Result<Vec<File>> {
     let mut files = Vec::new();
     for (name, bytes) in all(site)? {
         if name == book::offers::DECK {
-            let inside = unzipped(&bytes).ok_or_else(|| format!("{name} cannot be unpacked"))?;
+            let inside = unzipped(&bytes).with_context(|| format!("{name} cannot be unpacked"))?;
             files.extend(inside.into_iter().map(|it| (format!("{name}/{}", it.0), it.1)));
         } else if name.starts_with("pdf/ch") && name.ends_with(".pdf") {
             files.push((name.clone(), text_of_pdf(&site.join(name))?));
@@ -59,13 +61,13 @@ fn unzipped(mut archive: &[u8]) -> Option<Vec<File>> {
     archive.starts_with(b"PK\x01\x02").then_some(files)
 }
 
-fn text_of_pdf(pdf: &Path) -> Result<Vec<u8>, String> {
+fn text_of_pdf(pdf: &Path) -> Result<Vec<u8>> {
     // `-raw` keeps the order in which the text was written, so that the cells of a table stay in their rows.
     let output =
         Command::new(PDF_READER).args(["-raw", "-enc", "UTF-8"]).arg(pdf).arg("-").output();
-    let output = output.map_err(|error| format!("cannot start {PDF_READER}: {error}"))?;
+    let output = output.with_context(|| format!("cannot start {PDF_READER}"))?;
     if output.status.success() && !output.stdout.is_empty() {
         return Ok(output.stdout);
     }
-    Err(format!("{PDF_READER} finds no text in {}", pdf.display()))
+    Err(anyhow!("{PDF_READER} finds no text in {}", pdf.display()))
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use anyhow::Result;
 use front::project::clean;
 use paper::tree::{Element, Node, parse, text_of, write};
 
@@ -35,7 +36,7 @@ pub(super) struct Secrets {
 }
 
 impl Secrets {
-    pub(super) fn of(site: &Path) -> Result<Self, String> {
+    pub(super) fn of(site: &Path) -> Result<Self> {
         let all = files::all(site)?;
         let (mut texts, mut files) = (Vec::new(), Vec::new());
         let (mut public_html, mut public_files) = (String::new(), Vec::new());

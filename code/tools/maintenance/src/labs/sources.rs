@@ -19,7 +19,10 @@ const FILES: [&str; 1] = ["live/lab/Cargo.toml"];
 pub(super) fn hash(project: &Project) -> Result<String, String> {
     let mut files: Vec<PathBuf> = FILES.iter().map(|file| project.code().join(file)).collect();
     for folder in FOLDERS {
-        files.extend(files_below(&project.code().join(folder), "rs")?);
+        files.extend(
+            files_below(&project.code().join(folder), "rs")
+                .map_err(|error| format!("{error:#}"))?,
+        );
     }
     files.sort();
     let mut hash = Sha256::new();

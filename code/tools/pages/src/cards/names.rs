@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 
+use anyhow::{Context as _, Error, Result};
 use front::course::{Course, section_of_lesson};
 use front::project::Project;
 use notes::page::Page;
@@ -61,8 +62,8 @@ pub fn is_of_the_course(id: &str) -> bool {
 }
 
 /// Returns the file's name, its expected text, and whether it has an outdated text for a question of the course.
-pub fn compare(project: &Project) -> Result<(&'static str, String, bool), String> {
-    let (course, pages) = (Course::read(project)?, Page::all(project)?);
+pub fn compare(project: &Project) -> Result<(&'static str, String, bool)> {
+    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let questions = Questions::read(project, &course, &pages, true)?.all;
     let (mut names, mut is_outdated) = (of(project, &questions)?, false);
     for (name, question) in names.iter_mut().zip(&questions) {
@@ -81,21 +82,21 @@ pub fn compare(project: &Project) -> Result<(&'static str, String, bool), String
 }
 
 /// Returns the name of each question.
-pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Name>, String> {
+pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Name>> {
     let asked = questions.iter().map(|it| (it.page, &*it.question, it.anchor.as_deref()));
     Ok(names(&read(project)?, &asked.collect::<Vec<_>>()))
 }
 
 /// Reads the file. Without one, no question has a name yet.
-fn read(project: &Project) -> Result<Vec<Name>, String> {
+fn read(project: &Project) -> Result<Vec<Name>> {
     let Ok(text) = fs::read(project.root().join(FILE)) else { return Ok(Vec::new()) };
-    let text = shell::decode(text).map_err(|error| format!("{FILE}: {error}"))?;
-    let value: Value = serde_json::from_str(&text).map_err(|error| format!("{FILE}: {error}"))?;
+    let text = shell::decode(text).context(FILE)?;
+    let value: Value = serde_json::from_str(&text).context(FILE)?;
     let name = |(id, entry): (&String, &Value)| {
         entry["question"].is_string().then(|| Name { id: id.clone(), entry: entry.clone() })
     };
     let names = value.as_object().and_then(|all| all.iter().map(name).collect());
-    names.ok_or_else(|| format!("{FILE} holds something else than names with their questions"))
+    names.with_context(|| format!("{FILE} holds something else than names with their questions"))
 }
 
 /// Names the questions. A question gets the stored name of its `id`, or else of the same text on its page, or else of the

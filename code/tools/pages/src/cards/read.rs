@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use anyhow::Result;
 use front::course::markdown::headings;
 use front::course::{Course, Exercise};
 use front::project::{Project, clean};
@@ -31,7 +32,7 @@ impl<'a> Questions<'a> {
         course: &'a Course,
         pages: &'a [Page],
         solutions: bool,
-    ) -> Result<Self, String> {
+    ) -> Result<Self> {
         let mut questions = Self::default();
         let mut on_exercises = Vec::new();
         for path in course.sections().flat_map(|section| section.pages()) {
@@ -108,7 +109,7 @@ struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    fn of(project: &Project, page: &'a Page, solutions: bool) -> Result<Self, String> {
+    fn of(project: &Project, page: &'a Page, solutions: bool) -> Result<Self> {
         // Pictures are large, and a card shows none in its answer.
         let is_picture = |line: &str| {
             include::is_include(line) && (line.contains(".html") || line.contains(".svg"))

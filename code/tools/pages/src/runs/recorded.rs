@@ -6,6 +6,7 @@
 
 use std::fs;
 
+use anyhow::{Context as _, Result, bail};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::page::{Page, files_below};
@@ -35,24 +36,27 @@ pub(super) fn find(project: &Project, id: &str, run: &str) -> Option<Drawn> {
 }
 
 /// Draws the runs of the notebook's own pages anew. Returns whether that has changed the file.
-pub fn bless(project: &Project, pages: &[Page]) -> Result<bool, String> {
+pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
     let mut recordings = Map::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let record = |id: &str, run: &str| {
             let drawn = program::draw(project, id, run)?;
-            recordings.insert(id.to_owned(), recording(project, run, &drawn)?);
+            recordings.insert(
+                id.to_owned(),
+                recording(project, run, &drawn).map_err(|error| format!("{error:#}"))?,
+            );
             Ok(drawn)
         };
         let name = page.name.trim_start_matches("src/");
         if let Some(problem) = super::replaced(project, name, &page.text, record).1.first() {
-            return Err(problem.to_string());
+            bail!("{problem}");
         }
     }
     let (file, text) = (project.root().join(FILE), format!("{:#}\n", Value::Object(recordings)));
     if fs::read_to_string(&file).is_ok_and(|old| old == text) {
         return Ok(false);
     }
-    fs::write(file, text).map(|()| true).map_err(|error| format!("{FILE}: {error}"))
+    fs::write(file, text).map(|()| true).context(FILE)
 }
 
 /// Returns the number of runs on the notebook's own pages whose recordings fit, and a problem for each of the others.
@@ -71,14 +75,14 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
 }
 
 /// Returns an entry of the file, with a line for each line of the picture, so that diffs are readable.
-fn recording(project: &Project, run: &str, drawn: &Drawn) -> Result<Value, String> {
+fn recording(project: &Project, run: &str, drawn: &Drawn) -> Result<Value> {
     let (sources, lines) = (hash_of_sources(project, run)?, drawn.html.split('\n'));
     let html: Vec<_> = lines.collect();
     Ok(json!({ "run": run, "sources": sources, "html": html, "lab": drawn.has_lab }))
 }
 
 /// Returns a hash of the library, and of the example that the words of a directive name.
-fn hash_of_sources(project: &Project, run: &str) -> Result<String, String> {
+fn hash_of_sources(project: &Project, run: &str) -> Result<String> {
     let name = run.split_whitespace().next().unwrap_or_default();
     let mut files: Vec<_> = program::example(project, name).into_iter().map(|it| it.1).collect();
     for folder in SOURCES {
@@ -86,7 +90,7 @@ fn hash_of_sources(project: &Project, run: &str) -> Result<String, String> {
     }
     let mut hasher = Sha256::new();
     for file in files {
-        let text = fs::read_to_string(&file).map_err(|e| format!("{}: {e}", file.display()))?;
+        let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
         hasher.update(text.replace("\r\n", "\n"));
     }
     Ok(hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect())

@@ -1,5 +1,6 @@
 //! Builds in which mdBook would publish solutions that no preprocessor can take away.
 
+use anyhow::{Result, anyhow, bail};
 use front::project::Project;
 use serde_json::Value;
 
@@ -9,19 +10,19 @@ use super::Withheld;
 pub const REMOVES_FILES: &str = "removes-files";
 
 /// Stops a build with hidden solutions that would publish some. `config` is book.toml as mdBook sends it.
-pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<(), String> {
+pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<()> {
     let keys = &config["preprocessor"]["notebook"];
     let mut outputs = config["output"].as_object().into_iter().flat_map(|all| all.keys());
     if let Some(prepared) = keys["renderers"].as_array()
         && let Some(output) = outputs.find(|output| !prepared.iter().any(|it| it == *output))
     {
-        return Err(format!(
+        bail!(
             "book.toml: [output.{output}] would get the hidden solutions: add \"{output}\" to `renderers` in \
              [preprocessor.notebook], or use `cargo book build`"
-        ));
+        );
     }
     match withheld.files(project).first() {
-        Some(file) if keys[REMOVES_FILES] != true => Err(format!(
+        Some(file) if keys[REMOVES_FILES] != true => Err(anyhow!(
             "src/{file} may give a hidden solution away, but mdBook publishes every file below src/: use \
              `cargo book build`, which leaves it out"
         )),

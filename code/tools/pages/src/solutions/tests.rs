@@ -81,12 +81,12 @@ fn an_unbalanced_fold_is_refused_with_its_file_and_line() {
     let unclosed = format!("a\n\n{OPEN}\n\n<details>\n\nb\n\n</details>\n");
     let page = "{{#include long.txt}}\n\n{{#include part.txt}}\n";
     let files = [("src/a.md", page), ("src/long.txt", "1\n2\n3\n4\n"), ("src/part.txt", &unclosed)];
-    let error = Withheld::read(Fixture::new(&files).project()).unwrap_err();
+    let error = Withheld::read(Fixture::new(&files).project()).unwrap_err().to_string();
     assert_eq!(error, format!("src/part.txt:3: {} (included by src/a.md)", folds::UNCLOSED));
 
     let early = format!("{OPEN}\n\n</details>\n\nSECRET\n\n</details>\n");
     let fixture = Fixture::new(&[("src/b.md", &early)]);
-    let error = pages(fixture.project(), false).unwrap_err();
+    let error = pages(fixture.project(), false).unwrap_err().to_string();
     assert_eq!(error, format!("src/b.md:7: {}", folds::UNOPENED));
     assert!(pages(fixture.project(), true).is_ok(), "with solutions shown, nothing can leak");
 }
@@ -154,9 +154,16 @@ fn a_build_stops_where_mdbook_itself_would_publish_a_solution() {
         let config = json!({ "output": outputs, "preprocessor": { "notebook": keys } });
         refusals::check(fixture.project(), &config, &withheld)
     };
-    assert!(check(&["html"], true).unwrap_err().starts_with("book.toml: [output.markdown]"));
-    assert!(check(&["html", "markdown"], false).unwrap_err().starts_with("src/own/both.txt "));
-    assert_eq!(check(&["html", "markdown"], true), Ok(()));
+    assert!(
+        check(&["html"], true).unwrap_err().to_string().starts_with("book.toml: [output.markdown]")
+    );
+    assert!(
+        check(&["html", "markdown"], false)
+            .unwrap_err()
+            .to_string()
+            .starts_with("src/own/both.txt ")
+    );
+    check(&["html", "markdown"], true).unwrap();
 }
 
 /// A seeded writer of pages.

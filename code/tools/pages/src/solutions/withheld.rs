@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Error, Result};
 use front::project::{Project, clean};
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag};
@@ -38,7 +39,7 @@ pub struct Withheld {
 
 impl Withheld {
     /// Reads the pages of a notebook whose solutions are hidden.
-    pub fn read(project: &Project) -> Result<Self, String> {
+    pub fn read(project: &Project) -> Result<Self> {
         let mut withheld = Self::default();
         for page in Page::all(project)? {
             withheld.add(project, &page)?;
@@ -47,11 +48,13 @@ impl Withheld {
         Ok(withheld)
     }
 
-    fn add(&mut self, project: &Project, page: &Page) -> Result<(), String> {
+    fn add(&mut self, project: &Project, page: &Page) -> Result<()> {
         let lines = expanded(project, page, NESTED_INCLUDES);
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         let tags = tags::in_markdown(&text);
-        let folds = folds::among(&text, &tags).map_err(|tag| in_source(page, &lines, &tag))?;
+        let folds = folds::among(&text, &tags)
+            .map_err(|tag| in_source(page, &lines, &tag))
+            .map_err(Error::msg)?;
         let parts = Parts::of(&text, folds);
         let mut at = 0;
         for line in &lines {
@@ -112,11 +115,11 @@ impl Withheld {
     }
 
     /// Removes those files from a built notebook.
-    pub fn remove_from(&self, project: &Project, site: &Path) -> Result<(), String> {
+    pub fn remove_from(&self, project: &Project, site: &Path) -> Result<()> {
         let copies = self.files(project).into_iter().map(|file| site.join(file));
-        copies.filter(|copy| copy.exists()).try_for_each(|copy| {
-            fs::remove_file(&copy).map_err(|error| format!("{}: {error}", copy.display()))
-        })
+        copies
+            .filter(|copy| copy.exists())
+            .try_for_each(|copy| fs::remove_file(&copy).with_context(|| copy.display().to_string()))
     }
 
     /// Returns a page without the rows of the glossary whose terms a solution defines.

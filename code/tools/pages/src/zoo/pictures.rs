@@ -5,6 +5,7 @@
 
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 
 use super::change::Patch;
@@ -25,25 +26,25 @@ pub(super) fn of(project: &Project, mutant: &str) -> (String, String) {
 }
 
 /// Copies the stored pictures of these mutants, and removes all other copies.
-pub(super) fn copy(project: &Project, shown: &[Patch]) -> Result<(), String> {
+pub(super) fn copy(project: &Project, shown: &[Patch]) -> Result<()> {
     let folder = project.src().join(COPIES);
-    let named = |error| format!("{}: {error}", folder.display());
+    let named = || folder.display().to_string();
     let names: Vec<_> = shown.iter().map(|patch| format!("{}.svg", patch.mutant.name)).collect();
-    fs::create_dir_all(&folder).map_err(named)?;
-    for copy in fs::read_dir(&folder).map_err(named)?.flatten() {
+    fs::create_dir_all(&folder).with_context(named)?;
+    for copy in fs::read_dir(&folder).with_context(named)?.flatten() {
         // Another build may have removed the copy meanwhile.
         if !names.iter().any(|name| copy.file_name() == **name)
             && let Err(error) = fs::remove_file(copy.path())
             && copy.path().exists()
         {
-            return Err(named(error));
+            return Err(error).with_context(named);
         }
     }
     for name in &names {
         if let Ok(picture) = fs::read(project.root().join(STORED).join(name))
             && !fs::read(folder.join(name)).is_ok_and(|copy| copy == picture)
         {
-            fs::write(folder.join(name), picture).map_err(named)?;
+            fs::write(folder.join(name), picture).with_context(named)?;
         }
     }
     Ok(())

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::{Context as _, Error, Result, anyhow};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include::expand;
@@ -26,13 +27,13 @@ struct Snippet {
 }
 
 /// Writes the recordings anew; returns whether that has changed the file.
-pub fn bless(project: &Project, pages: &[Page], externs: &Externs) -> Result<bool, String> {
+pub fn bless(project: &Project, pages: &[Page], externs: &Externs) -> Result<bool> {
     let recordings = Recordings::from_iter(run(project, &snippets(project, pages)?, externs)?);
     if read(project).is_ok_and(|old| old == recordings) {
         return Ok(false);
     }
     let file = project.root().join(FILE);
-    fs::write(file, text_of(&recordings)).map_err(|error| format!("{FILE}: {error}"))?;
+    fs::write(file, text_of(&recordings)).context(FILE)?;
     Ok(true)
 }
 
@@ -41,7 +42,7 @@ pub fn check(
     project: &Project,
     pages: &[Page],
     externs: &Externs,
-) -> Result<(usize, Vec<Problem>), String> {
+) -> Result<(usize, Vec<Problem>)> {
     let mut recorded = read(project)?;
     let snippets = snippets(project, pages)?;
     let fresh = run(project, &snippets, externs)?;
@@ -68,9 +69,9 @@ pub fn check(
 
 /// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
 /// recordings, so their snippets may print and do anything.
-fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
-    let sources = Sources::read(&project.code())?;
-    let tree = sources.tree()?;
+fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
+    let sources = Sources::read(&project.code()).map_err(Error::msg)?;
+    let tree = sources.tree().map_err(Error::msg)?;
     let library = Library::new(&tree);
     let mut snippets: Vec<Snippet> = Vec::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
@@ -78,7 +79,7 @@ fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>, String> {
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         for fence in fences(&text).iter().filter(|fence| ends_well(fence)) {
             let code = unhidden(&fence.code);
-            let hash = hash_of(&code, &library.bundle(&code)?);
+            let hash = hash_of(&code, &library.bundle(&code).map_err(Error::msg)?);
             let line = lines.get(fence.line - 1).map_or(1, |line| line.number);
             if snippets.iter().all(|snippet| snippet.hash != hash) {
                 snippets.push(Snippet { page: page.name.clone(), line, code, hash });
@@ -99,7 +100,7 @@ fn run(
     project: &Project,
     snippets: &[Snippet],
     externs: &Externs,
-) -> Result<Vec<(String, Recording)>, String> {
+) -> Result<Vec<(String, Recording)>> {
     let program = compile(&project.target().join("recorded"), snippets, externs)?;
     let rounds = [outputs(&program, snippets.len())?, outputs(&program, snippets.len())?];
     let recording = |(i, snippet): (usize, &Snippet)| {
@@ -112,10 +113,10 @@ fn run(
     Ok(snippets.iter().enumerate().filter_map(recording).collect())
 }
 
-fn compile(folder: &Path, snippets: &[Snippet], externs: &Externs) -> Result<PathBuf, String> {
+fn compile(folder: &Path, snippets: &[Snippet], externs: &Externs) -> Result<PathBuf> {
     let file = folder.join("snippets.rs");
     let written = fs::create_dir_all(folder).and_then(|()| fs::write(&file, program(snippets)));
-    written.map_err(|error| format!("{}: {error}", file.display()))?;
+    written.with_context(|| file.display().to_string())?;
     let program = folder.join("snippets.exe");
     let compiler = std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
     let output = Command::new(compiler)
@@ -124,12 +125,12 @@ fn compile(folder: &Path, snippets: &[Snippet], externs: &Externs) -> Result<Pat
         .arg(&program)
         .args(externs.arguments())
         .output()
-        .map_err(|error| format!("cannot start rustc: {error}"))?;
+        .context("cannot start rustc")?;
     if output.status.success() {
         return Ok(program);
     }
     let said = String::from_utf8_lossy(&output.stderr);
-    Err(format!("the snippets do not compile as one program:\n{}", said.trim_end()))
+    Err(anyhow!("the snippets do not compile as one program:\n{}", said.trim_end()))
 }
 
 /// Returns a program that runs the snippet whose number it is given.
@@ -152,10 +153,10 @@ fn program(snippets: &[Snippet]) -> String {
 }
 
 /// Returns the output of each snippet; none for a snippet that fails or writes to standard error.
-fn outputs(program: &Path, snippets: usize) -> Result<Vec<Option<String>>, String> {
+fn outputs(program: &Path, snippets: usize) -> Result<Vec<Option<String>>> {
     let output = |i: usize| {
         let output = Command::new(program).arg(i.to_string()).output();
-        let output = output.map_err(|error| format!("{}: {error}", program.display()))?;
+        let output = output.with_context(|| program.display().to_string())?;
         let ended_well = output.status.success() && output.stderr.is_empty();
         Ok(String::from_utf8(output.stdout).ok().filter(|_| ended_well))
     };
@@ -188,8 +189,8 @@ mod tests {
         let externs = Externs { crates: Vec::new() };
         let fixture = notebook(PAGE);
         let (project, pages) = (fixture.project(), fixture.pages());
-        assert_eq!(bless(project, &pages, &externs), Ok(true));
-        assert_eq!(bless(project, &pages, &externs), Ok(false));
+        assert!(bless(project, &pages, &externs).unwrap());
+        assert!(!bless(project, &pages, &externs).unwrap());
         let outputs: Vec<_> = read(project).unwrap().into_values().map(|it| it.output).collect();
         assert!(outputs.contains(&"<b> & 1\n".into()) && outputs.contains(&"2\n".into()));
         assert_eq!(outputs.len(), 2, "{outputs:?}");
