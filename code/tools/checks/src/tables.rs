@@ -22,7 +22,7 @@ const FILES: [(&str, &str); 4] = [
     ("README.md", "src/"),
     ("src/introduction.md", ""),
     ("src/glossary.md", ""),
-    ("code/ARCHITECTURE.md", "../src/"),
+    ("code/CONTRIBUTING.md", "../src/"),
 ];
 
 const OUTDATED: &str = "is out of date: run `cargo book bless --tables`";
