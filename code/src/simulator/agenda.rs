@@ -1,6 +1,7 @@
 //! The agenda of a run: future events, ordered by time.
 
 use contract::node::Time;
+use std::hint::select_unpredictable;
 
 /// Items, each with the time at which it is due. Items that are due at the same time keep the order
 /// in which they were entered.
@@ -126,25 +127,28 @@ impl<T> Agenda<T> {
         let key = self.heap[index];
         loop {
             let first = index * CHILDREN + 1;
-            let child = match self.heap.get(first..) {
+            let (child, smallest) = match self.heap.get(first..) {
                 Some(&[a, b, c, d, ..]) => {
-                    let left = (a.min(b), first + usize::from(b < a));
-                    let right = (c.min(d), first + 2 + usize::from(d < c));
-                    if right.0 < left.0 { right.1 } else { left.1 }
+                    smaller(smaller((0, a), (1, b)), smaller((2, c), (3, d)))
                 }
-                Some(few @ [_, ..]) => {
-                    first
-                        + (1..few.len())
-                            .fold(0, |best, i| if few[i] < few[best] { i } else { best })
-                }
+                Some(&[a, b, c]) => smaller(smaller((0, a), (1, b)), (2, c)),
+                Some(&[a, b]) => smaller((0, a), (1, b)),
+                Some(&[a]) => (0, a),
                 _ => break,
             };
-            if key < self.heap[child] {
+            if key < smallest {
                 break;
             }
-            self.heap[index] = self.heap[child];
-            index = child;
+            self.heap[index] = smallest;
+            index = first + child;
         }
         self.heap[index] = key;
     }
+}
+
+/// Returns the sibling with the smaller key. Both are equally likely, so the processor would
+/// mispredict an `if` half of the time.
+#[inline]
+fn smaller(a: (usize, Key), b: (usize, Key)) -> (usize, Key) {
+    select_unpredictable(b.1 < a.1, b, a)
 }
