@@ -145,6 +145,8 @@ pub struct Context<'a, L: Layer> {
     pub(crate) effects: &'a mut VecDeque<Effect<L>>,
     /// Whether the handler has sent a request or an indication since its last store.
     pub(crate) has_sent: bool,
+    /// Whether the handler has asked for a store.
+    pub(crate) has_stored: bool,
     /// Indexes in `effects` of the stores that follow a request or an indication.
     pub(crate) late: Vec<usize>,
 }
@@ -152,7 +154,7 @@ pub struct Context<'a, L: Layer> {
 impl<'a, L: Layer> Context<'a, L> {
     /// Creates a context that adds effects to `effects`. Only runtimes need it.
     pub fn new(env: &'a mut Env, effects: &'a mut VecDeque<Effect<L>>) -> Self {
-        Context { me: env.me, env, effects, has_sent: false, late: Vec::new() }
+        Context { me: env.me, env, effects, has_sent: false, has_stored: false, late: Vec::new() }
     }
     /// Returns the environment of this event, for a node that runs another node inside it.
     pub fn env(&mut self) -> &mut Env {
@@ -229,6 +231,7 @@ impl<'a, L: Layer> Context<'a, L> {
         if std::mem::take(&mut self.has_sent) {
             self.late.push(self.effects.len());
         }
+        self.has_stored = true;
         self.ask(Effect::Store(change));
     }
     /// Sets `timer` to a duration within `after`, in nanoseconds of local time. Replaces a timer of

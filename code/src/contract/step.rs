@@ -43,8 +43,11 @@ pub fn step<N: Layer>(
         Event::Timeout(timer) => node.on_timeout(timer, &mut ctx),
         Event::Recover(stable) => *node = N::on_recovery(node.clone(), stable, &mut ctx),
     }
-    let late = ctx.late;
-    env.steps = gather_stores(effects, late);
+    let Context { has_stored, late, .. } = ctx;
+    env.steps.clear();
+    if has_stored {
+        env.steps = gather_stores(effects, late);
+    }
 }
 // ANCHOR_END: step
 

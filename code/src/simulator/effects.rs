@@ -41,7 +41,7 @@ impl<N: Node> World<N> {
             self.endless = Some(node);
             self.add_record(node, record, What::Endless);
         }
-        let crashed = self.carry_out(node, env.steps, crash.or(armed), record);
+        let crashed = self.carry_out(node, &mut env.steps, crash.or(armed), record);
         if !crashed && (crash.is_some() || armed.and_then(CrashPoint::tearing).is_some()) {
             // Keep the planned crash: the script had priority, or there was nothing to tear yet.
             self.hosts[node.0 as usize].crash_within = armed;
@@ -54,7 +54,7 @@ impl<N: Node> World<N> {
     fn carry_out(
         &mut self,
         node: NodeId,
-        mut steps: VecDeque<usize>,
+        steps: &mut VecDeque<usize>,
         crash: Option<CrashPoint>,
         record: Option<u64>,
     ) -> bool {
@@ -69,7 +69,7 @@ impl<N: Node> World<N> {
                 Effect::Request(SendTo { to, msg }) => self.send(node, to, msg, record),
                 Effect::Indicate(indication) => {
                     self.delivered += 1;
-                    self.add_record(node, record, What::Deliver { indication });
+                    self.record(node, record, || What::Deliver { indication });
                 }
                 Effect::Store(change) => {
                     let stores = steps.pop_front().unwrap_or(usize::MAX);
@@ -232,9 +232,9 @@ impl<N: Node> World<N> {
                     + self.hosts[to.0 as usize].lag;
                 let start = self.now.saturating_add(later);
                 let at = |after| start.saturating_add(after);
-                if arrivals.copies() == 0 && plot.replay.is_none() {
+                if let (Some(after), 0, None) = (arrivals.first, arrivals.copies(), plot.replay) {
                     // The common case, without a list.
-                    self.transmit(id, claimed, packet, arrivals.first.map(at).as_slice(), sent);
+                    self.transmit_copy(id, claimed, packet, at(after), sent);
                 } else {
                     let arrivals: Vec<_> = arrivals.times().chain(plot.replay).map(at).collect();
                     self.transmit(id, claimed, packet, &arrivals, sent);

@@ -324,6 +324,7 @@ impl<N: Node> World<N> {
     }
 
     // Not in `record`, because the compiler would generate this code again for each caller.
+    #[inline]
     pub(crate) fn add_record(
         &mut self,
         node: NodeId,
