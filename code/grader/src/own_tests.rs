@@ -10,7 +10,7 @@ use crate::watch::{self, ANSWERS, LEADS, watched};
 use distsys::draw::Style;
 use distsys::layer::Service;
 use distsys::scenarios::{Guarantee, Judge, Property, Run, Scenario};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::trace::Trace;
 use distsys::spec::{Kind, Verdict};
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ use std::thread;
 /// A builder's tests for nodes that implement `S`.
 pub struct OwnTests<S: Service> {
     /// The property that must hold in every run.
-    pub property: fn(&Trace<Words<S>>) -> Verdict,
+    pub property: fn(&Trace<ServiceTerms<S>>) -> Verdict,
     /// Makes a run that reveals bugs.
     pub scenario: fn(&Scenario) -> Run,
 }

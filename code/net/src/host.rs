@@ -123,7 +123,7 @@ impl<N: Real> Host<N> {
     }
 
     /// Handles a request of the application.
-    pub fn request(&mut self, now: Time, request: Asked<N>) -> Result<(), Endless> {
+    pub fn request(&mut self, now: Time, request: RequestOf<N>) -> Result<(), Endless> {
         self.come(now, Event::Request(request), None)
     }
 

@@ -3,7 +3,7 @@
 use crate::journal::fingerprint;
 use crate::recorded::Recorded;
 use crate::wire::Real;
-use contract::layer::{Asked, NodeId, Time};
+use contract::layer::{NodeId, RequestOf, Time};
 use serde::{Deserialize, Serialize};
 use simulator::{Script, Text, Trace, What, World};
 
@@ -14,7 +14,7 @@ pub struct Play<N: Real> {
     /// Number of nodes.
     pub nodes: u32,
     /// Requests to the nodes, with their times.
-    pub requests: Vec<(Time, NodeId, Asked<N>)>,
+    pub requests: Vec<(Time, NodeId, RequestOf<N>)>,
     /// All decisions of the real run: when packets arrived, how long timers ran, and which nodes
     /// crashed.
     pub script: Script,

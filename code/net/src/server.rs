@@ -35,10 +35,10 @@ pub trait ClientProtocol<N: Real> {
         number: u64,
         now: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String>;
+    ) -> Result<Vec<RequestOf<N>>, String>;
     /// Handles an indication of the node. Returns the number of the question that it answers, and
     /// the answer, if there is one.
-    fn tell(&mut self, indication: Tells<N>) -> Option<(u64, String)>;
+    fn tell(&mut self, indication: IndicationOf<N>) -> Option<(u64, String)>;
 }
 
 /// Options of a node.

@@ -73,7 +73,7 @@ impl Layer for Forgetful {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
-    fn on_request(&mut self, Invoke { op, call }: Asked<Self>, ctx: &mut Context<Self>) {
+    fn on_request(&mut self, Invoke { op, call }: RequestOf<Self>, ctx: &mut Context<Self>) {
         ctx.broadcast(Some((op, call)));
     }
     fn on_receive(

@@ -11,6 +11,8 @@ use crate::facts::FactValue;
 use crate::lines;
 pub use crate::model::{Links, Model, Nodes, Timing};
 pub use crate::node::{MICROS, MILLIS, NodeId, PerNode, Reading, SECONDS, Time, names};
+#[doc(hidden)]
+pub use crate::old_names::{Asked, Asks, Tells};
 use crate::service::{AtLeast, Broadcast, Deliver, SendTo};
 pub use crate::stable::{Stable, log_tears};
 use crate::stack::Stack;
@@ -85,11 +87,11 @@ pub trait Layer: Value {
 pub type Change<L> = <<L as Layer>::Stable as Stable>::Change;
 
 /// Requests of the layer `L` to the service below it.
-pub type Asks<L> = Request<<L as Layer>::Uses>;
+pub type LowerRequest<L> = Request<<L as Layer>::Uses>;
 /// Indications of the layer `L` to the layer above it.
-pub type Tells<L> = Indication<<L as Layer>::Implements>;
+pub type IndicationOf<L> = Indication<<L as Layer>::Implements>;
 /// Requests to the layer `L` from the layer above it.
-pub type Asked<L> = Request<<L as Layer>::Implements>;
+pub type RequestOf<L> = Request<<L as Layer>::Implements>;
 
 /// Uninhabited type, for layers without timers, requests or changes of stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -102,9 +104,9 @@ pub type NoTimer = Never;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect<L: Layer> {
     /// Send a request to the service below.
-    Request(Asks<L>),
+    Request(LowerRequest<L>),
     /// Send an indication to the layer above.
-    Indicate(Tells<L>),
+    Indicate(IndicationOf<L>),
     /// Change the stable storage, before any later effect.
     Store(Change<L>),
     /// Set a timer to a duration within the range, measured on the local monotonic clock. Replaces

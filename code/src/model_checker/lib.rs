@@ -81,7 +81,7 @@ pub struct Explored<N: Explorable> {
     /// The nodes in their initial state.
     pub nodes: Vec<N>,
     /// Requests of the applications; those of each node are made in this order.
-    pub requests: Vec<(NodeId, Asked<N>)>,
+    pub requests: Vec<(NodeId, RequestOf<N>)>,
     /// Behaviour of the network.
     pub packets: Packets,
     /// Whether a node may receive a packet that it ignores, because it neither changes the node nor has an effect.
@@ -264,7 +264,7 @@ impl<N: Explorable> Explored<N> {
         }
     }
     /// Adds a request of the application at `node`, after all its previous requests.
-    pub fn asking(mut self, node: NodeId, request: impl Into<Asked<N>>) -> Self {
+    pub fn asking(mut self, node: NodeId, request: impl Into<RequestOf<N>>) -> Self {
         self.requests.push((node, request.into()));
         self
     }

@@ -6,13 +6,13 @@ use crate::{Guarantee, Judge, Parameter, Parameters, Scenario, Workload, erased}
 use contract::layer::{NodeId, Time, Value};
 use properties::Verdict;
 use simulator::Node;
-use simulator::erased::{Erased, Words};
+use simulator::erased::{Erased, ServiceTerms};
 use simulator::trace::Trace;
 use std::any::TypeId;
 use std::sync::Arc;
 
 /// Closure that checks a guarantee of the service `S` in a trace.
-pub type Check<S> = Arc<dyn Fn(&Trace<Words<S>>) -> Verdict + Send + Sync>;
+pub type Check<S> = Arc<dyn Fn(&Trace<ServiceTerms<S>>) -> Verdict + Send + Sync>;
 
 impl Scenario {
     /// Like [`Scenario::new`], but the guarantees and the workload may capture values.

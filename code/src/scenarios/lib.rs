@@ -83,13 +83,13 @@ mod validate;
 mod workloads;
 mod world;
 
-use contract::layer::{Asked, Service, Value};
+use contract::layer::{RequestOf, Service, Value};
 use contract::model::Model;
 use contract::node::{NodeId, Time};
 use figures::Style;
 use properties::{Kind, Verdict};
 use serde::{Deserialize, Serialize};
-use simulator::erased::{AnyValue, Erased, Words};
+use simulator::erased::{AnyValue, Erased, ServiceTerms};
 use simulator::random::Draws;
 use simulator::trace::Trace;
 use simulator::{Mutator, Node, Script};
@@ -158,11 +158,11 @@ pub struct Property<S: Service> {
     /// Name and description.
     pub promise: Guarantee,
     /// Function that checks a trace.
-    pub check: fn(&Trace<Words<S>>) -> Verdict,
+    pub check: fn(&Trace<ServiceTerms<S>>) -> Verdict,
 }
 
 /// Requests of a run: the time, the node, and the request.
-pub type Workload<N> = Vec<(Time, NodeId, Asked<N>)>;
+pub type Workload<N> = Vec<(Time, NodeId, RequestOf<N>)>;
 
 /// Function that builds the world of a run with this workload.
 type Open = dyn Fn(&Scenario, &Run, &Parameters, Workload<Erased>) -> Result<Box<dyn AnyWorld>, String>
@@ -223,7 +223,7 @@ impl Scenario {
             promises: guarantees().iter().map(|property| property.promise).collect(),
             style: Style::default(),
             requests: Box::new(move |parameters| Ok(erased(workload(parameters)?))),
-            request: TypeId::of::<Asked<N>>(),
+            request: TypeId::of::<RequestOf<N>>(),
             packet: TypeId::of::<N::Packet>(),
             mutator: None,
             part: ActiveMutant::default(),

@@ -5,6 +5,8 @@
 //! nodes.
 
 use crate::Node;
+#[doc(hidden)]
+pub use crate::old_names::Words;
 use crate::script::Script;
 use crate::trace::{Terms, Text, Trace};
 use crate::trace_text::Translation;
@@ -58,8 +60,8 @@ impl Service for AnyService {
 }
 
 /// Terms of a trace that knows only the types of the service `S`.
-pub struct Words<S>(PhantomData<S>);
-impl<S: Service> Terms for Words<S> {
+pub struct ServiceTerms<S>(PhantomData<S>);
+impl<S: Service> Terms for ServiceTerms<S> {
     type Request = S::Request;
     type Indication = S::Indication;
     type Packet = AnyValue;
@@ -69,21 +71,21 @@ impl<S: Service> Terms for Words<S> {
 
 // Implemented by hand, because the derives of a trace require these traits, and deriving them here
 // would require them of `S`.
-impl<S> Clone for Words<S> {
+impl<S> Clone for ServiceTerms<S> {
     fn clone(&self) -> Self {
-        Words(PhantomData)
+        ServiceTerms(PhantomData)
     }
 }
-impl<S> PartialEq for Words<S> {
+impl<S> PartialEq for ServiceTerms<S> {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
-impl<S> Eq for Words<S> {}
-impl<S> Hash for Words<S> {
+impl<S> Eq for ServiceTerms<S> {}
+impl<S> Hash for ServiceTerms<S> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
-impl<S> fmt::Debug for Words<S> {
+impl<S> fmt::Debug for ServiceTerms<S> {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         f.write_str("Words")
     }
@@ -91,12 +93,12 @@ impl<S> fmt::Debug for Words<S> {
 
 impl Trace<Erased> {
     /// Returns the trace with the types of the service `S`, which the nodes must implement.
-    pub fn of_service<S: Service>(&self) -> Trace<Words<S>> {
-        self.translated::<Words<S>, Words<S>>()
+    pub fn of_service<S: Service>(&self) -> Trace<ServiceTerms<S>> {
+        self.translated::<ServiceTerms<S>, ServiceTerms<S>>()
     }
 }
 
-impl<S: Service> Translation<Erased, Words<S>> for Words<S> {
+impl<S: Service> Translation<Erased, ServiceTerms<S>> for ServiceTerms<S> {
     fn request(request: &AnyValue) -> S::Request {
         request.clone().take()
     }

@@ -179,14 +179,14 @@ impl<N: Node> World<N> {
     }
 
     fn play(&mut self, action: &Move) -> Result<(), String> {
-        let told = |error: RunError| error.to_string();
+        let message = |error: RunError| error.to_string();
         match action {
-            Move::Next => self.step().map_err(told).and_then(|happened| {
+            Move::Next => self.step().map_err(message).and_then(|happened| {
                 if happened { Ok(()) } else { Err("nothing is pending".to_string()) }
             }),
             Move::Take(id) => {
                 let (due, pending) = self.pick(id)?;
-                self.happen(due, pending).map_err(told)
+                self.happen(due, pending).map_err(message)
             }
             Move::Drop(id) => {
                 let (_, InFlight { id, cause, .. }) = self.pick_packet(id)?;

@@ -129,16 +129,16 @@ impl fmt::Display for FaultMenu {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         let (mut menu, mut usual) = (self.clone(), FaultMenu::default());
         let (knobs, usual) = (menu.all_knobs(), usual.all_knobs());
-        let words = knobs.iter().zip(&usual).map(|(knob, usual)| (knob, usual.value.to_string()));
-        let words: Vec<_> = words
+        let pairs = knobs.iter().zip(&usual).map(|(knob, usual)| (knob, usual.value.to_string()));
+        let changed: Vec<_> = pairs
             .filter(|(knob, usual)| knob.value.to_string() != *usual)
             .map(|(knob, _)| match &knob.value {
                 Value::Flag(_) => knob.name.to_string(),
                 value => format!("{}={value}", knob.name),
             })
             .collect();
-        f.write_str(if words.is_empty() { "none" } else { "" })?;
-        f.write_str(&words.join(" "))
+        f.write_str(if changed.is_empty() { "none" } else { "" })?;
+        f.write_str(&changed.join(" "))
     }
 }
 

@@ -5,7 +5,7 @@ use crate::event::{EventId, PacketId};
 use crate::fault::Fault;
 use crate::random::{link, number_of};
 use crate::trace::Undone;
-use contract::layer::{Asked, Change, Choices, Effect, NodeId, Stable};
+use contract::layer::{Change, Choices, Effect, NodeId, RequestOf, Stable};
 
 /// A pending event. `cause` is the index of the trace record that led to it.
 #[derive(Clone, Debug)]
@@ -14,7 +14,7 @@ pub enum Pending<N: Node> {
     Request {
         node: NodeId,
         ordinal: u32,
-        request: Asked<N>,
+        request: RequestOf<N>,
     },
     /// `from` is the sender that the packet names.
     Packet {

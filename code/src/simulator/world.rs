@@ -147,7 +147,7 @@ impl<N: Node> World<N> {
     }
 
     /// Schedules a request of the application at `node`. Returns the number of the request.
-    pub fn request_at(&mut self, at: Time, node: NodeId, request: Asked<N>) -> u32 {
+    pub fn request_at(&mut self, at: Time, node: NodeId, request: RequestOf<N>) -> u32 {
         let ordinal = self.requests;
         self.requests += 1;
         if !self.script.without.contains(&ordinal) {
@@ -157,7 +157,7 @@ impl<N: Node> World<N> {
         ordinal
     }
     /// Sends a request of the application at `node` now. Returns the number of the request.
-    pub fn request(&mut self, node: NodeId, request: Asked<N>) -> u32 {
+    pub fn request(&mut self, node: NodeId, request: RequestOf<N>) -> u32 {
         self.request_at(self.now, node, request)
     }
     /// Schedules a fault.

@@ -1,14 +1,14 @@
 //! A world that knows only the service of its nodes, so that the simulator is compiled once for all
 //! node types.
 
-use crate::erased::{AnyValue, Erased, Words};
+use crate::erased::{AnyValue, Erased, ServiceTerms};
 use crate::{Network, Node, Script, Trace, World};
 use contract::layer::{Layer, NodeId, Service, Time};
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut};
 
 /// Trace of nodes of which only the service `S` is known.
-pub type TraceOf<S> = Trace<Words<S>>;
+pub type TraceOf<S> = Trace<ServiceTerms<S>>;
 
 /// A world of nodes of which only the service `S` is known.
 ///

@@ -105,7 +105,7 @@ fn a_crash_can_come_between_two_steps_with_nothing_in_between() {
 }
 
 /// Returns the changes that a node writes in each step, according to the trace.
-fn steps<N: Node>(mut world: World<N>, request: Asked<N>) -> Vec<String> {
+fn steps<N: Node>(mut world: World<N>, request: RequestOf<N>) -> Vec<String> {
     world.request(A, request);
     world.run().expect("ends");
     let steps = world.trace().records.into_iter().filter_map(|record| match record.what {

@@ -5,7 +5,7 @@ use distsys::node::MILLIS;
 use distsys::node::names::{A, B, C, D};
 use distsys::quorum::read_write::Packet;
 use distsys::service::{RegisterResult, Registers, Return};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{TraceOf, What};
 use distsys::spec::quorums::{read_after_write, repaired};
 
@@ -55,7 +55,7 @@ fn r5_9_repairs_with_the_original_timestamp() {
         _ => None,
     });
     assert_eq!(arrived.collect::<Vec<_>>(), [(39, B, 1, Some("v1")), (41, D, 1, Some("v1"))]);
-    let answers = |what: &What<Words<Registers<Word>>>| match what {
+    let answers = |what: &What<ServiceTerms<Registers<Word>>>| match what {
         What::Send { packet, .. } => {
             matches!(packet.get::<Packet<Word>>(), Some(Packet::Answer(..)))
         }

@@ -1,7 +1,7 @@
 //! What the guarantees of an algorithm read: the requests, indications and crashes of a run, as typed values.
 
 use distsys::layer::{NodeId, Service, Time, Value};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
 
@@ -38,7 +38,9 @@ pub struct Events<R, I> {
 }
 
 impl<R: Value, I: Value> Events<R, I> {
-    pub(super) fn of<S: Service<Request = R, Indication = I>>(trace: &Trace<Words<S>>) -> Self {
+    pub(super) fn of<S: Service<Request = R, Indication = I>>(
+        trace: &Trace<ServiceTerms<S>>,
+    ) -> Self {
         let entries = (0..).zip(&trace.records).filter_map(|(index, record)| {
             let event = match &record.what {
                 What::Request { request, .. } => Event::Request(request.clone()),

@@ -3,7 +3,7 @@
 
 use distsys::scenarios::{Run, Scenario};
 use distsys::service::*;
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{FaultMenu, Network, Trace, What};
 use distsys::spec::{Verdict, Violation};
 use grader::OwnTests;
@@ -11,7 +11,7 @@ use std::process::ExitCode;
 
 /// Checks a guarantee that every correct solution keeps in every run. This first version finds nodes
 /// that deliver something before the first request. You can do better.
-fn property(trace: &Trace<Words<FifoLink<String>>>) -> Verdict {
+fn property(trace: &Trace<ServiceTerms<FifoLink<String>>>) -> Verdict {
     let mut asked = 0;
     for (index, record) in trace.records.iter().enumerate() {
         match &record.what {

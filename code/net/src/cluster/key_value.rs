@@ -75,7 +75,7 @@ where
         number: u64,
         _: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String> {
+    ) -> Result<Vec<RequestOf<N>>, String> {
         let event = asked(question)?;
         let call = call(&event).map_err(|reason| refusal(&event, &reason))?;
         let op = OpId { client: event.process, number };

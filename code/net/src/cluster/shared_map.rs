@@ -86,7 +86,13 @@ impl<V: Held> CopyProtocol<V> {
 
 // Two implementations, because the compiler rejects a generic one for all `V`.
 impl<N: Real<Implements = SharedMap<Datum, Datum>>> ClientProtocol<N> for CopyProtocol<Datum> {
-    fn ask(&mut self, _: &N, number: u64, _: Time, asked: &str) -> Result<Vec<Asked<N>>, String> {
+    fn ask(
+        &mut self,
+        _: &N,
+        number: u64,
+        _: Time,
+        asked: &str,
+    ) -> Result<Vec<RequestOf<N>>, String> {
         self.request(number, asked)
     }
     fn tell(&mut self, told: Holds<Datum, Datum>) -> Option<(u64, String)> {
@@ -97,7 +103,13 @@ impl<N: Real<Implements = SharedMap<Datum, Datum>>> ClientProtocol<N> for CopyPr
 impl<N: Real<Implements = SharedMap<Datum, Option<Datum>>>> ClientProtocol<N>
     for CopyProtocol<Option<Datum>>
 {
-    fn ask(&mut self, _: &N, number: u64, _: Time, asked: &str) -> Result<Vec<Asked<N>>, String> {
+    fn ask(
+        &mut self,
+        _: &N,
+        number: u64,
+        _: Time,
+        asked: &str,
+    ) -> Result<Vec<RequestOf<N>>, String> {
         self.request(number, asked)
     }
     fn tell(&mut self, told: Holds<Datum, Option<Datum>>) -> Option<(u64, String)> {

@@ -30,7 +30,7 @@ impl<N: Real<Implements = SharedMap<NodeId, i64>>> ClientProtocol<N> for Sum {
         number: u64,
         _: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String> {
+    ) -> Result<Vec<RequestOf<N>>, String> {
         let body: Value = serde_json::from_str(question).unwrap_or_default();
         match body["type"].as_str() {
             Some("add") => {

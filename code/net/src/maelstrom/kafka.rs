@@ -95,7 +95,7 @@ impl<N: Real<Implements = Operations<Logs>>> ClientProtocol<N> for Reader {
         number: u64,
         _: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String> {
+    ) -> Result<Vec<RequestOf<N>>, String> {
         let body: Value = serde_json::from_str(question).unwrap_or_default();
         let call = operation(&body).map_err(|reason| error(MALFORMED, &reason))?;
         Ok(vec![Invoke { op: OpId { client: 0, number }, call }])

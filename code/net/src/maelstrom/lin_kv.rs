@@ -25,7 +25,7 @@ impl<N: Real<Implements = Operations<KeyValue>>> ClientProtocol<N> for MapProtoc
         number: u64,
         _: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String> {
+    ) -> Result<Vec<RequestOf<N>>, String> {
         let body: Value = serde_json::from_str(question).unwrap_or_default();
         let datum = |name: &str| {
             Datum::of_json(body[name].clone()).map_err(|reason| error(MALFORMED, &reason))

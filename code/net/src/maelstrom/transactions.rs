@@ -25,7 +25,7 @@ impl<N: Real<Implements = Transactions>> ClientProtocol<N> for TransactionProtoc
         number: u64,
         _: Time,
         question: &str,
-    ) -> Result<Vec<Asked<N>>, String> {
+    ) -> Result<Vec<RequestOf<N>>, String> {
         let body: Value = serde_json::from_str(question).unwrap_or_default();
         let steps = body["txn"].as_array().ok_or("a transaction is a list".to_string());
         let steps = steps.and_then(|steps| steps.iter().map(step).collect::<Result<Vec<_>, _>>());

@@ -8,7 +8,7 @@ use super::{CourseRun, Played, arrivals};
 use algorithms::broadcast::Causal;
 use algorithms::crdt::{OperationMap, Text};
 use algorithms::transform::ServerOrder;
-use contract::layer::{Asked, Layer, Service};
+use contract::layer::{Layer, RequestOf, Service};
 use contract::node::names::{A, B};
 use contract::node::{MILLIS, NodeId};
 use contract::service::{Edit, MapRequest, SharedMap, SharedText};
@@ -57,7 +57,7 @@ fn played<S: Service>(trace: &TraceOf<S>) -> Played {
 /// Plays a run of two nodes like this one, with these requests at the given times in milliseconds.
 fn playing<N: Node>(
     node: N,
-    requests: Vec<(NodeId, u64, Asked<N>)>,
+    requests: Vec<(NodeId, u64, RequestOf<N>)>,
     script: Script,
 ) -> TraceOf<N::Implements> {
     let mut world =

@@ -46,7 +46,7 @@ impl<N: Layer> Layer for Readable<N> {
     fn on_start(&mut self, ctx: &mut Context<Self>) {
         Self::run(ctx, |ctx| self.node.on_start(ctx));
     }
-    fn on_request(&mut self, request: Asked<N>, ctx: &mut Context<Self>) {
+    fn on_request(&mut self, request: RequestOf<N>, ctx: &mut Context<Self>) {
         Self::run(ctx, |ctx| self.node.on_request(request, ctx));
     }
     fn on_receive(&mut self, indication: Indication<N::Uses>, ctx: &mut Context<Self>) {

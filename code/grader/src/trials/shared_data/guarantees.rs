@@ -2,13 +2,13 @@
 
 use distsys::layer::{NodeId, Value};
 use distsys::service::{Edit, Holds, MapRequest, SharedMap, SharedText, Shows};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::trace::{Trace, What};
 use distsys::spec::{Verdict, Violation};
 use std::collections::{BTreeMap, BTreeSet};
 
-type OfMap<K, V> = Trace<Words<SharedMap<K, V>>>;
-type OfText = Trace<Words<SharedText>>;
+type OfMap<K, V> = Trace<ServiceTerms<SharedMap<K, V>>>;
+type OfText = Trace<ServiceTerms<SharedText>>;
 
 /// A value of a map.
 pub(super) trait Written: Value + Ord {

@@ -5,7 +5,7 @@ use distsys::facts::Fact;
 use distsys::layer::{NodeId, SECONDS, Service, Time, Value};
 use distsys::scenarios::{AnyWorld, Guarantee, Judge, Property, Scenario};
 use distsys::service::{SharedMap, SharedText};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace};
 use distsys::spec::{Kind, Verdict, Violation};
@@ -26,7 +26,7 @@ pub(super) trait Graded: Service + Sized {
 fn in_the_end<S: Service>(
     name: &'static str,
     says: &'static str,
-    check: fn(&Trace<Words<S>>) -> Verdict,
+    check: fn(&Trace<ServiceTerms<S>>) -> Verdict,
 ) -> Property<S> {
     Property { promise: Guarantee { name, says, kind: Kind::Liveness }, check }
 }

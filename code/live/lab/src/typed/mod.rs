@@ -9,7 +9,7 @@ use distsys::draw::Layers;
 use distsys::node::{MILLIS, NodeId, Time};
 use distsys::scenarios::{AnyWorld, Guarantee, Judge, Property, Run, Scenario};
 use distsys::service::{Edit, SharedText, Shows};
-use distsys::sim::erased::Words;
+use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{EventId, Fault, Record, Text, Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
 use serde::{Deserialize, Serialize};
@@ -153,7 +153,7 @@ impl State {
 }
 
 /// Objects to every run, and tells the last text of each node.
-fn shown(trace: &Trace<Words<SharedText>>) -> Verdict {
+fn shown(trace: &Trace<ServiceTerms<SharedText>>) -> Verdict {
     let mut last: BTreeMap<u32, &str> = BTreeMap::new();
     for record in &trace.records {
         if let What::Deliver { indication: Shows { text } } = &record.what {
