@@ -4,6 +4,5 @@ pub mod golden;
 pub mod hunts;
 pub mod mutants;
 pub mod programs;
-pub mod toys;
 
 pub use support::effort;

@@ -8,7 +8,7 @@ use distsys::sim::{
     EventId, Fault, FaultMenu, Network, Partitions, Rate, Script, Text, Trace, What, World,
 };
 use distsys::stack::Stack;
-use tests::toys::Chatter;
+use toys::Chatter;
 
 type Chat = Stack<Stack<Chatter, Fifo<u32>>, Retransmit<(u32, u64)>>;
 

@@ -11,7 +11,7 @@ use distsys::sim::trace::Terms;
 use distsys::sim::{EventId, Fate, Fault, FaultMenu, Network, PacketId, Rate, Script};
 use distsys::sim::{Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
-use tests::toys::puppet::{Do, Puppet};
+use toys::puppet::{Do, Puppet};
 use tests::{effort, golden, mutants};
 use zoo::Mutant;
 
@@ -276,4 +276,21 @@ fn a_fault_that_was_aimed_at_a_leader_needs_no_leader_in_the_smallest_run() {
         matches!(faults[..], [Fault::Crash(_) | Fault::CrashWithin(..), Fault::Recover(_)]),
         "{faults:?}"
     );
+}
+
+#[test]
+fn the_smallest_run_of_a_promised_one_is_promised() {
+    // The mutant sends only twice, and both packets fall into the cut. It would fail as well if the
+    // cut never ended, but then nothing would be guaranteed.
+    let mutant = Mutant::named("retransmit-once").unwrap();
+    let scenario = mutant.scenario().unwrap();
+    let cut = Fault::Cut(vec![A], vec![B]);
+    let heal = Fault::Heal(vec![A], vec![B]);
+    let script = Script { faults: Some(vec![(0, cut), (200 * MILLIS, heal.clone())]), ..Script::default() };
+    let run = Run::new(&scenario, 0).with("messages", 1).with_script(script);
+    let report = run.report(&scenario).unwrap();
+    assert!(report.promised && report.breaks(mutant.breaks).is_some());
+    let (small, report) = distsys::search::smallest(&scenario, &run, mutant.breaks).unwrap();
+    assert!(report.promised && report.breaks(mutant.breaks).is_some());
+    assert!(small.script.faults.unwrap().iter().any(|(_, fault)| *fault == heal));
 }

@@ -1,8 +1,8 @@
 //! Layer that keeps a run busy: it chooses, sets timers, stores and sends.
 
-use crate::toys::puppet::Log;
-use distsys::layer::*;
-use distsys::service::{Deliver, FifoLink, SendTo};
+use crate::puppet::Log;
+use contract::layer::*;
+use contract::service::{Deliver, FifoLink, SendTo};
 use serde::{Deserialize, Serialize};
 
 /// Layer that sends the next number, now and then, to a node that it chooses.

@@ -1,7 +1,7 @@
 //! Two layers that keep each other busy without end.
 
-use distsys::layer::*;
-use distsys::service::{Deliver, FairLossLink, SendTo};
+use contract::layer::*;
+use contract::service::{Deliver, FairLossLink, SendTo};
 
 /// Layer that delivers each message and, unless it is 0, sends it back.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,8 +1,8 @@
 //! Layer over two services: a link for questions, and a total order for votes.
 
-use distsys::layer::*;
-use distsys::ports;
-use distsys::service::{
+use contract::layer::*;
+use contract::ports;
+use contract::service::{
     Broadcast, Deliver, FairLossLink, ReliableLink, SendTo, TotalOrderBroadcast,
 };
 use std::collections::BTreeMap;

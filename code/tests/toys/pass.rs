@@ -1,8 +1,8 @@
 //! Layers that pass on messages.
 
-use crate::toys::puppet::Log;
-use distsys::layer::*;
-use distsys::service::{Deliver, FairLossLink, SendTo};
+use crate::puppet::Log;
+use contract::layer::*;
+use contract::service::{Deliver, FairLossLink, SendTo};
 use std::marker::PhantomData;
 
 /// Layer that passes on and counts all messages, without allocating memory.

@@ -1,9 +1,8 @@
 //! Node that follows instructions, effect by effect.
 
-use distsys::facts::{LEADER, ROLE, TERM};
-use distsys::layer::*;
-use distsys::service::{Deliver, FairLossLink};
-use distsys::sim::{What, World};
+use contract::facts::{LEADER, ROLE, TERM};
+use contract::layer::*;
+use contract::service::{Deliver, FairLossLink};
 
 /// Instruction for a puppet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -140,24 +139,4 @@ impl Layer for Puppet {
         }
         facts
     }
-}
-
-/// Returns all messages of the puppet at `node` to the application, with their true times.
-pub fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, PuppetEvent)> {
-    let records = world.trace().records.into_iter().filter(|record| record.node == node);
-    records
-        .filter_map(|record| match record.what {
-            What::Deliver { indication } => Some((record.at, indication)),
-            _ => None,
-        })
-        .collect()
-}
-
-/// Returns the numbers from [`Do::Say`] that the puppet at `node` told the application.
-pub fn said(world: &World<Puppet>, node: NodeId) -> Vec<u32> {
-    let told = told(world, node).into_iter();
-    told.filter_map(
-        |(_, told)| if let PuppetEvent::Said(number) = told { Some(number) } else { None },
-    )
-    .collect()
 }

@@ -1,9 +1,9 @@
 //! Layer that reacts according to a table, for tests of the order of effects.
 
-use crate::toys::puppet::Log;
-use distsys::layer::*;
-use distsys::service::{Deliver, FairLossLink, SendTo};
-use distsys::sim::step::{Event, step};
+use crate::puppet::Log;
+use contract::layer::*;
+use contract::service::{Deliver, FairLossLink, SendTo};
+use contract::step::{Event, step};
 use std::collections::VecDeque;
 
 /// Event at a layer.

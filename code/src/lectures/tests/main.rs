@@ -1,0 +1,19 @@
+//! The runs of the lectures, compared with the figures on the pages.
+
+use lectures::runs;
+use std::collections::BTreeSet;
+use support::golden;
+
+#[test]
+fn every_run_is_the_one_in_its_golden_files() {
+    for run in runs() {
+        golden::check(&format!("{}.txt", run.id), &(run.play)().trace.to_string());
+        golden::check(&format!("{}.html", run.id), &run.figure());
+    }
+}
+
+#[test]
+fn no_two_runs_have_one_name() {
+    let ids: BTreeSet<_> = runs().iter().map(|run| run.id).collect();
+    assert_eq!(ids.len(), runs().len());
+}
