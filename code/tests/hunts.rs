@@ -25,7 +25,39 @@ pub struct Trial {
     pub told: &'static [&'static str],
 }
 
+/// Defines three tests for each named [`Trial`]. The name is also that of its golden file, `faced-NAME.md`.
+#[macro_export]
+macro_rules! trials {
+    ($($name:ident: $trial:expr;)*) => {
+        $(mod $name {
+            use super::*;
+
+            #[test]
+            fn keeps_its_guarantees_in_random_runs_with_faults() {
+                let rows = $trial.with_faults();
+                if $crate::effort::usual() {
+                    $crate::golden::check(concat!("faced-", stringify!($name), ".md"), &rows);
+                }
+            }
+
+            #[test]
+            fn keeps_its_guarantees_in_small_changes_of_calm_runs() {
+                $trial.with_small_changes();
+            }
+
+            #[test]
+            fn keeps_its_guarantees_in_the_runs_that_reject_its_mutants() {
+                let scenarios = ($trial.scenarios)();
+                zoo::TOPICS.iter().for_each(|topic| $crate::mutants::these_survive(&scenarios, topic));
+            }
+        })*
+    };
+}
+
 impl Trial {
+    /// The settings of most topics.
+    pub const USUAL: Trial = Trial { scenarios: Vec::new, seeds: (5, 30), changes: (50, 1_000), marks: &[], told: &[""] };
+
     /// Runs every hunt of every scenario, and panics if a run breaks a guarantee. Returns a row of a table for each
     /// scenario: its title, and the numbers of runs, faults and different marks.
     pub fn with_faults(&self) -> String {

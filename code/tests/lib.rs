@@ -4,5 +4,11 @@ pub mod golden;
 pub mod hunts;
 pub mod mutants;
 pub mod programs;
+pub mod systems;
+
+/// The folder of the fuzz targets, a workspace of its own.
+pub mod fuzz {
+    pub mod inputs;
+}
 
 pub use support::effort;

@@ -1,6 +1,6 @@
 //! Small systems that commit a transaction, explored exhaustively.
 
-use crate::commit::doubts::Doubts;
+use crate::doubts::Doubts;
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes, SeqNo};
 use distsys::check::{Explorable, Explored, Goals, Order, Packets, Situation};

@@ -1,15 +1,13 @@
 //! Small systems explored exhaustively, with every order of changes and deliveries.
 
-use distsys::broadcast::{Causal, Direct, Fifo, LamportOrder, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Order, Packets, Situation};
+use distsys::broadcast::Causal;
+use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::{Fugue, MultiValueMap, OperationMap, StateMap, Text};
-use distsys::layer::{Layer, NodeId, Value};
-use distsys::link;
+use distsys::layer::{Layer, NodeId};
 use distsys::node::names::{A, B};
-use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
+use distsys::service::{Edit, MapRequest, SharedMap};
 use distsys::spec::{shared_map, shared_text};
-use distsys::stack::Stack;
-use distsys::transform::ServerOrder;
+use tests::systems::{direct, editing, explore, unfailing};
 
 type Map = SharedMap<char, u32>;
 
@@ -31,26 +29,6 @@ fn converging<N: Explorable + Layer<Implements = Map>>(system: Explored<N>) -> E
     system
         .always("convergence", |all, now| all.ends_with(now, shared_map::convergence))
         .always("overwritten", |all, now| all.ends_with(now, shared_map::overwritten))
-}
-
-/// Explores all situations, asserts that every claim holds, and returns the number of situations.
-pub(crate) fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    Situation<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    report.situations
-}
-
-type DirectStack<M> = Stack<Direct<M>, link::Direct<M>>;
-
-fn direct<M: Value>(n: u32) -> DirectStack<M> {
-    Direct::new(n).over(link::Direct::new())
-}
-fn unfailing<M: Value>(n: u32) -> Stack<NobodyCrashes<M>, DirectStack<M>> {
-    NobodyCrashes::new().over(direct(n))
 }
 
 #[test]
@@ -89,22 +67,6 @@ fn the_multi_value_map_keeps_all_concurrent_values_in_every_order() {
     assert_eq!(sizes, [111, 1_067, 30_670]);
 }
 
-/// Returns a system in which two nodes make these edits.
-fn editing<N: Explorable + Layer<Implements = SharedText>>(
-    node: N,
-    edits: &[(NodeId, Edit)],
-) -> Explored<N> {
-    let mut system = Explored::new(vec![node; 2]);
-    system.packets = Packets::Reliable;
-    system.recovery = false;
-    for &(node, edit) in edits {
-        system = system.asking(node, edit);
-    }
-    system
-        .always("convergence", |all, now| all.ends_with(now, shared_text::convergence))
-        .always("own edits", |_, now| shared_text::own_edits(&now.seen).is_ok())
-}
-
 /// Returns three edits for each node: two letters inserted at the same place, and a delete.
 fn edits() -> Vec<(NodeId, Edit)> {
     let of = |node, [x, y]: [char; 2]| {
@@ -131,16 +93,4 @@ fn texts_and_sequences_converge_in_every_order() {
         ),
     ];
     assert_eq!(sizes, [101_569, 101_569]);
-}
-
-#[test]
-fn operational_transformation_converges_in_every_order() {
-    let lower = || LamportOrder::new(2).over(Fifo::new(2).over(unfailing(2)));
-    let edits = [
-        (A, Edit::Insert { index: 0, value: 'a' }),
-        (A, Edit::Delete { index: 0 }),
-        (B, Edit::Insert { index: 0, value: 'b' }),
-    ];
-    let size = explore(editing(ServerOrder::new(2).over(lower()), &edits));
-    assert_eq!(size, 573);
 }

@@ -1,7 +1,7 @@
 //! The lecture's text CRDT taken literally: two runs in which it fails, and the corrected CRDT in
 //! the same runs.
 
-use crate::crdt::checks::explore;
+use tests::systems::explore;
 use distsys::broadcast::{Causal, Direct, NobodyCrashes};
 use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::Text;

@@ -1,7 +1,5 @@
 //! Properties that must hold for every input. Each function takes an input and panics if a property
-//! is broken. The fuzzer calls them, and so does a test (code/tests/fuzz.rs).
-
-#![allow(unreachable_pub, reason = "a crate of its own for the fuzzer, a module for the test")]
+//! is broken. The fuzzer calls them, and so does a test (code/tests/machinery/fuzz.rs).
 
 use distsys::consistency::sequential;
 use distsys::draw::{Style, shiviz, svg, terminal, transcript};

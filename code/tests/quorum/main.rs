@@ -3,6 +3,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod survival;
+mod registers;
 mod availability;
 mod checks;
 mod runs;

@@ -3,6 +3,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod survival;
+mod runs;
 mod checks;
 mod mutants;
 mod same_effects;

@@ -8,11 +8,13 @@ use distsys::link;
 use distsys::node::names::{A, B, C, D};
 use distsys::replication::machines::{Board, Highest, Sum};
 use distsys::replication::updates::{Banking, Pinning};
-use distsys::replication::{PrimaryBackup, StateMachine};
+use distsys::replication::{CompareAndSwap, PrimaryBackup, StateMachine};
 use distsys::scenarios::replicated::START;
-use distsys::service::{Machine, Perform, ReplicatedState, Work};
-use distsys::spec::{replicated_database, replicated_state};
+use distsys::service::{Invoke, Machine, OpId, Perform, ReplicatedState, SwapOp, SwapResult, Work};
+use distsys::sim::What;
+use distsys::spec::{registers, replicated_database, replicated_state};
 use distsys::stack::Stack;
+use tests::systems::explore;
 
 type Reliable<M> = Stack<NobodyCrashes<M>, Stack<Direct<M>, link::Direct<M>>>;
 type FifoStack<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
@@ -51,17 +53,6 @@ where
     N: Explorable + Layer<Implements = ReplicatedState<S>>,
 {
     system.always("one order", |_, now| replicated_state::one_order(&now.seen).is_ok())
-}
-
-/// Explores all situations, asserts that every claim holds, and returns the number of situations.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    Situation<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    report.situations
 }
 
 const IN: Banking = Banking::Deposit(1_000);
@@ -133,4 +124,30 @@ fn followers_commit_in_the_order_of_the_leader() {
             end.is_ok_and(|end| replicated_database::all_commit_without_crash(&end.seen).is_ok())
         });
     assert_eq!(explore(system), 663);
+}
+
+#[test]
+fn compare_and_swap_succeeds_for_one_of_two() {
+    let node = || {
+        let told = NobodyCrashes::new().over(Direct::new(2).over(link::Direct::new()));
+        let to_leader = link::Fifo::new(2).over(link::Direct::new());
+        CompareAndSwap::<u8>::new()
+            .over(Leader::new(A).over(Beside::new(to_leader, Fifo::new(2).over(told))))
+    };
+    let mut system = Explored::new(vec![node(), node()]);
+    system.packets = Packets::Reliable;
+    let cas = |new| SwapOp::Cas { key: 'x', old: None, new };
+    for (client, node, call) in [(0, A, cas(1)), (1, B, cas(2)), (2, B, SwapOp::Get('x'))] {
+        system = system.asking(node, Invoke { op: OpId { client, number: 0 }, call });
+    }
+    let system = system
+        .always("linearizable", |_, now| registers::linearizable(&now.seen).is_ok())
+        .sometimes("B's swap succeeds", |_, now| {
+            now.seen.records.iter().any(|it| {
+                it.node == B
+                    && matches!(&it.what, What::Deliver { indication }
+                        if indication.result == SwapResult::Swapped(true))
+            })
+        });
+    assert_eq!(explore(system), 160);
 }

@@ -1,0 +1,8 @@
+//! The algorithms keep their guarantees in random runs with faults, and in small changes of calm runs.
+
+use distsys::scenarios;
+use tests::hunts::Trial;
+
+tests::trials! {
+    broadcasts: Trial { scenarios: scenarios::broadcasts::scenarios, seeds: (8, 60), ..Trial::USUAL };
+}

@@ -1,0 +1,10 @@
+//! Physical clocks and their synchronization.
+
+mod checks;
+mod correction;
+mod estimate;
+mod programs;
+mod quartz;
+mod smear;
+mod sync;
+mod utc;

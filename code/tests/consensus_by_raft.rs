@@ -1,6 +1,0 @@
-//! Tests of Raft.
-
-#[path = "raft/main.rs"]
-mod raft;
-#[path = "raft_runs/main.rs"]
-mod raft_runs;

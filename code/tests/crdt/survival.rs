@@ -1,0 +1,27 @@
+//! The algorithms keep their guarantees in random runs with faults, and in small changes of calm runs.
+
+use distsys::scenarios;
+use distsys::sim::marks;
+use tests::hunts::Trial;
+
+tests::trials! {
+    shared_data: Trial {
+        scenarios: || {
+            scenarios::shared_data::scenarios()
+                .into_iter()
+                .filter(|it| it.name != "transformation")
+                .collect()
+        },
+        seeds: (2, 10),
+        marks: &[
+            marks::LOST,
+            marks::DUPLICATE,
+            marks::OVERTAKEN,
+            marks::CUT,
+            marks::CRASH,
+            marks::CRASH_WITHIN,
+            marks::PAUSE,
+        ],
+        ..Trial::USUAL
+    };
+}

@@ -1,0 +1,8 @@
+//! Links: reliable, FIFO, FIFO across crashes, and authenticated.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+mod survival;
+mod authenticated;
+mod checks;
+mod plain;

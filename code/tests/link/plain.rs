@@ -1,0 +1,308 @@
+//! Links: reliable, FIFO, and FIFO across crashes.
+
+use distsys::draw::Style;
+use distsys::layer::names::{A, B};
+use distsys::layer::{Layer, MILLIS, NodeId};
+use distsys::link::{Boundary, Direct, DurableFifo, Fifo, Retransmit};
+use distsys::scenarios::{Report, Run};
+use distsys::search::Systematic;
+use distsys::service::{Deliver, SendTo};
+use distsys::sim::{
+    EventId, Fate, Fault, FaultMenu, Network, Node, PacketId, Record, Script, Text, Trace, What,
+    World,
+};
+use distsys::spec::{fifo_link, reliable_link};
+use tests::hunts::assert_kept;
+use tests::{golden, mutants};
+
+// Scripts, with one situation each. The pages show the golden files.
+
+fn packet(from: NodeId, to: NodeId, ordinal: u64) -> PacketId {
+    PacketId { from, to, ordinal, copy: 0 }
+}
+
+/// Returns a script that decides the fates of these packets.
+fn fates(fates: impl IntoIterator<Item = (PacketId, Fate)>) -> Script {
+    Script { fates: fates.into_iter().collect(), ..Script::default() }
+}
+
+/// A sends these messages to B, one every 2 ms, over a calm network with these exceptions.
+fn a_to_b<N>(node: N, messages: &[&'static str], script: Script) -> Trace<N>
+where
+    N: Node,
+    N::Implements: distsys::layer::Service<Request = SendTo<&'static str>>,
+{
+    let mut world = World::new(0, vec![node; 2]).with_network(Network::calm()).with_script(script);
+    for (i, &msg) in (0..).zip(messages) {
+        world.request_at(i * 2 * MILLIS, A, SendTo { to: B, msg });
+    }
+    world.run().unwrap();
+    world.trace()
+}
+
+#[test]
+fn messages_overtake_each_other_on_a_reliable_link() {
+    let late = fates([(packet(A, B, 1), Fate::After(vec![20 * MILLIS]))]);
+    let trace = a_to_b(Direct::new(), &["m1", "m2", "m3"], late);
+    assert_eq!(trace.delivered(B), [(A, "m2"), (A, "m3"), (A, "m1")]);
+    let caption = "A sends m1 first. But m1 takes longer than the others, so B delivers it last.";
+    golden::check_run("reliable-overtaken", caption, &trace.text(), &Style::default());
+}
+
+#[test]
+fn fifo_link_holds_back_what_comes_early() {
+    let late = fates([(packet(A, B, 1), Fate::After(vec![20 * MILLIS]))]);
+    let trace = a_to_b(Fifo::new(2).over(Direct::new()), &["m1", "m2", "m3"], late);
+    assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2"), (A, "m3")]);
+    let caption = "B buffers m2 and m3 until m1 arrives, and then delivers all three in order.";
+    golden::check_run("fifo-overtaken", caption, &trace.text(), &Style::default());
+    // Figure in the README.
+    let title = "A FIFO link holds back what comes early".to_string();
+    let style = Style { title, ..Style::default() };
+    golden::check("fifo-overtaken.svg", &distsys::draw::svg(&trace.text(), &style));
+}
+
+#[test]
+fn a_short_run_has_the_usual_signs_in_its_picture() {
+    let script = Script {
+        faults: Some(vec![(80 * MILLIS, Fault::Crash(B))]),
+        ..fates([(packet(A, B, 1), Fate::Lost)])
+    };
+    let trace = a_to_b(Fifo::new(2).over(Retransmit::new(2)), &["m1", "m2"], script);
+    assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2")]);
+    let caption = "A run to learn the signs from: m1 is lost and sent again, m2 is buffered until m1 has come, and B \
+                   crashes.";
+    golden::check_run("signs", caption, &trace.text(), &Style::default());
+}
+
+#[test]
+fn reliable_link_sends_again_and_passes_on_once() {
+    let lost = [(packet(A, B, 1), Fate::Lost), (packet(B, A, 1), Fate::Lost)];
+    let trace = a_to_b(Retransmit::new(2), &["m1"], fates(lost));
+    assert_eq!(trace.delivered(B), [(A, "m1")]);
+    let caption = "The network loses the message, and later its acknowledgement. The third copy is a duplicate: B \
+                   acknowledges it, but does not deliver it again.";
+    golden::check_run("reliable-lost-twice", caption, &trace.text(), &Style::default());
+}
+
+#[test]
+fn fifo_over_retransmission_keeps_order_on_a_lossy_network() {
+    let lost = fates([(packet(A, B, 1), Fate::Lost)]);
+    let node = Fifo::new(2).over(Retransmit::new(2));
+    let trace = a_to_b(node, &["m1", "m2", "m3"], lost);
+    assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2"), (A, "m3")]);
+    let caption = "The network loses m1, and the reliable link sends it again after 50 ms. Until it arrives, the FIFO \
+                   link buffers m2 and m3.";
+    golden::check_run("fifo-over-retransmit", caption, &trace.text(), &Style::default());
+}
+
+fn calm() -> FaultMenu {
+    FaultMenu { until: 0, ..FaultMenu::of_network(Network::calm()) }
+}
+
+/// A sends alfa and bravo. B crashes after the first `done` effects of receiving alfa, and
+/// recovers.
+fn crash_at_the_boundary(name: &str, done: u32) -> Report {
+    let scenario = mutants::scenario(name);
+    let script = Script {
+        crashes: [(EventId::Packet(packet(A, B, 1)), done)].into(),
+        faults: Some(vec![(100 * MILLIS, Fault::Recover(B))]),
+        ..Script::default()
+    };
+    let run = Run::new(&scenario, 0).with("messages", 1).with("rounds", 2).with_faults(calm());
+    run.with_script(script).report(&scenario).unwrap()
+}
+
+fn delivered_words(report: &Report) -> Vec<&str> {
+    let word = |record: &'_ Record<Text>| match &record.what {
+        What::Deliver { indication } => Some(indication.clone()),
+        _ => None,
+    };
+    let all: Vec<String> = report.trace.records.iter().filter_map(word).collect();
+    ["alfa", "bravo"]
+        .into_iter()
+        .flat_map(|w| std::iter::repeat_n(w, all.iter().filter(|text| text.contains(w)).count()))
+        .collect()
+}
+
+#[test]
+fn at_most_once_skips_what_a_crash_at_the_boundary_hits() {
+    let report = crash_at_the_boundary("fifo-link-at-most-once", 1);
+    assert_eq!(delivered_words(&report), ["bravo"]);
+    assert!(report.broken().is_none() && report.promised);
+    let caption =
+        "At most once: B stores that it has delivered alfa, crashes, and never delivers it.";
+    golden::check_run("durable-at-most-once", caption, &report.trace, &Style::default());
+}
+
+#[test]
+fn at_least_once_repeats_what_a_crash_at_the_boundary_hits() {
+    let report = crash_at_the_boundary("fifo-link-at-least-once", 1);
+    assert_eq!(delivered_words(&report), ["alfa", "alfa", "bravo"]);
+    assert!(report.broken().is_none() && report.promised);
+    let caption =
+        "At least once: B delivers alfa, crashes before it has stored that, and delivers it again.";
+    golden::check_run("durable-at-least-once", caption, &report.trace, &Style::default());
+}
+
+#[test]
+fn durable_links_keep_their_guarantees_wherever_two_crashes_strike() {
+    for name in ["fifo-link-at-most-once", "fifo-link-at-least-once"] {
+        let scenario = mutants::scenario(name);
+        let run = Run::new(&scenario, 0).with("messages", 1).with("rounds", 2).with_faults(calm());
+        let runs = Systematic::crashes(2, 100 * MILLIS).of_run(&scenario, &run);
+        let mut number = 0;
+        for run in runs.map(|next| next.unwrap().run) {
+            assert_kept(&scenario, &run, &run.report(&scenario).unwrap());
+            number += 1;
+        }
+        assert!(number > 1_000, "only {number} runs");
+    }
+}
+
+#[test]
+fn without_stable_storage_some_crash_breaks_the_order() {
+    let scenario = mutants::scenario("fifo-link");
+    let run = Run::new(&scenario, 0).with("messages", 1).with("rounds", 3).with_faults(calm());
+    let runs = Systematic::crashes(1, 100 * MILLIS).of_run(&scenario, &run);
+    let reports = runs.map(|next| next.unwrap().run.report(&scenario).unwrap());
+    let broken = reports.filter(|report| report.breaks("fifo_link::order").is_some());
+    let broken: Vec<_> = broken.collect();
+    assert!(!broken.is_empty());
+    assert!(broken.iter().all(|report| !report.promised), "the model says so before the run does");
+}
+
+#[test]
+fn retransmission_remembers_at_most_a_window_of_numbers() {
+    let mut world = World::new(3, vec![Retransmit::new(2).with_window(4); 2]).untraced();
+    world.network = Network::fair_loss();
+    for i in 0..1_000 {
+        world.request_at(i * MILLIS, A, SendTo { to: B, msg: i });
+    }
+    let mut most = (0, 0);
+    while world.step().unwrap() {
+        let (sender, receiver) = (world.node(A).unwrap(), world.node(B).unwrap());
+        most = (most.0.max(sender.unacknowledged(B)), most.1.max(receiver.remembered(A)));
+    }
+    // The first message of a window of four is missing, and the other three have arrived.
+    assert_eq!(most, (4, 3));
+    assert_eq!(world.delivered(), 1_000);
+}
+
+#[test]
+fn a_link_sends_again_after_its_pause() {
+    let node = Retransmit::new(2).with_pause(30 * MILLIS);
+    let trace = a_to_b(node, &["m1"], fates([(packet(A, B, 1), Fate::Lost)]));
+    let mut records = trace.records.iter();
+    let delivered = records.find(|record| matches!(record.what, What::Deliver { .. })).unwrap();
+    assert_eq!(delivered.at, 40 * MILLIS);
+}
+
+#[test]
+fn a_duplicate_is_not_kept() {
+    let after = |script| {
+        let nodes = vec![DurableFifo::new(2, Boundary::AtLeastOnce).over(Direct::new()); 2];
+        let mut world = World::new(0, nodes).with_network(Network::calm()).with_script(script);
+        world.request_at(0, A, SendTo { to: B, msg: "m1" });
+        world.run().unwrap();
+        world.node(B).unwrap().clone()
+    };
+    let twice = Fate::After(vec![10 * MILLIS, 20 * MILLIS]);
+    assert_eq!(after(fates([(packet(A, B, 1), twice)])), after(Script::default()));
+}
+
+// Properties: traces that they reject, and traces that they allow.
+
+#[test]
+fn no_creation_rejects_a_message_that_was_never_sent() {
+    let mut trace = a_to_b(Direct::new(), &["m1"], Script::default());
+    assert_eq!(reliable_link::no_creation(&trace), Ok(()));
+    trace.records.retain(|record| !matches!(record.what, What::Request { .. }));
+    assert!(reliable_link::no_creation(&trace).is_err());
+}
+
+#[test]
+fn delivery_despite_sender_crash_rejects_a_message_that_never_comes() {
+    let lost = fates([(packet(A, B, 1), Fate::Lost)]);
+    let mut trace = a_to_b(Direct::new(), &["m1"], lost);
+    assert!(fifo_link::delivery_despite_sender_crash(&trace).is_err());
+    // If the receiver has crashed, nothing is guaranteed.
+    let crash = What::Crash { after_effects: None, undone: Vec::new() };
+    trace.records.push(Record { at: 99 * MILLIS, node: B, cause: None, what: crash });
+    assert_eq!(fifo_link::delivery_despite_sender_crash(&trace), Ok(()));
+}
+
+/// Returns a trace in which A asks to send these words to B (true) and B delivers them (false).
+/// Each `None` is a crash and a recovery of B.
+fn told(events: &[Option<(bool, &'static str)>]) -> Trace<Fifo2> {
+    let mut trace = Trace::new(2);
+    let mut record = |node, what| {
+        let at = trace.records.len() as u64;
+        trace.records.push(Record { at, node, cause: None, what });
+    };
+    for event in events {
+        match *event {
+            Some((true, msg)) => {
+                record(A, What::Request { ordinal: 0, request: SendTo { to: B, msg } });
+            }
+            Some((false, msg)) => record(B, What::Deliver { indication: Deliver { from: A, msg } }),
+            None => {
+                record(B, What::Crash { after_effects: None, undone: Vec::new() });
+                record(B, What::Recover);
+            }
+        }
+    }
+    trace
+}
+
+type Fifo2 = distsys::stack::Stack<Fifo<&'static str>, Direct<(&'static str, u64)>>;
+
+fn sends(word: &'static str) -> Option<(bool, &'static str)> {
+    Some((true, word))
+}
+fn delivers(word: &'static str) -> Option<(bool, &'static str)> {
+    Some((false, word))
+}
+
+#[test]
+fn at_most_once_excuses_a_skip_only_by_a_crash_after_the_request() {
+    let skipped = [sends("m1"), None, sends("m2"), delivers("m2")];
+    assert_eq!(fifo_link::at_most_once(&told(&skipped)), Ok(()));
+    let before = [sends("m0"), delivers("m0"), None];
+    let unexplained = [&before[..], &[sends("m1"), sends("m2"), delivers("m2")]].concat();
+    assert!(fifo_link::at_most_once(&told(&unexplained)).is_err());
+    let repeated = [sends("m1"), delivers("m1"), None, delivers("m1")];
+    assert!(fifo_link::at_most_once(&told(&repeated)).is_err());
+}
+
+#[test]
+fn at_least_once_excuses_a_repetition_only_by_a_crash_and_a_skip_by_nothing() {
+    let repeated = [sends("m1"), sends("m2"), delivers("m1"), None, delivers("m1"), delivers("m2")];
+    assert_eq!(fifo_link::at_least_once(&told(&repeated)), Ok(()));
+    let unexplained = [sends("m1"), delivers("m1"), delivers("m1")];
+    assert!(fifo_link::at_least_once(&told(&unexplained)).is_err());
+    let skipped = [sends("m1"), None, sends("m2"), delivers("m2")];
+    assert!(fifo_link::at_least_once(&told(&skipped)).is_err());
+}
+
+#[test]
+fn delivery_counts_only_what_comes_after_the_request() {
+    let lost = [sends("x"), delivers("x"), None, sends("x")];
+    assert!(reliable_link::delivery(&told(&lost)).is_err());
+    let kept = [sends("x"), delivers("x"), None, sends("x"), delivers("x")];
+    assert_eq!(reliable_link::delivery(&told(&kept)), Ok(()));
+}
+
+#[test]
+fn a_node_that_sends_to_itself_gets_it_although_it_crashes_on_the_way() {
+    for boundary in [Boundary::AtMostOnce, Boundary::AtLeastOnce] {
+        let node = DurableFifo::new(2, boundary).over(Retransmit::new(2));
+        let mut world = World::new(0, vec![node; 2]).with_network(Network::calm());
+        world.request_at(0, A, SendTo { to: A, msg: "m1" });
+        world.fault_at(5 * MILLIS, Fault::Crash(A));
+        world.fault_at(50 * MILLIS, Fault::Recover(A));
+        world.request_at(100 * MILLIS, A, SendTo { to: A, msg: "m2" });
+        world.run().unwrap();
+        assert_eq!(world.trace().delivered(A), [(A, "m1"), (A, "m2")]);
+    }
+}

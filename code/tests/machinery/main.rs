@@ -1,0 +1,13 @@
+//! Tests of the machinery that runs, checks and shows algorithms, where they need the zoo, the labs or the exercises.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+mod determinism;
+mod errata;
+mod faults;
+mod fuzz;
+mod lab;
+mod old_names;
+mod sweep;
+mod systematic;
+mod zoo;

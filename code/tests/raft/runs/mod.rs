@@ -1,0 +1,9 @@
+//! Raft in runs that are controlled step by step: those of the lecture, those of the page with
+//! their logs, and exercise 18.
+
+mod beyond;
+mod exercise;
+mod extended;
+mod lecture;
+mod pictures;
+mod roles;

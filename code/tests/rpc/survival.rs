@@ -1,0 +1,8 @@
+//! The algorithms keep their guarantees in random runs with faults, and in small changes of calm runs.
+
+use distsys::scenarios;
+use tests::hunts::Trial;
+
+tests::trials! {
+    rpc: Trial { scenarios: scenarios::rpc::scenarios, seeds: (50, 150), ..Trial::USUAL };
+}

@@ -1,0 +1,7 @@
+//! Operational transformation. The tests of `crdt` compare its run from the lecture with that of the text CRDT.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+mod survival;
+mod checks;
+mod pairs;
