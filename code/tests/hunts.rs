@@ -56,7 +56,13 @@ macro_rules! trials {
 
 impl Trial {
     /// The settings of most topics.
-    pub const USUAL: Trial = Trial { scenarios: Vec::new, seeds: (5, 30), changes: (50, 1_000), marks: &[], told: &[""] };
+    pub const USUAL: Trial = Trial {
+        scenarios: Vec::new,
+        seeds: (5, 30),
+        changes: (50, 1_000),
+        marks: &[],
+        told: &[""],
+    };
 
     /// Runs every hunt of every scenario, and panics if a run breaks a guarantee. Returns a row of a table for each
     /// scenario: its title, and the numbers of runs, faults and different marks.

@@ -2,6 +2,20 @@
 //!
 //! An algorithm knows the contract and nothing else of the notebook. `crate::layer` and its neighbours are those of
 //! the package `contract`.
+//!
+//! Layers are stacked, and a stack guarantees something only in the model that all its layers tolerate:
+//!
+//! ```
+//! use algorithms::link::{Fifo, Retransmit};
+//! use contract::layer::{Layer, Model, Nodes};
+//!
+//! fn model<N: Layer>(_: &N) -> Model {
+//!     N::MODEL
+//! }
+//!
+//! let node = Fifo::<char>::new(2).over(Retransmit::new(2));
+//! assert_eq!(model(&node).nodes, Nodes::CrashStop);
+//! ```
 
 #[allow(unused_imports, reason = "without any topic, the crate is empty")]
 use contract::*;

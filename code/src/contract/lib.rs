@@ -2,6 +2,17 @@
 //! context that the runtime provides.
 //!
 //! Start at [`layer`].
+//!
+//! Each layer declares the [model](model::Model) in which it keeps its guarantees:
+//!
+//! ```
+//! use contract::layer::{Links, Model, Nodes, Timing};
+//!
+//! let timing = Timing::Asynchronous;
+//! let lossy = Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing };
+//! let reliable = Model { links: Links::Reliable, ..lossy };
+//! assert!(lossy.covers(reliable) && !reliable.covers(lossy));
+//! ```
 
 pub mod beside;
 pub mod choices;

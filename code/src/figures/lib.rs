@@ -10,6 +10,23 @@
 //! - [`plot`] draws values as lines over an axis.
 //! - [`transcript()`] describes a run in words.
 //! - [`shiviz()`] writes a log for ShiViz.
+//!
+//! The picture of a run in which node A crashes:
+//!
+//! ```
+//! use contract::layer::names::A;
+//! use figures::{Style, Text, Trace, svg, transcript};
+//! use simulator::{Fault, World};
+//! # let nodes = toys::Puppet::troupe(2);
+//!
+//! let mut world = World::new(0, nodes);
+//! world.fault_at(0, Fault::Crash(A));
+//! world.run()?;
+//! let trace: Trace<Text> = world.trace().text();
+//! assert!(svg(&trace, &Style::default()).contains("<svg"));
+//! assert!(transcript(&trace, &Style::default()).iter().any(|it| it.text.contains("A crashes")));
+//! # Ok::<(), simulator::RunError>(())
+//! ```
 
 #[cfg(feature = "runs")]
 mod clock_label;

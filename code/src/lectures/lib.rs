@@ -3,6 +3,17 @@
 //! `cargo book run R4.3` shows one, and the pages show their pictures. The lecture's drawings have
 //! no time scale. Here one unit of a drawing is 10 ms, so that the smallest relevant difference, a
 //! tenth of a unit, is 1 ms.
+//!
+//! Each run has the name under which the lectures draw it:
+//!
+//! ```
+//! use lectures::CourseRun;
+//!
+//! let run = CourseRun::named("R4.3")?;
+//! assert!(!(run.play)().trace.records.is_empty());
+//! assert!(run.svg().contains(run.id));
+//! # Ok::<(), String>(())
+//! ```
 
 pub mod broadcasts;
 pub mod by_hand;

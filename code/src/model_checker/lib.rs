@@ -21,6 +21,25 @@
 //!
 //! A check that passes proves little by itself, because it may never have met the case that matters. Trust it only
 //! together with a mutant that it rejects.
+//!
+//! A FIFO link keeps the order of two messages in every run:
+//!
+//! ```
+//! use algorithms::link::{Fifo, Retransmit};
+//! use contract::layer::Layer;
+//! use contract::layer::names::{A, B};
+//! use contract::service::SendTo;
+//! use model_checker::Explored;
+//! use properties::fifo_link;
+//!
+//! let report = Explored::new(vec![Fifo::new(2).over(Retransmit::new(2)); 2])
+//!     .asking(A, SendTo { to: B, msg: 'x' })
+//!     .asking(A, SendTo { to: B, msg: 'y' })
+//!     .always("order", |_, now| fifo_link::order(&now.seen).is_ok())
+//!     .sometimes("both arrive", |_, now| now.seen.delivered(B).len() == 2)
+//!     .search();
+//! assert!(report.is_exhaustive() && report.holds(), "{report}");
+//! ```
 
 mod bounds;
 mod erased;

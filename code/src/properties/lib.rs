@@ -1,4 +1,22 @@
 //! Guarantees of the services. Each property is a pure function over a trace.
+//!
+//! A link that sends each packet only once does not deliver over a network that loses everything:
+//!
+//! ```
+//! use algorithms::link::Direct;
+//! use contract::layer::names::{A, B};
+//! use contract::service::SendTo;
+//! use properties::reliable_link;
+//! use simulator::{Network, Rate, World};
+//!
+//! let network = Network { loss: Rate::percent(100), ..Network::reliable() };
+//! let mut world = World::new(0, vec![Direct::new(); 2]).with_network(network);
+//! world.request(A, SendTo { to: B, msg: 'x' });
+//! world.run()?;
+//! assert!(reliable_link::no_creation(&world.trace()).is_ok());
+//! assert!(reliable_link::delivery(&world.trace()).is_err());
+//! # Ok::<(), simulator::RunError>(())
+//! ```
 
 pub mod atomic_commit;
 pub mod broadcast_executions;

@@ -2,6 +2,17 @@
 //! have one type.
 //!
 //! Exercises, commands, graders and labs use algorithms only through this module.
+//!
+//! A [`Run`] of a [`Scenario`] is plain data, and its [`Report`] has a verdict on each guarantee:
+//!
+//! ```
+//! use scenarios::{Run, links};
+//!
+//! let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
+//! let report = Run::new(&fifo, 7).with("messages", 3).report(&fifo)?;
+//! assert!(!report.verdicts.is_empty() && report.broken().is_none());
+//! # Ok::<(), String>(())
+//! ```
 
 #![cfg_attr(
     not(feature = "all"),

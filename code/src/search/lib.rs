@@ -1,4 +1,20 @@
 //! Search for runs that break a guarantee, and shrinking of these runs.
+//!
+//! No small change of a calm run, such as a lost packet, breaks the FIFO link:
+//!
+//! ```
+//! use scenarios::links;
+//! use search::Systematic;
+//!
+//! let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
+//! let mut tried = 0;
+//! for variation in Systematic::of(&fifo, 1).at_most(20).of_run(&fifo, &fifo.scenes()[0]) {
+//!     assert!(variation?.run.broken(&fifo)?.is_empty());
+//!     tried += 1;
+//! }
+//! assert!(tried > 1);
+//! # Ok::<(), String>(())
+//! ```
 
 #[cfg(feature = "par")]
 mod par;

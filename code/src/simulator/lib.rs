@@ -1,4 +1,24 @@
 //! The deterministic simulator: the same run produces the same trace on every machine.
+//!
+//! A FIFO link delivers in order, although the network loses a third of the packets:
+//!
+//! ```
+//! use algorithms::link::{Fifo, Retransmit};
+//! use contract::layer::names::{A, B};
+//! use contract::layer::{Layer, SECONDS};
+//! use contract::service::SendTo;
+//! use simulator::{Network, Rate, World};
+//!
+//! let node = Fifo::new(2).over(Retransmit::new(2));
+//! let network = Network { loss: Rate::percent(33), ..Network::reliable() };
+//! let mut world = World::new(7, vec![node; 2]).with_network(network);
+//! for msg in ['x', 'y', 'z'] {
+//!     world.request(A, SendTo { to: B, msg });
+//! }
+//! world.run_until(60 * SECONDS)?;
+//! assert_eq!(world.trace().delivered(B), [(A, 'x'), (A, 'y'), (A, 'z')]);
+//! # Ok::<(), simulator::RunError>(())
+//! ```
 
 pub mod adversary;
 #[doc(hidden)]

@@ -3,7 +3,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod costs;
 mod executions;
@@ -12,3 +11,4 @@ mod gossip;
 mod hierarchy;
 mod properties;
 mod runs;
+mod survival;

@@ -3,8 +3,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod crashes;
 mod doubts;
 mod runs;
+mod survival;

@@ -3,9 +3,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod flp;
 mod logs;
 mod properties;
 mod reductions;
+mod survival;

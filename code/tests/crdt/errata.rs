@@ -1,7 +1,6 @@
 //! The lecture's text CRDT taken literally: two runs in which it fails, and the corrected CRDT in
 //! the same runs.
 
-use tests::systems::explore;
 use distsys::broadcast::{Causal, Direct, NobodyCrashes};
 use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::Text;
@@ -15,6 +14,7 @@ use distsys::service::{Edit, SharedText};
 use distsys::sim::{Network, Node, Script, Trace, World};
 use distsys::spec::shared_text;
 use tests::golden;
+use tests::systems::explore;
 use zoo::broken::text_as_in_the_lecture as literal;
 
 type Request = (NodeId, u64, Edit);

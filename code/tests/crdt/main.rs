@@ -3,11 +3,11 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod errata;
 mod exercises;
 mod maps;
 mod replay;
 mod runs;
+mod survival;
 mod texts;

@@ -2,8 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod byzantine;
 mod checks;
 mod sale;
+mod survival;
 mod two;

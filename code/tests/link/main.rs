@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod authenticated;
 mod checks;
 mod plain;
+mod survival;

@@ -3,9 +3,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
-mod registers;
 mod availability;
 mod checks;
+mod registers;
 mod runs;
 mod seeds;
+mod survival;

@@ -3,9 +3,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
-mod runs;
 mod checks;
 mod mutants;
+mod runs;
 mod same_effects;
 mod scripts;
+mod survival;

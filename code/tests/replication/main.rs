@@ -3,7 +3,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod cost;
 mod exercise;
@@ -11,3 +10,4 @@ mod orders;
 mod runs;
 mod small;
 mod stores;
+mod survival;

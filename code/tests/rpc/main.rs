@@ -2,7 +2,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod checks;
 mod exercises;
 mod framing;
@@ -10,3 +9,4 @@ mod payments;
 mod properties;
 mod runs;
 mod start;
+mod survival;

@@ -3,9 +3,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
 mod anomalies;
 mod checks;
 mod clocks;
 mod places;
 mod runs;
+mod survival;

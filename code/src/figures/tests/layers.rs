@@ -2,12 +2,12 @@
 
 use crate::pen::Pen;
 use crate::runs::{ack, data};
-use figures::layout::{Layout, Look, SpanKind};
-use figures::standing::Standing;
-use figures::{Doubt, Layers, Style, transcript};
 use contract::facts::{Fact, ROLE, TERM};
 use contract::node::names::{A, B};
 use contract::node::{MILLIS, NodeId};
+use figures::layout::{Layout, Look, SpanKind};
+use figures::standing::Standing;
+use figures::{Doubt, Layers, Style, transcript};
 use simulator::clock::LocalClock;
 use simulator::trace::{Loss, Text, Trace, What};
 

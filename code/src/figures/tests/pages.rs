@@ -2,9 +2,9 @@
 
 use crate::pen::{Pen, whole};
 use crate::runs::{all, hostile, oddities};
-use figures::{Style, figure, shiviz, svg, terminal, transcript};
 use contract::node::names::{A, B};
 use contract::node::{MILLIS, NodeId};
+use figures::{Style, figure, shiviz, svg, terminal, transcript};
 use simulator::trace::{Loss, Trace, What};
 use std::collections::BTreeSet;
 

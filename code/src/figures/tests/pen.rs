@@ -1,7 +1,7 @@
 //! Helper for writing traces by hand.
 
-use figures::{Layers, Style};
 use contract::node::{MILLIS, NodeId, Time};
+use figures::{Layers, Style};
 use simulator::event::PacketId;
 use simulator::trace::{Loss, Record, Text, Trace, What};
 use std::collections::BTreeMap;

@@ -3,11 +3,11 @@
 use crate::pen::{Pen, whole};
 use crate::random::random;
 use crate::runs::{acknowledged, all, crowded, fifo, overtaken, retransmission, stuck};
+use contract::node::NodeId;
+use contract::node::names::{A, B};
 use figures::layout::measure::text_width;
 use figures::layout::{Arrow, Label, Layout, Look, MarkKind, SpanKind, Tip};
 use figures::{Style, terminal};
-use contract::node::NodeId;
-use contract::node::names::{A, B};
 use simulator::trace::{Text, Trace, What};
 use support::effort;
 

@@ -2,10 +2,10 @@
 
 use crate::pen::{Pen, whole};
 use crate::runs::{all, crash, fifo, stuck};
-use figures::terminal::{ascii, terminal};
-use figures::{label, shiviz, transcript};
 use contract::node::MILLIS;
 use contract::node::names::{A, B, C};
+use figures::terminal::{ascii, terminal};
+use figures::{label, shiviz, transcript};
 use simulator::trace::{Text, Trace, What};
 
 #[test]

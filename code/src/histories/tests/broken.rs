@@ -1,12 +1,12 @@
 //! Histories of registers in the simulator: a correct one, and broken ones.
 
+use crate::quorum::{Quorum, Reads};
+use contract::layer::{MILLIS, NodeId};
 use histories::history::linearizability::{Budget, Linearizability, VerdictOf};
 use histories::history::objects::{Register, RegisterCall, RegisterReturn};
 use histories::history::{History, linearizable};
-use contract::layer::{MILLIS, NodeId};
 use simulator::random::{Purpose, below, draws};
 use simulator::{Delay, Fault, Network, Rate, World};
-use crate::quorum::{Quorum, Reads};
 
 pub(crate) type Operations = History<RegisterCall<u32>, RegisterReturn<u32>>;
 

@@ -1,13 +1,13 @@
 //! Large and hard histories, and files without a history: each is decided, or rejected with a
 //! reason.
 
+use contract::service::OpId;
 use histories::formats::Log;
 use histories::history::linearizability::{
     Budget, Exhausted, Linearizability, OperationOf, Undecided,
 };
 use histories::history::objects::*;
 use histories::history::{Moment, Operation, linearizable};
-use contract::service::OpId;
 use simulator::random::{Purpose, below, draws};
 
 const SMALL: Budget = Budget { steps: 200_000, bytes: 32 << 20 };

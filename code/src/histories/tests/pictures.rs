@@ -1,13 +1,13 @@
 //! Histories as figures and as text.
 
 use crate::broken::{run, verdict};
+use crate::quorum::Reads;
+use contract::service::OpId;
 use figures::history::{Place, figure, svg, text, window};
 use histories::history::linearizability::{Budget, Linearizability, OperationOf, explain};
 use histories::history::objects::{CasCall, CasRegister, CasReturn, Register};
 use histories::history::{Moment, Operation, linearizable};
-use contract::service::OpId;
 use support::golden;
-use crate::quorum::Reads;
 
 type Cas = CasRegister<u8>;
 

@@ -1,9 +1,9 @@
 //! Replicated register with quorums (after Attiya, Bar-Noy and Dolev), and broken variants that
 //! lack parts of it.
 
-use histories::history::objects::{RegisterCall, RegisterReturn};
 use contract::layer::*;
 use contract::service::{Deliver, FairLossLink, Invoke, OpId, Return};
+use histories::history::objects::{RegisterCall, RegisterReturn};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Service of a register.

@@ -1,11 +1,11 @@
 //! Operations and histories: a client has one pending operation, which a crash leaves pending.
 
-use histories::history::{History, HistoryError, Moment, Operation};
+use crate::register::{Call, Register};
 use contract::layer::{MILLIS, NodeId};
 use contract::node::names::{A, B, C};
 use contract::service::{Invoke, OpId, Return};
+use histories::history::{History, HistoryError, Moment, Operation};
 use simulator::{Fault, Network, Record, Trace, What, World};
-use crate::register::{Call, Register};
 
 const FIRST: OpId = OpId { client: 7, number: 0 };
 const SECOND: OpId = OpId { client: 7, number: 1 };

@@ -1,10 +1,10 @@
 //! Small random histories of each object. Some are as a correct object would make them, and some have a wrong result.
 
+use contract::layer::Value;
+use contract::service::OpId;
 use histories::history::linearizability::OperationOf;
 use histories::history::objects::*;
 use histories::history::{Moment, Operation, Sequential};
-use contract::layer::Value;
-use contract::service::OpId;
 use simulator::random::{Draws, Purpose, below, draws};
 use std::hash::{Hash, Hasher};
 

@@ -1,13 +1,13 @@
 //! Bounds: a search reports those that cut it off.
 
+use crate::nodes::vote::{Bug, Vote};
 use crate::stages::election;
-use model_checker::{Action, Bound, Bounds, Explored, Input, Packets, Situation};
 use contract::layer::*;
 use contract::node::names::{A, B};
+use model_checker::{Action, Bound, Bounds, Explored, Input, Packets, Situation};
 use simulator::What;
 use simulator::clock::LocalClock;
 use toys::puppet::{Do, Puppet, PuppetEvent};
-use crate::nodes::vote::{Bug, Vote};
 
 /// Returns the number of situations within these bounds, and the bounds that cut the search off.
 fn within(bounds: Bounds<Vote>) -> (u64, Vec<Bound>) {

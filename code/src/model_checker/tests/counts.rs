@@ -1,14 +1,14 @@
 //! The table in the book with the number of situations in several systems.
 
+use crate::nodes::vote::Bug;
 use crate::paxos::paxos;
 use crate::stages::{alike, election};
 use crate::{durable, fifo, sending, with_durable_guarantees, with_fifo_guarantees};
-use model_checker::{Explorable, Explored, Situation};
 use algorithms::link::Boundary;
 use contract::node::names::{A, B};
+use model_checker::{Explorable, Explored, Situation};
 use std::fmt::Write;
 use support::golden;
-use crate::nodes::vote::Bug;
 
 fn row<N: Explorable>(what: &str, system: Explored<N>) -> String
 where

@@ -3,24 +3,24 @@
 
 mod bounds;
 mod counts;
+mod nodes;
 mod paxos;
 mod stages;
 mod symmetry;
-mod nodes;
 mod two_phase;
 
-use model_checker::{Action, Explorable, Explored, Order, Packets, Replay, SETTLES, Situation};
-use contract::layer::*;
 use algorithms::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
+use contract::layer::*;
 use contract::node::names::{A, B};
 use contract::service::{Broadcast, FifoLink, SendTo};
-use properties::{fifo_link, reliable_link};
 use contract::stack::Stack;
+use model_checker::{Action, Explorable, Explored, Order, Packets, Replay, SETTLES, Situation};
+use nodes::{Broken, Bug, Gossip, SendOnce};
+use properties::{fifo_link, reliable_link};
 use stateright::Model as _;
 use std::fmt::Debug;
 use support::effort;
 use toys::endless::{Echo, Insistent};
-use nodes::{Broken, Bug, Gossip, SendOnce};
 
 pub(crate) type FifoStack = Stack<Fifo<char>, Retransmit<(char, SeqNo)>>;
 pub(crate) type DurableStack = Stack<DurableFifo<char>, Retransmit<durable::Packet<char>>>;

@@ -1,7 +1,7 @@
 //! Single-decree Paxos has as many states as in Stateright's own example.
 
-use model_checker::{Explored, Order, Packets};
 use crate::nodes::paxos::{Paxos, is_linearizable, system};
+use model_checker::{Explored, Order, Packets};
 
 /// Returns a system of three servers and two clients.
 pub(crate) fn paxos() -> Explored<Paxos> {

@@ -2,13 +2,13 @@
 
 use crate::confirmed;
 use crate::nodes::Gossip;
-use model_checker::{Bound, Bounds, Explored, Goals, Order, Situation};
+use crate::nodes::vote::{Bug, Term, Vote, one_leader_a_term};
 use contract::facts::{FactValue, LEADER, ROLE};
 use contract::layer::*;
 use contract::node::names::{A, B, C};
 use contract::service::Broadcast;
+use model_checker::{Bound, Bounds, Explored, Goals, Order, Situation};
 use stateright::Model;
-use crate::nodes::vote::{Bug, Term, Vote, one_leader_a_term};
 
 /// Returns an election of three nodes, of which one may crash, up to this term.
 pub(crate) fn election(bug: Bug, terms: Term) -> Explored<Vote> {

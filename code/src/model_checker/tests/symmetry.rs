@@ -2,21 +2,21 @@
 
 use crate::Random;
 use crate::confirmed;
-use crate::stages::{alike, election};
 use crate::nodes::Gossip;
-use model_checker::{
-    ACT_ALIKE, Explorable, Explored, Order, Rename, Renaming, Situation, symmetry,
-};
+use crate::nodes::vote::{Bug, Vote};
+use crate::stages::{alike, election};
 use contract::node::NodeId;
 use contract::node::names::{A, B, C};
 use contract::service::Broadcast;
+use model_checker::{
+    ACT_ALIKE, Explorable, Explored, Order, Rename, Renaming, Situation, symmetry,
+};
 use simulator::{Record, What};
 use stateright::Model;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::hash::Hash;
 use support::effort;
-use crate::nodes::vote::{Bug, Vote};
 
 type Graph = BTreeSet<(NodeId, NodeId)>;
 

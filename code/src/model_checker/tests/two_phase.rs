@@ -1,8 +1,8 @@
 //! Abstract two-phase commit, as in Gray and Lamport's "Consensus on Transaction Commit". It is Stateright's example
 //! for its symmetry reduction, and tests ours here.
 
-use model_checker::{Rename, Renaming, symmetry};
 use contract::node::{NodeId, PerNode};
+use model_checker::{Rename, Renaming, symmetry};
 use stateright::{Checker, Model, Property};
 use std::collections::BTreeSet;
 use support::effort;

@@ -1,12 +1,12 @@
 //! Scenarios: runs as values, invalid runs, and the end of a run.
 
+use algorithms::link::{Direct, Fifo, Retransmit};
 use contract::layer::names::{A, B, C};
 use contract::layer::{Layer, MILLIS, SECONDS};
-use algorithms::link::{Direct, Fifo, Retransmit};
 use contract::model::Links;
-use scenarios::{Parameter, Parameters, Run, Scenario};
-use scenarios::links::scenarios;
 use contract::service::SendTo;
+use scenarios::links::scenarios;
+use scenarios::{Parameter, Parameters, Run, Scenario};
 use simulator::clock::LocalClock;
 use simulator::{
     Delay, EventId, Fate, Fault, FaultMenu, Forgery, Move, Network, PacketId, Rate, Script,
@@ -235,8 +235,7 @@ fn by_hand_each_move_shows_and_no_copy_shares_a_name() {
         world.play(Move::Take(copy.unwrap())).unwrap();
     }
     let trace = world.trace();
-    let mut received: Vec<_> =
-        trace.records.iter().filter_map(simulator::Record::event).collect();
+    let mut received: Vec<_> = trace.records.iter().filter_map(simulator::Record::event).collect();
     let all = received.len();
     received.sort();
     received.dedup();

@@ -1,6 +1,7 @@
 //! Faults of a menu other than losses and crashes.
 
 use crate::{calm, delays, packet, send};
+use crate::{said, told};
 use contract::layer::{MILLIS, SECONDS, Stable, Time};
 use contract::node::NodeId;
 use contract::node::names::{A, B, C};
@@ -11,7 +12,6 @@ use simulator::{
     EventId, Fate, Fault, Forgery, Forging, Network, Rate, Script, Synchrony, What, World,
 };
 use toys::puppet::{Do, Log, Puppet, PuppetEvent};
-use crate::{said, told};
 
 /// Tampers with a packet: adds a multiple of 1,000 to its numbers, which are below 1,000.
 #[expect(clippy::ptr_arg, reason = "a packet of puppets is a `Vec`")]

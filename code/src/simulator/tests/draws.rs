@@ -3,9 +3,9 @@
 use crate::{delays, packet, traffic};
 use contract::layer::{MILLIS, NodeId, Time};
 use contract::node::names::{A, B};
+use rand::Rng;
 use simulator::random::{Draws, Purpose, below, draws};
 use simulator::{Fate, Network, Rate, Script, What, World};
-use rand::Rng;
 use std::collections::BTreeMap;
 use toys::puppet::{Do, Puppet};
 

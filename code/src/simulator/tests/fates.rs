@@ -1,12 +1,12 @@
 //! Fates of individual packets in a script.
 
+use crate::said;
 use crate::{calm, losses, packet, send};
 use contract::layer::{MILLIS, Time};
 use contract::node::names::{A, B};
 use simulator::trace::Loss;
 use simulator::{Fate, Script, What, World};
-use toys::puppet::{Puppet};
-use crate::{said};
+use toys::puppet::Puppet;
 
 /// A sends B two packets at 5 ms, the first of them with this fate.
 fn with_fate(fate: Fate) -> World<Puppet> {

@@ -3,11 +3,11 @@
 use crate::golden::{Chat, chat, plan};
 use contract::layer::{Choice, MILLIS};
 use contract::node::names::{A, B, C};
+use serde_json::{Value, from_str, from_value, json, to_string, to_value};
 use simulator::{
     Delay, EventId, Fate, Fault, FaultMenu, Forgery, Network, PacketId, Partitions, Rate, Script,
     Text, Trace,
 };
-use serde_json::{Value, from_str, from_value, json, to_string, to_value};
 
 /// Returns a trace with every kind of record.
 fn trace() -> Trace<Chat> {

@@ -1,11 +1,11 @@
 //! Hashes of long runs, which are the same on every machine, in debug and in release builds.
 
-use contract::layer::{Layer, MILLIS};
 use algorithms::link::{Fifo, Retransmit};
-use simulator::trace::Loss;
-use simulator::{FaultMenu, Network, Partitions, Text, Trace, What, World};
+use contract::layer::{Layer, MILLIS};
 use contract::stack::Stack;
 use sha2::{Digest, Sha256};
+use simulator::trace::Loss;
+use simulator::{FaultMenu, Network, Partitions, Text, Trace, What, World};
 use std::collections::BTreeSet;
 use toys::Chatter;
 

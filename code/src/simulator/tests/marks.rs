@@ -303,8 +303,7 @@ fn a_menu_of_everything_brings_about_every_situation() {
 
 /// Plays a busy run with a menu in which every setting is used.
 pub(crate) fn everything(seed: u64) -> World<Puppet> {
-    let menu =
-        FaultMenu { until: 2 * SECONDS, swarm: false, ..crate::menu_text::everything() };
+    let menu = FaultMenu { until: 2 * SECONDS, swarm: false, ..crate::menu_text::everything() };
     let mut world = World::new(seed, Puppet::troupe(3)).with_menu(&menu);
     world.mutator = Some(crate::adversity::tamper.into());
     for (at, fault) in menu.plan(seed, 3) {

@@ -1,11 +1,11 @@
 //! Fault menus: the faults of nodes and links in seeded runs.
 
+use crate::said;
 use crate::{calm, send};
 use contract::layer::{MILLIS, Time};
 use contract::model::{Links, Nodes, Timing};
 use simulator::{Clocks, Fault, FaultMenu, Partitions, Script, Synchrony};
-use toys::puppet::{Do};
-use crate::{said};
+use toys::puppet::Do;
 
 fn menu(recovery: bool) -> FaultMenu {
     FaultMenu {

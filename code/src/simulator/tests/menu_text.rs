@@ -1,8 +1,8 @@
 //! The text format of fault menus.
 
 use contract::layer::MILLIS;
-use simulator::{Clocks, Delay, FaultMenu, Forging, Network, Partitions, Rate, Synchrony};
 use serde_json::{from_str, to_string};
+use simulator::{Clocks, Delay, FaultMenu, Forging, Network, Partitions, Rate, Synchrony};
 
 /// Returns a menu in which every setting is used.
 pub(crate) fn everything() -> FaultMenu {

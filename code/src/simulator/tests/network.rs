@@ -1,5 +1,6 @@
 //! Delay, loss and duplication of packets on a link.
 
+use crate::said;
 use crate::{calm, delays, losses, packet, send, traffic};
 use contract::layer::{MILLIS, SECONDS, Time};
 use contract::model::Links;
@@ -8,7 +9,6 @@ use simulator::trace::Loss;
 use simulator::{Delay, Hand, Move, Network, Rate, What, World};
 use std::collections::BTreeMap;
 use toys::puppet::{Do, Puppet};
-use crate::{said};
 
 const MANY: u64 = 100_000;
 

@@ -1,12 +1,12 @@
 //! Crashes and recoveries of nodes.
 
+use crate::said;
 use crate::{calm, losses, packet, send};
 use contract::layer::MILLIS;
 use contract::node::names::{A, B};
 use simulator::trace::Loss;
 use simulator::{Fault, What, World};
 use toys::puppet::{Do, Puppet};
-use crate::{said};
 
 /// Asks B to say 1 to 5 at 10 to 50 ms, with these faults at the given times in milliseconds.
 fn asked(faults: Vec<(u64, Fault)>) -> World<Puppet> {

@@ -1,12 +1,12 @@
 //! Beginning and end of partitions.
 
+use crate::said;
 use crate::{calm, losses, packet, send};
 use contract::layer::{MILLIS, NodeId};
 use contract::node::names::{A, B, C};
 use simulator::trace::Loss;
 use simulator::{Fault, World};
-use toys::puppet::{Puppet};
-use crate::{said};
+use toys::puppet::Puppet;
 
 /// A and B send each other packet number `n` at `10 n` ms, for `n` below 5.
 fn chat(world: &mut World<Puppet>) {

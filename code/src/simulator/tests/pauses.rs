@@ -1,13 +1,13 @@
 //! A paused node notices nothing until it resumes, and then processes all missed events.
 
 use crate::{calm, losses, packet, send};
+use crate::{said, told};
 use contract::layer::{MILLIS, Reading, Time};
 use contract::node::names::{A, B};
 use simulator::clock::EPOCH;
 use simulator::trace::Loss;
 use simulator::{Fault, What, World};
 use toys::puppet::{Do, Puppet, PuppetEvent};
-use crate::{said, told};
 
 /// B sets a timer for 30 ms, receives a request at 20 ms, and packets at 15 and 25 ms. It is paused from 10 ms on.
 fn paused() -> World<Puppet> {

@@ -11,8 +11,8 @@ use distsys::sim::trace::Terms;
 use distsys::sim::{EventId, Fate, Fault, FaultMenu, Network, PacketId, Rate, Script};
 use distsys::sim::{Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
-use toys::puppet::{Do, Puppet};
 use tests::{effort, golden, mutants};
+use toys::puppet::{Do, Puppet};
 use zoo::Mutant;
 
 fn scenario(mutant: &str) -> (Scenario, &'static str) {
@@ -286,7 +286,8 @@ fn the_smallest_run_of_a_promised_one_is_promised() {
     let scenario = mutant.scenario().unwrap();
     let cut = Fault::Cut(vec![A], vec![B]);
     let heal = Fault::Heal(vec![A], vec![B]);
-    let script = Script { faults: Some(vec![(0, cut), (200 * MILLIS, heal.clone())]), ..Script::default() };
+    let script =
+        Script { faults: Some(vec![(0, cut), (200 * MILLIS, heal.clone())]), ..Script::default() };
     let run = Run::new(&scenario, 0).with("messages", 1).with_script(script);
     let report = run.report(&scenario).unwrap();
     assert!(report.promised && report.breaks(mutant.breaks).is_some());

@@ -3,10 +3,10 @@
 pub(crate) mod paxos;
 pub(crate) mod vote;
 
-use model_checker::Rename;
-use contract::layer::*;
 use algorithms::link::SeqNo;
+use contract::layer::*;
 use contract::service::{Broadcast, Deliver, FairLossLink, FifoLink, ReliableLink, SendTo};
+use model_checker::Rename;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Mistake of a [`Broken`] link.

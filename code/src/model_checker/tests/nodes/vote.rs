@@ -1,12 +1,12 @@
 //! An election that is as small as possible and still true to Raft: nodes have terms and one vote
 //! per term, and a majority elects a leader.
 
-use model_checker::{Rename, Renaming};
 use contract::facts::{LEADER, ROLE, TERM};
 use contract::layer::*;
 use contract::service::{Deliver, FairLossLink};
-use simulator::trace::{Trace, What};
+use model_checker::{Rename, Renaming};
 use properties::{Verdict, Violation};
+use simulator::trace::{Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Term of a node, which only grows.

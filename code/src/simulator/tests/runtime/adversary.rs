@@ -1,12 +1,12 @@
 //! An adversary on the links: it can change, drop, replay and forge packets.
 
+use crate::said;
 use contract::layer::*;
 use contract::node::names::{A, B, C};
 use simulator::adversary::{Adversary, InFlight};
 use simulator::trace::Loss;
 use simulator::{PacketId, What, World};
 use toys::puppet::{Do, Puppet};
-use crate::{said};
 
 type Packet = InFlight<Vec<Do>>;
 

@@ -1,12 +1,12 @@
 //! Free choices: recorded, drawn or enumerated.
 
+use crate::told;
 use contract::layer::*;
 use contract::node::names::A;
 use simulator::step::{Event, step};
 use simulator::{EventId, Script, What, World};
 use std::collections::{BTreeSet, VecDeque};
 use toys::puppet::{Do, Puppet, PuppetEvent};
-use crate::{told};
 
 /// Lets a puppet throw coins with these choices. Returns the answers that it indicated and the choices afterwards.
 fn throw_coins(choices: Choices) -> (Vec<u32>, Choices) {

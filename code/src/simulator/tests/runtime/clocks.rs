@@ -1,11 +1,11 @@
 //! Nodes see only their own clocks, and their timers follow these clocks.
 
+use crate::told;
 use contract::layer::*;
 use contract::node::names::{A, B};
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::{Fault, World};
 use toys::puppet::{Do, Puppet, PuppetEvent};
-use crate::{told};
 
 const SLOW: LocalClock = LocalClock { offset: -7, drift_ppm: -200_000, uncertainty: 3 };
 const FAST: LocalClock = LocalClock { offset: 1_000, drift_ppm: 250_000, uncertainty: 0 };

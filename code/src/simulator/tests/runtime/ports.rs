@@ -4,8 +4,8 @@ use contract::beside::Beside;
 use contract::layer::*;
 use contract::node::names::{A, B, C};
 use contract::service::Deliver;
-use simulator::{What, World};
 use contract::stack::{Either, Stack};
+use simulator::{What, World};
 use toys::order::{Numbered, Sequencer, Voter, Wire};
 
 type Node = Stack<Voter, Beside<Wire, Sequencer>>;

@@ -1,15 +1,15 @@
 //! Stable storage: stores keep their place among the other effects, and a crash can happen before each effect.
 
+use crate::said;
 use contract::beside::Beside;
 use contract::layer::*;
 use contract::node::names::{A, B};
 use contract::service::SendTo;
+use contract::stack::Either;
 use simulator::erased::{AnyValue, Erased};
 use simulator::{EventId, Fault, Node, PacketId, Script, What, World};
-use contract::stack::Either;
 use toys::pass::{NOTE, Scribe};
 use toys::puppet::{Do, Log, Puppet};
-use crate::{said};
 use toys::reactor::{Act, Come, Reactor};
 
 /// Returns a world in which the node with the first request crashes after this number of effects.
