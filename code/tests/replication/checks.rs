@@ -2,7 +2,7 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Causal, Direct, Fifo, LamportOrder, Leader, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Order, Packets, Situation};
+use distsys::check::{Explorable, Explored, Order, Packets};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C, D};

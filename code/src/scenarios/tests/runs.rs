@@ -10,7 +10,7 @@ use scenarios::{Parameter, Parameters, Run, Scenario};
 use simulator::clock::LocalClock;
 use simulator::{
     Delay, EventId, Fate, Fault, FaultMenu, Forgery, Move, Network, PacketId, Rate, Script,
-    Synchrony, What, World,
+    Synchrony, World,
 };
 use toys::{Chatter, Do, Puppet};
 

@@ -3,7 +3,7 @@
 use scenarios::links::scenarios;
 use scenarios::{Run, Scenario, search};
 use search::search_in_parallel;
-use simulator::{FaultMenu, Network, Rate};
+use simulator::{FaultMenu, Network, Rate, What};
 use std::sync::atomic::{AtomicU32, Ordering};
 
 fn fifo() -> Scenario {

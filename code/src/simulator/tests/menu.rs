@@ -3,8 +3,8 @@
 use crate::said;
 use crate::{calm, send};
 use contract::layer::{MILLIS, Time};
-use contract::model::{Links, Nodes, Timing};
-use simulator::{Clocks, Fault, FaultMenu, Partitions, Script, Synchrony};
+use contract::model::{Links, Nodes};
+use simulator::{Clocks, Fault, FaultMenu, Partitions, Script};
 use toys::puppet::Do;
 
 fn menu(recovery: bool) -> FaultMenu {
