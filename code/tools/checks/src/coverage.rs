@@ -22,7 +22,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     for algorithm in ALGORITHMS {
         let file = |file: &&str| format!("code/src/algorithms/{file}");
         let shown = algorithm.code.iter().map(file).collect::<Vec<_>>();
-        let tests = format!("code/tests/{}", algorithm.tests);
+        let tests = format!("code/tests/{}", algorithm.tests());
         let mut missing =
             not_included(algorithm.page().as_slice(), algorithm.id, &shown, pages, project);
         if !project.root().join(&tests).is_file() {

@@ -1,18 +1,20 @@
 //! The tests of the crates, as `cargo test` runs them.
 
-use std::panic::resume_unwind;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::sync::Mutex;
-use std::{io, iter, thread};
 
+use anyhow::{Context, Result, bail, ensure};
 use front::examples;
 use front::project::Project;
+use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
 
 use crate::report::{Report, Skip};
-use crate::{SURVIVAL, Topic, needs};
+use crate::{needs, topics};
+
+const NOT_STARTED: &str = "cannot start the tests";
 
 /// A program of tests, as cargo built it.
 #[derive(Debug, PartialEq, Eq)]
@@ -38,87 +40,80 @@ pub enum Mode {
 /// The compiled tests and the programs that they start.
 pub struct Compiled {
     artifacts: Vec<Value>,
-    topic: Option<Topic>,
+    /// The only test target to run, or `None` for all.
+    topic: Option<String>,
 }
 
 /// Compiles the tests of a topic, or all, and the programs that they start. Shows cargo's progress.
 ///
 /// The packages are always the workspace's default members: cargo chooses the features of a package for the whole
 /// command, so that each package is compiled only once.
-pub fn compile(project: &Project, topic: Option<Topic>) -> Result<Compiled, String> {
+pub fn compile(project: &Project, topic: Option<&str>) -> Result<Compiled> {
     let mut cargo = project.cargo("test");
     match topic {
         None => {
             let examples = examples::own(project);
             cargo.arg("--tests").args(examples.iter().flat_map(|name| ["--example", name]))
         }
-        // For the last one, cargo compiles the exercises.
         Some(topic) => {
-            let programs = topic.programs.iter().copied().chain([SURVIVAL, "programs"]);
-            cargo.args(programs.flat_map(|program| ["--test", program]))
+            topics::check_name(project, topic)?;
+            // For the target `programs`, cargo compiles the exercises.
+            cargo.args(["--test", topic, "--test", "programs"])
         }
     };
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
-    let compiled = cargo.stderr(Stdio::inherit()).output().map_err(not_started)?;
-    if !compiled.status.success() {
-        return Err("the tests do not compile: see above".into());
-    }
-    Ok(Compiled { artifacts: artifacts(&String::from_utf8_lossy(&compiled.stdout)), topic })
+    let compiled = cargo.stderr(Stdio::inherit()).output().context(NOT_STARTED)?;
+    ensure!(compiled.status.success(), "the tests do not compile: see above");
+    let artifacts = artifacts(&String::from_utf8_lossy(&compiled.stdout));
+    Ok(Compiled { artifacts, topic: topic.map(str::to_owned) })
 }
 
 impl Compiled {
     /// Adds the compiled broken variants to these crates.
-    pub(crate) fn with_zoo(&self, externs: Externs) -> anyhow::Result<Externs> {
+    pub(crate) fn with_zoo(&self, externs: Externs) -> Result<Externs> {
         externs.with("zoo", &self.artifacts)
     }
 
     /// The crates that snippets use.
-    pub fn externs(&self) -> anyhow::Result<Externs> {
+    pub fn externs(&self) -> Result<Externs> {
         Externs::among(&self.artifacts)
     }
 
     /// The program that holds all exercises.
-    fn exercises(&self) -> Result<PathBuf, String> {
+    fn exercises(&self) -> Result<PathBuf> {
         let is_it = |artifact: &&Value| {
             artifact["target"]["name"] == "exercises" && artifact["executable"].is_string()
         };
         let file = self.artifacts.iter().find(is_it).and_then(|it| it["executable"].as_str());
-        file.map(PathBuf::from).ok_or_else(|| "cargo did not say where the exercises are".into())
+        file.map(PathBuf::from).context("cargo did not say where the exercises are")
     }
 
     /// Runs the tests, and shows the output of those that fail.
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
-    pub fn run(&self, mode: Mode) -> Result<Report, String> {
+    pub fn run(&self, mode: Mode) -> Result<Report> {
         let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
-        let crates = self.externs().map_err(|error| format!("{error:#}"))?.arguments().join("\n");
-        let programs = programs(&self.artifacts);
+        let crates = self.externs()?.arguments().join("\n");
+        let programs = programs(&self.artifacts, self.topic.as_deref());
         eprintln!("     Testing {} programs", programs.len());
-        let names = self.topic.map(|topic| topic.tests).unwrap_or_default();
         let run = |program: Program| {
-            run_all(mode, names, |arguments| program.run(mode, arguments, &folder, &crates))
+            run_all(mode, |arguments| program.run(mode, arguments, &folder, &crates))
         };
         let mut all = Report::default();
         for report in side_by_side(programs, run) {
-            all.add(report.map_err(not_started)?);
+            all.add(report.context(NOT_STARTED)?);
         }
-        match names.iter().find(|name| all.problems.is_empty() && !all.has_run(name)) {
-            Some(name) => {
-                Err(format!("no test of `{name}` has run: see code/tools/checks/src/topics.rs"))
-            }
-            None => Ok(all),
+        if all.passed.is_empty() && all.problems.is_empty() {
+            bail!("no test has run");
         }
+        Ok(all)
     }
 }
 
-/// Runs the tests of one program that have these names, or all. Then runs the ignored ones whose needs are met.
-fn run_all(
-    mode: Mode,
-    names: &[&str],
-    run: impl Fn(&[&str]) -> io::Result<Output>,
-) -> io::Result<Report> {
-    let mut report = Report::of(&run(names)?);
+/// Runs the tests of one program, and then the ignored ones whose needs are met.
+fn run_all(mode: Mode, run: impl Fn(&[&str]) -> io::Result<Output>) -> io::Result<Report> {
+    let mut report = Report::of(&run(&[])?);
     for Skip { test, reason } in std::mem::take(&mut report.skipped) {
         match needs::obstacle(&reason, mode) {
             Some(reason) => report.skipped.push(Skip { test, reason }),
@@ -128,16 +123,11 @@ fn run_all(
     Ok(report)
 }
 
-/// Runs the examples in the documentation of the algorithms, compiled as for their tests.
-pub(crate) fn check_documentation(project: &Project) -> Result<Report, String> {
+/// Runs the examples in the documentation of all packages, compiled as for their tests.
+pub(crate) fn check_documentation(project: &Project) -> Result<Report> {
     let mut cargo = project.cargo("test");
     cargo.arg("--doc");
-    Ok(Report::of(&cargo.stdin(Stdio::null()).output().map_err(not_started)?))
-}
-
-#[expect(clippy::needless_pass_by_value, reason = "for `map_err`")]
-fn not_started(error: io::Error) -> String {
-    format!("cannot start the tests: {error}")
+    Ok(Report::of(&cargo.stdin(Stdio::null()).output().context(NOT_STARTED)?))
 }
 
 impl Program {
@@ -165,30 +155,22 @@ impl Program {
     }
 }
 
-/// Picks the test programs out of cargo's artifacts.
-fn programs(artifacts: &[Value]) -> Vec<Program> {
+/// Picks the test programs out of cargo's artifacts: that of the topic, or all.
+fn programs(artifacts: &[Value], topic: Option<&str>) -> Vec<Program> {
     let program = |artifact: &Value| {
         let package = Path::new(artifact["manifest_path"].as_str()?).parent()?;
         let is_test = artifact["profile"]["test"] == true;
-        let file = artifact["executable"].as_str().filter(|_| is_test)?;
+        let is_wanted = topic.is_none_or(|topic| artifact["target"]["name"] == topic);
+        let file = artifact["executable"].as_str().filter(|_| is_test && is_wanted)?;
         Some(Program { file: file.into(), package: package.into() })
     };
     artifacts.iter().filter_map(program).collect()
 }
 
-/// Calls `run` for each of `programs`, on all cores, and returns the results.
-pub fn side_by_side<P: Send, R: Send>(programs: Vec<P>, run: impl Fn(P) -> R + Sync) -> Vec<R> {
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let programs = Mutex::new(programs.into_iter());
-    let next = || programs.lock().ok()?.next();
-    let work = || iter::from_fn(next).map(&run).collect::<Vec<R>>();
-    thread::scope(|scope| {
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        workers
-            .into_iter()
-            .flat_map(|worker| worker.join().unwrap_or_else(|panic| resume_unwind(panic)))
-            .collect()
-    })
+/// Calls `run` for each of `jobs`, on all cores, and returns the results in the same order.
+pub fn side_by_side<J: Send, R: Send>(jobs: Vec<J>, run: impl Fn(J) -> R + Send + Sync) -> Vec<R> {
+    // The jobs differ widely in length, so each is scheduled by itself.
+    jobs.into_par_iter().with_max_len(1).map(run).collect()
 }
 
 #[cfg(test)]
@@ -199,7 +181,7 @@ mod tests {
     fn only_programs_of_tests_are_run() {
         let report = concat!(
             r#"{"reason":"compiler-artifact","manifest_path":"/n/tests/Cargo.toml","#,
-            r#""profile":{"test":true},"executable":"/t/links-1"}"#,
+            r#""target":{"name":"link"},"profile":{"test":true},"executable":"/t/link-1"}"#,
             "\n",
             r#"{"reason":"compiler-artifact","manifest_path":"/n/net/Cargo.toml","#,
             r#""profile":{"test":false},"executable":"/t/server"}"#,
@@ -208,15 +190,10 @@ mod tests {
             r#""profile":{"test":true},"executable":null}"#,
             "\n{\"reason\":\"build-finished\",\"success\":true}\n"
         );
-        let links = Program { file: "/t/links-1".into(), package: "/n/tests".into() };
-        assert_eq!(programs(&artifacts(report)), [links]);
-    }
-
-    #[test]
-    fn each_program_is_run_once() {
-        let mut run = side_by_side((0..100).collect(), |n: u32| n * n);
-        run.sort_unstable();
-        assert_eq!(run, (0..100).map(|n| n * n).collect::<Vec<_>>());
+        let link = || Program { file: "/t/link-1".into(), package: "/n/tests".into() };
+        assert_eq!(programs(&artifacts(report), None), [link()]);
+        assert_eq!(programs(&artifacts(report), Some("link")), [link()]);
+        assert_eq!(programs(&artifacts(report), Some("raft")), []);
     }
 
     #[test]
@@ -233,9 +210,9 @@ mod tests {
                 stderr: Vec::new(),
             })
         };
-        let quick = run_all(Mode::Quick, &[], program).unwrap();
+        let quick = run_all(Mode::Quick, program).unwrap();
         assert_eq!((quick.passed, &*quick.skipped[0].test), (vec!["a".to_owned()], "b"));
-        let thorough = run_all(Mode::Thorough, &[], program).unwrap();
+        let thorough = run_all(Mode::Thorough, program).unwrap();
         assert_eq!((thorough.passed.len(), thorough.skipped.len()), (2, 0));
     }
 }

@@ -25,7 +25,6 @@ mod variants;
 pub use crates::{Mode, compile, side_by_side};
 use std::time::Instant;
 pub use summary::{CheckResult, Summary};
-pub use topics::{SURVIVAL, Topic};
 
 use anyhow::{Error, Result};
 use front::course::is_of_the_course;
@@ -47,7 +46,7 @@ pub fn run(project: &Project, mode: Mode) -> Result<()> {
     hidden_solutions(project, sum, mode == Mode::Thorough);
     let mut compiled = None;
     sum.add("compiling the tests", || {
-        compiled = Some(compile(project, None).map_err(Error::msg)?);
+        compiled = Some(compile(project, None)?);
         anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
     if let Some(compiled) = compiled {
@@ -69,11 +68,7 @@ pub fn run(project: &Project, mode: Mode) -> Result<()> {
         sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
         if mode == Mode::Thorough {
             // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
-            let usual = || {
-                anyhow::Ok(CheckResult::Checked(
-                    compiled.run(Mode::Usual).map_err(Error::msg)?.problems,
-                ))
-            };
+            let usual = || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual)?.problems));
             sum.add("tests with the usual seeds", usual);
         }
         let mode = if mode == Mode::Thorough { mode } else { Mode::Quick };

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use anyhow::{Error, Result};
 use book::command::{self, no_more, project, unexpected};
-use checks::{Mode, Topic, published};
+use checks::{Mode, published};
 use lexopt::{Arg, Parser};
 use paper::site;
 
@@ -29,7 +29,7 @@ fn test(mut arguments: Parser) -> Result<()> {
             }
             Arg::Long("thorough") => mode = Mode::Thorough,
             Arg::Value(name) if topic.is_none() => {
-                topic = Some(Topic::named(&name.to_string_lossy()).map_err(Error::msg)?);
+                topic = Some(name.to_string_lossy().into_owned());
             }
             other => return Err(unexpected(other)),
         }
@@ -37,6 +37,6 @@ fn test(mut arguments: Parser) -> Result<()> {
     let project = project()?;
     match topic {
         None => checks::run(&project, mode),
-        Some(_) => checks::run_only(&checks::compile(&project, topic).map_err(Error::msg)?, mode),
+        Some(topic) => checks::run_only(&checks::compile(&project, Some(&topic))?, mode),
     }
 }

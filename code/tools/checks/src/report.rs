@@ -65,12 +65,6 @@ impl Report {
         self.problems.extend(other.problems);
         self.skipped.extend(other.skipped);
     }
-
-    /// Returns whether a test whose name contains `part` has run.
-    pub(super) fn has_run(&self, part: &str) -> bool {
-        let failed = self.problems.iter().map(|problem| &problem.file);
-        self.passed.iter().chain(failed).any(|test| test.contains(part))
-    }
 }
 
 #[cfg(test)]
@@ -88,6 +82,5 @@ mod tests {
         assert_eq!(report.problems, [Problem::new("a::c", "this test fails: see above")]);
         let skipped = report.skipped.iter().map(|skip| (&*skip.test, &*skip.reason));
         assert_eq!(Vec::from_iter(skipped), [("a::d", "needs Anki"), ("a::e", "")]);
-        assert!(report.has_run("a::c") && !report.has_run("a::d"));
     }
 }

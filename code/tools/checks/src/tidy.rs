@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Result};
 use front::course::{ALGORITHMS, is_of_the_course};
 use front::project::Project;
 use notes::include::is_include;
-use notes::page::{Page, files_below};
+use notes::page::{Page, sources_below};
 use notes::problem::Problem;
 
 use crate::CheckResult;
@@ -32,8 +32,7 @@ const HEADINGS: [&str; 7] = [
 /// Checks the documentation of the algorithms, and looks for Rust on the pages that is never compiled.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let source = project.code().join("src");
-    let files =
-        files_below(&source, "rs").map_err(|error| format!("{error:#}")).map_err(Error::msg)?;
+    let files = sources_below(&source)?;
     let mut problems = Vec::new();
     for path in &files {
         let name = project.name_of(path);

@@ -30,8 +30,6 @@ pub struct Algorithm {
     pub section: &'static str,
     /// Files below `code/src/algorithms/`.
     pub code: &'static [&'static str],
-    /// Tests below `code/tests/`.
-    pub tests: &'static str,
 }
 
 /// Run that the lectures draw.
@@ -44,6 +42,12 @@ pub struct CourseRun {
 }
 
 impl Algorithm {
+    /// Returns the first file of its topic's tests, below `code/tests/`.
+    pub fn tests(&self) -> String {
+        let topic = self.code[0].split('/').next().unwrap_or_default();
+        format!("{topic}/main.rs")
+    }
+
     /// Returns its page below `src/`.
     pub fn page(&self) -> Option<&'static str> {
         let is_on_second = algorithms::ON_THE_SECOND_PAGE.contains(&self.id);

@@ -32,7 +32,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards()),
         Some(other) => return Err(unexpected(other)),
     }
-    let compiled = checks::compile(&project, None).map_err(Error::msg)?;
+    let compiled = checks::compile(&project, None)?;
     record(&project, &compiled.externs()?.with_all_of_rand(&project, "test")?)?;
     let blessed = checks::run_only(&compiled, Mode::Bless);
     blessed.map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;

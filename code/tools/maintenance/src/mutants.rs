@@ -11,14 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::{Command, Stdio};
 
-use checks::{SURVIVAL, Topic, side_by_side};
+use checks::side_by_side;
 use front::project::Project;
 use serde::Deserialize;
 use templates::{TEMPLATES, Template};
 
 use copied::Copied;
 
-/// A group of worked solutions: its name, the [`Topic`] whose tests should notice changes, and its files below `code`.
+/// A group of worked solutions: its name, the topic whose tests should notice changes, and its files below `code`.
 type Tested = (&'static str, &'static str, &'static [&'static str]);
 
 const TESTED: [Tested; 6] = [
@@ -34,8 +34,9 @@ const TESTED: [Tested; 6] = [
     ("raft", "raft", &["src/algorithms/raft/course/{election,log,mod}.rs"]),
 ];
 
-/// Part of the names of the tests that run first, because they are quick and notice most mutants.
-const FIRST: &str = "scripts::";
+/// The filters with which a topic's tests run, one after the other. The scripts are quick and notice most mutants.
+const FILTERS: [&[&str]; 3] =
+    [&["scripts::"], &["survival::"], &["--skip", "scripts::", "--skip", "survival::"]];
 
 /// File with the mutants that behave like the original, and the reasons.
 const ALIKE: &str = "tests/survivors.toml";
@@ -116,14 +117,12 @@ struct Tests {
 
 impl Group {
     fn tested((name, topic, files): &Tested) -> Self {
-        let Topic { programs, tests: modules } = Topic::named(topic).expect("it is a folder");
-        let tests = |(program, within)| Tests {
-            program,
-            names: modules.iter().map(|module| format!("{module}{within}")).collect(),
+        let tests = |filter: &[&str]| Tests {
+            program: topic,
+            names: filter.iter().map(|&word| word.to_owned()).collect(),
             told: Vec::new(),
         };
-        let own = |within| programs.iter().map(move |program| (*program, within));
-        let tests = own(FIRST).chain([(SURVIVAL, "")]).chain(own("")).map(tests).collect();
+        let tests = FILTERS.map(tests).into();
         Group { name, files, tests, feature: None }
     }
 

@@ -242,6 +242,14 @@ pub fn files_below(dir: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
+/// Returns the Rust files below `dir` without the tests: a folder `tests`, or a file `tests.rs`.
+pub fn sources_below(dir: &Path) -> Result<Vec<PathBuf>> {
+    let is_test = |file: &Path| file.iter().any(|name| name == "tests" || name == "tests.rs");
+    let mut files = files_below(dir, "rs")?;
+    files.retain(|file| !file.strip_prefix(dir).is_ok_and(is_test));
+    Ok(files)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -87,7 +87,8 @@ fn algorithms(base: &str) -> String {
     let mut table =
         String::from("| Algorithm | Page | Source | Tests |\n| --- | --- | --- | --- |\n");
     for algorithm in ALGORITHMS {
-        let Algorithm { name, section, code, tests, .. } = algorithm;
+        let Algorithm { name, section, code, .. } = algorithm;
+        let tests = algorithm.tests();
         let page = algorithm.page().map(|page| format!("[{section}]({base}{page})"));
         let file = |path: &&str| {
             let name = path.rsplit('/').next().unwrap_or(path);

@@ -9,7 +9,7 @@ use std::fs;
 use anyhow::{Context as _, Result, bail};
 use front::course::is_of_the_course;
 use front::project::Project;
-use notes::page::{Page, files_below};
+use notes::page::{Page, sources_below};
 use notes::problem::Problem;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
@@ -86,7 +86,7 @@ fn hash_of_sources(project: &Project, run: &str) -> Result<String> {
     let name = run.split_whitespace().next().unwrap_or_default();
     let mut files: Vec<_> = program::example(project, name).into_iter().map(|it| it.1).collect();
     for folder in SOURCES {
-        files.extend(files_below(&project.code().join(folder), "rs")?);
+        files.extend(sources_below(&project.code().join(folder))?);
     }
     let mut hasher = Sha256::new();
     for file in files {
