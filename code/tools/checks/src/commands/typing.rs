@@ -64,11 +64,11 @@ impl Terminal {
 
     /// Reads a line, which may begin with `cd FOLDER &&`.
     fn command(&self, line: &str) -> io::Result<Command> {
-        let (root, scratch) = (self.root.to_string_lossy(), self.scratch.to_string_lossy());
+        let scratch = self.scratch.to_string_lossy();
         let words = shlex::split(line).unwrap_or_default().into_iter().map(|word| {
             // Readers keep their projects beside the notebook.
             let word = word.replace("../my-", "$TMP/my-");
-            word.replace("$TMP", &scratch).replace("$ROOT", &root)
+            word.replace("$TMP", &scratch)
         });
         let words: Vec<String> = words.collect();
         let (folder, words) = match words.as_slice() {
