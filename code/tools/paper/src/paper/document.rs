@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use front::course::{Chapter, Course};
 
-use super::light::{FoldedCode, Kind, LEGEND, Lightener, Note, element, is, page_of, text};
+use super::light::{FoldedCode, Kind, LEGEND, Note, PrintFilter, element, is, page_of, text};
 use crate::tree::{Element, Node, text_of, write};
 
 const TITLE: &str = "Distributed Systems, runnable";
@@ -123,7 +123,7 @@ fn pages<'a>(main: &'a [Node], course: &'a Course) -> Vec<(&'a [Node], Option<&'
 /// Splits mdBook's print page into documents.
 pub(super) fn documents(main: &[Node], course: &Course, code: FoldedCode) -> Vec<Document> {
     let mut documents: Vec<Document> = Vec::new();
-    let mut lightener = Lightener::new(code);
+    let mut filter = PrintFilter::new(code);
     for (page, chapter) in pages(main, course) {
         if chapter.is_none() && is_for_the_screen(page) {
             continue;
@@ -132,8 +132,8 @@ pub(super) fn documents(main: &[Node], course: &Course, code: FoldedCode) -> Vec
         // Drops mdBook's empty page-break elements, because sections follow each other on the same sheet.
         let page =
             page.iter().filter(|node| !is(node, "div") || !text_of(&[(*node).clone()]).is_empty());
-        let light = lightener.light(page.cloned().collect());
-        let notes = std::mem::take(&mut lightener.notes);
+        let light = filter.apply(page.cloned().collect());
+        let notes = std::mem::take(&mut filter.notes);
         // The pages of a chapter stay together, whatever is listed between them.
         let known = documents.iter().rposition(|document| document.number == number);
         let known = known.filter(|at| number.is_some() || at + 1 == documents.len());

@@ -37,7 +37,7 @@ pub(super) struct Note {
 
 /// A converter that simplifies pages for paper, in order, and collects their notes.
 #[derive(Default)]
-pub(super) struct Lightener {
+pub(super) struct PrintFilter {
     pub(super) notes: Vec<Note>,
     code: FoldedCode,
     /// The number of notes in all chapters so far, which keeps their ids unique.
@@ -47,17 +47,17 @@ pub(super) struct Lightener {
     questions: usize,
 }
 
-impl Lightener {
+impl PrintFilter {
     pub(super) fn new(code: FoldedCode) -> Self {
         Self { code, ..Self::default() }
     }
 
-    pub(super) fn light(&mut self, nodes: Vec<Node>) -> Vec<Node> {
+    pub(super) fn apply(&mut self, nodes: Vec<Node>) -> Vec<Node> {
         let nodes = without_toys(without_headings_of_toys(nodes)).into_iter();
-        without_empty_headings(nodes.flat_map(|node| self.light_node(node)).collect())
+        without_empty_headings(nodes.flat_map(|node| self.apply_to_node(node)).collect())
     }
 
-    fn light_node(&mut self, node: Node) -> Vec<Node> {
+    fn apply_to_node(&mut self, node: Node) -> Vec<Node> {
         let mut element = match node {
             Node::Element(element) => element,
             text @ Node::Text(_) => return vec![text],
@@ -68,7 +68,7 @@ impl Lightener {
         match element.name.as_str() {
             "details" => return self.unfold(element),
             // A heading links to itself.
-            "a" if element.has_class("header") => return self.light(element.children),
+            "a" if element.has_class("header") => return self.apply(element.children),
             "figure" => element.children.retain(|child| !is(child, "details")),
             "g" => element.children.retain(|child| !is(child, "title")),
             // A short program is hard to read if it is split across two sheets.
@@ -79,7 +79,7 @@ impl Lightener {
             "img" => element.attributes = element.attributes.replace("loading=\"lazy\"", ""),
             _ => {}
         }
-        element.children = self.light(element.children);
+        element.children = self.apply(element.children);
         match element.name.as_str() {
             "h1" => {
                 self.section = text_of(&element.children);
@@ -100,7 +100,7 @@ impl Lightener {
     fn unfold(&mut self, mut details: Element) -> Vec<Node> {
         let summary = details.children.iter().position(|child| is(child, "summary"));
         let summary = match summary.map(|at| details.children.remove(at)) {
-            Some(Node::Element(summary)) => self.light(summary.children),
+            Some(Node::Element(summary)) => self.apply(summary.children),
             _ => Vec::new(),
         };
         let kinds = [("solution", Kind::Solution), ("hint", Kind::Hint), ("check", Kind::Answer)];
@@ -109,12 +109,12 @@ impl Lightener {
             Some(_) if details.has_class("output") => return vec![in_the_notebook(summary)],
             Some((_, kind)) => kind,
             // The legend is printed in full, because the reader of a single chapter needs all signs.
-            None if text_of(&self.heading) == LEGEND => return self.light(details.children),
+            None if text_of(&self.heading) == LEGEND => return self.apply(details.children),
             None if self.code == FoldedCode::Printed
                 && find(&details.children, &is_listing).is_some() =>
             {
                 let title = element("p", "unfolded", summary);
-                return [title].into_iter().chain(self.light(details.children)).collect();
+                return [title].into_iter().chain(self.apply(details.children)).collect();
             }
             None => return vec![in_the_notebook(summary)],
         };
@@ -151,7 +151,7 @@ impl Lightener {
         self.count += 1;
         let id = format!("note-{}", self.count);
         let section = self.section.clone();
-        let body = self.light(body);
+        let body = self.apply(body);
         self.notes.push(Note { kind, section, title, id: id.clone(), body });
         id
     }
@@ -259,9 +259,9 @@ mod tests {
     use crate::tree::{parse, write};
 
     fn light(html: &str) -> (String, Vec<Note>) {
-        let mut lightener = Lightener::default();
-        let nodes = lightener.light(parse(html));
-        (write(&nodes), lightener.notes)
+        let mut filter = PrintFilter::default();
+        let nodes = filter.apply(parse(html));
+        (write(&nodes), filter.notes)
     }
 
     #[test]
