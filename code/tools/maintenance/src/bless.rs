@@ -18,10 +18,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         Ok(())
     };
     let date_cards = || -> Result<()> {
-        deck::bless(&project)
-            .map_err(Error::msg)?
-            .iter()
-            .for_each(|name| println!("{name} rewritten"));
+        deck::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
         Ok(())
     };
     match arguments.next()? {

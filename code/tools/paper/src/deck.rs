@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Error, Result, bail};
 use book::book_toml;
 use front::course::Course;
 use front::project::Project;
@@ -31,9 +32,9 @@ const LOOKS: &str = include_str!("../../../live/theme/runs.css");
 type Pictures = BTreeMap<String, String>;
 
 /// Writes the deck, and returns how many cards and pictures are in it.
-pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String> {
-    let settings = book_toml::settings(project).map_err(|error| format!("{error:#}"))?;
-    let course = Course::read(project)?;
+pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
+    let settings = book_toml::settings(project)?;
+    let course = Course::read(project).map_err(Error::msg)?;
     let mut times = Times::read(project);
     let (notes, pictures) = notes(project, &course, &settings, &mut times)?;
     let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
@@ -48,17 +49,16 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize), String
     let count = pictures.len();
     let pictures = pictures.into_values().enumerate();
     files.extend(pictures.map(|(i, picture)| (i.to_string(), picture.into_bytes())));
-    fs::write(file, zip::archive(&files))
-        .map_err(|error| format!("{}: {error}", file.display()))?;
+    fs::write(file, zip::archive(&files)).with_context(|| file.display().to_string())?;
     Ok((notes.len(), count))
 }
 
 /// Records when each card last changed. Returns the name of the record if it was out of date.
-pub fn bless(project: &Project) -> Result<Option<&'static str>, String> {
-    let mut settings = book_toml::settings(project).map_err(|error| format!("{error:#}"))?;
+pub fn bless(project: &Project) -> Result<Option<&'static str>> {
+    let mut settings = book_toml::settings(project)?;
     settings.hides_solutions = false;
     let mut times = Times::read(project);
-    notes(project, &Course::read(project)?, &settings, &mut times)?;
+    notes(project, &Course::read(project).map_err(Error::msg)?, &settings, &mut times)?;
     time_of_type(&mut times);
     times.record()
 }
@@ -74,13 +74,11 @@ fn notes(
     course: &Course,
     settings: &Settings,
     times: &mut Times,
-) -> Result<(Vec<Note>, Pictures), String> {
+) -> Result<(Vec<Note>, Pictures)> {
     let (mut notes, mut all) = (Vec::new(), Pictures::new());
-    for card in
-        cards::all(project, !settings.hides_solutions).map_err(|error| format!("{error:#}"))?
-    {
+    for card in cards::all(project, !settings.hides_solutions)? {
         let mut pictures = Pictures::new();
-        let mut show = |paths: &[String]| -> Result<String, String> {
+        let mut show = |paths: &[String]| -> Result<String> {
             // A word such as R2D2 looks like the name of a run.
             let paths = paths.iter().filter(|path| project.root().join(path).is_file());
             paths.map(|path| images(project, path, &mut pictures)).collect()
@@ -101,16 +99,16 @@ fn notes(
 }
 
 /// Fails if the file exists and is not an earlier deck of this notebook. It may be a reader's export from Anki.
-pub fn refuse_other(file: &Path) -> Result<(), String> {
+pub fn refuse_other(file: &Path) -> Result<()> {
     let old = fs::read(file).unwrap_or_default();
     let has_name = |database: Vec<u8>| database.windows(NAME.len()).any(|it| it == NAME.as_bytes());
     if old.is_empty() || zip::first(&old, COLLECTION).is_some_and(has_name) {
         return Ok(());
     }
-    Err(format!(
+    bail!(
         "{} is not a deck that this command wrote, and is not overwritten: choose another name",
         file.display()
-    ))
+    )
 }
 
 /// Returns the files of the pictures that the question refers to (`In figure 7, who votes for A?`), and of those that
@@ -174,9 +172,8 @@ fn linked(nodes: Vec<Node>, address: Option<&str>) -> Vec<Node> {
 }
 
 /// Returns the pictures in a file of the repository, as HTML that shows them; their files are added to `pictures`.
-fn images(project: &Project, path: &str, pictures: &mut Pictures) -> Result<String, String> {
-    let html = fs::read_to_string(project.root().join(path))
-        .map_err(|error| format!("{path}: {error}"))?;
+fn images(project: &Project, path: &str, pictures: &mut Pictures) -> Result<String> {
+    let html = fs::read_to_string(project.root().join(path)).with_context(|| path.to_owned())?;
     let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy();
     let mut shown = String::new();
     for (i, start) in (1..).zip(html.match_indices("<svg ").map(|(start, _)| start)) {

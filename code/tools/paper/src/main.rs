@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use anyhow::{Error, Result, anyhow};
+use anyhow::{Result, anyhow};
 use book::command::{self, no_more, project, unexpected};
 use lexopt::{Arg, Parser};
 use paper::{deck, site};
@@ -32,8 +32,8 @@ fn deck(mut arguments: Parser) -> Result<()> {
     if file.extension().is_none_or(|extension| extension != "apkg") {
         return Err(anyhow!("{}: Anki imports only files that end in .apkg", file.display()));
     }
-    deck::refuse_other(&file).map_err(Error::msg)?;
-    let (cards, pictures) = deck::write_to(&project()?, &file).map_err(Error::msg)?;
+    deck::refuse_other(&file)?;
+    let (cards, pictures) = deck::write_to(&project()?, &file)?;
     println!("{cards} cards and {pictures} pictures are in {}.", file.display());
     println!(
         "In Anki, choose File, Import. A newer deck replaces only the cards that have changed, and Anki keeps what you have learnt."

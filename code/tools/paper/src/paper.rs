@@ -10,6 +10,7 @@ mod pictures;
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use front::course::Course;
 
 use crate::tree::{self, Element, Node};
@@ -22,19 +23,19 @@ pub(crate) use pdf::make;
 const PRINT: &str = "print.html";
 
 /// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
-pub(crate) fn lighten(book: &Path, course: &Course) -> Result<(), String> {
+pub(crate) fn lighten(book: &Path, course: &Course) -> Result<()> {
     let (documents, links) = read(book, course, FoldedCode::Named)?;
     write(&book.join(PRINT), &document::whole(documents, &links))
 }
 
 /// Returns the documents that the notebook consists of, from mdBook's page for printing.
-fn read(book: &Path, course: &Course, code: FoldedCode) -> Result<(Vec<Document>, Links), String> {
+fn read(book: &Path, course: &Course, code: FoldedCode) -> Result<(Vec<Document>, Links)> {
     let path = book.join(PRINT);
-    let html = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let html = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
     let nodes = tree::parse(&html);
     let links = Links::of(&html);
     let main = find(&nodes, &|element| element.name == "main");
-    let main = main.ok_or_else(|| format!("{}: there is no <main>", path.display()))?;
+    let main = main.with_context(|| format!("{}: there is no <main>", path.display()))?;
     Ok((document::documents(&pictures::fit(main.children.clone(), book), course, code), links))
 }
 
@@ -47,6 +48,6 @@ fn find<'a>(nodes: &'a [Node], fits: &dyn Fn(&Element) -> bool) -> Option<&'a El
     })
 }
 
-fn write(path: &Path, text: &str) -> Result<(), String> {
-    fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+fn write(path: &Path, text: &str) -> Result<()> {
+    fs::write(path, text).with_context(|| path.display().to_string())
 }

@@ -48,9 +48,9 @@ pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
         chapters = course.chapters.iter().collect();
     }
     // Checked first, so that a missing browser is reported before the pages are built.
-    let browser = paper::Chromium::find().map_err(Error::msg)?;
+    let browser = paper::Chromium::find()?;
     let destination = pages(&project, folder)?;
-    for pdf in paper::make(&browser, &destination, &course, &chapters).map_err(Error::msg)? {
+    for pdf in paper::make(&browser, &destination, &course, &chapters)? {
         println!("{}", pdf.display());
     }
     complete(&project, &destination, &chapters)
@@ -66,7 +66,7 @@ fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
 
 /// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
 pub fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
-    deck::write_to(project, &book.join(offers::DECK)).map_err(Error::msg)?;
-    paper::lighten(book, &Course::read(project).map_err(Error::msg)?).map_err(Error::msg)?;
+    deck::write_to(project, &book.join(offers::DECK))?;
+    paper::lighten(book, &Course::read(project).map_err(Error::msg)?)?;
     offers::link(book, chapters)
 }

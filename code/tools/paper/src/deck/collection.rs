@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Result;
 use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
@@ -34,7 +35,7 @@ pub(super) fn collection(
     chapters: &[(u32, &str)],
     notes: &[Note],
     changed: i64,
-) -> Result<Vec<u8>, String> {
+) -> Result<Vec<u8>> {
     let (rows, cards) = rows(notes);
     let tables = [
         Table {

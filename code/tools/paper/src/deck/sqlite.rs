@@ -1,6 +1,8 @@
 //! Writes an SQLite database, as <https://www.sqlite.org/fileformat2.html> describes it: tables without indexes. This needs
 //! a page of code; SQLite itself would need a C compiler on every reader's machine.
 
+use anyhow::{Result, bail};
+
 /// The largest size that a page may have, so that every row fits into one.
 const PAGE: usize = 65536;
 /// The size of the file header at the start of the first page.
@@ -35,7 +37,7 @@ pub(super) struct Table {
 }
 
 /// Returns the database with these tables.
-pub(super) fn database(tables: &[Table]) -> Result<Vec<u8>, String> {
+pub(super) fn database(tables: &[Table]) -> Result<Vec<u8>> {
     // The first page lists the tables, so it is written last.
     let mut pages = vec![Vec::new()];
     let mut schema = Vec::new();
@@ -54,7 +56,7 @@ pub(super) fn database(tables: &[Table]) -> Result<Vec<u8>, String> {
 }
 
 /// Adds the pages of a table, and returns the number of its root page.
-fn add_table(pages: &mut Vec<Vec<u8>>, rows: &[(i64, Vec<Value>)]) -> Result<i64, String> {
+fn add_table(pages: &mut Vec<Vec<u8>>, rows: &[(i64, Vec<Value>)]) -> Result<i64> {
     // The pages of rows, each with the last id on it.
     let mut leaves = vec![(0, Vec::new())];
     let mut room = PAGE;
@@ -62,7 +64,7 @@ fn add_table(pages: &mut Vec<Vec<u8>>, rows: &[(i64, Vec<Value>)]) -> Result<i64
         let cell = cell(*id, row);
         let size = cell.len() + 2;
         if size > PAGE - 35 {
-            return Err(format!("the row {id} is too long for a database"));
+            bail!("the row {id} is too long for a database");
         }
         if size + 8 > room {
             leaves.push((0, Vec::new()));
@@ -170,6 +172,7 @@ mod tests {
     fn a_row_that_fits_on_no_page_is_an_error() {
         let rows = vec![(1, vec![Value::Text("x".repeat(PAGE))])];
         let table = Table { name: "t", columns: "a text", rows };
-        assert_eq!(database(&[table]), Err("the row 1 is too long for a database".to_owned()));
+        let error = database(&[table]).unwrap_err();
+        assert_eq!(error.to_string(), "the row 1 is too long for a database");
     }
 }

@@ -89,7 +89,7 @@ fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
     assert!(answer.contains("A sends m1 to B") && answer.ends_with("<p>A does.</p>"), "{answer}");
     assert!(picture.contains(">m1</text>") && picture.contains(".run-svg .run-line"));
     let deck = fixture.project().root().join(book::offers::DECK);
-    assert_eq!(write_to(fixture.project(), &deck), Ok((1, 1)));
+    assert_eq!(write_to(fixture.project(), &deck).unwrap(), (1, 1));
 }
 
 /// Returns a new copy of a notebook with two cards: this answer to the first, and this record of times.
@@ -145,7 +145,7 @@ fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let fixtures = ["A tree.", "Every tree."].map(|answer| notebook(answer, &record));
     let decks = fixtures.each_ref().map(|fixture| {
         let deck = fixture.project().root().join(book::offers::DECK);
-        assert_eq!(write_to(fixture.project(), &deck), Ok((2, 1)));
+        assert_eq!(write_to(fixture.project(), &deck).unwrap(), (2, 1));
         deck
     });
     let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());

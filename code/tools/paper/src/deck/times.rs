@@ -10,6 +10,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 use sha2::{Digest as _, Sha256};
 
@@ -64,12 +65,12 @@ impl Times {
     }
 
     /// Writes the record if it is out of date, and then returns its name.
-    pub(super) fn record(self) -> Result<Option<&'static str>, String> {
+    pub(super) fn record(self) -> Result<Option<&'static str>> {
         if self.latest == self.recorded {
             return Ok(None);
         }
         let written = write(&self.root.join(RECORD), &self.latest);
-        written.map(|()| Some(RECORD)).map_err(|error| format!("{RECORD}: {error}"))
+        written.map(|()| Some(RECORD)).context(RECORD)
     }
 }
 

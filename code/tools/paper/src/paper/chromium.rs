@@ -6,6 +6,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::{Context as _, Result, bail};
+use tempfile::TempDir;
+
 /// The environment variable that names the browser, which the browser tests also use.
 const VARIABLE: &str = "CHROMIUM";
 
@@ -44,12 +47,12 @@ pub struct Chromium {
 
 impl Chromium {
     /// Finds the browser that the variable names, or else one of the usual names.
-    pub fn find() -> Result<Self, String> {
+    pub fn find() -> Result<Self> {
         let path = env::var_os("PATH").unwrap_or_default();
         Self::among(env::var_os(VARIABLE).filter(|name| !name.is_empty()), &path, &NAMES)
     }
 
-    fn among(named: Option<OsString>, path: &OsString, names: &[&str]) -> Result<Self, String> {
+    fn among(named: Option<OsString>, path: &OsString, names: &[&str]) -> Result<Self> {
         let folders: Vec<_> = env::split_paths(path).collect();
         // `join` ignores the folder if the name is absolute.
         let files = |name: &Path| [name.to_owned(), name.with_extension("exe")];
@@ -58,12 +61,12 @@ impl Chromium {
         };
         if let Some(named) = named.map(PathBuf::from) {
             let program = if named.is_file() { Some(named.clone()) } else { find(&named) };
-            return program.map(|program| Self { program }).ok_or_else(|| {
+            return program.map(|program| Self { program }).with_context(|| {
                 format!("{VARIABLE} names {}, but there is no such program", named.display())
             });
         }
         let program = names.iter().find_map(|name| find(Path::new(name)));
-        program.map(|program| Self { program }).ok_or_else(|| {
+        program.map(|program| Self { program }).with_context(|| {
             format!(
                 "PDFs are made by Chromium or Chrome, and neither is on the PATH. Install one of them (on Debian: \
                  apt install chromium), or set {VARIABLE} to its path"
@@ -72,8 +75,9 @@ impl Chromium {
     }
 
     /// Prints a page, using a temporary browser profile in `scratch`.
-    pub(super) fn print(&self, page: &Path, pdf: &Path, scratch: &Path) -> Result<(), String> {
-        let profile = scratch.join(format!("chromium-{}", std::process::id()));
+    pub(super) fn print(&self, page: &Path, pdf: &Path, scratch: &Path) -> Result<()> {
+        let profile = TempDir::with_prefix_in("chromium-", scratch)
+            .with_context(|| scratch.display().to_string())?;
         let _ = fs::remove_file(pdf);
         let mut browser = Command::new(&self.program);
         browser.args(OPTIONS);
@@ -81,16 +85,14 @@ impl Chromium {
             // Chromium refuses to start its sandbox for root.
             browser.arg("--no-sandbox");
         }
-        browser.arg(option("--user-data-dir=", &profile)).arg(option("--print-to-pdf=", pdf));
+        browser.arg(option("--user-data-dir=", profile.path())).arg(option("--print-to-pdf=", pdf));
         let output = browser.arg(address_of(page)).output();
-        let _ = fs::remove_dir_all(&profile);
-        let output =
-            output.map_err(|error| format!("cannot start {}: {error}", self.program.display()))?;
+        let output = output.with_context(|| format!("cannot start {}", self.program.display()))?;
         if output.status.success() && pdf.is_file() {
             return Ok(());
         }
         let said = String::from_utf8_lossy(&output.stderr);
-        Err(format!("{} has not made {}:\n{said}", self.program.display(), pdf.display()))
+        bail!("{} has not made {}:\n{said}", self.program.display(), pdf.display())
     }
 }
 
@@ -133,7 +135,10 @@ mod tests {
     fn without_a_browser_the_error_says_what_to_do() {
         let nowhere = OsString::from("/nowhere");
         let error = |named: Option<&str>| {
-            Chromium::among(named.map(OsString::from), &nowhere, &["chromium"]).err().unwrap()
+            Chromium::among(named.map(OsString::from), &nowhere, &["chromium"])
+                .err()
+                .unwrap()
+                .to_string()
         };
         assert!(error(None).contains("Install one of them"));
         assert_eq!(error(Some("brave")), "CHROMIUM names brave, but there is no such program");

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context as _, Result};
 use book::offers::{PDFS, pdf_of};
 use front::course::{Chapter, Course};
 
@@ -17,13 +18,13 @@ pub(crate) fn make(
     book: &Path,
     course: &Course,
     chapters: &[&Chapter],
-) -> Result<Vec<PathBuf>, String> {
+) -> Result<Vec<PathBuf>> {
     let (documents, links) = read(book, course, FoldedCode::Printed)?;
     let legend =
         documents.iter().map(document::legend).find(|it| !it.is_empty()).unwrap_or_default();
     let sections = document::sections(&documents);
     let folder = book.join(PDFS);
-    fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     let mut made = Vec::new();
     for document in documents {
         let chapter = chapters.iter().find(|chapter| Some(chapter.number) == document.number);
@@ -38,13 +39,13 @@ pub(crate) fn make(
 }
 
 /// Prints a document twice, because the headings' page numbers have to be read from the first PDF.
-fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<(), String> {
+fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<()> {
     // The document goes beside the pages, because it uses the same files.
     let page = book.join("paper.html");
     write(&page, html)?;
     browser.print(&page, pdf, book)?;
-    let first = fs::read(pdf).map_err(|error| format!("{}: {error}", pdf.display()))?;
+    let first = fs::read(pdf).with_context(|| pdf.display().to_string())?;
     write(&page, &document::with_numbers(html, &numbers::numbers(&first)))?;
     browser.print(&page, pdf, book)?;
-    fs::remove_file(&page).map_err(|error| format!("{}: {error}", page.display()))
+    fs::remove_file(&page).with_context(|| page.display().to_string())
 }
