@@ -1,9 +1,13 @@
-//! HTML as a tree: just enough to read the pages that mdBook writes, in which every element is closed.
+//! HTML as a tree, for the pages that mdBook writes, in which every element is closed.
+//!
+//! Texts and attributes stay as they are in the source, so that writing a tree changes only what was edited. A card whose
+//! HTML changed would count as new, and Anki would replace its learner's edits.
+
+use html5gum::emitters::callback::{CallbackEmitter, CallbackEvent};
+use html5gum::{Span, Tokenizer};
 
 /// Elements without content, which are never closed.
 const VOID: [&str; 8] = ["br", "hr", "img", "input", "link", "meta", "source", "wbr"];
-/// Elements whose content is not HTML.
-const RAW: [&str; 2] = ["script", "style"];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 /// A part of a document.
@@ -50,57 +54,68 @@ impl Element {
     }
 }
 
-/// Reads HTML. Comments are left out.
+/// Reads HTML. Comments and the document type are left out.
 pub fn parse(html: &str) -> Vec<Node> {
     let mut open = vec![Element::new("", "", Vec::new())];
-    let mut rest = html;
-    while let Some(start) = rest.find('<') {
-        add(&mut open, text(&rest[..start]));
-        rest = &rest[start..];
-        if let Some(comment) = rest.strip_prefix("<!--") {
-            rest = comment.split_once("-->").map_or("", |(_, after)| after);
-            continue;
-        }
-        let end = end_of_tag(rest);
-        let (tag, after) = (&rest[1..end], &rest[(end + 1).min(rest.len())..]);
-        rest = after;
-        if let Some(name) = tag.strip_prefix('/') {
-            close(&mut open, name.trim());
-            continue;
-        }
-        let (tag, is_closed) = tag.strip_suffix('/').map_or((tag, false), |tag| (tag, true));
-        let (name, attributes) = tag.split_once(char::is_whitespace).unwrap_or((tag, ""));
-        let mut element = Element::new(name, attributes.trim(), Vec::new());
-        if is_closed || VOID.contains(&name) {
-            add(&mut open, Some(Node::Element(element)));
-        } else if RAW.contains(&name) {
-            let (content, after) = rest.split_once(&format!("</{name}>")).unwrap_or((rest, ""));
-            element.children.extend(text(content));
-            add(&mut open, Some(Node::Element(element)));
-            rest = after;
-        } else {
-            open.push(element);
+    let mut read = 0;
+    for (markup, span) in markup(html) {
+        add(&mut open, text(&html[read..span.start]));
+        read = span.end;
+        let inside = html[span.start..span.end].trim_start_matches(['<', '/']);
+        let inside = inside.strip_suffix('>').unwrap_or(inside);
+        match markup {
+            Markup::Start { is_closed } => {
+                let inside = if is_closed { &inside[..inside.len() - 1] } else { inside };
+                let (name, attributes) =
+                    inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
+                open.push(Element::new(name, attributes.trim(), Vec::new()));
+                if is_closed || VOID.contains(&name) {
+                    close_last(&mut open);
+                }
+            }
+            Markup::End => close(&mut open, inside.trim()),
+            Markup::Other => {}
         }
     }
-    add(&mut open, text(rest));
+    add(&mut open, text(&html[read..]));
     while open.len() > 1 {
         close_last(&mut open);
     }
     open.remove(0).children
 }
 
-fn text(text: &str) -> Option<Node> {
-    (!text.is_empty()).then(|| Node::Text(text.to_owned()))
+/// A part of HTML that is not text.
+enum Markup {
+    Start { is_closed: bool },
+    End,
+    Other,
 }
 
-/// Returns the end of the tag at the start of `html`. A `>` within quotes does not end it.
-fn end_of_tag(html: &str) -> usize {
-    let mut is_quoted = false;
-    let end = html.find(|c| {
-        is_quoted ^= c == '"';
-        c == '>' && !is_quoted
-    });
-    end.unwrap_or(html.len())
+/// Returns the tags and comments, each with its place in the source.
+fn markup(html: &str) -> impl Iterator<Item = (Markup, Span)> {
+    let mut start = 0;
+    let mut emitter =
+        CallbackEmitter::new(move |event: CallbackEvent<'_>, span: Span| match event {
+            CallbackEvent::OpenStartTag { .. } => {
+                start = span.start;
+                None
+            }
+            CallbackEvent::CloseStartTag { self_closing } => {
+                Some((Markup::Start { is_closed: self_closing }, Span { start, end: span.end }))
+            }
+            CallbackEvent::EndTag { .. } => Some((Markup::End, span)),
+            CallbackEvent::Comment { .. } | CallbackEvent::Doctype { .. } => {
+                Some((Markup::Other, span))
+            }
+            _ => None,
+        });
+    // The content of a script or a style sheet is text.
+    emitter.naively_switch_states(true);
+    Tokenizer::new_with_emitter(html, emitter).flatten()
+}
+
+fn text(text: &str) -> Option<Node> {
+    (!text.is_empty()).then(|| Node::Text(text.to_owned()))
 }
 
 fn add(open: &mut [Element], node: Option<Node>) {
@@ -164,6 +179,24 @@ mod tests {
         assert_eq!(write(&parse(html)), html);
         let svg = parse("<svg><path d=\"M0 0\" /><path d=\"M1 1\"/></svg><!-- <p> -->");
         assert_eq!(write(&svg), "<svg><path d=\"M0 0\"></path><path d=\"M1 1\"></path></svg>");
+    }
+
+    #[test]
+    fn a_bracket_that_begins_or_ends_no_tag_is_kept() {
+        for html in ["<p>1 < 2 <b>é</b></p>", "<p title='a > \"b'>c</p>", "<a href=x/>y</a>"] {
+            assert_eq!(write(&parse(html)), html);
+        }
+    }
+
+    #[test]
+    fn any_mixture_of_markup_is_read() {
+        let pieces: Vec<_> =
+            "<|>|/|</|<p|<script|<!--|-->|<!|<?|\"|=| |\r\n|é|&|&amp;|\0".split('|').collect();
+        for number in (0..pieces.len().pow(4)).step_by(23) {
+            let piece = |place| pieces[number / pieces.len().pow(place) % pieces.len()];
+            let html: String = (0..4).map(piece).collect();
+            assert!(text_of(&parse(&html)).len() <= html.len(), "{html:?}");
+        }
     }
 
     #[test]
