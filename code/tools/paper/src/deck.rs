@@ -1,9 +1,9 @@
 //! The cards of the page *Review* as a deck for Anki, with their pictures: a ZIP archive with a database in it.
 
+mod archive;
 mod collection;
 mod sqlite;
 mod times;
-mod zip;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -49,7 +49,7 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     let count = pictures.len();
     let pictures = pictures.into_values().enumerate();
     files.extend(pictures.map(|(i, picture)| (i.to_string(), picture.into_bytes())));
-    fs::write(file, zip::archive(&files)).with_context(|| file.display().to_string())?;
+    fs::write(file, archive::write(&files)?).with_context(|| file.display().to_string())?;
     Ok((notes.len(), count))
 }
 
@@ -102,7 +102,7 @@ fn notes(
 pub fn refuse_other(file: &Path) -> Result<()> {
     let old = fs::read(file).unwrap_or_default();
     let has_name = |database: Vec<u8>| database.windows(NAME.len()).any(|it| it == NAME.as_bytes());
-    if old.is_empty() || zip::first(&old, COLLECTION).is_some_and(has_name) {
+    if old.is_empty() || archive::first(&old, COLLECTION).is_some_and(has_name) {
         return Ok(());
     }
     bail!(

@@ -1,10 +1,12 @@
 //! The files of a built notebook, as a reader can open them.
 
 use std::fs;
+use std::io::{Cursor, Read as _};
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, anyhow};
+use zip::ZipArchive;
 
 /// The program that extracts the text of a PDF.
 pub(super) const PDF_READER: &str = "pdftotext";
@@ -45,20 +47,16 @@ pub(super) fn unpacked(site: &Path) -> Result<Vec<File>> {
     Ok(files)
 }
 
-/// Returns the files in a ZIP archive whose entries are deflated and state their sizes.
-fn unzipped(mut archive: &[u8]) -> Option<Vec<File>> {
-    let mut files = Vec::new();
-    while archive.starts_with(b"PK\x03\x04") {
-        let (header, rest) = archive.split_at_checked(30)?;
-        let number = |bytes: &[u8]| bytes.iter().rfold(0, |sum, &it| sum << 8 | usize::from(it));
-        let (name, rest) = rest.split_at_checked(number(&header[26..28]))?;
-        let rest = rest.get(number(&header[28..30])..)?;
-        let (packed, rest) = rest.split_at_checked(number(&header[18..22]))?;
-        let content = miniz_oxide::inflate::decompress_to_vec(packed).ok()?;
-        files.push((String::from_utf8_lossy(name).into_owned(), content));
-        archive = rest;
-    }
-    archive.starts_with(b"PK\x01\x02").then_some(files)
+/// Returns the files in a ZIP archive.
+fn unzipped(archive: &[u8]) -> Result<Vec<File>> {
+    let mut archive = ZipArchive::new(Cursor::new(archive))?;
+    let count = archive.len();
+    let read = |index| {
+        let (mut file, mut content) = (archive.by_index(index)?, Vec::new());
+        file.read_to_end(&mut content)?;
+        Ok((String::from_utf8_lossy(file.name_raw()).into_owned(), content))
+    };
+    (0..count).map(read).collect()
 }
 
 fn text_of_pdf(pdf: &Path) -> Result<Vec<u8>> {
