@@ -45,7 +45,8 @@ fn print(browser: &Chromium, book: &Path, html: &str, pdf: &Path) -> Result<()> 
     write(&page, html)?;
     browser.print(&page, pdf, book)?;
     let first = fs::read(pdf).with_context(|| pdf.display().to_string())?;
-    write(&page, &document::with_numbers(html, &numbers::numbers(&first)))?;
+    let numbers = numbers::numbers(&first).with_context(|| pdf.display().to_string())?;
+    write(&page, &document::with_numbers(html, &numbers))?;
     browser.print(&page, pdf, book)?;
     fs::remove_file(&page).with_context(|| page.display().to_string())
 }
