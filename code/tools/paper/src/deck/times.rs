@@ -111,7 +111,7 @@ mod tests {
             time
         };
         assert_eq!([deck(10, "a\nb"), deck(20, "a\r\nb"), deck(30, "c")], [10, 10, 30]);
-        assert_eq!(at(40).record(), Ok(Some(RECORD)));
+        assert_eq!(at(40).record().unwrap(), Some(RECORD));
         // Another machine has the record alone.
         fs::remove_file(notebook.project().root().join(UNRECORDED)).unwrap();
         assert_eq!(deck(50, "c"), 30);
