@@ -11,18 +11,10 @@ use super::tokens::Token;
 pub(super) type Variant<'a> = (Id, &'a str);
 pub(super) const ALL: &str = "*";
 
-/// Fields that are `None`, unless this function is called.
-const UNSET: [(&str, &str); 2] = [("adversary", "with_adversary"), ("nested", "keep_flights")];
-
-/// Returns the function that has to be called for a pattern `Some(…)` to fit this field.
-pub(super) fn setter(field: &str) -> Option<&'static str> {
-    UNSET.iter().find(|(name, _)| *name == field).map(|(_, setter)| *setter)
-}
-
 /// An arm of a `match`, or the block behind an `if let`, that is needed only for certain variants.
 #[derive(Clone, Debug)]
 pub(super) struct Arm<'a> {
-    /// The variants that each alternative of the pattern needs. An entry with the facade's id names a [`setter`].
+    /// The variants that each alternative of the pattern needs.
     pub(super) alternatives: Vec<Vec<Variant<'a>>>,
     /// The guard, the arrow and the body, or the block, in the tokens of the file.
     pub(super) body: Range<usize>,

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::arms::{Arm, Variant, alternatives, find, places, setter};
+use super::arms::{Arm, Variant, alternatives, find, places};
 use super::items::{Id, Kind, ROOT, Tree, attribute, end_of_part, is_gate, read_leaves};
 use super::names::Search;
 use super::tokens::{Kind as Sort, Token};
@@ -228,26 +228,22 @@ impl<'t, 'a> Reader<'t, 'a> {
             return end;
         }
         let open = find(tokens, end..tokens.len(), |it| tokens[it].is("{"));
-        let alternatives = self.read_alternatives(tokens, pattern, open);
+        let alternatives = self.read_alternatives(tokens, pattern);
         self.read(tokens, end..open);
         let close = tokens[open].close + 1;
         self.read_arm(tokens, alternatives, open..close);
         close
     }
 
-    /// Reads a pattern for the value that ends before `end`; returns the variants that each alternative needs.
+    /// Reads a pattern and returns the variants that each alternative needs.
     fn read_alternatives(
         &mut self,
         tokens: &[Token<'a>],
         pattern: Range<usize>,
-        end: usize,
     ) -> Vec<Vec<Variant<'a>>> {
-        let setter = setter(tokens[end - 1].text).filter(|_| tokens[end - 2].is("."));
         let variants = |range: Range<usize>| {
             let is_simple = !tokens[range.clone()].iter().any(|token| token.is("|"));
-            let is_some = tokens[range.start].is("Some");
-            let mut named = self.read_pattern(tokens, range);
-            named.extend(setter.filter(|_| is_some).map(|setter| (ROOT, setter)));
+            let named = self.read_pattern(tokens, range);
             if is_simple { named } else { Vec::new() }
         };
         alternatives(tokens, pattern).into_iter().map(variants).collect()
@@ -286,7 +282,7 @@ impl<'t, 'a> Reader<'t, 'a> {
         let open = find(tokens, at + 1..tokens.len(), |it| tokens[it].is("{"));
         self.read(tokens, at + 1..open);
         for place in places(tokens, open) {
-            let alternatives = self.read_alternatives(tokens, place.pattern, open);
+            let alternatives = self.read_alternatives(tokens, place.pattern);
             self.read_arm(tokens, alternatives, place.body);
         }
         tokens[open].close + 1

@@ -1,7 +1,8 @@
 //! Finds the items that a snippet reaches.
 //!
 //! The types of values are not known here, so a call `x.name()` reaches the functions of that name of all types that
-//! are reached. An `impl` is kept once every item in its first line is.
+//! are reached. An `impl` is kept once every item in its first line is; one without a trait also needs a function
+//! that is called.
 
 use std::collections::HashSet;
 use std::mem;
@@ -9,7 +10,7 @@ use std::mem;
 use super::arms::{ALL, Arm, Variant};
 use super::graph::{Graph, PARSE};
 use super::impls::Interface;
-use super::items::{Id, Kind, ROOT};
+use super::items::{Id, Kind};
 use super::needs::Needs;
 
 /// The items reached up to now.
@@ -83,7 +84,9 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         self.add(needs);
         self.arms.extend(needs.arms.iter().map(|arm| (id, arm)));
         for &waiting in graph.waiting.get(&id).into_iter().flatten() {
-            if graph.impls[&waiting].keys.iter().all(|key| self.kept[*key]) {
+            if graph.impls[&waiting].interface == Interface::Own {
+                graph.tree.items[waiting].parts.iter().for_each(|part| self.try_part(*part));
+            } else if self.is_ready(waiting) {
                 self.keep_addition(waiting);
             }
         }
@@ -95,6 +98,12 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
                 self.try_part(part);
             }
         }
+    }
+
+    /// Returns whether all items in the first line of an `impl` are kept.
+    fn is_ready(&self, id: Id) -> bool {
+        let keys = &self.graph.impls[&id].keys;
+        !keys.is_empty() && keys.iter().all(|key| self.kept[*key])
     }
 
     /// Keeps an item that extends a type: at once, or when something is parsed.
@@ -112,13 +121,14 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
     }
 
-    /// Keeps a part of an `impl` or a trait if its parent is kept and the part is needed.
+    /// Keeps a part of an `impl` or a trait if its parent is kept or ready, and the part is needed.
     fn try_part(&mut self, id: Id) {
         let item = &self.graph.tree.items[id];
-        if !self.kept[item.home] || self.kept[id] {
+        let home = self.graph.impls.get(&item.home);
+        let is_own = home.is_some_and(|home| home.interface == Interface::Own);
+        if self.kept[id] || !(self.kept[item.home] || is_own && self.is_ready(item.home)) {
             return;
         }
-        let home = self.graph.impls.get(&item.home);
         let is_wanted = match home.map(|home| (home.interface, home.owner)) {
             Some((Interface::ForeignTrait, _)) => true,
             Some((Interface::Own, Some(owner))) => {
@@ -148,9 +158,6 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
     }
 
     fn is_made(&self, (owner, name): Variant<'a>) -> bool {
-        if owner == ROOT {
-            return self.called.contains(name);
-        }
         let of_type = |name| self.of_type.contains(&(owner, name));
         of_type(name) || of_type(ALL) || self.functions.contains(name)
     }

@@ -64,19 +64,24 @@ fn names_are_found_by_every_way_that_leads_to_them() {
     assert!(!bundle_of("use distsys::link::Lifo;").contains("struct Node"));
 }
 
+#[test]
+fn an_impl_without_a_called_function_is_left_out() {
+    assert!(!bundle_of("distsys::node::Node(1);").contains("impl Node"));
+    assert!(bundle_of("distsys::node::Node::last();").contains("impl Node"));
+}
+
 /// A room in which only some snippets reach all arms.
 const ARMS: &str = "pub enum Fault { Crash(u8), Cut }
 pub enum Event { Start, Fault(Fault) }
 #[derive(Default)]
 pub enum Mood { #[default] Calm, Wild }
-pub struct World { adversary: Option<u8> }
+pub struct World;
 impl World {
-    pub fn new() -> Self { World { adversary: None } }
-    pub fn with_adversary(self) -> Self { World { adversary: Some(1) } }
+    pub fn new() -> Self { World }
     pub fn fault(&self, fault: Fault) { self.act(Event::Fault(fault)) }
     pub fn start(&self) { self.act(Event::Start) }
     fn act(&self, event: Event) {
-        if let Some(adversary) = &self.adversary { intercept(adversary); }
+        if let Event::Fault(_) = event { report(); }
         match event {
             Event::Start | Event::Fault(Fault::Cut) if calm() => start(),
             Event::Start => {}
@@ -85,7 +90,7 @@ impl World {
         match Mood::default() { Mood::Calm => calm_down(), Mood::Wild => rage() }
     }
 }
-fn intercept(_: &u8) {} fn calm() -> bool { true } fn start() {} fn crash() {} fn cut() {} fn calm_down() {} fn rage() {}
+fn report() {} fn calm() -> bool { true } fn start() {} fn crash() {} fn cut() {} fn calm_down() {} fn rage() {}
 ";
 
 #[test]
@@ -97,17 +102,13 @@ fn arms_for_variants_that_nothing_makes_are_left_out() {
     let sources = Sources::read(&fixture.project().code()).unwrap();
     let tree = sources.tree().unwrap();
     let library = Library::new(&tree);
-    let all = ["intercept", "calm", "start", "crash", "cut", "calm_down", "rage"];
+    let all = ["report", "calm", "start", "crash", "cut", "calm_down", "rage"];
     for (snippet, functions) in [
         ("use distsys::sim::World; World::new().start();", &["calm", "start", "calm_down"][..]),
-        (
-            "use distsys::sim::World; World::new().with_adversary().start();",
-            &["intercept", "calm", "start", "calm_down"],
-        ),
         // A reader may put another variant in the place of one that the snippet names.
         (
             "use distsys::sim::{Fault, World}; World::new().fault(Fault::Cut);",
-            &["calm", "start", "crash", "cut", "calm_down"],
+            &["report", "calm", "start", "crash", "cut", "calm_down"],
         ),
     ] {
         let bundle = library.bundle(snippet).unwrap();
