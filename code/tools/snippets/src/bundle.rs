@@ -3,6 +3,7 @@
 //! A published page sends the reader's snippet there with this text below it, so that
 //! `distsys::link::Fifo` means the same as here.
 
+mod abbreviate;
 mod arms;
 #[cfg(test)]
 #[allow(dead_code, missing_docs, unreachable_pub, clippy::all, clippy::pedantic)]

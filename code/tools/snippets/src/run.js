@@ -147,11 +147,48 @@
         const whole = bundle ? `${code}\n${bundle}` : code;
         if (new Blob([whole]).size > MOST) return `This snippet is too long for the Rust Playground. ${ADVICE}`;
         const url = `${PLAYGROUND}/evaluate.json`;
-        const said = await post(url, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
+        const said = spelledOut(await post(url, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost), whole);
         // The panic is that of `LEFT_OUT` in `bundle/write.rs`.
         const lacks = bundle && /error\[E0(425|432|433|599)\]|`distsys` was sent to the Playground without/.test(said);
         const note = `Only what the printed snippet uses of \`distsys\` is sent to the Playground. ${ADVICE}`;
         return lacks ? `${said}\n${note}` : said;
+    }
+
+    /**
+     * Spells out the abbreviations (`bundle/abbreviate.rs`) in the lines that the compiler quotes from the crate, and
+     * removes all mention of the macro that expands them.
+     * @param {string} said
+     * @param {string} program
+     */
+    function spelledOut(said, program) {
+        const lines = program.split("\n");
+        const first = lines.findLastIndex((line) => line.startsWith("macro_rules! words{")) + 1;
+        const last = lines.findLastIndex((line) => line.startsWith("words!{")) + 1;
+        if (!first || !last || !/^ *--> /m.test(said)) return said;
+        const words = lines[last - 1].slice("words!{".length, -1).split(" ");
+        const meanings = new Map(lines[first - 1].match(/\$\w+/g)?.map((short, i) => [short, words[i]]));
+        let number = 0;
+        /** The parts of the last quoted line. @type {{ at: number, text: string }[]} */
+        let parts = [];
+        const spell = (/** @type {string} */ line) => {
+            const quote = /^ *(\d+) \|/.exec(line);
+            if (quote || !/^ *\| /.test(line)) number = Number(quote?.[1] ?? 0);
+            if (number === last || /^ *= note: this \w+ originates in .*`words`/.test(line)) return [];
+            if (number <= first || number > last) return [line];
+            if (!quote) {
+                // The marks below a quoted line grow with the words above them.
+                const stretch = (/** @type {string} */ mark = "", length = 1) => mark.padEnd(length, mark.replace("|", " "));
+                return [line.replace(/^[ |^-]*/, (marks) => parts.map(({ at, text }) => stretch(marks[at], text.length)).join(""))];
+            }
+            parts = [];
+            for (const { 0: part, index: at } of line.matchAll(/\$[a-zA-Z]+|./gu)) {
+                const [before, text] = [parts.at(-1), meanings.get(part) ?? part];
+                if (before && text !== part && /\w$/.test(before.text) && /^\w/.test(text)) before.text += " ";
+                parts.push({ at, text });
+            }
+            return [parts.map(({ text }) => text).join("")];
+        };
+        return said.split("\n").flatMap(spell).join("\n");
     }
 
     /** Loads a part of the crate as a script, because a page opened from disk cannot use `fetch`. @param {string} name @returns {Promise<string>} */

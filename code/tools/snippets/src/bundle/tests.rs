@@ -32,21 +32,52 @@ pub(crate) const CRATE: [(&str, &str); 5] = [
     ),
 ];
 
+/// Returns the code of a snippet's bundle from [`CRATE`], spelled out.
 fn bundle_of(snippet: &str) -> String {
     let fixture = Fixture::new(&CRATE);
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    spelled_out(&Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap())
+}
+
+/// Returns the bundle of a snippet for a library that has only this room, named `sim`.
+fn bundle_from(room: &str, snippet: &str) -> String {
+    let fixture = Fixture::new(&[
+        ("code/src/lib.rs", "pub use simulator as sim;"),
+        ("code/src/simulator/lib.rs", room),
+    ]);
     let sources = Sources::read(&fixture.project().code()).unwrap();
     Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap()
 }
 
+/// Expands the abbreviations of a bundle, and returns its code on one line.
+fn spelled_out(bundle: &str) -> String {
+    let Some((_, rest)) = bundle.split_once("macro_rules! words{(") else { return bundle.into() };
+    let (parameters, rest) = rest.split_once(")=>{").unwrap();
+    let (body, rest) = rest.split_once("\n}}\nwords!{").unwrap();
+    let words = rest.split_once('}').unwrap().0.split(' ');
+    let meanings: BTreeMap<&str, &str> =
+        parameters.split(":tt").map(|it| it.trim_start_matches('$')).zip(words).collect();
+    let mut parts = body.split('$');
+    let mut code = parts.next().unwrap().to_owned();
+    for part in parts {
+        let (short, rest) =
+            part.split_at(part.find(|c: char| !c.is_alphabetic()).unwrap_or(part.len()));
+        if code.ends_with(char::is_alphanumeric) {
+            code.push(' ');
+        }
+        code.extend([meanings[short], rest]);
+    }
+    code.replace('\n', "")
+}
+
 #[test]
 fn a_bundle_has_what_the_snippet_reaches_and_nothing_else() {
-    let expected = "#[allow(warnings)]\nmod distsys {\n\
-        pub mod algorithms{\npub mod link{pub struct Fifo(pub Node);\
-        use z::__::contract::node::Node;}}\n\
-        pub mod contract{\npub mod node{#[derive(Clone)]pub struct Node(pub u32);\
+    let expected = "pub mod algorithms{pub mod link{pub struct Fifo(pub Node);\
+        use z::__::contract::node::Node;}}\
+        pub mod contract{pub mod node{#[derive(Clone)]pub struct Node(pub u32);\
         impl Node{pub fn next(&self)->Self{Self(self.0+STEP)}}\
         impl From<u32>for Node{fn from(n:u32)->Self{Node(n)}}const STEP:u32=1;}}\
-        pub use z::__::algorithms::*;\n}\n#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n";
+        pub use z::__::algorithms::*;";
     assert_eq!(bundle_of("use distsys::link::Fifo;\nfn f(x: Fifo) { x.0.next(); }"), expected);
     assert_eq!(bundle_of("fn main() {}"), "");
 }
@@ -95,13 +126,6 @@ fn report() {} fn calm() -> bool { true } fn start() {} fn crash() {} fn cut() {
 
 #[test]
 fn arms_for_variants_that_nothing_makes_are_left_out() {
-    let fixture = Fixture::new(&[
-        ("code/src/lib.rs", "pub use simulator as sim;"),
-        ("code/src/simulator/lib.rs", ARMS),
-    ]);
-    let sources = Sources::read(&fixture.project().code()).unwrap();
-    let tree = sources.tree().unwrap();
-    let library = Library::new(&tree);
     let all = ["report", "calm", "start", "crash", "cut", "calm_down", "rage"];
     for (snippet, functions) in [
         ("use distsys::sim::World; World::new().start();", &["calm", "start", "calm_down"][..]),
@@ -111,8 +135,9 @@ fn arms_for_variants_that_nothing_makes_are_left_out() {
             &["report", "calm", "start", "crash", "cut", "calm_down"],
         ),
     ] {
-        let bundle = library.bundle(snippet).unwrap();
-        let has = |name: &&&str| bundle.replace("pub fn", "").contains(&format!("fn {name}("));
+        let bundle = bundle_from(ARMS, snippet);
+        let code = spelled_out(&bundle).replace("pub fn", "");
+        let has = |name: &&&str| code.contains(&format!("fn {name}("));
         let kept: Vec<&str> = all.iter().filter(has).copied().collect();
         assert_eq!(kept, functions, "{bundle}");
         let program = format!("#![allow(unused)]\nfn main() {{ {snippet} }}\n{bundle}");
@@ -126,15 +151,46 @@ fn an_arm_may_make_a_variant_for_an_earlier_one() {
         pub fn run(turn: Turn) {\nlet mut side = Side::Lower;\nfor _ in 0..2 {\n\
         match side { Side::Upper => up(), Side::Lower => {} }\n\
         match turn { Turn::Begin => side = Side::Upper }\n}\n}\nfn up() {}\n";
-    let fixture = Fixture::new(&[
-        ("code/src/lib.rs", "pub use simulator as sim;"),
-        ("code/src/simulator/lib.rs", source),
-    ]);
-    let sources = Sources::read(&fixture.project().code()).unwrap();
-    let tree = sources.tree().unwrap();
     let snippet = "distsys::sim::run(distsys::sim::Turn::Begin);";
-    let bundle = Library::new(&tree).bundle(snippet).unwrap();
+    let bundle = bundle_from(source, snippet);
     assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
+}
+
+/// A room with all that an expansion could change: names in strings, macros, `Debug`, and the message of an assertion.
+const WORDY: &str = r#"
+#[derive(Clone, Debug, PartialEq, Eq, Hash)] pub struct Counter { pub counter_value: usize }
+#[derive(Clone, Debug, PartialEq, Eq, Hash)] #[repr(C)] pub struct Pair(pub Counter, pub Counter);
+macro_rules! counters { ($($counter_value:expr),*) => { $crate::Pair($($crate::Counter { counter_value: $counter_value }),*) } }
+pub fn pair(counter_value: usize) -> Pair { counters!(counter_value, counter_value + 1) }
+pub fn padded(counter_value: usize, padded_width: usize) -> String { format!("{counter_value:0padded_width$}") }
+pub fn check(counter_value: usize, padded_width: usize) {
+    assert!(counter_value > padded_width + padded_width + padded_width + padded_width);
+}
+"#;
+
+#[test]
+fn abbreviations_change_nothing_that_a_program_prints() {
+    let snippet = "use distsys::sim::{check, padded, pair};\n\
+        eprintln!(\"{:?} {}\", pair(1), padded(7, 3)); check(0, 0);";
+    let bundle = bundle_from(WORDY, snippet);
+    let words = bundle.split_once("\nwords!{").unwrap().1;
+    for word in ["counter_value", "padded_width", "[derive("] {
+        assert!(words.contains(word), "{word} is not abbreviated in {bundle}");
+    }
+    let printed = compile(&format!("fn main() {{ {snippet} }}\n{bundle}"));
+    let expected = "Pair(Counter { counter_value: 1 }, Counter { counter_value: 2 }) 007\n";
+    assert!(printed.starts_with(expected), "{printed}");
+    assert!(printed.contains("assertion failed: counter_value > padded_width"), "{printed}");
+}
+
+#[test]
+fn a_bundle_does_not_depend_on_earlier_ones() {
+    let project = Project::find().unwrap();
+    let sources = Sources::read(&project.code()).unwrap();
+    let tree = sources.tree().unwrap();
+    let (snippet, library) = ("distsys::sim::World::new(1, vec![]).run();", Library::new(&tree));
+    library.bundle("distsys::link::Retransmit::new(2).on_request();").unwrap();
+    assert!(library.bundle(snippet).unwrap() == Library::new(&tree).bundle(snippet).unwrap());
 }
 
 /// Compiles and runs a program, and returns its errors.
@@ -280,16 +336,10 @@ fn only_methods_of_iterators_get_short_names() {
         let _ = \"a b\".find(|c: char| c == ' ');\nlet most = 2.max(3);\n\
         let all: Vec<u32> = vec![0; 4].into_iter().filter(|it| *it < most).collect();\n\
         assert!(all.iter().max() == Some(&0) && all.iter().any(|it| *it == 0));\nall\n}\n";
-    let fixture = Fixture::new(&[
-        ("code/src/lib.rs", "pub use simulator as sim;"),
-        ("code/src/simulator/lib.rs", source),
-    ]);
-    let sources = Sources::read(&fixture.project().code()).unwrap();
-    let tree = sources.tree().unwrap();
     let snippet = "assert_eq!(distsys::sim::run(), [0; 4]);";
-    let bundle = Library::new(&tree).bundle(snippet).unwrap();
+    let bundle = bundle_from(source, snippet);
     for call in [".find(|", ".max(3)", ".filter_(", ".collect_(", ".max_()", ".any_("] {
-        assert!(bundle.contains(call), "{call} in {bundle}");
+        assert!(spelled_out(&bundle).contains(call), "{call} in {bundle}");
     }
     assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
 }
@@ -321,10 +371,13 @@ fn snippets(project: &Project) -> Vec<Snippet> {
 }
 
 #[test]
-fn every_snippet_is_small_enough_for_the_playground() {
+fn every_snippet_leaves_a_fifth_of_the_size_limit_free() {
     for Snippet { page, program, .. } in snippets(&Project::find().unwrap()) {
         let size = program.len();
-        assert!(size <= MOST, "a snippet in {page} has {size} bytes with its part of the crate");
+        assert!(
+            size <= MOST / 5 * 4,
+            "a snippet in {page} has {size} bytes with its part of the crate"
+        );
     }
 }
 

@@ -38,9 +38,19 @@ impl Token<'_> {
 
 /// Splits a text into its tokens.
 pub fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
+    let (tokens, error) = scan(text);
+    error.map_or(Ok(tokens), |error| Err(error.into()))
+}
+
+/// Splits a piece of valid code into its tokens. Its brackets need not be balanced.
+pub(super) fn tokens_of_piece(text: &str) -> Vec<Token<'_>> {
+    scan(text).0
+}
+
+/// Returns the tokens of a text, and its first error.
+fn scan(text: &str) -> (Vec<Token<'_>>, Option<&'static str>) {
     let mut tokens: Vec<Token<'_>> = Vec::with_capacity(text.len() / 4);
-    let mut open = Vec::new();
-    let mut end = 0;
+    let (mut open, mut end, mut error) = (Vec::new(), 0, None);
     loop {
         let start = end + white_space(&text.as_bytes()[end..]);
         let gap = match &text[end..start] {
@@ -50,18 +60,20 @@ pub fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
         };
         let Some((kind, length)) = first(&text.as_bytes()[start..]) else { break };
         end = start + length;
-        let token = text.get(start..end).ok_or("a text without an end")?;
+        let Some(token) = text.get(start..end) else {
+            return (tokens, error.or(Some("a text without an end")));
+        };
         match kind {
             Kind::Open => open.push(tokens.len()),
-            Kind::Close => {
-                let opening = open.pop().ok_or("a bracket is closed that was never opened")?;
-                tokens[opening].close = tokens.len();
-            }
+            Kind::Close => match open.pop() {
+                Some(opening) => tokens[opening].close = tokens.len(),
+                None => error = Some("a bracket is closed that was never opened"),
+            },
             _ => {}
         }
         tokens.push(Token { kind, text: token, gap, close: 0 });
     }
-    if open.is_empty() { Ok(tokens) } else { Err("a bracket is never closed".into()) }
+    (tokens, error.or(open.first().map(|_| "a bracket is never closed")))
 }
 
 /// Returns the length of the white space and the comments at the head of a text.

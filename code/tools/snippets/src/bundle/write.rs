@@ -6,6 +6,7 @@ use std::fmt::{self, Write as _};
 use std::ops::Range;
 
 use super::COLLECTIONS;
+use super::abbreviate::Abbreviator;
 use super::arms::Arm;
 use super::items::{Id, Item, Kind, ROOT, TRAITS, Tree, attribute, end_of_part, is_gate};
 use super::tokens::{Kind as Sort, Token};
@@ -16,31 +17,20 @@ const SILENT: [&str; 9] =
 /// Derived traits for files and networks, which no snippet uses.
 const UNUSED: [&str; 2] = ["Serialize", "Deserialize"];
 
-/// The traits that most types derive, each with its short macro in a bundle. Written out, they would take a fortieth of
-/// the text.
-const DERIVED: [(&str, &str); 10] = [
-    ("d0", "Clone,Debug"),
-    ("d1", "Clone,Debug,PartialEq,Eq,Hash"),
-    ("d2", "Clone,Debug,Default,PartialEq,Eq,Hash"),
-    ("d3", "Clone,Debug,PartialEq,Eq,PartialOrd,Ord,Hash"),
-    ("d4", "Clone,Copy,Debug,PartialEq,Eq"),
-    ("d5", "Clone,Copy,Debug,PartialEq,Eq,Hash"),
-    ("d6", "Clone,Copy,Debug,Default,PartialEq,Eq,Hash"),
-    ("d7", "Clone,Copy,Debug,PartialEq,Eq,PartialOrd,Ord,Hash"),
-    ("d8", "Clone,Debug,PartialEq,Eq"),
-    ("d9", "Clone,Copy,Debug,Default,PartialEq,Eq"),
-];
-
 /// The texts of items, each written once.
 pub(super) struct Texts<'t, 'a> {
     tree: &'t Tree<'a>,
     texts: Vec<OnceCell<String>>,
     /// Cache of the `use` lines of modules, by the items that they name: most bundles have the same lines.
     uses: RefCell<HashMap<Vec<Id>, String>>,
+    abbreviator: RefCell<Abbreviator>,
 }
 
+/// Makes `z::__` a name for `crate::distsys`, which would occur about a hundred times.
+const SHORT_PATH: &str = "#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n";
+
 /// In a bundle, the body of each arm that is left out. A reader who edits a snippet may come to such an arm.
-const LEFT_OUT: &str = "macro_rules! no{()=>{crate::__::no()}}\n\
+const LEFT_OUT: &str = "\nmacro_rules! no{()=>{crate::__::no()}}\n\
     fn no()->!{panic!(\"`distsys` was sent to the Playground without what the edited snippet needs\")}";
 
 /// A version of `vec![x; n]` with less code than the standard library's.
@@ -54,34 +44,26 @@ struct Writer<'t, 'a> {
     kept: &'t [bool],
     /// The ends of the arms' bodies that are left out, by their items and where they begin.
     arms: BTreeMap<(Id, usize), usize>,
-    text: String,
+    /// The code so far: each function or other item is one piece.
+    pieces: Vec<String>,
 }
 
 impl<'t, 'a> Texts<'t, 'a> {
     pub(super) fn new(tree: &'t Tree<'a>) -> Self {
         let texts = tree.items.iter().map(|_| OnceCell::new()).collect();
-        Texts { tree, texts, uses: RefCell::default() }
+        Texts { tree, texts, uses: RefCell::default(), abbreviator: Abbreviator::new().into() }
     }
 
     /// Returns the module `distsys` with the items that are kept, and without the bodies of these arms.
     pub(super) fn bundle(&self, kept: &[bool], arms: &[(Id, &Arm<'a>)]) -> String {
         let arms = arms.iter().map(|(id, arm)| ((*id, arm.body.start), arm.body.end)).collect();
-        let mut writer = Writer { texts: self, kept, arms, text: String::new() };
+        let mut writer = Writer { texts: self, kept, arms, pieces: Vec::new() };
         writer.write_parts(ROOT);
-        let text = std::mem::take(&mut writer.text);
-        let is_used = |name: &str| text.contains(&format!("{name}!{{"));
-        let rules = DERIVED.iter().filter(|(name, _)| is_used(name)).map(|(name, list)| {
-            format!("\nmacro_rules! {name}{{($($t:tt)*)=>{{#[derive({list})]$($t)*}}}}")
-        });
-        let rules: String = rules.collect();
-        let is_filled = text.contains("vec![");
+        let is_filled = writer.pieces.iter().any(|piece| piece.contains("vec!["));
         let fill = if is_filled { FILL } else { "" };
         let left_out = if writer.arms.is_empty() { "" } else { LEFT_OUT };
-        // The long name occurs about a hundred times, and a snippet's size is limited.
-        let text = text.replace("crate::distsys::", "z::__::");
-        format!(
-            "#[allow(warnings)]\nmod distsys {{{rules}{fill}{left_out}{text}\n}}\n#[allow(unused)]\nuse distsys as __;\nextern crate self as z;\n"
-        )
+        let code = self.abbreviator.borrow_mut().abbreviate(&writer.pieces);
+        format!("#[allow(warnings)]\nmod distsys {{{fill}{left_out}{code}\n}}\n{SHORT_PATH}")
     }
 
     /// Returns the text of an item; of an `impl` or a trait, up to its brace.
@@ -93,9 +75,10 @@ impl<'t, 'a> Texts<'t, 'a> {
     fn without(&self, id: Id, skipped: &dyn Fn(usize) -> Option<usize>) -> String {
         let item = &self.tree.items[id];
         let end = item.brace.map_or(item.tokens.end, |brace| brace + 1);
-        let mut text = String::new();
+        // The compiler quotes whole lines, so each item gets its own.
+        let mut text = "\n".to_owned();
         write(self.tree, item, item.start..end, skipped, &mut text);
-        if item.kind == Kind::Type { with_short_derive(text) } else { text }
+        text
     }
 }
 
@@ -103,7 +86,7 @@ impl Writer<'_, '_> {
     /// Writes the kept items of a module, an `impl` or a trait.
     fn write_parts(&mut self, home: Id) {
         let tree = self.texts.tree;
-        let start = self.text.len();
+        let start = self.pieces.len();
         for &id in &tree.items[home].parts {
             let item = &tree.items[id];
             match item.kind {
@@ -111,20 +94,20 @@ impl Writer<'_, '_> {
                 Kind::Use(_) => {}
                 Kind::Module => {
                     let visibility = if item.is_public { "pub " } else { "" };
-                    let _ = write!(self.text, "\n{visibility}mod {}{{", short_name(item));
+                    self.pieces.push(format!("\n{visibility}mod {}{{", short_name(item)));
                     self.write_parts(id);
-                    self.text.push('}');
+                    self.pieces.push("}".to_owned());
                 }
                 Kind::Impl | Kind::Trait => {
-                    self.text.push_str(self.texts.of(id));
+                    self.pieces.push(self.texts.of(id).to_owned());
                     self.write_parts(id);
-                    self.text.push('}');
+                    self.pieces.push("}".to_owned());
                 }
                 _ if self.arms.range((id, 0)..(id + 1, 0)).next().is_some() => {
                     let end = |at| self.arms.get(&(id, at)).copied();
-                    self.text.push_str(&self.texts.without(id, &end));
+                    self.pieces.push(self.texts.without(id, &end));
                 }
-                _ => self.text.push_str(self.texts.of(id)),
+                _ => self.pieces.push(self.texts.of(id).to_owned()),
             }
         }
         if tree.items[home].kind == Kind::Module {
@@ -141,17 +124,20 @@ impl Writer<'_, '_> {
             let mut uses = self.texts.uses.borrow_mut();
             let text =
                 uses.entry(used).or_insert_with_key(|used| uses_of(self.texts.tree, module, used));
-            self.text.push_str(text);
+            self.pieces.push(text.clone());
         }
     }
 
     /// Returns whether the text from `start` on calls a method of this trait, if it is one that all modules use.
     fn is_called(&self, id: Id, start: usize) -> bool {
         let tree = self.texts.tree;
+        if !TRAITS.contains(&tree.items[id].name) {
+            return true;
+        }
+        let code = self.pieces[start..].concat();
         let calls =
-            |part: &Id| self.text[start..].contains(&format!(".{}", tree.items[*part].name));
-        !TRAITS.contains(&tree.items[id].name)
-            || tree.target(id).iter().any(|id| tree.items[*id].parts.iter().any(calls))
+            |part: &Id| self.kept[*part] && code.contains(&format!(".{}", tree.items[*part].name));
+        tree.target(id).iter().any(|id| tree.items[*id].parts.iter().any(calls))
     }
 
     /// Returns whether the target of a `use` is kept, or comes from another crate.
@@ -165,16 +151,6 @@ impl Writer<'_, '_> {
         }
         let is_room = item.home == ROOT && tree.room(item.name).is_some();
         self.kept[id] && !is_room && found.iter().any(|id| self.kept[*id])
-    }
-}
-
-/// Replaces the `derive` of a type by its short macro.
-fn with_short_derive(text: String) -> String {
-    let derived = text.strip_prefix("#[derive(").and_then(|rest| rest.split_once(")]"));
-    let Some((list, rest)) = derived else { return text };
-    match DERIVED.iter().find(|(_, other)| *other == list) {
-        Some((name, _)) => format!("{name}!{{{rest}}}"),
-        None => text,
     }
 }
 
@@ -217,8 +193,8 @@ fn absolute(tree: &Tree<'_>, module: Id, word: &str) -> Option<String> {
         _ => tree.room(word).filter(|room| *room != ROOT)?,
     };
     Some(match room {
-        ROOT => "crate::distsys".to_owned(),
-        _ => format!("crate::distsys::{}", short_name(&tree.items[room])),
+        ROOT => "z::__".to_owned(),
+        _ => format!("z::__::{}", short_name(&tree.items[room])),
     })
 }
 
@@ -270,6 +246,8 @@ fn write(
             at = tokens[at].close + 1;
         } else if token.is(",") && (is(at, "}") || is(at, "]")) {
             // A trailing comma is dropped.
+        } else if token.is("$") && is(at, "crate") {
+            // The path that replaces `crate` is valid everywhere.
         } else if is_path(at) && !(at > 2 && is_path(at - 3)) {
             text.push_str(absolute(tree, module, token.text).as_deref().unwrap_or(token.text));
         } else {
