@@ -4,6 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
+use std::slice;
 
 use super::COLLECTIONS;
 use super::tokens::{Kind as Sort, Token, tokens};
@@ -397,13 +398,35 @@ pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>>
 const WITHOUT: [&str; 7] =
     ["\"with_options\"", "\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
 
-/// Returns whether the Playground leaves out the item with this attribute: it is for tests, for documentation, for one
-/// of these features, or for builds without one of the others.
+/// Returns whether a bundle leaves out the item with this attribute.
 pub(super) fn is_gate(attribute: &[Token<'_>]) -> bool {
-    // Names of features are literals, which `Token::is` passes over.
-    let says = |word: &&str| attribute.iter().any(|token| token.text == *word);
-    let is_absent = ["test", "doc"].iter().chain(&WITHOUT).any(says);
-    attribute.get(2).is_some_and(|token| token.is("cfg")) && is_absent != says(&"not")
+    attribute.get(2).is_some_and(|token| token.is("cfg")) && !holds(&mut attribute[2..].iter())
+}
+
+/// Reads a condition of `cfg`, and returns whether it holds in a bundle.
+fn holds(tokens: &mut slice::Iter<'_, Token<'_>>) -> bool {
+    let next_is = |tokens: &slice::Iter<'_, Token<'_>>, text| {
+        tokens.as_slice().first().is_some_and(|it| it.is(text))
+    };
+    let name = tokens.next().map_or("", |token| token.text);
+    if next_is(tokens, "=") {
+        return tokens.nth(1).is_some_and(|value| !WITHOUT.contains(&value.text));
+    }
+    if !next_is(tokens, "(") {
+        return !["test", "doc"].contains(&name);
+    }
+    let mut parts = Vec::new();
+    // Each part follows the opening bracket or a comma.
+    while tokens.next().is_some_and(|token| !token.is(")")) {
+        if !next_is(tokens, ")") {
+            parts.push(holds(tokens));
+        }
+    }
+    match name {
+        "not" => parts != [true],
+        "any" => parts.contains(&true),
+        _ => !parts.contains(&false),
+    }
 }
 
 /// Returns the end of the item, list element, arm or statement that begins at `at`.

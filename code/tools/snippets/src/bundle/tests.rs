@@ -208,6 +208,25 @@ fn compile(program: &str) -> String {
 }
 
 #[test]
+fn conditions_are_those_of_a_build_with_all_topics() {
+    for (condition, holds) in [
+        ("test", false),
+        ("not(doc)", true),
+        (r#"feature = "raft""#, true),
+        (r#"not(feature = "raft")"#, false),
+        (r#"all(doc, feature = "raft")"#, false),
+        (r#"all(not(doc), feature = "raft",)"#, true),
+        (r#"all(not(doc), feature = "txn")"#, false),
+        (r#"any(feature = "txn", feature = "raft")"#, true),
+        (r#"any(not(feature = "raft"), test)"#, false),
+    ] {
+        let bundle =
+            bundle_from(&format!("#[cfg({condition})] pub struct Gated;"), "distsys::sim::Gated;");
+        assert_eq!(bundle.contains("Gated"), holds, "{condition}");
+    }
+}
+
+#[test]
 fn a_missing_file_is_named() {
     let fixture = Fixture::new(&[("code/src/lib.rs", "mod absent;")]);
     let sources = Sources::read(&fixture.project().code()).unwrap();
