@@ -6,7 +6,7 @@
 
 use std::io::{self, Read as _, Write as _};
 
-use anyhow::{Context as _, Error, Result, bail};
+use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use notes::include;
 use notes::page::Page;
@@ -136,13 +136,13 @@ fn report(problems: &[Problem], settings: &Settings) -> Result<()> {
 
 /// Adds the data of the Run buttons to the pages. If `all` pages are there, files that no page needs are deleted.
 fn add_buttons(project: &Project, book: &mut Value, all: bool) -> Result<()> {
-    let sources = Sources::read(&project.code()).map_err(Error::msg)?;
-    let tree = sources.tree().map_err(Error::msg)?;
-    let mut buttons = RunButtons::new(project, Library::new(&tree)).map_err(Error::msg)?;
+    let sources = Sources::read(&project.code())?;
+    let tree = sources.tree()?;
+    let mut buttons = RunButtons::new(project, Library::new(&tree))?;
     each_chapter(&mut book["items"], &mut |chapter| {
         let content = chapter["content"].as_str().unwrap_or_default();
         if has_buttons(content) {
-            chapter["content"] = json!(buttons.add_to(content).map_err(Error::msg)?);
+            chapter["content"] = json!(buttons.add_to(content)?);
         }
         Ok(())
     })?;

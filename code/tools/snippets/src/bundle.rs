@@ -21,6 +21,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context, Result};
 use notes::page::files_below;
 
 use graph::Graph;
@@ -42,13 +43,12 @@ pub struct Sources {
 
 impl Sources {
     /// Reads the sources of the library in `crate_dir`.
-    pub fn read(crate_dir: &Path) -> Result<Self, String> {
+    pub fn read(crate_dir: &Path) -> Result<Self> {
         let folder = crate_dir.join("src");
         let mut texts = BTreeMap::new();
         for extension in ["rs", "css"] {
-            for path in files_below(&folder, extension).map_err(|error| format!("{error:#}"))? {
-                let text = fs::read_to_string(&path)
-                    .map_err(|error| format!("{}: {error}", path.display()))?;
+            for path in files_below(&folder, extension)? {
+                let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
                 texts.insert(path, text);
             }
         }
@@ -58,7 +58,7 @@ impl Sources {
     }
 
     /// Parses the sources into a tree of items.
-    pub fn tree(&self) -> Result<Tree<'_>, String> {
+    pub fn tree(&self) -> Result<Tree<'_>> {
         Tree::read(&self.folder, &self.texts)
     }
 }
@@ -77,8 +77,8 @@ impl<'t, 'a> Library<'t, 'a> {
     }
 
     /// Returns `mod distsys { … }` with the items that the snippet uses; empty if it does not use the crate.
-    pub fn bundle(&self, snippet: &str) -> Result<String, String> {
-        let tokens = tokens(snippet).map_err(|error| format!("a snippet is not Rust: {error}"))?;
+    pub fn bundle(&self, snippet: &str) -> Result<String> {
+        let tokens = tokens(snippet).context("a snippet is not Rust")?;
         if !tokens.iter().any(|token| token.is("distsys")) {
             return Ok(String::new());
         }

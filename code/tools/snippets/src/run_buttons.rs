@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
+use anyhow::{Context, Result};
 use front::project::Project;
 use notes::page::{Fence, fences};
 use serde_json::json;
@@ -39,18 +40,13 @@ pub struct RunButtons<'t, 'a> {
 
 impl<'t, 'a> RunButtons<'t, 'a> {
     /// Prepares the buttons, whose bundles come from `library`.
-    pub fn new(project: &Project, library: Library<'t, 'a>) -> Result<Self, String> {
+    pub fn new(project: &Project, library: Library<'t, 'a>) -> Result<Self> {
         let (folder, files) = (project.src().join(FOLDER), BTreeSet::new());
-        Ok(Self {
-            library,
-            folder,
-            files,
-            recordings: recorded::read(project).map_err(|error| format!("{error:#}"))?,
-        })
+        Ok(Self { library, folder, files, recordings: recorded::read(project)? })
     }
 
     /// Returns the page with working Run buttons.
-    pub fn add_to(&mut self, content: &str) -> Result<String, String> {
+    pub fn add_to(&mut self, content: &str) -> Result<String> {
         let mut lines: Vec<String> = content.lines().map(str::to_owned).collect();
         let mut outputs = serde_json::Map::new();
         for fence in fences(content).iter().filter(|fence| has_button(fence)) {
@@ -85,7 +81,7 @@ impl<'t, 'a> RunButtons<'t, 'a> {
 
     /// Writes a bundle where mdBook finds it, and returns its name. It is a script, so that pages opened from disk can
     /// load it.
-    fn write(&mut self, bundle: &str) -> Result<String, String> {
+    fn write(&mut self, bundle: &str) -> Result<String> {
         let hash = Sha256::digest(bundle);
         let name: String = hash.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
         let file = format!("{name}.js");
@@ -96,7 +92,7 @@ impl<'t, 'a> RunButtons<'t, 'a> {
                 json!(bundle)
             );
             let written = fs::create_dir_all(&self.folder).and_then(|()| fs::write(&path, text));
-            written.map_err(|error| format!("{}: {error}", path.display()))?;
+            written.with_context(|| path.display().to_string())?;
         }
         Ok(name)
     }

@@ -6,6 +6,8 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::slice;
 
+use anyhow::{Context, Result};
+
 use super::COLLECTIONS;
 use super::tokens::{Kind as Sort, Token, tokens};
 
@@ -84,10 +86,7 @@ struct Place<'p> {
 
 impl<'a> Tree<'a> {
     /// Reads the facade, `lib.rs` in `folder`, and the rooms below it.
-    pub(super) fn read(
-        folder: &Path,
-        texts: &'a BTreeMap<PathBuf, String>,
-    ) -> Result<Self, String> {
+    pub(super) fn read(folder: &Path, texts: &'a BTreeMap<PathBuf, String>) -> Result<Self> {
         let (items, files, names, made, rooms, found, targets) = Default::default();
         let mut tree = Tree { items, files, names, made, rooms, found, targets, texts };
         let root = Item {
@@ -120,10 +119,10 @@ impl<'a> Tree<'a> {
         Ok(tree)
     }
 
-    fn read_file(&mut self, path: &Path, home: Id, folder: &Path) -> Result<(), String> {
+    fn read_file(&mut self, path: &Path, home: Id, folder: &Path) -> Result<()> {
         let text =
-            self.texts.get(path).ok_or_else(|| format!("{}: no such file", path.display()))?;
-        let mut tokens = tokens(text).map_err(|error| format!("{}: {error}", path.display()))?;
+            self.texts.get(path).with_context(|| format!("{}: no such file", path.display()))?;
+        let mut tokens = tokens(text).with_context(|| path.display().to_string())?;
         rename_steps(&mut tokens);
         let (file, all) = (self.files.len(), 0..tokens.len());
         self.files.push(tokens);
@@ -138,7 +137,7 @@ impl<'a> Tree<'a> {
         self.read_items(&place, all)
     }
 
-    fn read_items(&mut self, place: &Place<'_>, range: Range<usize>) -> Result<(), String> {
+    fn read_items(&mut self, place: &Place<'_>, range: Range<usize>) -> Result<()> {
         let mut at = range.start;
         while at < range.end {
             let head = Head::read(&self.files[place.file], at);
@@ -150,7 +149,7 @@ impl<'a> Tree<'a> {
         Ok(())
     }
 
-    fn read_item(&mut self, place: &Place<'_>, head: &Head) -> Result<(), String> {
+    fn read_item(&mut self, place: &Place<'_>, head: &Head) -> Result<()> {
         let tokens = &self.files[place.file];
         let text = |index: usize| tokens.get(index).map_or("", |token: &Token<'a>| token.text);
         let keyword = text(head.keyword);

@@ -230,7 +230,7 @@ fn conditions_are_those_of_a_build_with_all_topics() {
 fn a_missing_file_is_named() {
     let fixture = Fixture::new(&[("code/src/lib.rs", "mod absent;")]);
     let sources = Sources::read(&fixture.project().code()).unwrap();
-    let error = sources.tree().err().unwrap();
+    let error = sources.tree().err().unwrap().to_string();
     assert!(error.contains("absent"), "{error}");
 }
 

@@ -2,6 +2,8 @@
 //!
 //! `proc-macro2` would take as long to read all sources as the rest of a build of the notebook.
 
+use anyhow::{Result, anyhow};
+
 /// Kind of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -37,9 +39,9 @@ impl Token<'_> {
 }
 
 /// Splits a text into its tokens.
-pub fn tokens(text: &str) -> Result<Vec<Token<'_>>, String> {
+pub fn tokens(text: &str) -> Result<Vec<Token<'_>>> {
     let (tokens, error) = scan(text);
-    error.map_or(Ok(tokens), |error| Err(error.into()))
+    error.map_or(Ok(tokens), |error| Err(anyhow!(error)))
 }
 
 /// Splits a piece of valid code into its tokens. Its brackets need not be balanced.

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context as _, Error, Result, anyhow};
+use anyhow::{Context as _, Result, anyhow};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include::expand;
@@ -70,8 +70,8 @@ pub fn check(
 /// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
 /// recordings, so their snippets may print and do anything.
 fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
-    let sources = Sources::read(&project.code()).map_err(Error::msg)?;
-    let tree = sources.tree().map_err(Error::msg)?;
+    let sources = Sources::read(&project.code())?;
+    let tree = sources.tree()?;
     let library = Library::new(&tree);
     let mut snippets: Vec<Snippet> = Vec::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
@@ -79,7 +79,7 @@ fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         for fence in fences(&text).iter().filter(|fence| ends_well(fence)) {
             let code = unhidden(&fence.code);
-            let hash = hash_of(&code, &library.bundle(&code).map_err(Error::msg)?);
+            let hash = hash_of(&code, &library.bundle(&code)?);
             let line = lines.get(fence.line - 1).map_or(1, |line| line.number);
             if snippets.iter().all(|snippet| snippet.hash != hash) {
                 snippets.push(Snippet { page: page.name.clone(), line, code, hash });
