@@ -1,5 +1,8 @@
 //! Stress test: clients load a cluster while nodes are killed, links are cut and disks fill up;
 //! then the history is checked.
+//!
+//! `net/measured/soak.txt`, which a page shows, is the report of one run of
+//! `cargo book cluster raft --soak 10`.
 
 use super::Failure;
 use super::client::Client;

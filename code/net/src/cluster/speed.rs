@@ -1,5 +1,7 @@
 //! Throughput of a cluster, with and without fsync, with one client and with many, compared to the
 //! simulator.
+//!
+//! `net/measured/speed.md`, which a page shows, is the output of `cargo book cluster raft --speed`.
 
 use super::algorithms::raft;
 use super::client::Client;
