@@ -1,21 +1,21 @@
 //! Makes the modules of the mutants: the sources of the algorithms with their changes.
 //!
-//! Nearly every mutant changes the inside of one function. All mutants of a module share one copy of it. In this copy,
-//! a changed function asks which mutant is active, and continues with that mutant's body or with the original one. So a
-//! mutant costs the compiler a function, not a module. Only the other mutants, and those whose types the scenarios
+//! Nearly every mutant changes the inside of one function. With the feature `shared`, all such mutants of a module share
+//! one copy of it, whose functions ask which mutant is active. The other mutants, and those whose types the scenarios
 //! name, have a copy of their own.
 //!
 //! If a reader has changed an algorithm, the text that a mutant replaces may be gone. Such a mutant is left out, and
 //! says so when it is asked for; the others are made. `cargo book test` insists that all of them fit.
 #![expect(clippy::disallowed_methods, reason = "a build script is told its folders in variables")]
 
-#[path = "src/mutants/mod.rs"]
-#[allow(unreachable_pub, reason = "the library exports it")]
-mod mutants;
+/// The tables of the library.
+mod src {
+    #[allow(unreachable_pub, reason = "the library exports it")]
+    pub(crate) mod mutants;
+}
 
-use mutants::{HARMLESS, Mutant, NAMED, TOPICS, Topic, UNSEEN};
+use src::mutants::{self, HARMLESS, Mutant, NAMED, TOPICS, Topic, UNSEEN};
 use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -32,7 +32,7 @@ fn make() -> Result<(), String> {
     let mut zoo = Zoo { out: PathBuf::from(variable("OUT_DIR")?), ..Zoo::default() };
     for (number, topic, mutant) in numbered().filter(|(_, topic, mutant)| is_wanted(topic, mutant))
     {
-        zoo.add(number, topic, mutant, Module::read(&source, mutant.module)?)?;
+        zoo.add(number, topic, mutant, &Module::read(&source, mutant.module)?)?;
     }
     zoo.write()
 }
@@ -44,7 +44,7 @@ struct Zoo {
     /// Declarations of modules that belong to a single mutant.
     modules: String,
     /// Those that many share.
-    shared: BTreeMap<String, Shared>,
+    shared: shared::Modules,
     scenarios: Scenarios,
     /// Why some mutants do not fit, as arms of a `match`.
     misfits: String,
@@ -56,7 +56,7 @@ impl Zoo {
         number: u32,
         topic: &Topic,
         mutant: &'static Mutant,
-        original: Module,
+        original: &Module,
     ) -> Result<(), String> {
         let apart = mutant.name.replace('-', "_");
         let (place, new) = match place_of(mutant, original.text_of(mutant.module)) {
@@ -65,27 +65,16 @@ impl Zoo {
                 self.misfits += &format!("{:?} => {why:?},\n", mutant.name);
                 if NAMED.contains(&mutant.name) {
                     // Code that names the types of this module gets the original ones.
-                    self.modules += &original.write(&self.out.join(&apart), &apart)?;
+                    self.modules += &original.write(&self.out, &apart)?;
                 }
                 return Ok(());
             }
         };
-        let body = body_around(original.text_of(mutant.module), &place);
-        if body.is_none() || NAMED.contains(&mutant.name) {
-            self.modules += &original
-                .with(mutant.module, place.clone(), new)
-                .write(&self.out.join(&apart), &apart)?;
+        let is_shared = self.shared.add(original, mutant.module, (number, place.clone(), new))?;
+        if !is_shared || NAMED.contains(&mutant.name) {
+            self.modules += &original.with(mutant.module, place, new).write(&self.out, &apart)?;
         }
-        let module = match body {
-            None => apart,
-            Some(body) => {
-                let name = original.name.clone();
-                let module =
-                    self.shared.entry(name.clone()).or_insert_with(|| Shared::of(original));
-                module.add(&Mutant { new, ..*mutant }, number, &body, &place);
-                format!("shared::{name}")
-            }
-        };
+        let module = if is_shared { format!("shared::{}", original.name) } else { apart };
         let topics = self.scenarios.entry(topic.name.replace('-', "_")).or_default();
         topics.entry(scenario(topic, mutant, &module)?).or_default().push((number, mutant.name));
         Ok(())
@@ -94,8 +83,8 @@ impl Zoo {
     fn write(self) -> Result<(), String> {
         let Zoo { out, mut modules, shared, scenarios, misfits } = self;
         modules += "/// The modules that mutants share.\npub mod shared {\n";
-        for (name, module) in shared {
-            modules += &module.written().write(&out.join("shared").join(&name), &name)?;
+        for module in shared.switched() {
+            modules += &module.write(&out.join("shared"), &module.name)?;
         }
         modules += "}\n";
         modules += &makers(&scenarios);
@@ -209,31 +198,6 @@ fn scenario(topic: &Topic, mutant: &Mutant, module: &str) -> Result<String, Stri
     Ok(place.made_by.replace("{name}", "name").replace("{mutant}", module))
 }
 
-/// The body of the function in which `place` is, without its braces; none if it is in no function, or in one
-/// whose type depends on its body.
-fn body_around(text: &str, place: &Range<usize>) -> Option<Range<usize>> {
-    let before = text[..place.start].rfind('\n')? + 1;
-    // From the last line that begins a function: rustfmt closes it at the indentation at which it opened it.
-    let is_head = |line: &&str| {
-        let mut words = line.split_whitespace();
-        words.find(|word| !word.starts_with("pub") && *word != "const") == Some("fn")
-    };
-    let head = text[..before].lines().rev().find(is_head)?;
-    let start = text[..before].rfind(head)?;
-    let margin = &head[..head.len() - head.trim_start().len()];
-    let end = start + text[start..].find(&format!("\n{margin}}}\n"))? + 1;
-    let mut opening = start;
-    for line in text[start..end].split_inclusive('\n') {
-        opening += line.len();
-        // The last line of a head of several begins where the first one does.
-        if line.ends_with("{\n") && !line[margin.len()..].starts_with(' ') {
-            break;
-        }
-    }
-    let is_inside = opening <= place.start && place.end <= end;
-    (is_inside && !text[start..opening].contains("-> impl ")).then_some(opening..end)
-}
-
 fn file_name(path: &str) -> &str {
     path.rsplit_once('/').map_or(path, |(_, file)| file)
 }
@@ -284,13 +248,16 @@ impl Module {
         changed
     }
 
-    /// Writes it to the folder `to`, and returns how the zoo declares it under this name.
-    fn write(&self, to: &Path, name: &str) -> Result<String, String> {
-        fs::create_dir_all(to).map_err(|e| format!("cannot make {}: {e}", to.display()))?;
+    /// Writes it below `parent` as a module with this name, and returns its declaration. The compiler looks for the
+    /// modules of an included file beside that file.
+    fn write(&self, parent: &Path, name: &str) -> Result<String, String> {
+        let to = parent.join(name);
+        fs::create_dir_all(&to).map_err(|e| format!("cannot make {}: {e}", to.display()))?;
         for (file, text) in &self.files {
+            let file = if *file == self.main { "mod.rs" } else { file };
             write(&to.join(file), &text.replace("crate::", "distsys::"))?;
         }
-        Ok(format!("#[path = {:?}]\npub mod {name};\n", to.join(&self.main)))
+        Ok(format!("pub mod {name};\n"))
     }
 }
 
@@ -302,43 +269,81 @@ fn read(path: &Path) -> Result<String, String> {
     Ok(text.replace("\r\n", "\n"))
 }
 
-/// A module that stands for many mutants.
-struct Shared {
-    original: Module,
-    /// The functions that some mutant changes, by file and place.
-    changed: BTreeMap<(&'static str, usize, usize), Vec<Changed>>,
+/// A mutant's number, the place that it changes, and its text for this place.
+type Change = (u32, Range<usize>, &'static str);
+
+#[cfg(feature = "shared")]
+mod shared {
+    use super::{Change, Module, file_name};
+    use std::collections::BTreeMap;
+    use std::collections::btree_map::Entry;
+    use syntax::{Item, Patch};
+
+    /// The modules that mutants share, by name, each with its patched files by path.
+    #[derive(Default)]
+    pub(super) struct Modules(BTreeMap<String, (Module, BTreeMap<&'static str, File>)>);
+
+    struct File {
+        items: Vec<Item>,
+        patches: Vec<Patch<'static>>,
+    }
+
+    impl Modules {
+        /// Adds a change to the file `path` of a module. Returns `false` if it needs a module of its own.
+        pub(super) fn add(
+            &mut self,
+            module: &Module,
+            path: &'static str,
+            (number, range, text): Change,
+        ) -> Result<bool, String> {
+            let entry = self.0.entry(module.name.clone());
+            let (_, files) = entry.or_insert_with(|| (module.clone(), BTreeMap::new()));
+            let source = module.text_of(path);
+            let file = match files.entry(path) {
+                Entry::Occupied(file) => file.into_mut(),
+                Entry::Vacant(file) => {
+                    let items = syntax::parse(source)
+                        .map_err(|e| format!("code/src/algorithms/{path}, {e}"))?;
+                    file.insert(File { items, patches: Vec::new() })
+                }
+            };
+            let fits = syntax::switchable_body(source, &file.items, &range).is_some();
+            file.patches.extend(fits.then_some(Patch { number: number as usize, range, text }));
+            Ok(fits)
+        }
+
+        /// Returns the modules, in which every changed function asks which mutant is active.
+        pub(super) fn switched(self) -> impl Iterator<Item = Module> {
+            let all = self.0.into_values();
+            let used = all.filter(|(_, files)| files.values().any(|it| !it.patches.is_empty()));
+            used.map(|(mut module, files)| {
+                for (path, File { items, patches }) in files {
+                    let made =
+                        syntax::switch(module.text_of(path), &items, "zoo::acting()", &patches);
+                    module.files.insert(file_name(path).to_owned(), made.text);
+                }
+                module
+            })
+        }
+    }
 }
 
-/// The number of a mutant, and its text for the body of the function.
-type Changed = (u32, String);
+#[cfg(not(feature = "shared"))]
+mod shared {
+    use super::{Change, Module};
 
-impl Shared {
-    fn of(original: Module) -> Self {
-        Shared { original, changed: BTreeMap::new() }
-    }
+    /// Without a parser, every mutant needs a module of its own.
+    #[derive(Default)]
+    pub(super) struct Modules;
 
-    /// Adds a mutant, which has another text at `place`, in the `body` of a function.
-    fn add(&mut self, mutant: &Mutant, number: u32, body: &Range<usize>, place: &Range<usize>) {
-        let text = self.original.text_of(mutant.module);
-        let its_own = [&text[body.start..place.start], mutant.new, &text[place.end..body.end]];
-        let function = (mutant.module, body.start, body.end);
-        let mutants = self.changed.entry(function).or_default();
-        mutants.push((number, its_own.concat()));
-    }
-
-    /// The module in which every changed function asks which mutant is acting.
-    fn written(self) -> Module {
-        let mut module = self.original;
-        // From the end, so that the places before stay where they are.
-        for ((file, start, end), mutants) in self.changed.into_iter().rev() {
-            let mut body = "match zoo::acting() {\n".to_owned();
-            for (number, its_own) in mutants {
-                // Writing to a String cannot fail.
-                let _ = writeln!(body, "{number} => {{\n{its_own}}}");
-            }
-            let _ = writeln!(body, "_ => {{\n{}}}\n}}", &module.text_of(file)[start..end]);
-            module = module.with(file, start..end, &body);
+    #[expect(clippy::unused_self, reason = "the same methods as with the feature")]
+    impl Modules {
+        pub(super) fn add(&mut self, _: &Module, _: &str, _: Change) -> Result<bool, String> {
+            Ok(false)
         }
-        module
+
+        pub(super) fn switched(self) -> impl Iterator<Item = Module> {
+            std::iter::empty()
+        }
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! A mutant is a patch ([`Mutant`]): a text that occurs once in an algorithm, and its replacement. The build script
 //! generates the patched modules; a patch that does not match exactly once is left out and [reported](Mutant::misfit).
-//! The mutants of a module share one copy of it, whose functions check which mutant is [`acting`].
+//! With the feature `shared`, the mutants of a module share one copy of it, whose functions check which mutant is
+//! [`acting`].
 
 extern crate self as zoo;
 
