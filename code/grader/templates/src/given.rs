@@ -1,5 +1,8 @@
-//! Combines all files that builders fill in into one crate, so that tests can check that they
-//! compile.
+//! The files that builders fill in, and one crate of all of them, so that tests can check that they compile.
+
+mod blank;
+mod one_file;
+mod strip;
 
 use crate::{TEMPLATES, Template};
 use std::fs;
@@ -12,7 +15,7 @@ pub fn write_given(code: &Path, out: &Path) -> Result<(), String> {
     for template in TEMPLATES {
         let file = out.join(format!("{}.rs", template.module()));
         write(&file, &template.given(code)?)?;
-        modules += &format!("#[path = {file:?}]\npub mod {};\n", template.module());
+        modules += &format!("pub mod {};\n", template.module());
     }
     write(&out.join("all.rs"), &(modules + &scenarios()))?;
     write(&out.join("for_real.rs"), &clusters())
@@ -24,10 +27,31 @@ impl Template {
         let read = |source: &&str| {
             let path = code.join(source);
             let text = fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
-            Ok(text.replace("\r\n", "\n"))
+            let stripped = strip::for_builders(&text.replace("\r\n", "\n"));
+            stripped.map_err(|error| format!("{}: {error}", path.display()))
         };
         let sources = self.sources.iter().map(read).collect::<Result<Vec<_>, String>>()?;
         self.to_fill_in(&sources).map_err(|error| format!("template {}: {error}", self.name))
+    }
+
+    fn to_fill_in(self, sources: &[String]) -> Result<String, String> {
+        let first = self.steps.first().map_or(&[][..], |step| step.write);
+        let whole = one_file::in_one_file(sources).map_err(|error| error.to_string())?;
+        let code = blank::blank(&whole, self.bodies, first)?;
+        let code = code.trim_start().replace("pub(super) ", "").replace("crate::", "distsys::");
+        Ok(format!("{}\n{code}", self.head()))
+    }
+
+    fn head(&self) -> String {
+        format!(
+            "//! {}: to be written by you.\n\
+             //!\n\
+             //! You may change or replace everything here, as long as the names and signatures that the other files of\n\
+             //! src/ use remain. README.md says what your nodes must do, and explains every type of the library.\n\n\
+             // Much of this is not used yet. Remove this line when you are done, and look at the warnings.\n\
+             #![allow(unused)]\n",
+            self.title
+        )
     }
 }
 

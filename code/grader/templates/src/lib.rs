@@ -2,16 +2,15 @@
 //! which these are graded.
 //!
 //! A template has no text of its own: it is the worked algorithm without the bodies of some
-//! functions ([`Template::to_fill_in`]), so the two cannot drift apart.
+//! functions (`Template::given`, with the feature `given`), so the two cannot drift apart.
 
-mod blank;
 mod broadcasts;
 mod for_real;
+#[cfg(feature = "given")]
 mod given;
 mod ladder;
 mod links;
 mod logs;
-mod one_file;
 mod progress;
 mod project;
 mod questions;
@@ -21,10 +20,9 @@ mod shared_data;
 mod target;
 mod transactions;
 
-pub use blank::blank;
+#[cfg(feature = "given")]
 pub use given::write_given;
 pub use ladder::LADDER;
-use one_file::in_one_file;
 pub use progress::{note_steps, steps_passed};
 pub use project::{Source, Texts};
 pub use questions::question;
@@ -177,25 +175,6 @@ impl Template {
 
     fn module(&self) -> String {
         self.name.replace('-', "_")
-    }
-
-    /// Returns the file to fill in, made from the texts of the worked algorithm's files.
-    pub fn to_fill_in(&self, sources: &[String]) -> Result<String, String> {
-        let first = self.steps.first().map_or(&[][..], |step| step.write);
-        let code = blank(&in_one_file(sources), self.bodies, first)?;
-        Ok(format!("{}\n{code}", self.head()))
-    }
-
-    fn head(&self) -> String {
-        format!(
-            "//! {}: to be written by you.\n\
-             //!\n\
-             //! You may change or replace everything here, as long as the names and signatures that the other files of\n\
-             //! src/ use remain. README.md says what your nodes must do, and explains every type of the library.\n\n\
-             // Much of this is not used yet. Remove this line when you are done, and look at the warnings.\n\
-             #![allow(unused)]\n",
-            self.title
-        )
     }
 
     /// Returns the expression that makes a scenario of the algorithm in this module.

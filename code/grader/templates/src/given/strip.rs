@@ -1,0 +1,88 @@
+//! Removes the parts of a worked algorithm that only the notebook needs.
+
+use std::ops::Range;
+use syntax::{Item, Kind};
+
+/// Returns the source without its module documentation, anchors, expected lints, unit tests and old names.
+pub(super) fn for_builders(source: &str) -> Result<String, syntax::Error> {
+    let items = syntax::parse(source)?;
+    let is_unwanted = |item: &&Item| is_old_name(item) || item.has_attribute("cfg(test)");
+    let attributes = syntax::with_members(&items).into_iter().flat_map(|item| &item.attributes);
+    let lints =
+        attributes.filter(|it| it.content.starts_with("expect(")).map(|it| it.range.clone());
+    let code = without(source, items.iter().filter(is_unwanted).map(Item::whole).chain(lints));
+    let is_shown =
+        |line: &&str| !["//!", "// ANCHOR"].iter().any(|it| line.trim_start().starts_with(it));
+    Ok(code.split_inclusive('\n').filter(is_shown).collect())
+}
+
+/// Returns whether the item is an alias that only keeps old code compiling.
+fn is_old_name(item: &Item) -> bool {
+    let marks = ["doc(hidden)", "deprecated", "allow(deprecated"];
+    matches!(item.kind, Kind::Use(_) | Kind::Type(_))
+        && marks.iter().any(|it| item.has_attribute(it))
+}
+
+/// Returns the source without these ranges. Lines that become empty go too, and so does the blank line before a
+/// paragraph that becomes empty.
+pub(super) fn without(source: &str, ranges: impl Iterator<Item = Range<usize>>) -> String {
+    let mut ranges: Vec<_> = ranges.collect();
+    ranges.sort_by_key(|range| range.start);
+    let (mut text, mut copied) = (String::new(), 0);
+    for range in ranges {
+        text += &source[copied..range.start.max(copied)];
+        copied = copied.max(range.end);
+        let margin = text.trim_end_matches([' ', '\t']);
+        if (margin.is_empty() || margin.ends_with('\n')) && source[copied..].starts_with('\n') {
+            text.truncate(margin.len());
+            copied += 1;
+            let rest = &source[copied..];
+            if text.ends_with("\n\n") && (rest.is_empty() || rest.starts_with('\n')) {
+                text.pop();
+            }
+        }
+    }
+    text + &source[copied..]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::for_builders;
+
+    #[test]
+    fn only_the_algorithm_remains() {
+        let source = "\
+//! # A thing
+use std::fmt;
+#[doc(hidden)]
+pub use crate::old_names::thing::{
+    Kept,
+};
+
+impl Thing {
+    // ANCHOR: new
+    /// The old name of a thing is forgotten.
+    #[expect(
+        clippy::new_without_default,
+    )]
+    fn new() {}
+    // ANCHOR_END: new
+}
+
+/// Any comment.
+#[deprecated]
+pub type Item = Thing;
+
+#[allow(deprecated)]
+pub use part::Step;
+
+#[cfg(test)]
+mod tests {
+    #[expect(unused)]
+    fn helper() {}
+}
+";
+        let expected = "use std::fmt;\n\nimpl Thing {\n    /// The old name of a thing is forgotten.\n    fn new() {}\n}\n";
+        assert_eq!(for_builders(source).unwrap(), expected);
+    }
+}
