@@ -26,7 +26,7 @@ fn main() -> Result<(), Failed> {
     for template in TEMPLATES {
         if env::var_os(format!("CARGO_FEATURE_{}", template.feature().to_uppercase())).is_some() {
             for file in files(&here.join(template.name), "rs") {
-                variants.extend(with_patches(template, file, &out)?);
+                variants.extend(with_patches(template, &file, &out)?);
             }
         }
     }
@@ -52,20 +52,25 @@ fn read(file: &Path) -> Result<String, Failed> {
 
 fn with_patches(
     template: &'static Template,
-    file: PathBuf,
+    file: &Path,
     out: &Path,
 ) -> Result<Vec<Variant>, Failed> {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (name, source) = (format!("{}/{}", template.name, stem(&file)), read(&file)?);
+    let (name, source) = (format!("{}/{}", template.name, stem(file)), read(file)?);
     let patches = files(&file.with_extension(""), "patch");
-    let mut variants = vec![Variant { template, name: name.clone(), file, head: String::new() }];
+    // The compiler looks for the modules of an included file beside that file.
+    let write = |name: String, source: &str, head: &str| -> Result<Variant, Failed> {
+        let file = out.join(format!("{}.rs", identifier(&name)));
+        fs::write(&file, source)?;
+        Ok(Variant { template, name, file, head: head.to_owned() })
+    };
+    let mut variants = vec![write(name.clone(), &source, "")?];
     for patch in patches {
         let (name, text) = (format!("{name}/{}", stem(&patch)), read(&patch)?);
         let (head, diff) = text.split_at(text.find("--- a/").ok_or(format!("{name}: no diff"))?);
         let patched = diffy::apply(&source, &diffy::Patch::from_str(diff)?);
-        let file = out.join(format!("{}.rs", identifier(&name)));
-        fs::write(&file, patched.map_err(|error| format!("{name}: {error}"))?)?;
-        variants.push(Variant { template, name, file, head: head.to_string() });
+        let patched = patched.map_err(|error| format!("{name}: {error}"))?;
+        variants.push(write(name, &patched, head)?);
     }
     Ok(variants)
 }
@@ -85,7 +90,7 @@ impl Variant {
             true => "dead_code, unreachable_pub, clippy::pedantic",
             false => "warnings, unreachable_pub, clippy::all, clippy::pedantic",
         };
-        format!("#[allow({allowed})]\n#[path = {:?}]\nmod {};\n", self.file, identifier(&self.name))
+        format!("#[allow({allowed})]\nmod {};\n", identifier(&self.name))
     }
 
     fn entry(&self, here: &Path) -> String {
