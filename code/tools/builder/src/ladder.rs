@@ -1,21 +1,21 @@
 //! Output of `cargo book new` without a name: the way from a FIFO link to Raft, the reader's
 //! progress, and all other templates.
 
-use crate::projects::Begun;
-use crate::typed;
+use crate::folders::quoted;
+use crate::projects::OwnProject;
 use templates::{LADDER, TEMPLATES, Template};
 
 /// Returns the text for a reader with these projects.
-pub(crate) fn ladder(begun: &[Begun]) -> String {
+pub(crate) fn ladder(projects: &[OwnProject]) -> String {
     let mut text = String::from("From a FIFO link to Raft, step by step:\n\n");
     let mut next = None;
     for (number, (name, teaches)) in (1..).zip(LADDER) {
         let Ok(template) = Template::named(name) else { continue };
-        let best = begun.iter().filter(|it| it.template == template).max_by_key(|it| it.passed);
+        let best = projects.iter().filter(|it| it.template == template).max_by_key(|it| it.passed);
         let steps = template.steps.len();
         let state = match best {
-            Some(Begun { passed, .. }) if *passed >= steps => "done".to_string(),
-            Some(Begun { passed, .. }) => format!("{passed} of {steps} steps"),
+            Some(OwnProject { passed, .. }) if *passed >= steps => "done".to_string(),
+            Some(OwnProject { passed, .. }) => format!("{passed} of {steps} steps"),
             None => format!("{steps} steps"),
         };
         if state != "done" {
@@ -25,8 +25,8 @@ pub(crate) fn ladder(begun: &[Begun]) -> String {
     }
     text += "\n";
     text += &match next {
-        Some((_, Some(Begun { folder, .. }))) => {
-            format!("Go on: cargo book grade {}\n", typed(folder))
+        Some((_, Some(OwnProject { folder, .. }))) => {
+            format!("Go on: cargo book grade {}\n", quoted(folder))
         }
         Some((name, None)) => format!("Next: cargo book new {name} ../my-{name}\n"),
         None => "You have built all of them.\n".to_string(),
@@ -51,27 +51,27 @@ mod tests {
     use super::*;
     use std::path::PathBuf;
 
-    fn begun(name: &str, passed: usize) -> Begun {
+    fn project(name: &str, passed: usize) -> OwnProject {
         let template = Template::named(name).unwrap();
-        Begun { folder: PathBuf::from(format!("/x/{name}")), template, passed }
+        OwnProject { folder: PathBuf::from(format!("/x/{name}")), template, passed }
     }
 
     #[test]
     fn it_says_how_far_the_reader_is_and_what_comes_next() {
-        let steps = begun("fifo-link", 0).template.steps.len();
-        let says = |projects: &[Begun], state: &str, next: &str| {
+        let steps = project("fifo-link", 0).template.steps.len();
+        let says = |projects: &[OwnProject], state: &str, next: &str| {
             let text = ladder(projects);
             assert!(text.contains(&format!("1. fifo-link            {state} ")), "{text}");
             assert!(text.contains(&format!("\n{next}\n")), "{text}");
         };
         says(&[], &format!("{steps} steps"), "Next: cargo book new fifo-link ../my-fifo-link");
         says(
-            &[begun("fifo-link", steps), begun("fifo-link", 2)],
+            &[project("fifo-link", steps), project("fifo-link", 2)],
             "done",
             "Next: cargo book new fifo-link-recovery ../my-fifo-link-recovery",
         );
         says(
-            &[begun("fifo-link", 2), begun("raft", 1)],
+            &[project("fifo-link", 2), project("raft", 1)],
             &format!("2 of {steps} steps"),
             "Go on: cargo book grade /x/fifo-link",
         );

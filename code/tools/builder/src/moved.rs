@@ -1,35 +1,63 @@
 //! Projects whose notebook has moved to another folder.
 
+use anyhow::{Context, Result};
 use front::project::Project;
 use std::fs;
 use std::path::Path;
+use toml_edit::visit_mut::{self, VisitMut};
+use toml_edit::{DocumentMut, Item, KeyMut, Value};
 
 /// Corrects the path of the notebook in a project's Cargo.toml if the notebook has moved, and
 /// reports it.
-pub(crate) fn find_notebook_again(project: &Project, folder: &Path) -> Result<(), String> {
+pub(crate) fn fix_notebook_path(project: &Project, folder: &Path) -> Result<()> {
     let path = folder.join("Cargo.toml");
-    let told = |error| format!("{}: {error}", path.display());
-    let text = fs::read_to_string(&path).map_err(told)?;
+    let name = || path.display().to_string();
+    let text = fs::read_to_string(&path).with_context(name)?;
     let code = project.code().display().to_string();
-    let is_there = |old: &str| folder.join(old).join("Cargo.toml").is_file();
-    let Some(mended) = mended(&text, &code, is_there) else { return Ok(()) };
-    fs::write(&path, mended).map_err(told)?;
+    let exists = |old: &str| folder.join(old).join("Cargo.toml").is_file();
+    let Some(fixed) = with_new_path(&text, &code, exists) else { return Ok(()) };
+    fs::write(&path, fixed).with_context(name)?;
     eprintln!("The notebook has moved: {} says now that it is in {code}.", path.display());
     Ok(())
 }
 
 /// Returns the text of a Cargo.toml in which `code` replaces the old path of the notebook, or
-/// `None` if the old path still exists.
-fn mended(text: &str, code: &str, is_there: impl Fn(&str) -> bool) -> Option<String> {
-    let (_, rest) = text.split_once("\ndistsys = { path = \"")?;
-    let (old, _) = rest.split_once('"')?;
-    if old.is_empty() || is_there(&old.replace("\\\\", "\\")) {
+/// `None` if the old path still exists. It leaves the report of an invalid manifest to cargo.
+fn with_new_path(text: &str, code: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
+    let mut manifest: DocumentMut = text.parse().ok()?;
+    let old = manifest.get("dependencies")?.get("distsys")?.get("path")?.as_str()?.to_owned();
+    if old.is_empty() || exists(&old) {
         return None;
     }
-    // Other crates are in folders below the old path, so the closing quotation mark must stay.
-    let code = format!("{code:?}");
-    let code = &code[..code.len() - 1];
-    Some(text.replace(&format!("path = \"{old}"), &format!("path = {code}")))
+    NewPath { old: old.trim_end_matches(['/', '\\']), new: code }.visit_document_mut(&mut manifest);
+    // `toml_edit` writes Unix line ends and no byte order mark.
+    let mut fixed = manifest.to_string();
+    if text.contains("\r\n") {
+        fixed = fixed.replace("\r\n", "\n").replace('\n', "\r\n");
+    }
+    let mark = if text.starts_with('\u{feff}') { "\u{feff}" } else { "" };
+    Some(format!("{mark}{}", fixed.trim_start_matches('\u{feff}')))
+}
+
+/// Replaces the folder `old` in every `path` that leads to it or below it.
+struct NewPath<'a> {
+    old: &'a str,
+    new: &'a str,
+}
+
+impl VisitMut for NewPath<'_> {
+    fn visit_table_like_kv_mut(&mut self, key: KeyMut<'_>, item: &mut Item) {
+        if key.get() == "path"
+            && let Some(value) = item.as_value_mut()
+            && let Some(below) = value.as_str().and_then(|path| path.strip_prefix(self.old))
+            && (below.is_empty() || below.starts_with(['/', '\\']))
+        {
+            let mut path = Value::from(format!("{}{below}", self.new));
+            *path.decor_mut() = value.decor().clone();
+            *value = path;
+        }
+        visit_mut::visit_table_like_kv_mut(self, key, item);
+    }
 }
 
 #[cfg(test)]
@@ -37,13 +65,35 @@ mod tests {
     use super::*;
 
     const OLD: &str = "[dependencies]\ndistsys = { path = \"/old/code\" }\ngrader = { path = \"/old/code/grader\" }\n\n\
-                       [[bin]]\npath = \"src/main.rs\"\n";
+                       [[bin]]\npath = \"src/main.rs\"\n\n[dependencies.zoo]\npath = \"/old/code/zoo\"\n";
 
     #[test]
     fn the_new_folder_is_named_only_if_the_old_one_is_gone() {
-        let new = OLD.replace("/old/code", "/new \\\"one\\\"/code");
-        assert_eq!(mended(OLD, "/new \"one\"/code", |_| false), Some(new));
-        assert_eq!(mended(OLD, "/new/code", |old| old == "/old/code"), None);
-        assert_eq!(mended("\ndistsys = { git = \"/old\" }", "/new/code", |_| false), None);
+        assert_eq!(with_new_path(OLD, "/new", |_| false), Some(OLD.replace("/old/code", "/new")));
+        assert_eq!(with_new_path(OLD, "/new/code", |old| old == "/old/code"), None);
+        let git = "[dependencies]\ndistsys = { git = \"/old\" }";
+        assert_eq!(with_new_path(git, "/new/code", |_| false), None);
+    }
+
+    #[test]
+    fn any_folder_can_be_named() {
+        let folder = r#"C:\it's "new"\code"#;
+        let fixed: DocumentMut = with_new_path(OLD, folder, |_| false).unwrap().parse().unwrap();
+        assert_eq!(fixed["dependencies"]["distsys"]["path"].as_str(), Some(folder));
+    }
+
+    #[test]
+    fn comments_layout_and_other_paths_stay() {
+        let manifest = |code: &str| {
+            format!(
+                "[dependencies] # Mine.\n# Was: path = \"/old/code\"\nother.path = '/old/code-2'\n\n\
+                 [dependencies.distsys]\n  features=[ 'raft' ]\n  path  =  \"{code}\" # Here.\n"
+            )
+        };
+        let as_on_windows = |text: String| format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        for saved in [|text| text, as_on_windows] {
+            let fixed = with_new_path(&saved(manifest("/old/code")), "/new", |_| false);
+            assert_eq!(fixed, Some(saved(manifest("/new"))));
+        }
     }
 }

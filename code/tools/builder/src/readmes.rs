@@ -2,7 +2,8 @@
 //!
 //! They share no code with the extractor: they look at words, and know nothing of modules.
 
-use crate::files_of;
+use crate::new::files_of;
+use crate::reference::Library;
 use front::project::list_files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -17,11 +18,12 @@ type Files = BTreeMap<&'static str, String>;
 /// The files of a new project of each template.
 static PROJECTS: LazyLock<BTreeMap<&str, Files>> = LazyLock::new(|| {
     let source = Source::Path(String::new());
-    let files = |template| files_of(template, Path::new(CODE), "mine", &source).unwrap();
+    let library = Library::read(Path::new(CODE)).unwrap();
+    let files = |template| files_of(template, Path::new(CODE), &library, "mine", &source).unwrap();
     TEMPLATES.iter().map(|it| (it.name, files(it).into_iter().collect())).collect()
 });
 
-fn words(text: &str) -> Vec<&str> {
+fn identifiers(text: &str) -> Vec<&str> {
     text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|it| !it.is_empty()).collect()
 }
 
@@ -35,7 +37,7 @@ fn code(text: &str) -> String {
 fn declared(code: &str) -> BTreeSet<&str> {
     let keywords = ["struct", "enum", "trait", "type", "const", "fn", "macro_rules"];
     // As a type, `fn(` declares nothing.
-    let all: Vec<_> = code.split("fn(").flat_map(words).collect();
+    let all: Vec<_> = code.split("fn(").flat_map(identifiers).collect();
     let items = all.windows(2).filter(|pair| keywords.contains(&pair[0])).map(|pair| pair[1]);
     items.collect()
 }
@@ -45,7 +47,7 @@ fn variants(code: &str) -> Vec<&str> {
     let bodies = code.split("enum ").skip(1).map(|rest| rest.split("\n}").next().unwrap());
     let bodies = bodies.filter(|body| !body.lines().next().unwrap().ends_with('}'));
     bodies
-        .flat_map(|body| body.lines().skip(1).filter_map(|it| words(it).first().copied()))
+        .flat_map(|body| body.lines().skip(1).filter_map(|it| identifiers(it).first().copied()))
         .collect()
 }
 
@@ -61,7 +63,7 @@ fn library() -> String {
 fn imported(code: &str) -> Vec<&str> {
     let imports = code.split("use distsys").skip(1).map(|it| it.split(';').next().unwrap());
     let paths = imports.flat_map(|it| it.split([',', '{'])).filter(|it| !it.ends_with([':', '*']));
-    paths.filter_map(|path| words(path).last().copied()).collect()
+    paths.filter_map(|path| identifiers(path).last().copied()).collect()
 }
 
 /// Returns the names that a project meets and that its reference lacks, given the library's names.
@@ -77,16 +79,17 @@ fn missing(files: &Files, known: &BTreeSet<&str>) -> Vec<String> {
     let mut others = declared(&own);
     others.extend([variants(&own), variants(&reference)].concat());
     others.extend(
-        own.split("ports! {").skip(1).flat_map(|it| words(it.split("\n}").next().unwrap())),
+        own.split("ports! {").skip(1).flat_map(|it| identifiers(it.split("\n}").next().unwrap())),
     );
     others.extend(["Index", "Item", "Result"]);
     let is_type = |name: &&str| name.len() > 1 && name.starts_with(char::is_uppercase);
-    let types = words(&all).into_iter().filter(is_type).filter(|name| !others.contains(name));
+    let types = identifiers(&all).into_iter().filter(is_type).filter(|name| !others.contains(name));
     let types = types.filter(|name| known.contains(name));
     let call = main.split_once("grader::run(").unwrap().1;
     let paths = call.split(|c: char| !c.is_alphanumeric() && !"_:".contains(c));
     let paths = paths.filter(|path| path.contains("::") && !path.starts_with("mine::"));
-    let functions = paths.filter_map(|it| words(it).last().copied()).filter(|it| !is_type(it));
+    let functions =
+        paths.filter_map(|it| identifiers(it).last().copied()).filter(|it| !is_type(it));
     let functions = functions.filter(|name| name.len() > 1 && *name != "new");
     let explained = declared(&reference);
     let names = types.chain(imported(&own)).chain(functions);
@@ -100,7 +103,7 @@ fn every_name_of_the_library_that_a_project_meets_is_in_its_reference() {
     let mut known: BTreeSet<_> = public.flat_map(declared).collect();
     // A macro declares the links and the broadcasts.
     let services = library.lines().filter(|line| line.contains(") at least"));
-    known.extend(services.map(|line| words(line)[0]));
+    known.extend(services.map(|line| identifiers(line)[0]));
     assert!(known.contains("FairLossLink") && known.contains("Workspace"));
     let all =
         PROJECTS.iter().map(|(name, files)| (name, BTreeSet::from_iter(missing(files, &known))));

@@ -1,9 +1,11 @@
 //! The modules of `distsys`, and the item that a path means in each of them.
 
 use super::module::{Item, Module};
+use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use syntax::Kind;
 
 /// The packages below `code/src` whose items a project can name, each with its module in `distsys`.
 const PACKAGES: [(&str, &str); 4] = [
@@ -20,31 +22,31 @@ const IMPORTS: usize = 6;
 pub(super) type Place<'a> = (&'a str, usize);
 
 /// Modules by their paths.
-#[derive(Default)]
-pub(super) struct Library(BTreeMap<String, Module>);
+#[derive(Clone, Default)]
+pub(crate) struct Library(BTreeMap<String, Module>);
 
 impl Library {
     /// Reads the library below `code`.
-    pub(super) fn read(code: &Path) -> Result<Library, String> {
+    pub(crate) fn read(code: &Path) -> Result<Library> {
         let mut library = Library::default();
         for (package, path) in PACKAGES {
             let folder = code.join("src").join(package);
-            library.add(path, &read(&folder.join("lib.rs"))?, &folder)?;
+            library.add(path, read(&folder.join("lib.rs"))?, &folder)?;
         }
         Ok(library)
     }
 
     /// Adds a module, and the modules that it declares, whose files are in `folder`.
-    pub(super) fn add(&mut self, path: &str, source: &str, folder: &Path) -> Result<(), String> {
-        let Module { imports, items } = Module::of(source);
-        for item in items.iter().filter(|item| item.kind() == "mod" && item.name() != "tests") {
-            let inner = folder.join(item.name());
-            let mut source = item.body().collect::<Vec<_>>().join("\n");
-            if source.is_empty() {
-                source =
-                    read(&inner.join("mod.rs")).or_else(|_| read(&inner.with_extension("rs")))?;
-            }
-            self.add(&format!("{path}::{}", item.name()), &source, &inner)?;
+    pub(super) fn add(&mut self, path: &str, module: Module, folder: &Path) -> Result<()> {
+        let Module { imports, mut items } = module;
+        for item in items.iter_mut().filter(|item| item.kind == Kind::Module) {
+            let inner = folder.join(&item.name);
+            let module = match item.is_in_own_file() {
+                true if inner.join("mod.rs").exists() => read(&inner.join("mod.rs"))?,
+                true => read(&inner.with_extension("rs"))?,
+                false => std::mem::take(&mut item.inside),
+            };
+            self.add(&format!("{path}::{}", item.name), module, &inner)?;
         }
         let module = self.0.entry(path.to_owned()).or_default();
         module.imports.extend(imports);
@@ -65,7 +67,7 @@ impl Library {
     /// are exported by its parent.
     pub(super) fn public<'a>(&self, module: &'a str) -> &'a str {
         let Some((parent, name)) = module.rsplit_once("::") else { return module };
-        let is_private = |it: &Item| it.kind() == "mod" && it.name() == name && !it.is_public();
+        let is_private = |it: &Item| it.kind == Kind::Module && it.name == name && !it.is_public;
         if self.0[parent].items.iter().any(is_private) { self.public(parent) } else { module }
     }
 
@@ -106,7 +108,8 @@ impl Library {
     /// Looks for a name as Rust does: among the module's own items, then its imports, then its globs.
     fn named(&self, within: &str, name: &str, imports: usize) -> Option<Meaning<'_>> {
         let (within, module) = self.0.get_key_value(within)?;
-        if let Some(at) = module.items.iter().position(|it| it.name() == name && it.kind() != "mod")
+        if let Some(at) =
+            module.items.iter().position(|it| it.name == name && it.kind != Kind::Module)
         {
             return Some(Meaning::Item((within, at)));
         }
@@ -116,9 +119,8 @@ impl Library {
         let imports = imports.checked_sub(1)?;
         if let Some((path, _)) = module.imports.iter().find(|(_, alias)| alias == name) {
             // An exported macro lies at the root, wherever it is defined.
-            let is_macro = |&at: &Place| {
-                self.item(at).kind() == "macro_rules!" && self.item(at).name() == name
-            };
+            let is_macro =
+                |&at: &Place| self.item(at).kind == Kind::MacroRules && self.item(at).name == name;
             let is_ours = path.starts_with("crate::");
             let exported = || self.places().filter(|_| is_ours).find(is_macro).map(Meaning::Item);
             return self.follow(within, path, imports).or_else(exported);
@@ -128,7 +130,7 @@ impl Library {
             // Only the name is looked for through other globs, or the search would take exponential time.
             let Meaning::Module(other) = self.follow(within, glob, 0)? else { return None };
             let is_visible = |found: &Meaning| match found {
-                Meaning::Item(place) => self.item(*place).is_public(),
+                Meaning::Item(place) => self.item(*place).is_public,
                 Meaning::Module(_) => true,
             };
             self.named(other, name, imports).filter(|found| other != within && is_visible(found))
@@ -142,6 +144,7 @@ enum Meaning<'a> {
     Item(Place<'a>),
 }
 
-fn read(file: &Path) -> Result<String, String> {
-    fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))
+fn read(file: &Path) -> Result<Module> {
+    let name = || file.display().to_string();
+    Module::parse(&fs::read_to_string(file).with_context(name)?).with_context(name)
 }

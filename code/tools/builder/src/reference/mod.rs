@@ -4,9 +4,13 @@
 mod library;
 mod module;
 
-use library::{Library, Place};
+use anyhow::Result;
+pub(crate) use library::Library;
+use library::Place;
+use module::Module;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use syntax::Kind;
 
 /// Members for runtimes and for stacks of layers. They are shown only if the project calls them,
 /// because their types would double the length of the reference.
@@ -27,17 +31,17 @@ const COMMON: [&str; 7] = ["layer", "stable", "node", "facts", "model", "scenari
 /// Items that the README's rules name, or that most solutions need, whatever the given code uses.
 const ALWAYS: &str = "MILLIS SECONDS NoTimer PerNode log_tears";
 
-/// Returns the reference, as Markdown, from the library below `code`. `lib` and `main` are the project's
-/// files, and `about` is the description of its task.
-pub(crate) fn reference(code: &Path, lib: &str, main: &str, about: &str) -> Result<String, String> {
-    let mut library = Library::read(code)?;
-    library.add("mine", lib, code)?;
-    library.add("main", main, code)?;
+/// Returns the reference, as Markdown. `lib` and `main` are the project's files, and `about` is the description of
+/// its task.
+pub(crate) fn reference(library: &Library, lib: &str, main: &str, about: &str) -> Result<String> {
+    let mut library = library.clone();
+    library.add("mine", Module::parse(lib)?, Path::new(""))?;
+    library.add("main", Module::parse(main)?, Path::new(""))?;
     let mut blocks: BTreeMap<Place, Vec<Place>> = BTreeMap::new();
     for place in library.places() {
         let Some((of_trait, name)) = library.item(place).implements() else { continue };
-        if let Some(of) = library.resolve(place.0, &name)
-            && !of_trait.is_some_and(|name| PLUMBING.contains(&&*name))
+        if let Some(of) = library.resolve(place.0, name)
+            && !of_trait.is_some_and(|name| PLUMBING.contains(&name))
         {
             blocks.entry(of).or_default().push(place);
         }
@@ -70,16 +74,15 @@ fn entry<'a>(
 ) -> Vec<(&'a str, String)> {
     let item = library.item(place);
     // A builder never looks inside the types of the simulator, or inside the layers below.
-    let is_layer =
-        |at: &Place| matches!(library.item(*at).implements(), Some((Some(it), _)) if it == "Layer");
-    let is_below = blocks.iter().any(is_layer) && !paths(lib).contains(item.name());
-    if is_below || ["scenarios", "sim"].contains(&topic(place.0)) && item.kind() == "struct" {
-        return vec![(place.0, item.outline().join("\n"))];
+    let is_layer = |at: &Place| matches!(library.item(*at).implements(), Some((Some("Layer"), _)));
+    let is_below = blocks.iter().any(is_layer) && !paths(lib).contains(&item.name);
+    if is_below || ["scenarios", "sim"].contains(&topic(place.0)) && item.kind == Kind::Struct {
+        return vec![(place.0, item.outline())];
     }
     let omit = |member: &str| {
-        RARE.contains(&(item.name(), member)) && !lib.contains(&format!(".{member}("))
+        RARE.contains(&(&item.name, member)) && !lib.contains(&format!(".{member}("))
     };
-    let declared = |&at: &Place<'a>| (at.0, library.item(at).declaration(&omit).join("\n"));
+    let declared = |&at: &Place<'a>| (at.0, library.item(at).declaration(&omit));
     // An `impl` block without a trait and without public members is left out.
     let is_empty =
         |text: &str| text.starts_with("impl") && !text.contains(" for ") && !text.contains("pub ");

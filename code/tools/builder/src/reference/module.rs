@@ -1,85 +1,63 @@
 //! The imports and declarations of a source file.
-//!
-//! The parsing relies on the line breaks and indentation that rustfmt produces. A parser of Rust
-//! would take longer to compile than all the rest of `cargo book new`.
+
+use syntax::Kind;
 
 /// The contents of a file or of an inline module.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Module {
     /// The imported paths, each with the name that it gets: `*` for a glob.
     pub(super) imports: Vec<(String, String)>,
     pub(super) items: Vec<Item>,
 }
 
-/// A declaration, an `impl` block, or a member of one.
+/// A declaration, an `impl` block, or a member of one. Its texts have no indentation, blank lines or plain comments.
+#[derive(Clone)]
 pub(super) struct Item {
-    /// Its doc comment and attributes.
-    above: Vec<String>,
-    lines: Vec<String>,
+    pub(super) kind: Kind,
+    /// The name that it declares, which is empty for an `impl` block.
+    pub(super) name: String,
+    pub(super) is_public: bool,
+    /// The lines of its doc comment, and its derived traits.
+    documentation: String,
+    text: String,
+    /// The text up to the brace that opens the body, if it has one.
+    header: Option<String>,
+    /// Its members or fields, or the contents of an inline module.
+    pub(super) inside: Module,
 }
 
 impl Module {
-    pub(super) fn of(source: &str) -> Module {
-        let mut module = Module::default();
-        for item in items(source.lines()) {
-            match item.kind() {
-                "use" => module.import("", &item.lines.concat()),
-                "services!" => module.items.extend(Module::of(&services(&item)).items),
-                _ => module.items.push(item),
-            }
-        }
-        module
+    pub(super) fn parse(source: &str) -> Result<Module, syntax::Error> {
+        Module::of(source, &syntax::parse(source)?)
     }
 
-    /// Adds the paths of a tree such as `use a::{b, c::{d, *}};`.
-    fn import(&mut self, prefix: &str, tree: &str) {
-        let tree = tree.split_once("use ").map_or(tree, |(_, tree)| tree);
-        let tree = tree.trim().trim_end_matches(';');
-        if let Some((path, list)) = tree.strip_suffix('}').and_then(|it| it.split_once('{')) {
-            let mut depth = 0;
-            let parts = list.split(|c| {
-                depth += i32::from(c == '{') - i32::from(c == '}');
-                c == ',' && depth == 0
-            });
-            parts.for_each(|part| self.import(&format!("{prefix}{path}"), part));
-        } else if !tree.is_empty() {
-            let (path, alias) = tree.split_once(" as ").unzip();
-            let path = format!("{prefix}{}", path.unwrap_or(tree));
-            let path = path.trim_end_matches("::self");
-            let name = alias.or(path.rsplit("::").next()).unwrap_or_default();
-            self.imports.push((path.to_owned(), name.to_owned()));
+    fn of(source: &str, items: &[syntax::Item]) -> Result<Module, syntax::Error> {
+        let mut module = Module::default();
+        for item in items.iter().filter(|item| !item.has_attribute("cfg(test)")) {
+            match &item.kind {
+                Kind::Use(imports) => module.imports.extend(imports.iter().map(with_name)),
+                Kind::MacroCall(name) if name == "services" => {
+                    module
+                        .items
+                        .extend(Module::parse(&services(&source[item.range.clone()]))?.items);
+                }
+                _ => module.items.push(Item::of(source, item)?),
+            }
         }
+        Ok(module)
     }
 }
 
-/// Splits lines into the items that begin without indentation.
-fn items<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Item> {
-    let is_remark = |line: &str| line.starts_with("//") && !line.starts_with("///");
-    let mut lines = lines.filter(|line| !line.is_empty() && !is_remark(line.trim_start()));
-    let (mut items, mut above) = (Vec::new(), Vec::new());
-    while let Some(first) = lines.next() {
-        let is_attribute = first.starts_with('#');
-        let ends: &[char] = if is_attribute { &[']'] } else { &[';', '}'] };
-        let goes_on = |line: &String| line.starts_with(' ') || !line.ends_with(ends);
-        let mut own = vec![first.to_owned()];
-        while !first.starts_with("///")
-            && own.last().is_some_and(goes_on)
-            && let Some(line) = lines.next()
-        {
-            own.push(line.to_owned());
-        }
-        if is_attribute || first.starts_with("///") {
-            above.extend(own);
-        } else {
-            items.push(Item { above: std::mem::take(&mut above), lines: own });
-        }
-    }
-    items
+/// Returns an imported path and the name that it gets.
+fn with_name(import: &syntax::Import) -> (String, String) {
+    let path = import.path.trim_end_matches("::self");
+    let name = import.alias.as_deref().or(path.rsplit("::").next()).unwrap_or_default();
+    (path.to_owned(), name.to_owned())
 }
 
 /// Returns the types that a call of the macro `services!` defines, as source text.
-fn services(call: &Item) -> String {
-    let expanded = call.lines.iter().map(|line| line.trim()).filter_map(|line| {
+fn services(call: &str) -> String {
+    let expanded = call.lines().map(str::trim).filter_map(|line| {
         if line.starts_with("///") {
             return Some(format!("{line}\n"));
         }
@@ -93,129 +71,114 @@ fn services(call: &Item) -> String {
     expanded.collect()
 }
 
-/// Returns the identifier with which a text begins.
-fn first_word(text: &str) -> &str {
-    text.split(|c: char| !c.is_alphanumeric() && !"_!".contains(c)).next().unwrap_or_default()
+/// Returns the text without this indentation, blank lines and plain comments.
+fn tidied(text: &str, indentation: &str) -> String {
+    let is_comment = |line: &str| line.starts_with("//") && !line.starts_with("///");
+    let lines = text.lines().filter(|line| !line.is_empty() && !is_comment(line.trim_start()));
+    lines.map(|line| line.strip_prefix(indentation).unwrap_or(line)).collect::<Vec<_>>().join("\n")
 }
 
 impl Item {
-    /// Returns the first line from its keyword on.
-    fn head(&self) -> &str {
-        let line = self.lines[0].as_str();
-        let line = line.split_once(' ').filter(|_| line.starts_with("pub")).map_or(line, |it| it.1);
-        if line.starts_with("const fn ") { &line["const ".len()..] } else { line }
+    fn of(source: &str, item: &syntax::Item) -> Result<Item, syntax::Error> {
+        let text = |range| tidied(&source[range], item.indentation(source));
+        let is_shown = |it: &&syntax::Attribute| {
+            source[it.range.clone()].starts_with("///") || it.content.starts_with("derive(")
+        };
+        let shown = item.attributes.iter().filter(is_shown);
+        let is_exported = item.is_public || item.has_attribute("macro_export");
+        Ok(Item {
+            kind: item.kind.clone(),
+            name: item.name.clone(),
+            is_public: is_exported && !item.has_attribute("doc(hidden)"),
+            documentation: shown.map(|it| text(it.range.clone()) + "\n").collect(),
+            text: text(item.range.clone()),
+            header: item.body.as_ref().map(|body| text(item.range.start..body.start)),
+            inside: Module::of(source, &item.members)?,
+        })
     }
 
-    /// Returns its keyword, or the name of the macro that it calls.
-    pub(super) fn kind(&self) -> &str {
-        first_word(self.head())
-    }
-
-    /// Returns the name that it declares, which is empty for an `impl` block.
-    pub(super) fn name(&self) -> &str {
-        let rest = self.head().split_once(' ').filter(|_| self.kind() != "impl");
-        rest.map_or("", |(_, rest)| first_word(rest))
-    }
-
-    pub(super) fn is_public(&self) -> bool {
-        let has = |attribute: &str| self.above.iter().any(|line| line == attribute);
-        (self.lines[0].starts_with("pub ") || has("#[macro_export]")) && !has("#[doc(hidden)]")
+    /// Returns whether it declares a module that has a file of its own.
+    pub(super) fn is_in_own_file(&self) -> bool {
+        self.kind == Kind::Module && self.header.is_none()
     }
 
     /// Returns the trait of an `impl` block, if it has one, and the name of its type.
-    pub(super) fn implements(&self) -> Option<(Option<String>, String)> {
-        let header = self.header().join(" ");
-        let mut depth = 0;
-        let outside = header.strip_prefix("impl")?.replace("->", "");
-        let outside = outside.chars().filter(|&c| {
-            depth += i32::from(c == '<') - i32::from(c == '>');
-            depth == 0 && c != '>'
-        });
-        let outside: String = outside.collect();
-        match outside.split_whitespace().collect::<Vec<_>>()[..] {
-            [name, "for", of, ..] => Some((Some(name.to_owned()), of.to_owned())),
-            [of, ..] => Some((None, of.to_owned())),
-            [] => None,
-        }
-    }
-
-    /// Returns the lines up to the brace that opens the body.
-    fn header(&self) -> &[String] {
-        let opens = |line: &String| !line.starts_with(' ') && line.ends_with('{');
-        self.lines.iter().position(opens).map_or(&self.lines, |last| &self.lines[..=last])
-    }
-
-    /// Returns the lines between the braces, with one level of indentation less.
-    pub(super) fn body(&self) -> impl Iterator<Item = &str> {
-        let rest = &self.lines[self.header().len()..];
-        rest.iter().filter_map(|line| line.strip_prefix("    "))
-    }
-
-    /// Returns the doc comment and the derived traits.
-    fn documentation(&self) -> Vec<String> {
-        let is_shown = |line: &&String| {
-            line.starts_with("///") || line.starts_with("#[derive(") && line.ends_with(']')
-        };
-        self.above.iter().filter(is_shown).cloned().collect()
+    pub(super) fn implements(&self) -> Option<(Option<&str>, &str)> {
+        let Kind::Impl { of_trait, of_type } = &self.kind else { return None };
+        Some((of_trait.as_deref(), of_type))
     }
 
     /// Returns the doc comment and the header, with `…` for the body.
-    pub(super) fn outline(&self) -> Vec<String> {
-        let header = self.header().join("\n");
-        let header = header.strip_suffix(" {}").map_or(header.clone(), |it| format!("{it} {{"));
-        let end = if header.ends_with('{') { " … }" } else { "" };
-        [self.documentation(), vec![header + end]].concat()
+    pub(super) fn outline(&self) -> String {
+        match &self.header {
+            Some(header) => format!("{}{header} … }}", self.documentation),
+            None => self.whole(),
+        }
     }
 
     /// Returns the declaration without bodies, without private parts, and without the members for
     /// whose name `omit` holds.
-    pub(super) fn declaration(&self, omit: &dyn Fn(&str) -> bool) -> Vec<String> {
-        let members = |is_shown: &dyn Fn(&Item) -> bool| {
-            let members = items(self.body()).into_iter();
-            let members = members.filter(|it| is_shown(it) && !omit(it.name()));
-            self.around(members.flat_map(|it| it.declaration(omit)).collect())
+    pub(super) fn declaration(&self, omit: &dyn Fn(&str) -> bool) -> String {
+        let members = |is_shown: fn(&Item) -> bool| {
+            let members = self.inside.items.iter().filter(|it| is_shown(it) && !omit(&it.name));
+            self.around(&members.map(|it| it.declaration(omit)).collect::<Vec<_>>())
         };
-        match (self.kind(), self.implements()) {
-            ("fn" | "macro_rules!", _) => self.outline(),
-            ("trait", _) => members(&|_| true),
-            ("struct", _) => self.public_fields(),
-            (_, Some((None, _))) => members(&Item::is_public),
-            (_, Some(_)) => members(&|it| it.kind() == "type" || !it.documentation().is_empty()),
+        match self.kind {
+            Kind::Function { .. } | Kind::MacroRules => self.outline(),
+            Kind::Trait => members(|_| true),
+            Kind::Struct => self.public_fields(),
+            Kind::Impl { of_trait: None, .. } => members(|it| it.is_public),
+            Kind::Impl { .. } => {
+                members(|it| matches!(it.kind, Kind::Type(_)) || !it.documentation.is_empty())
+            }
             _ => self.whole(),
         }
     }
 
-    /// Returns the doc comment and the header with this body.
-    fn around(&self, body: Vec<String>) -> Vec<String> {
-        if body.is_empty() {
-            return if self.kind() == "impl" { self.outline() } else { self.whole() };
-        }
-        let indented = |line: String| format!("    {}", line.replace('\n', "\n    "));
-        let body = body.into_iter().map(indented).collect();
-        [self.documentation(), self.header().to_vec(), body, vec!["}".to_owned()]].concat()
-    }
-
-    fn whole(&self) -> Vec<String> {
-        [self.documentation(), self.lines.clone()].concat()
-    }
-
-    fn public_fields(&self) -> Vec<String> {
-        if let Some((start, fields)) = self.lines[0].split_once('(')
-            && fields.ends_with(");")
-            && !fields.starts_with("pub ")
-        {
-            return [self.documentation(), vec![format!("{start}(/* private */);")]].concat();
-        }
-        let (mut shown, mut field, mut has_private) = (Vec::new(), Vec::new(), false);
-        for line in self.body().filter(|line| !line.starts_with('#')) {
-            field.push(line.to_owned());
-            if line.ends_with(',') && !line.starts_with([' ', '/']) {
-                let is_public = field.iter().any(|line| line.starts_with("pub "));
-                shown.extend(field.drain(..).filter(|_| is_public));
-                has_private |= !is_public;
+    /// Returns the doc comment and the header with these members as its body.
+    fn around(&self, members: &[String]) -> String {
+        match &self.header {
+            Some(header) if !members.is_empty() => {
+                let body = members.join("\n").replace('\n', "\n    ");
+                format!("{}{header}\n    {body}\n}}", self.documentation)
             }
+            _ if self.implements().is_some() => self.outline(),
+            _ => self.whole(),
         }
-        shown.extend(has_private.then(|| "// private fields".to_owned()));
-        self.around(shown)
+    }
+
+    fn whole(&self) -> String {
+        format!("{}{}", self.documentation, self.text)
+    }
+
+    fn public_fields(&self) -> String {
+        let fields = &self.inside.items;
+        if self.header.is_none()
+            && fields.first().is_some_and(|first| !first.is_public)
+            && let Some((start, _)) = self.text.split_once('(')
+        {
+            return format!("{}{start}(/* private */);", self.documentation);
+        }
+        let public = fields.iter().filter(|field| field.is_public);
+        let mut shown: Vec<_> = public.map(|field| field.whole() + ",").collect();
+        if shown.len() < fields.len() {
+            shown.push("// private fields".to_owned());
+        }
+        self.around(&shown)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn declarations_do_not_depend_on_the_layout() {
+        let source = "/// A.\n#[cfg_attr(\nunix,\nmust_use)] pub struct A { pub a: u8, b: u8 }\n\
+                      impl A {\n  pub fn f() -> &'static str {\n\"\n}\npub fn g() {\"\n  }\n  fn h() {}\n}";
+        let module = Module::parse(source).unwrap();
+        let shown: Vec<_> = module.items.iter().map(|it| it.declaration(&|_| false)).collect();
+        let fields = "/// A.\npub struct A {\n    pub a: u8,\n    // private fields\n}";
+        assert_eq!(shown, [fields, "impl A {\n    pub fn f() -> &'static str { … }\n}"]);
     }
 }

@@ -1,0 +1,121 @@
+//! `cargo book grade`: runs the tests of a project.
+
+use crate::folders::absolute;
+use crate::{moved, projects, reuse};
+use anyhow::{Context, Error, Result, bail};
+use front::project::{File, Project, list_files};
+use lexopt::{Arg, Parser};
+use std::path::{Path, PathBuf};
+use std::process::{self, Command};
+use std::thread::sleep;
+use std::time::Duration;
+use templates::TEMPLATES;
+
+/// Interval between two checks of a watched project for changes.
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
+
+/// Grades a project. With `--watch`, grades it again after every change.
+pub(crate) fn run(mut arguments: Parser) -> Result<()> {
+    let (mut folder, mut watch, mut tests, mut options) = (None, false, false, Vec::new());
+    while let Some(argument) = arguments.next()? {
+        match argument {
+            Arg::Value(value) if folder.is_none() => folder = Some(PathBuf::from(value)),
+            Arg::Long("watch") => watch = true,
+            Arg::Long("tests") => tests = true,
+            Arg::Long("thorough") => options.push("--thorough"),
+            other => bail!("{}; try `cargo book help`", other.unexpected()),
+        }
+    }
+    let folder = folder.context("which project? As in `cargo book grade ../my-raft`")?;
+    if !folder.join("tests/grade.rs").is_file() {
+        bail!(
+            "{} is no project of `cargo book new`: there is no tests/grade.rs in it",
+            folder.display()
+        );
+    }
+    if tests && !folder.join("tests/own.rs").is_file() {
+        let with: Vec<_> = TEMPLATES.iter().filter(|it| it.service.is_some()).collect();
+        let with: Vec<_> = with.iter().map(|template| template.name).collect();
+        bail!(
+            "there is no tests/own.rs in {}: tests of your own are for {}",
+            folder.display(),
+            with.join(", ")
+        );
+    }
+    let target = if tests { &["own", "--features", "zoo"][..] } else { &["grade"] };
+    let project = Project::find().map_err(Error::msg)?;
+    moved::fix_notebook_path(&project, &folder)?;
+    let whole = absolute(&folder)?;
+    if !whole.join("target").exists() {
+        reuse::take_over(&projects::all(&project), &whole);
+    }
+    projects::remember(&project, &whole);
+    if !watch {
+        let status = test(&folder, target, &options)?;
+        process::exit(status.code().unwrap_or(1));
+    }
+    loop {
+        let seen = files(&folder);
+        test(&folder, target, &options)?;
+        println!("\nWaiting for a change in {} (Ctrl-C ends it) …", folder.display());
+        while files(&folder) == seen {
+            sleep(POLL_INTERVAL);
+        }
+    }
+}
+
+fn test(folder: &Path, target: &[&str], options: &[&str]) -> Result<process::ExitStatus> {
+    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    let mut command = Command::new(cargo);
+    // Show cargo's progress, because the first compilation takes long.
+    command.args(["test", "--test"]).args(target).arg("--").args(options);
+    command.current_dir(folder);
+    let folder = std::path::absolute(folder).context("cannot find the current folder")?;
+    templates::compile_in_own_target(&mut command, &folder);
+    reuse::forget_other_code(&folder, &files(&folder))?;
+    // This variable refers to the notebook's own tool.
+    command.env_remove("CARGO_MANIFEST_DIR");
+    command.status().context("cannot start cargo")
+}
+
+/// Returns the files on which the grade depends, with their times and lengths.
+fn files(folder: &Path) -> Vec<File> {
+    let mut files = Vec::new();
+    for part in ["src", "tests", "Cargo.toml"] {
+        list_files(&folder.join(part), &mut files);
+    }
+    files
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::fs;
+
+    /// Writes a project whose test ends with this status. All its files are older than any build.
+    fn project(folder: &Path, status: u8) {
+        let manifest = "[package]\nname = \"same\"\nedition = \"2024\"\n\
+                        [[test]]\nname = \"grade\"\nharness = false\n[workspace]\n";
+        let test = format!("fn main() {{ std::process::exit({status}) }}");
+        fs::create_dir_all(folder.join("tests")).unwrap();
+        for (name, text) in [("Cargo.toml", manifest), ("tests/grade.rs", &test)] {
+            fs::write(folder.join(name), text).unwrap();
+            let file = fs::File::options().append(true).open(folder.join(name)).unwrap();
+            file.set_modified(std::time::UNIX_EPOCH + Duration::from_secs(1 << 30)).unwrap();
+        }
+    }
+
+    #[test]
+    fn projects_of_one_name_are_graded_by_their_own_code() {
+        let class = tempfile::tempdir().unwrap();
+        let class = class.path();
+        fs::create_dir_all(class.join(".cargo")).unwrap();
+        fs::write(class.join(".cargo/config.toml"), "build.target-dir = \"shared\"\n").unwrap();
+        // The last one is unpacked over the first.
+        for (student, status) in [("first", 0), ("second", 1), ("first", 1)] {
+            project(&class.join(student), status);
+            let graded = test(&class.join(student), &["grade", "--quiet"], &[]).unwrap();
+            assert_eq!(graded.code(), Some(status.into()), "{student}");
+        }
+    }
+}
