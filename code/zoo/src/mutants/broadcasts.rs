@@ -108,8 +108,8 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "broadcast/fifo.rs" of "fifo-broadcast" {
         "fifo-broadcast-on-arrival" breaks "fifo_broadcast::order": "the receiver delivers each message on arrival, and ignores the numbers",
-            - "position(|(sender, seq, _)| *seq == self.delivered[*sender])"
-            + "position(|_| true)";
+            - "self.buffer.iter().position(|(sender, seq, _)| *seq == self.delivered[*sender])"
+            + "if self.buffer.is_empty() { None } else { Some(0) }";
         "fifo-broadcast-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more of them are due",
             - "while let Some(next) = self.next() {"
             + "if let Some(next) = self.next() {";
@@ -175,8 +175,12 @@ const MUTANTS: &[Mutant] = mutants! {
             + "            Hear::Broadcast(Deliver { msg: (_, sender), .. }) if sender == ctx.me => {}
             Hear::Broadcast(Deliver { msg: (msg, sender), .. }) => ctx.deliver(sender, msg),";
         "leader-everyone-leads" breaks "total_order::prefix": "each node broadcasts its messages itself instead of sending them to the leader, so the nodes do not agree on one order",
-            - "        if ctx.me == self.leader {"
-            + "        if true {";
+            - "        if ctx.me == self.leader {
+            ctx.broadcast((msg, ctx.me));
+        } else {
+            ctx.send(self.leader, msg);
+        }"
+            + "        ctx.broadcast((msg, ctx.me));";
         "leader-takes-the-credit" breaks "reliable_broadcast::no_creation": "the receiver names the leader as the broadcaster of every message",
             - "            Hear::Broadcast(Deliver { msg: (msg, sender), .. }) => ctx.deliver(sender, msg),"
             + "            Hear::Broadcast(Deliver { msg: (msg, _), from }) => ctx.deliver(from, msg),";

@@ -28,7 +28,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "majority(reports)";
         "oral-any-name" breaks "generals::obedience": "a general does not check that a report comes from the general whose name it carries",
             - " && path.last() == Some(&from)"
-            + " && (path.last() == Some(&from) || true)";
+            + "";
         "oral-waits-for-the-commander" breaks "generals::decision": "a general does not decide unless the commander has told it something",
             - "        if round > self.traitors {"
             + "        if round > self.traitors && !self.heard.contains_key(&vec![FIRST]) {

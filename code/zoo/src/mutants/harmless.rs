@@ -42,8 +42,8 @@ const ANTI_ENTROPY: &[Mutant] = mutants! {
             + "            let all = self.records.clone().into_iter().collect();
             ctx.send(other, Packet::Ours(Part::default(), all));";
         "anti-entropy-answers-with-everything" breaks "": "answers with all it has in a part, also with what the other one has",
-            - "        let theirs = records_in(&self.records, &part).filter(differs);"
-            + "        let theirs = records_in(&self.records, &part).filter(|it| differs(it) || true);";
+            - "records_in(&self.records, &part).filter(differs);"
+            + "records_in(&self.records, &part);";
         "anti-entropy-writes-twice" breaks "": "sends each write twice: the second changes nothing",
             - "                    ctx.send(node, Packet::Write(key.clone(), record.clone()));"
             + "                    ctx.send(node, Packet::Write(key.clone(), record.clone()));

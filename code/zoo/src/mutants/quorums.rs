@@ -150,8 +150,11 @@ const MUTANTS: &[Mutant] = mutants! {
             + "            let newest = answers.values().next().cloned().unwrap_or_default();
             self.repair(op, key, &newest, &answers, ctx);";
         "repair-none" breaks "quorums::repaired": "the client does not repair anything, so an outdated replica stays outdated",
-            - "        if self.repairs {"
-            + "        if false && self.repairs {";
+            - "        if self.repairs {
+            self.repair(op, key, &newest, &answers, ctx);
+        }
+"
+            + "";
         "repair-only-who-answered" breaks "quorums::repaired": "the client repairs replicas that answered with an old value, but not those that did not answer",
             - "answers.get(&node).is_none_or(|answer|"
             + "answers.get(&node).is_some_and(|answer|";

@@ -16,21 +16,17 @@ const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/mod.rs" of "raft" {
         // Part 1.
         "raft-vote-in-memory" breaks "raft::election_safety": "a node forgets its vote in a crash, and may then vote for a second candidate in the same term",
-            - "        let mut node = Raft { current_term, voted_for, log,"
-            + "        let voted_for: Option<NodeId> = voted_for.filter(|_| false);
-        let mut node = Raft { current_term, voted_for, log,";
+            - "let mut node = Raft { current_term, voted_for, log,"
+            + "let mut node = Raft { current_term, voted_for: None, log,";
         "raft-term-in-memory" breaks "raft::election_safety": "a node forgets its term in a crash, and may then vote again in a term in which it has already voted",
-            - "        let mut node = Raft { current_term, voted_for, log,"
-            + "        let (current_term, voted_for) = (current_term.min(0), voted_for.filter(|_| false));
-        let mut node = Raft { current_term, voted_for, log,";
+            - "let mut node = Raft { current_term, voted_for, log,"
+            + "let mut node = Raft { current_term: 0, voted_for: None, log,";
         "raft-commit-length-in-memory" breaks "reliable_broadcast::no_duplication": "a node forgets in a crash how many entries are committed, and delivers them all a second time",
-            - "        let mut node = Raft { current_term, voted_for, log,"
-            + "        let commit_length = commit_length.min(0);
-        let mut node = Raft { current_term, voted_for, log,";
+            - "commit_length, waiting, ..fresh }"
+            + "commit_length: 0, waiting, ..fresh }";
         "raft-waiting-in-memory" breaks "raft::fifo": "a node forgets in a crash which messages it has broadcast, and gives a new message a number that it has already used",
-            - "        let mut node = Raft { current_term, voted_for, log,"
-            + "        let waiting: VecDeque<_> = waiting.into_iter().filter(|_| false).collect();
-        let mut node = Raft { current_term, voted_for, log,";
+            - "commit_length, waiting, ..fresh }"
+            + "commit_length, waiting: VecDeque::new(), ..fresh }";
     }
     in "raft/course/election.rs" of "raft" {
         "raft-own-vote-not-recorded" breaks "raft::election_safety": "a candidate does not record that it has voted for itself, so it can vote for another candidate in the same term",

@@ -41,8 +41,10 @@ const PLACES: &[Place] = &[
 const MUTANTS: &[Mutant] = mutants! {
     in "crdt/operation_map.rs" of "operation-map" {
         "map-last-to-arrive-wins" breaks "shared_map::convergence": "a node keeps the update that arrives last, and ignores the timestamps",
-            - "if previous.is_none_or(|(earlier, _)| *earlier < t) {"
-            + "if previous.is_none_or(|_| true) {";
+            - "        if previous.is_none_or(|(earlier, _)| *earlier < t) {
+            self.values.insert(key.clone(), (t, value));
+        }"
+            + "        self.values.insert(key.clone(), (t, value));";
         "map-ties-by-arrival" breaks "shared_map::convergence": "timestamps are compared without the nodes' names, so of two equal ones the later arrival wins",
             - "|(earlier, _)| *earlier < t)"
             + "|(earlier, _)| earlier.0 <= t.0)";
@@ -97,8 +99,13 @@ const MUTANTS: &[Mutant] = mutants! {
             - "                self.inserted += 1;"
             + "";
         "text-equal-positions" breaks "shared_text::own_edits": "a character that is inserted between two equal positions gets that position, too",
-            - "    if p1 == p2 {"
-            + "    if false {";
+            - "    if p1 == p2 {
+        // Two nodes chose the same fraction, so the new position goes one step below the first.
+        position.extend(before.get(same).cloned());
+        (p1, p2) = (fraction(before, same + 1), None);
+    }
+"
+            + "";
         "text-as-in-the-lecture" breaks "shared_text::own_edits": "a character is identified by its position and its node alone, as in the lecture",
             - "                let new = Some((ctx.me, self.inserted));
                 let position = between(before, after, new);"
@@ -169,7 +176,10 @@ const MUTANTS: &[Mutant] = mutants! {
             - "type Uses = CausalBroadcast<TreeChange>;"
             + "type Uses = crate::service::ReliableBroadcast<TreeChange>;";
         "sequence-always-to-the-right" breaks "shared_text::own_edits": "a new character always hangs to the right of the one before it, even if other characters hang there",
-            - "        if self.elements[&order[before]].right.is_empty() {"
-            + "        if true {";
+            - "        if self.elements[&order[before]].right.is_empty() {
+            return TreeChange::Insert { id, parent: order[before], side: Side::Right, value };
+        }
+        TreeChange::Insert { id, parent: order[before + 1], side: Side::Left, value }"
+            + "        TreeChange::Insert { id, parent: order[before], side: Side::Right, value }";
     }
 };

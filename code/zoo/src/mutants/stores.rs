@@ -68,7 +68,7 @@ const MUTANTS: &[Mutant] = mutants! {
     in "replication/timestamped.rs" of "anti-entropy" {
         "last-writer-no-name" breaks "shared_map::convergence": "the timestamp does not contain the name of the writer, so two writes can have the same one, and replicas keep different values",
             - "stamp: (self.stamp.0 + 1, me), value }"
-            + "stamp: (self.stamp.0 + 1, NodeId(0 * me.0)), value }";
+            + "stamp: (self.stamp.0 + 1, NodeId(0)), value }";
         "last-writer-first-wins" breaks "shared_map::overwritten": "a replica keeps the record with the smaller timestamp, so later writes are lost",
             - "if other.stamp > self.stamp {"
             + "if self.stamp.0 == 0 || other.stamp < self.stamp {";
