@@ -97,7 +97,7 @@ impl Zoo {
 
 /// Whether the mutant is to be made: if its topic is, and if no other one was asked for by name.
 fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
-    println!("cargo::rerun-if-env-changed={ONLY}");
+    ONLY.iter().for_each(|name| println!("cargo::rerun-if-env-changed={name}"));
     let feature = match topic.name.trim_end_matches("-harmless") {
         "authenticated" => "auth",
         "broadcasts" => "broadcast",
@@ -114,12 +114,12 @@ fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
     };
     let feature = feature.replace('-', "_").to_uppercase();
     env::var_os(format!("CARGO_FEATURE_{feature}")).is_some()
-        && env::var(ONLY).map_or(true, |only| only == mutant.name)
+        && ONLY.iter().find_map(|name| env::var(name).ok()).is_none_or(|only| only == mutant.name)
 }
 
-/// The variable that names the only mutant to make. `cargo book exercise 4 --zoo NAME` sets it, so that readers do not
-/// wait for the others, and a mutant that no longer fits does not get in the way.
-const ONLY: &str = "DISTSYS_ONLY_TWIN";
+/// The variable that names the only mutant to make, and its old name. `cargo book exercise 4 --zoo NAME` sets it, so
+/// that readers do not wait for the others, and a mutant that no longer fits does not get in the way.
+const ONLY: [&str; 2] = ["DISTSYS_ONLY_MUTANT", "DISTSYS_ONLY_TWIN"];
 
 /// All mutants, the harmless ones too, each with its number and its topic.
 fn numbered() -> impl Iterator<Item = (u32, &'static Topic, &'static Mutant)> {
@@ -169,7 +169,7 @@ fn place_of(mutant: &Mutant, text: &str) -> Result<Range<usize>, String> {
     match *text.match_indices(mutant.old).collect::<Vec<_>>() {
         [(start, old)] => Ok(start..start + old.len()),
         ref all => Err(format!(
-            "the mutant {} does not fit code/src/algorithms/{} as it is now: the text that it changes stands there {} \
+            "the mutant {} does not fit code/src/algorithms/{} as it is now: the text that it changes occurs {} \
              times, not once",
             mutant.name,
             mutant.module,

@@ -15,7 +15,7 @@ use crate::seed::seed;
 const NEEDS_MORE: i32 = 99;
 
 /// Environment variable that names the only mutant to compile.
-const ONLY: &str = "DISTSYS_ONLY_TWIN";
+const ONLY: &str = "DISTSYS_ONLY_MUTANT";
 
 /// Lists all exercises, or runs the one that the first argument names.
 pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), String> {

@@ -1,6 +1,6 @@
 // The tables of mutants: algorithms with one realistic mistake each. `build.rs` reads them too.
 
-/// A list of mutants, grouped by the file that they change and the scenario that they are mutants of: each with its name, the
+/// A list of mutants, grouped by the file that they change and by their scenario: each with its name, the
 /// property that it breaks, what is wrong, the text that it takes away and the text that it puts there.
 macro_rules! mutants {
     ($(in $module:literal of $scenario:literal {
@@ -46,11 +46,11 @@ pub struct Mutant {
     pub bug: &'static str,
     /// The file that is changed, below `code/src/algorithms`.
     pub module: &'static str,
-    /// The text that is there; it must be there exactly once.
+    /// The original text, which must occur exactly once.
     pub old: &'static str,
     /// The text that the mutant has in its place.
     pub new: &'static str,
-    /// The scenario that the mutant is a mutant of.
+    /// The scenario whose algorithm it replaces.
     pub scenario: &'static str,
     /// The property that it must break.
     pub breaks: &'static str,
@@ -61,7 +61,7 @@ pub struct Mutant {
 pub struct Place {
     /// The file that is changed, below `code/src/algorithms`.
     pub module: &'static str,
-    /// The scenario that the mutants are mutants of.
+    /// The scenario whose algorithm the mutants replace.
     pub scenario: &'static str,
     /// The expression that makes it: `{name}` is the name of the mutant as a text, `{mutant}` its
     /// module.
@@ -73,7 +73,7 @@ pub struct Place {
 pub struct Topic {
     /// Its name.
     pub name: &'static str,
-    /// Where its mutants can stand.
+    /// The scenarios into which its mutants can be put.
     pub places: &'static [Place],
     /// Its mutants.
     pub mutants: &'static [Mutant],
