@@ -1,5 +1,4 @@
 //! Generates the templates that builders fill in from the worked algorithms.
-#![expect(clippy::disallowed_methods, reason = "a build script is told its folders in variables")]
 
 use std::env;
 use std::path::Path;
