@@ -1,14 +1,13 @@
-//! Checks the sources for features that the oldest supported Rust lacks, as far as this is possible without that
-//! compiler.
+//! Checks that all files name the same oldest version of Rust, and that no dependency needs a newer one.
 //!
-//! `.ci/run` compiles the libraries and programs with that compiler, and the workflow runs all tests with it. This check
-//! needs no download, and so runs on every machine.
+//! `.ci/run` compiles the libraries and programs with that compiler, but not the dependencies of tests or of other
+//! systems. The workflow runs all tests with it.
 
 use std::collections::BTreeSet;
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
-use notes::page::files_below;
 use notes::problem::Problem;
 use serde_json::Value;
 
@@ -22,20 +21,16 @@ const NAMED: [(&str, &str); 4] = [
     (".github/workflows/ci.yml", "ubuntu-latest, rust: \""),
 ];
 
-/// Since which version match arms may have a guard with `let`.
-const GUARDS_WITH_LET: Version = (1, 95);
-
 type Version = (u32, u32);
 
-/// Looks for a version that is named otherwise, and for dependencies and syntax that need a newer one.
-pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
+/// Looks for files that name different versions, and for dependencies that need a newer one.
+pub(crate) fn check(project: &Project) -> Result<CheckResult> {
     let mut versions = BTreeSet::new();
     let mut problems = Vec::new();
     for (file, before) in NAMED {
-        let text = fs::read_to_string(project.root().join(file));
-        let text = text.map_err(|error| format!("{file}: {error}"))?;
+        let text = fs::read_to_string(project.root().join(file)).context(file)?;
         let version = text.split_once(before).and_then(|(_, rest)| version_in(rest));
-        versions.insert(version.ok_or_else(|| format!("{file}: no version after `{before}`"))?);
+        versions.insert(version.with_context(|| format!("{file}: no version after `{before}`"))?);
     }
     let oldest = versions.first().copied().unwrap_or_default();
     if versions.len() > 1 {
@@ -44,22 +39,12 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult, String> {
             .push(Problem::new("Cargo.toml", format!("{files} name different versions of Rust")));
     }
     let output = project.cargo("metadata").args(["--format-version", "1", "--locked"]).output();
-    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
+    let output = output.context("cannot start cargo")?;
     let metadata: Value = serde_json::from_slice(&output.stdout)
-        .map_err(|_| format!("cargo metadata: {}", String::from_utf8_lossy(&output.stderr)))?;
+        .ok()
+        .with_context(|| format!("cargo metadata: {}", String::from_utf8_lossy(&output.stderr)))?;
     let packages = metadata["packages"].as_array().map_or(&[][..], Vec::as_slice);
     problems.extend(packages.iter().filter_map(|package| too_new(package, oldest)));
-    for path in files_below(&project.code(), "rs").map_err(|error| format!("{error:#}"))? {
-        let name = project.name_of(&path);
-        if name.split('/').any(|folder| folder == "target") {
-            continue;
-        }
-        let text = fs::read_to_string(&path).map_err(|error| format!("{name}: {error}"))?;
-        let lines = (1..).zip(text.lines()).filter(|(_, line)| has_guard_with_let(line));
-        let what = "a guard with `let` needs Rust 1.95";
-        let lines = lines.filter(|_| oldest < GUARDS_WITH_LET);
-        problems.extend(lines.map(|(number, _)| Problem::at(&name, number, what)));
-    }
     Ok(CheckResult::Checked(problems))
 }
 
@@ -80,25 +65,9 @@ fn version_in(text: &str) -> Option<Version> {
     Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
 }
 
-/// Whether an arm of a `match` begins on this line that has a guard with `let`.
-fn has_guard_with_let(line: &str) -> bool {
-    let condition = line.split_once("if let ").map(|(_, condition)| condition);
-    let guard = condition.and_then(|condition| condition.split_once(" =>"));
-    guard.is_some_and(|(guard, _)| guard.matches('{').count() == guard.matches('}').count())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_guards_are_found() {
-        // In two parts, or the check would find this line.
-        let guard = |rest: &str| has_guard_with_let(&format!("Some(a) if{rest}"));
-        assert!(guard(" let Ok(b) = f(a) => b,") && guard(" let B { c } = a => c,"));
-        assert!(!has_guard_with_let("A => if let Some(b) = c {"));
-        assert!(!has_guard_with_let("if let Some(b) = c { match b { D => e } }"));
-    }
 
     #[test]
     fn a_dependency_that_is_too_new_is_named() {

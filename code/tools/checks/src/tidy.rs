@@ -12,8 +12,8 @@ use notes::problem::Problem;
 
 use crate::CheckResult;
 
+/// Clippy limits the length of functions (`clippy.toml`), but not that of files.
 const LINES_A_FILE: usize = 350;
-const LINES_A_FUNCTION: usize = 40;
 
 /// Files below `code/src/algorithms` whose layers are helpers, not algorithms.
 const PLUMBING: [&str; 1] = ["clock/logical.rs"];
@@ -59,36 +59,10 @@ fn is_algorithm(path: &Path, text: &str) -> bool {
         || (text.contains(" Layer for ") && !is_plumbing)
 }
 
-fn too_long(name: &str, text: &str) -> Vec<Problem> {
-    let mut problems = Vec::new();
-    let lines: Vec<_> = text.lines().collect();
-    if lines.len() > LINES_A_FILE {
-        let what = format!("{} lines, more than {LINES_A_FILE}", lines.len());
-        problems.push(Problem::new(name, what));
-    }
-    for (i, line) in lines.iter().enumerate().filter(|(_, line)| begins_function(line)) {
-        // rustfmt closes a function at the indentation at which it opened it.
-        let end = format!("{}}}", &line[..line.len() - line.trim_start().len()]);
-        let body = lines[i + 1..].iter().take_while(|line| **line != end);
-        let length = body.filter(|line| is_code(line)).count();
-        if length > LINES_A_FUNCTION {
-            let what = format!("a function of {length} lines, more than {LINES_A_FUNCTION}");
-            problems.push(Problem::at(name, i + 1, what));
-        }
-    }
-    problems
-}
-
-/// Whether a line counts; explaining more should cost nothing.
-fn is_code(line: &str) -> bool {
-    let line = line.trim_start();
-    !line.is_empty() && !line.starts_with("//")
-}
-
-fn begins_function(line: &str) -> bool {
-    let words = line.split_whitespace();
-    let mut words = words.skip_while(|word| word.starts_with("pub") || *word == "const");
-    words.next() == Some("fn") && !line.ends_with('}') && !line.ends_with(';')
+fn too_long(name: &str, text: &str) -> Option<Problem> {
+    let lines = text.lines().count();
+    let what = format!("{lines} lines, more than {LINES_A_FILE}");
+    (lines > LINES_A_FILE).then(|| Problem::new(name, what))
 }
 
 /// The first heading that the documentation of an algorithm lacks, or has in the wrong place.
@@ -123,17 +97,11 @@ mod tests {
     const DOCUMENTED: &str = "//! # A link\n//! **Implements** x. **Uses** y.\n//! **Model**: z.\n\
         //! **Guarantees**: a.\n//! **How it works**: b.\n//! **Source**: c.\n//! **Departures**: none.\n";
 
-    fn function(lines: usize) -> String {
-        let body = "        x();\n".repeat(lines);
-        format!("    pub(crate) fn long() {{\n        // Why.\n\n{body}    }}\n")
-    }
-
     #[test]
-    fn a_file_and_a_function_may_have_so_many_lines() {
-        assert!(too_long("a.rs", &function(LINES_A_FUNCTION)).is_empty());
-        let problems = too_long("a.rs", &function(LINES_A_FUNCTION + 1));
-        assert_eq!(problems[0].to_string(), "a.rs:1: a function of 41 lines, more than 40");
-        assert_eq!(too_long("a.rs", &"x\n".repeat(LINES_A_FILE + 1)).len(), 1);
+    fn a_file_may_have_so_many_lines() {
+        assert_eq!(too_long("a.rs", &"x\n".repeat(LINES_A_FILE)), None);
+        let problem = too_long("a.rs", &"x\n".repeat(LINES_A_FILE + 1)).unwrap();
+        assert_eq!(problem.to_string(), "a.rs: 351 lines, more than 350");
     }
 
     #[test]
