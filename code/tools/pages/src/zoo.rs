@@ -46,7 +46,7 @@ impl Zoo {
                 .find(|(.., topics)| topics.contains(&topic.name))
                 .with_context(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
             for mutant in topic.mutants {
-                match Patch::read(project, mutant, page).map_err(Error::msg)? {
+                match Patch::read(project, mutant, page)? {
                     Some(change) => changes.push(change),
                     None => misfits.push(format!(
                         "the broken variant {} is left out: code/src/algorithms/{} was changed where it is",

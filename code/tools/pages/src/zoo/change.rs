@@ -2,7 +2,9 @@
 
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
+use similar::{Algorithm, ChangeTag};
 
 use super::mutants::Mutant;
 
@@ -26,9 +28,9 @@ impl Patch {
         project: &Project,
         mutant: &'static Mutant,
         page: &'static str,
-    ) -> Result<Option<Self>, String> {
+    ) -> Result<Option<Self>> {
         let path = project.code().join("src/algorithms").join(mutant.module);
-        let text = fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
+        let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
         let changed = changed(&text.replace("\r\n", "\n"), mutant.old, mutant.new);
         Ok(changed.map(|(lines, diff)| Self { mutant, page, lines, diff }))
     }
@@ -51,30 +53,15 @@ fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
 
 /// Returns a minimal edit from the old lines to the new ones: ' ' keeps a line, '-' removes it, '+' adds it.
 fn steps<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(char, &'a str)> {
-    // The length of the longest common subsequence for each pair of suffixes.
-    let mut shared = vec![vec![0; new.len() + 1]; old.len() + 1];
-    for i in (0..old.len()).rev() {
-        for j in (0..new.len()).rev() {
-            shared[i][j] = match old[i] == new[j] {
-                true => shared[i + 1][j + 1] + 1,
-                false => shared[i + 1][j].max(shared[i][j + 1]),
-            };
-        }
-    }
-    let (mut i, mut j, mut steps) = (0, 0, Vec::new());
-    while i < old.len() || j < new.len() {
-        if i < old.len() && j < new.len() && old[i] == new[j] {
-            steps.push((' ', old[i]));
-            (i, j) = (i + 1, j + 1);
-        } else if j == new.len() || i < old.len() && shared[i + 1][j] >= shared[i][j + 1] {
-            steps.push(('-', old[i]));
-            i += 1;
-        } else {
-            steps.push(('+', new[j]));
-            j += 1;
-        }
-    }
-    steps
+    // If two lines are swapped, this algorithm removes the first, so that it gets the mark.
+    let operations = similar::capture_diff_slices(Algorithm::Lcs, old, new);
+    let changes = operations.iter().flat_map(|operation| operation.iter_changes(old, new));
+    let sign = |tag| match tag {
+        ChangeTag::Equal => ' ',
+        ChangeTag::Delete => '-',
+        ChangeTag::Insert => '+',
+    };
+    changes.map(|change| (sign(change.tag()), change.value())).collect()
 }
 
 /// Returns the lines that the steps remove; if they remove none, the one before which they add.
