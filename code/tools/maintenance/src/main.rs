@@ -46,7 +46,7 @@ fn mutants(mut arguments: Parser) -> Result<()> {
             other => return Err(unexpected(other)),
         }
     }
-    mutants::run(&project()?, noticed_by, &names).map_err(Error::msg)
+    mutants::run(&project()?, noticed_by, &names)
 }
 
 /// Makes a check of the labs, and prints its result.

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::{Command, Stdio};
 
+use anyhow::{Context, Result, bail};
 use checks::side_by_side;
 use front::project::Project;
 use serde::Deserialize;
@@ -112,7 +113,7 @@ struct Tests {
     program: &'static str,
     names: Vec<String>,
     /// Their environment variables.
-    told: Vec<(&'static str, &'static str)>,
+    variables: Vec<(&'static str, &'static str)>,
 }
 
 impl Group {
@@ -120,7 +121,7 @@ impl Group {
         let tests = |filter: &[&str]| Tests {
             program: topic,
             names: filter.iter().map(|&word| word.to_owned()).collect(),
-            told: Vec::new(),
+            variables: Vec::new(),
         };
         let tests = FILTERS.map(tests).into();
         Group { name, files, tests, feature: None }
@@ -130,7 +131,7 @@ impl Group {
         let tests = |effort| Tests {
             program: "worked",
             names: vec!["a_worked_solution_passes".to_owned()],
-            told: vec![("DISTSYS_TEMPLATE", template.name), ("DISTSYS_EFFORT", effort)],
+            variables: vec![("DISTSYS_TEMPLATE", template.name), ("DISTSYS_EFFORT", effort)],
         };
         let tests = ["quick", "usual"].map(tests).into();
         let feature = Some(template.feature());
@@ -142,36 +143,32 @@ impl Group {
 #[derive(Clone, Debug, Deserialize)]
 struct Mutant {
     file: String,
-    function: Option<Function>,
     /// The place and the change.
     name: String,
     replacement: String,
     span: Span,
 }
 
-#[derive(Clone, Debug, Deserialize)]
-struct Function {
-    span: Span,
-}
-
 /// Range from the first character to the one after the last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(Clone, Copy, Debug, Deserialize)]
 struct Span {
     start: Place,
     end: Place,
 }
 
 /// Both are counted from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(Clone, Copy, Debug, Deserialize)]
 struct Place {
     line: usize,
     column: usize,
 }
 
 /// Tries the mutants of these groups, or of all. Fails if a mutant survives without a reason on record.
-pub(crate) fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result<(), String> {
+pub(crate) fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result<()> {
     if !cfg!(unix) {
-        return Err("mutants may loop forever, and only Linux and macOS limit their processor time; on Windows, use WSL".into());
+        bail!(
+            "mutants may loop forever, and only Linux and macOS limit their processor time; on Windows, use WSL"
+        );
     }
     let groups = wanted_of(by.groups(), wanted)?;
     let reasons = reasons(project, by)?;
@@ -199,7 +196,7 @@ pub(crate) fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result
     let files = by.reasons().join(" or code/");
     match unexplained {
         0 => Ok(()),
-        n => Err(format!("{n} mutants live: write a test, or say why in code/{files}")),
+        n => bail!("{n} mutants live: write a test, or say why in code/{files}"),
     }
 }
 
@@ -209,7 +206,7 @@ fn living(
     copied: &Copied,
     group: &Group,
     (first, mutants): (usize, &[Mutant]),
-) -> Result<Vec<String>, String> {
+) -> Result<Vec<String>> {
     let viable = copied.viable.range(first..first + mutants.len()).copied().collect();
     let tried =
         side_by_side(viable, |n| copied.notice(&group.tests, n).map(|noticed| (n, noticed)));
@@ -225,11 +222,11 @@ fn living(
 }
 
 /// Returns the groups with these names, or all groups if there are no names.
-fn wanted_of(groups: Vec<Group>, wanted: &[String]) -> Result<Vec<Group>, String> {
+fn wanted_of(groups: Vec<Group>, wanted: &[String]) -> Result<Vec<Group>> {
     let names: Vec<_> = groups.iter().map(|group| group.name).collect();
     if let Some(unknown) = wanted.iter().find(|name| !names.contains(&name.as_str())) {
         let names = names.join(", ");
-        return Err(format!("there are no mutants of {unknown}; there are those of {names}"));
+        bail!("there are no mutants of {unknown}; there are those of {names}");
     }
     let is_wanted = |group: &Group| wanted.is_empty() || wanted.iter().any(|it| it == group.name);
     Ok(groups.into_iter().filter(is_wanted).collect())
@@ -240,46 +237,40 @@ fn programs(groups: &[Group]) -> BTreeSet<&'static str> {
 }
 
 /// Lists the possible changes to a group.
-fn list(project: &Project, group: &Group) -> Result<Vec<Mutant>, String> {
+fn list(project: &Project, group: &Group) -> Result<Vec<Mutant>> {
     let mut cargo = Command::new("cargo");
     cargo.args(["mutants", "--list", "--json", "-p", "algorithms"]);
     cargo.args(group.files.iter().flat_map(|file| ["--file", file]));
     let output = cargo.current_dir(project.code()).stderr(Stdio::inherit()).output();
-    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
+    let output = output.context("cannot start cargo")?;
     if !output.status.success() {
-        return Err("cannot list the mutants: run `cargo install cargo-mutants` first".into());
+        bail!("cannot list the mutants: run `cargo install cargo-mutants` first");
     }
-    serde_json::from_slice(&output.stdout).map_err(|error| format!("cargo mutants: {error}"))
+    serde_json::from_slice(&output.stdout).context("cargo mutants")
 }
 
 /// Reads the mutants that may survive, with the reasons.
-fn reasons(project: &Project, by: NoticedBy) -> Result<BTreeMap<String, String>, String> {
+fn reasons(project: &Project, by: NoticedBy) -> Result<BTreeMap<String, String>> {
     let mut reasons = BTreeMap::new();
     for file in by.reasons() {
         let file = project.code().join(file);
-        let failed = |error: String| format!("{}: {error}", file.display());
-        let text = fs::read_to_string(&file).map_err(|error| failed(error.to_string()))?;
-        let more = toml::from_str::<BTreeMap<_, _>>(&text);
-        reasons.extend(more.map_err(|error| failed(error.to_string()))?);
+        let name = || file.display().to_string();
+        let text = fs::read_to_string(&file).with_context(name)?;
+        reasons.extend(toml::from_str::<BTreeMap<_, _>>(&text).with_context(name)?);
     }
     Ok(reasons)
 }
 
 /// Name of a mutant that survives edits elsewhere in the file: the change and the line that it changes.
-fn key(project: &Project, mutant: &Mutant) -> Result<String, String> {
-    let text = fs::read_to_string(project.code().join(&mutant.file)).map_err(|e| e.to_string())?;
+fn key(project: &Project, mutant: &Mutant) -> Result<String> {
+    let text = fs::read_to_string(project.code().join(&mutant.file))?;
     let line = text.lines().nth(mutant.span.start.line - 1).unwrap_or_default().trim();
     let change = mutant.name.split_once(": ").map_or(mutant.name.as_str(), |(_, change)| change);
     Ok(format!("{}: {change}: {line}", mutant.file))
 }
 
 /// Puts the results of a group into the table, in place of older ones.
-fn write_row(
-    project: &Project,
-    by: NoticedBy,
-    group: &str,
-    figures: [usize; 5],
-) -> Result<(), String> {
+fn write_row(project: &Project, by: NoticedBy, group: &str, figures: [usize; 5]) -> Result<()> {
     const HEAD: &str = "| Worked solution | Mutants | Noticed | Alike | Missed | Not tried |\n\
                         | --- | ---: | ---: | ---: | ---: | ---: |\n";
     let file = project.code().join(by.figures());
@@ -298,5 +289,5 @@ fn write_row(
         figures[0], figures[1], figures[2], figures[3]
     );
     let table = HEAD.to_owned() + &rows.into_values().collect::<String>();
-    fs::write(&file, table).map_err(|error| format!("{}: {error}", file.display()))
+    fs::write(&file, table).with_context(|| file.display().to_string())
 }

@@ -6,11 +6,13 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{fs, io};
 
+use anyhow::{Context, Result, bail};
 use front::project::Project;
 use serde_json::Value;
+use syntax::Switched;
+use walkdir::{DirEntry, WalkDir};
 
-use super::schemata::{self, Schemata};
-use super::{Mutant, NoticedBy, Tests};
+use super::{Mutant, NoticedBy, Tests, schemata};
 
 /// Names of folders that are not copied.
 const LEFT_BEHIND: [&str; 4] = [".git", "target", "node_modules", "artifacts"];
@@ -38,14 +40,15 @@ impl Copied {
         mutants: &[Mutant],
         by: NoticedBy,
         (programs, features): (&BTreeSet<&str>, &BTreeSet<&str>),
-    ) -> Result<Self, String> {
+    ) -> Result<Self> {
         let root = project.target().join("mutants");
-        copy(project.root(), &root).map_err(|error| format!("{}: {error}", root.display()))?;
+        copy(project.root(), &root).with_context(|| root.display().to_string())?;
         let code = root.join("code");
-        // The zoo's patches need the unmodified algorithms.
-        copy(&project.code().join("src"), &code.join("clean")).map_err(|e| e.to_string())?;
-        edit(&code.join("zoo/build.rs"), |text| {
-            text.replace("../src/algorithms", "../clean/algorithms")
+        // The zoo's patches and the templates need the unmodified algorithms.
+        copy(&project.code().join("src"), &code.join("clean/src"))?;
+        edit(&code.join("zoo/build.rs"), |text| text.replace("../src/", "../clean/src/"))?;
+        edit(&code.join("grader/templates/given/build.rs"), |text| {
+            text.replace("../../..", "../../../clean")
         })?;
         edit(&code.join("src/algorithms/lib.rs"), |text| text + schemata::ACTING)?;
         edit(&code.join("grader/Cargo.toml"), |text| with_features(&text, features))?;
@@ -74,21 +77,21 @@ impl Copied {
     }
 
     /// Checks that the tests pass without a mutant; otherwise a failure would prove nothing.
-    pub(super) fn can_notice(&self, tests: &[Tests]) -> Result<(), String> {
+    pub(super) fn can_notice(&self, tests: &[Tests]) -> Result<()> {
         if self.notice(tests, 0)? {
             let programs: Vec<_> = tests.iter().map(|tests| tests.program).collect();
-            return Err(format!("without a mutant, too, a test of {} fails", programs.join(", ")));
+            bail!("without a mutant, too, a test of {} fails", programs.join(", "));
         }
         Ok(())
     }
 
     /// Returns whether one of these tests fails, hangs or crashes when that mutant acts.
-    pub(super) fn notice(&self, tests: &[Tests], mutant: usize) -> Result<bool, String> {
+    pub(super) fn notice(&self, tests: &[Tests], mutant: usize) -> Result<bool> {
         for tests in tests {
             let name = tests.program;
-            let program = self.programs.get(name).ok_or_else(|| format!("no tests {name}"))?;
+            let program = self.programs.get(name).with_context(|| format!("no tests {name}"))?;
             let fails = fails(program, &self.folder, tests, mutant);
-            if fails.map_err(|error| format!("{name}: {error}"))? {
+            if fails.context(name)? {
                 return Ok(true);
             }
         }
@@ -107,7 +110,7 @@ fn fails(program: &Path, folder: &Path, tests: &Tests, mutant: usize) -> io::Res
         .current_dir(folder)
         .env("CARGO_MANIFEST_DIR", folder)
         .env("MUTANT", mutant.to_string())
-        .envs(tests.told.iter().copied())
+        .envs(tests.variables.iter().copied())
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
@@ -131,24 +134,27 @@ fn with_features(manifest: &str, features: &BTreeSet<&str>) -> String {
 }
 
 /// Copies only changed files, so that cargo compiles nothing else again.
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
-    if from.is_dir() {
-        fs::create_dir_all(to)?;
-        for entry in fs::read_dir(from)? {
-            let name = entry?.file_name();
-            if !LEFT_BEHIND.iter().any(|left| name == *left) {
-                copy(&from.join(&name), &to.join(&name))?;
+fn copy(from: &Path, to: &Path) -> Result<()> {
+    let is_wanted =
+        |it: &DirEntry| it.depth() == 0 || LEFT_BEHIND.iter().all(|name| it.file_name() != *name);
+    for entry in WalkDir::new(from).follow_links(true).into_iter().filter_entry(is_wanted) {
+        let entry = entry?;
+        let copy = to.join(entry.path().strip_prefix(from)?);
+        if entry.file_type().is_dir() {
+            fs::create_dir_all(copy)?;
+        } else {
+            let content = fs::read(entry.path())?;
+            if !fs::read(&copy).is_ok_and(|old| old == content) {
+                fs::write(copy, content)?;
             }
         }
-        return Ok(());
     }
-    let text = fs::read(from)?;
-    if fs::read(to).is_ok_and(|old| old == text) { Ok(()) } else { fs::write(to, text) }
+    Ok(())
 }
 
-fn edit(file: &Path, change: impl Fn(String) -> String) -> Result<(), String> {
+fn edit(file: &Path, change: impl Fn(String) -> String) -> Result<()> {
     let text = fs::read_to_string(file).map(change);
-    text.and_then(|text| fs::write(file, text)).map_err(|e| format!("{}: {e}", file.display()))
+    text.and_then(|text| fs::write(file, text)).with_context(|| file.display().to_string())
 }
 
 /// Writes the files with their mutants. Returns each file's text and the lines of its mutants.
@@ -157,7 +163,7 @@ fn put_in(
     code: &Path,
     mutants: &[Mutant],
     viable: &BTreeSet<usize>,
-) -> Result<BTreeMap<String, Schemata>, String> {
+) -> Result<BTreeMap<String, Switched>> {
     let mut files: BTreeMap<&str, Vec<(usize, &Mutant)>> = BTreeMap::new();
     for (mutant, number) in mutants.iter().zip(1..) {
         let held = files.entry(&mutant.file).or_default();
@@ -165,8 +171,8 @@ fn put_in(
     }
     let mut made = BTreeMap::new();
     for (file, mutants) in files {
-        let text = fs::read_to_string(project.code().join(file)).map_err(|e| e.to_string())?;
-        let schemata = schemata::with_all(&text, &mutants);
+        let text = fs::read_to_string(project.code().join(file))?;
+        let schemata = schemata::with_all(&text, &mutants).with_context(|| file.to_owned())?;
         edit(&code.join(file), |_| schemata.text.clone())?;
         made.insert(file.to_owned(), schemata);
     }
@@ -176,12 +182,12 @@ fn put_in(
 /// The programs by name, or the lines that the compiler refuses with its messages.
 type Compiled = Result<BTreeMap<String, PathBuf>, Vec<(String, usize, String)>>;
 
-fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Compiled, String> {
+fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Compiled> {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["test", "--no-run", "--message-format=json", "-p", by.package()]);
     cargo.args(programs.iter().flat_map(|program| ["--test", program]));
     let output = cargo.current_dir(code).env_remove("CARGO_TARGET_DIR").args(by.profile()).output();
-    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
+    let output = output.context("cannot start cargo")?;
     let report = String::from_utf8_lossy(&output.stdout);
     let messages = report.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     if output.status.success() {
@@ -193,8 +199,8 @@ fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Comp
     }
     let place = |error: &Value, span: &Value| {
         let line = usize::try_from(span["line_start"].as_u64()?).ok()?;
-        let said = error["rendered"].as_str().unwrap_or_default();
-        Some((span["file_name"].as_str()?.to_owned(), line, said.to_owned()))
+        let text = error["rendered"].as_str().unwrap_or_default();
+        Some((span["file_name"].as_str()?.to_owned(), line, text.to_owned()))
     };
     let places = |message: Value| {
         let error = &message["message"];
@@ -204,20 +210,44 @@ fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Comp
     };
     let errors: Vec<_> = messages.flat_map(places).collect();
     if errors.is_empty() {
-        return Err(String::from_utf8_lossy(&output.stderr).into_owned());
+        bail!("{}", String::from_utf8_lossy(&output.stderr));
     }
     Ok(Err(errors))
 }
 
 /// Returns the mutants in the lines that the compiler refuses.
 fn refused(
-    files: &BTreeMap<String, Schemata>,
+    files: &BTreeMap<String, Switched>,
     errors: &[(String, usize, String)],
-) -> Result<BTreeSet<usize>, String> {
-    let mutant = |(file, line, said): &(String, usize, String)| {
+) -> Result<BTreeSet<usize>> {
+    let mutant = |(file, line, text): &(String, usize, String)| {
         let lines = files.get(file).into_iter().flat_map(|file| &file.lines);
         let mut hit = lines.filter(|(lines, _)| lines.contains(line)).map(|&(_, number)| number);
-        hit.next().ok_or_else(|| format!("an error in the copy that no mutant made:\n{said}"))
+        hit.next().with_context(|| format!("an error in the copy that no mutant made:\n{text}"))
     };
     errors.iter().map(mutant).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::time::UNIX_EPOCH;
+
+    #[test]
+    fn only_changed_sources_are_copied() {
+        let folder = tempfile::tempdir().unwrap();
+        let (from, to) = (folder.path().join("target"), folder.path().join("copy"));
+        for (file, text) in [("a/same", "1"), ("a/changed", "2"), ("a/target/built", "3")] {
+            fs::create_dir_all(from.join(file).parent().unwrap()).unwrap();
+            fs::write(from.join(file), text).unwrap();
+        }
+        copy(&from, &to).unwrap();
+        let same = fs::File::options().append(true).open(to.join("a/same")).unwrap();
+        same.set_modified(UNIX_EPOCH).unwrap();
+        fs::write(from.join("a/changed"), "4").unwrap();
+        copy(&from, &to).unwrap();
+        assert_eq!(same.metadata().unwrap().modified().unwrap(), UNIX_EPOCH);
+        assert_eq!(fs::read_to_string(to.join("a/changed")).unwrap(), "4");
+        assert!(!to.join("a/target").exists());
+    }
 }
