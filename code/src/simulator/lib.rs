@@ -43,6 +43,7 @@ mod apply_fault;
 mod past;
 #[doc(hidden)]
 pub mod pending;
+pub mod printed;
 mod record;
 pub mod script;
 pub mod synchrony;

@@ -15,6 +15,7 @@ mod network;
 mod nodes;
 mod partitions;
 mod pauses;
+mod printed;
 mod runtime;
 
 use contract::layer::{MILLIS, NodeId, Time};
