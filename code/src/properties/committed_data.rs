@@ -5,6 +5,7 @@ use crate::calls::Place;
 use crate::commits::Commits;
 use contract::facts::{Fact, FactValue};
 use contract::service::{CommitEvent, CommitRequest, Outcome, Transaction};
+use simulator::printed::assignment;
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeMap;
 
@@ -17,15 +18,16 @@ pub fn fact(data: &BTreeMap<char, u64>) -> Fact {
     Fact { name: DATA.into(), value: FactValue::List(entries.collect()) }
 }
 
-fn data_in(facts: &[Fact]) -> Option<BTreeMap<char, u64>> {
-    let FactValue::List(entries) = &facts.iter().rfind(|fact| fact.name == DATA)?.value else {
-        return None;
+/// Returns the data that a node reports, or a description of what is malformed.
+fn data_in(facts: &[Fact]) -> Result<BTreeMap<char, u64>, String> {
+    let entry = |text: &String| {
+        assignment(text).map_err(|error| format!("`{text}` in the fact `{DATA}` ({error})"))
     };
-    let entry = |entry: &String| {
-        let (key, value) = entry.rsplit_once(" = ")?;
-        Some((key.parse().ok()?, value.parse().ok()?))
-    };
-    entries.iter().map(entry).collect()
+    match facts.iter().rfind(|fact| fact.name == DATA).map(|fact| &fact.value) {
+        None => Ok(BTreeMap::new()),
+        Some(FactValue::List(entries)) => entries.iter().map(entry).collect(),
+        Some(other) => Err(format!("the fact `{DATA}` as {other:?}, not as a list")),
+    }
 }
 
 /// Committed data, and nothing else, can be read: after each of its events, a node's data are the writes of the
@@ -56,7 +58,8 @@ where
         }
         match &it.what {
             What::Facts { facts } => {
-                let now = data_in(facts).unwrap_or_default();
+                let now =
+                    data_in(facts).map_err(|it| place.violates(&format!("reported {it}"), &[]))?;
                 if std::mem::replace(&mut data[it.node.0 as usize], now) != data[it.node.0 as usize]
                 {
                     due = Some(place);

@@ -1,12 +1,14 @@
 //! Observable state of each node of a replicated log after each event, extracted from a trace.
 
-use crate::Verdict;
+use crate::{Verdict, Violation};
 use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LEADER, LOG, ROLE, TERM};
 use contract::node::{NodeId, PerNode, Time};
+use simulator::printed::Entry;
 use simulator::trace::{Terms, Trace, What};
+use std::rc::Rc;
 
 /// Observable state of a node.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct State<'a> {
     /// Record that shows it.
     pub(crate) record: u64,
@@ -15,8 +17,10 @@ pub(crate) struct State<'a> {
     pub(crate) role: &'a str,
     pub(crate) leads: bool,
     pub(crate) term: u64,
-    /// Log entries, such as `"m1"/2`: the message, followed by the term.
-    pub(crate) log: &'a [String],
+    /// The entries. States with the same log share them.
+    pub(crate) log: Rc<Vec<Entry<'a>>>,
+    /// The texts from which the entries were parsed.
+    texts: &'a [String],
     pub(crate) commit_length: usize,
     /// Whether the node has since crashed within an event, so that its log may have entries that no
     /// record shows.
@@ -24,47 +28,72 @@ pub(crate) struct State<'a> {
 }
 
 impl<'a> State<'a> {
-    /// Reads the state from observable facts.
-    pub(crate) fn of(record: u64, at: Time, facts: &'a [Fact]) -> Self {
-        let mut state = State { record, at, ..State::default() };
-        for fact in facts {
-            match (&*fact.name, &fact.value) {
-                (ROLE, FactValue::Text(role)) => (state.role, state.leads) = (role, role == LEADER),
-                (TERM, FactValue::Number(term)) => state.term = *term,
-                (LOG, FactValue::List(log)) => state.log = log,
-                (COMMIT_LENGTH, FactValue::Number(length)) => {
-                    state.commit_length = *length as usize;
-                }
+    /// Reads the state that follows this one from a node's facts. Fails if a fact is malformed.
+    pub(crate) fn next(
+        &self,
+        record: u64,
+        (node, at): (NodeId, Time),
+        facts: &'a [Fact],
+    ) -> Result<Self, Violation> {
+        let malformed = |what: String| Violation {
+            explanation: format!("node {node} reports {what}"),
+            records: vec![record],
+        };
+        let mut state = State { record, at, texts: &[], may_have_more: false, ..self.clone() };
+        let (mut role, mut term, mut committed) = ("", None, 0);
+        for Fact { name, value } in facts {
+            let wrong = |kind| malformed(format!("the fact `{name}` as {value:?}, not as {kind}"));
+            match (&**name, value) {
+                (ROLE, FactValue::Text(text)) => role = text,
+                (TERM, FactValue::Number(number)) => term = Some(*number),
+                (LOG, FactValue::List(texts)) => state.texts = texts,
+                (COMMIT_LENGTH, FactValue::Number(length)) => committed = *length as usize,
+                (ROLE, _) => return Err(wrong("a text")),
+                (TERM | COMMIT_LENGTH, _) => return Err(wrong("a number")),
+                (LOG, _) => return Err(wrong("a list")),
                 _ => {}
             }
         }
-        state
+        (state.role, state.leads, state.commit_length) = (role, role == LEADER, committed);
+        state.term = match term {
+            Some(term) => term,
+            // These facts are not about a replicated log, so the node is as it was at the start.
+            None if !state.leads && state.texts.is_empty() => 0,
+            None => return Err(malformed(format!("that it leads or has a log, but no `{TERM}`"))),
+        };
+        if state.texts != self.texts {
+            state.log = Rc::new(self.entries(state.texts).map_err(malformed)?);
+        }
+        Ok(state)
     }
+
+    /// Returns the entries of the next log. Only those that differ from this state's are parsed.
+    fn entries(&self, texts: &'a [String]) -> Result<Vec<Entry<'a>>, String> {
+        let known = self.texts.iter().zip(texts).take_while(|(old, new)| old == new).count();
+        let mut entries = self.log[..known].to_vec();
+        for text in &texts[known..] {
+            entries.push(Entry::parse(text).map_err(|error| {
+                format!("`{text}` in the fact `{LOG}`, whose entries read MESSAGE/TERM: {error}")
+            })?);
+        }
+        Ok(entries)
+    }
+
     /// Returns the entries that the node considers committed.
-    pub(crate) fn committed(&self) -> &'a [String] {
+    pub(crate) fn committed(&self) -> &[Entry<'a>] {
         &self.log[..self.commit_length.min(self.log.len())]
     }
 }
 
-/// Returns the term of an entry.
-pub(crate) fn term_of(entry: &str) -> u64 {
-    entry.rsplit_once('/').and_then(|(_, term)| term.parse().ok()).unwrap_or(0)
-}
-
 /// Describes an entry in words, such as `"m1" of term 2`.
-pub(crate) fn spelled(entry: &str) -> String {
-    format!("{} of term {}", message_of(entry), term_of(entry))
+pub(crate) fn spelled(entry: &Entry) -> String {
+    format!("{} of term {}", entry.message, entry.term)
 }
 
 /// Lists the messages of entries: `"m1", "m2"`, or `nothing`.
-pub(crate) fn listed(entries: &[String]) -> String {
-    let messages: Vec<_> = entries.iter().map(|entry| message_of(entry)).collect();
+pub(crate) fn listed(entries: &[Entry]) -> String {
+    let messages: Vec<_> = entries.iter().map(|entry| entry.message).collect();
     if messages.is_empty() { "nothing".to_string() } else { messages.join(", ") }
-}
-
-/// Returns the message of an entry.
-pub(crate) fn message_of(entry: &str) -> &str {
-    entry.rsplit_once('/').map_or(entry, |(msg, _)| msg)
 }
 
 /// State of all nodes at one moment of a run.
@@ -83,7 +112,7 @@ pub(crate) struct Moment<'a> {
 /// Committed entry.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Committed<'a> {
-    pub(crate) entry: &'a str,
+    pub(crate) entry: Entry<'a>,
     /// Term of the first node that considered the entry committed.
     pub(crate) term: u64,
     /// Name of that node, and the record that shows it.
@@ -94,11 +123,17 @@ pub(crate) struct Committed<'a> {
 impl<'a> Moment<'a> {
     /// Returns the new state of the node that changed.
     pub(crate) fn now(&self) -> State<'a> {
-        self.states[self.node]
+        self.states[self.node].clone()
+    }
+
+    /// Returns whether the log of that node is unchanged.
+    pub(crate) fn keeps_log(&self) -> bool {
+        Rc::ptr_eq(&self.before.log, &self.states[self.node].log)
     }
 }
 
-/// Calls `judge` at every moment at which the observable state of a node changes.
+/// Calls `judge` at every moment at which the observable state of a node changes. Fails at the first
+/// fact that is malformed.
 pub(crate) fn at_every_change<'a, V: Terms>(
     trace: &'a Trace<V>,
     mut judge: impl FnMut(&Moment<'a>) -> Verdict,
@@ -113,13 +148,14 @@ pub(crate) fn at_every_change<'a, V: Terms>(
         let node = record.node;
         match &record.what {
             What::Facts { facts } => {
-                let state = State::of(index, record.at, facts);
+                let state = moment.states[node].next(index, (node, record.at), facts)?;
                 moment.node = node;
                 moment.before = std::mem::replace(&mut moment.states[node], state);
+                let state = &moment.states[node];
                 let known = moment.committed.len();
                 let (term, by, record) = (state.term, node, index);
                 let new = state.committed().iter().skip(known);
-                let new = new.map(|entry| Committed { entry, term, by, record });
+                let new = new.map(|&entry| Committed { entry, term, by, record });
                 moment.committed.extend(new);
                 judge(&moment)?;
             }

@@ -1,7 +1,7 @@
 //! Guarantees of Raft (Ongaro and Ousterhout 2014, figure 3; notes, section 6.2). They are checked
 //! on the observable facts of the nodes: role, term, log and commit length.
 
-use crate::logs::{State, at_every_change, listed, spelled, term_of};
+use crate::logs::{State, at_every_change, listed, spelled};
 use crate::{Verdict, Violation, ms};
 use contract::node::{NodeId, PerNode};
 use simulator::trace::{Terms, Trace};
@@ -36,12 +36,12 @@ pub fn election_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
 pub fn log_matching<V: Terms>(trace: &Trace<V>) -> Verdict {
     at_every_change(trace, |moment| {
         let now = moment.now();
-        if now.log == moment.before.log {
+        if moment.keeps_log() {
             return Ok(());
         }
         for (other, state) in moment.states.iter().filter(|(other, _)| *other != moment.node) {
-            let both = now.log.iter().zip(state.log);
-            let Some(last) = both.clone().rposition(|(a, b)| term_of(a) == term_of(b)) else {
+            let both = now.log.iter().zip(state.log.iter());
+            let Some(last) = both.clone().rposition(|(a, b)| a.term == b.term) else {
                 continue;
             };
             if let Some(index) = both.take(last + 1).position(|(a, b)| a != b) {
@@ -49,10 +49,7 @@ pub fn log_matching<V: Terms>(trace: &Trace<V>) -> Verdict {
                     explanation: format!(
                         "the logs of {} and {other} both have term {} at index {last}, and yet differ at index {index}: \
                          {} and {}",
-                        moment.node,
-                        term_of(&now.log[last]),
-                        now.log[index],
-                        state.log[index]
+                        moment.node, now.log[last].term, now.log[index], state.log[index]
                     ),
                     records: vec![state.record, now.record],
                 });
@@ -68,15 +65,15 @@ pub fn leader_completeness<V: Terms>(trace: &Trace<V>) -> Verdict {
     at_every_change(trace, |moment| {
         for (node, state) in moment.states.iter().filter(|(_, state)| state.leads) {
             for (index, it) in (0..).zip(&moment.committed) {
-                if state.term > it.term && state.log.get(index).is_none_or(|own| own != it.entry) {
+                if state.term > it.term && state.log.get(index).is_none_or(|own| *own != it.entry) {
                     return Err(Violation {
                         explanation: format!(
                             "{} was committed in term {} at index {index}, but node {node}, the leader of term {}, has {} \
                              there",
-                            spelled(it.entry),
+                            spelled(&it.entry),
                             it.term,
                             state.term,
-                            state.log.get(index).map_or("nothing".to_string(), |it| spelled(it))
+                            state.log.get(index).map_or("nothing".to_string(), spelled)
                         ),
                         records: vec![it.record, state.record],
                     });
@@ -92,12 +89,12 @@ pub fn state_machine_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
     at_every_change(trace, |moment| {
         let now = moment.now();
         for (index, (own, it)) in (0..).zip(now.committed().iter().zip(&moment.committed)) {
-            if own != it.entry {
+            if *own != it.entry {
                 return Err(Violation {
                     explanation: format!(
                         "at index {index}, node {} has committed {}, and node {} has committed {}",
                         it.by,
-                        spelled(it.entry),
+                        spelled(&it.entry),
                         moment.node,
                         spelled(own)
                     ),
@@ -115,7 +112,7 @@ pub fn committed_stays<V: Terms>(trace: &Trace<V>) -> Verdict {
     // For each node, the state in which it had committed most.
     let mut most = PerNode::new(trace.nodes, State::default());
     at_every_change(trace, |moment| {
-        let (before, now) = (most[moment.node], moment.now());
+        let (before, now) = (&most[moment.node], moment.now());
         let kept = &now.log[..before.committed().len().min(now.log.len())];
         // Entries that a crash has taken away are a matter for `committed_is_kept`.
         let is_lost = moment.before.role == "down" && before.committed().starts_with(kept);
@@ -144,7 +141,7 @@ pub fn committed_is_kept<V: Terms>(trace: &Trace<V>) -> Verdict {
     at_every_change(trace, |moment| {
         for (index, it) in (0..).zip(&moment.committed) {
             let has = |state: &State| {
-                state.may_have_more || state.log.get(index).is_some_and(|own| own == it.entry)
+                state.may_have_more || state.log.get(index).is_some_and(|own| *own == it.entry)
             };
             let copies = moment.states.0.iter().filter(|state| has(state)).count();
             if copies * 2 <= trace.nodes as usize {
@@ -152,7 +149,7 @@ pub fn committed_is_kept<V: Terms>(trace: &Trace<V>) -> Verdict {
                     explanation: format!(
                         "node {} has committed {} at index {index}, but at {} it is on only {copies} of {} nodes",
                         it.by,
-                        spelled(it.entry),
+                        spelled(&it.entry),
                         ms(moment.now().at),
                         trace.nodes
                     ),

@@ -2,7 +2,7 @@
 //! messages that were appended twice.
 
 use crate::broadcasts::Broadcasts;
-use crate::logs::{at_every_change, message_of};
+use crate::logs::at_every_change;
 use crate::{Verdict, Violation};
 use contract::layer::Value;
 use contract::node::NodeId;
@@ -21,7 +21,7 @@ where
     let (mut committed, mut known) = (BTreeMap::new(), 0);
     at_every_change(trace, |moment| {
         for it in &moment.committed[known..] {
-            committed.entry(message_of(it.entry)).or_insert(moment.now().at);
+            committed.entry(it.entry.message).or_insert(moment.now().at);
         }
         known = moment.committed.len();
         Ok(())

@@ -1,6 +1,6 @@
 //! Liveness of Raft once faults are over (notes, section 6.2).
 
-use crate::logs::{Moment, State, at_every_change, message_of, term_of};
+use crate::logs::{Moment, State, at_every_change};
 use crate::raft_deliveries::all_delivered;
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
@@ -28,7 +28,7 @@ pub fn progress<V, M: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
 {
-    let end = End::of(trace);
+    let end = End::of(trace)?;
     if 2 * end.up().count() <= trace.nodes as usize {
         return Ok(());
     }
@@ -39,8 +39,8 @@ where
     let Some((leader, since)) = end.leader().filter(|(_, since)| since + LONG < end.at) else {
         return Ok(());
     };
-    let (State { log, term, .. }, since) = (end.states[&leader], ms(since));
-    let known: BTreeSet<_> = log.iter().map(|entry| message_of(entry)).collect();
+    let (State { log, term, .. }, since) = (&end.states[&leader], ms(since));
+    let known: BTreeSet<_> = log.iter().map(|entry| entry.message).collect();
     for (record, node, msg) in &end.broadcast {
         if !end.paused.contains(node) && !known.contains(&**msg) {
             let explanation = format!(
@@ -49,12 +49,12 @@ where
             return Err(Violation { explanation, records: vec![*record] });
         }
     }
-    if log.last().is_none_or(|entry| term_of(entry) != term) {
+    if log.last().is_none_or(|entry| entry.term != *term) {
         return Ok(());
     }
     for node in end.up() {
-        let state = end.states[&node];
-        if state.committed() != log {
+        let state = &end.states[&node];
+        if state.committed() != &log[..] {
             let explanation = format!(
                 "node {leader} leads since {since} and has {} entries, and in the end {} are committed at node {node}",
                 log.len(),
@@ -76,12 +76,12 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
     let mut calm = Calm::default();
     at_every_change(trace, |moment| {
         calm.judge(trace, moment)?;
-        let (node, before, now) = (moment.node, moment.before, moment.now());
+        let (node, before, now) = (moment.node, &moment.before, moment.now());
         let stands = now.role == "candidate";
         if let Some(then) = lost.remove(&node)
             && stands
             && now.at < then.at + AT_ONCE
-            && waited_since(trace, node, now).is_some_and(|since| since < then.at)
+            && waited_since(trace, node, &now).is_some_and(|since| since < then.at)
         {
             return Err(Violation {
                 explanation: format!(
@@ -94,7 +94,7 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
             });
         }
         if before.role == "candidate" && now.term == before.term {
-            if stands && now.log != before.log && comes_from_leader(trace, moment) {
+            if stands && !moment.keeps_log() && comes_from_leader(trace, moment) {
                 return Err(Violation {
                     explanation: format!(
                         "node {node} copies a leader's log at {}, and still stands in term {}",
@@ -129,9 +129,9 @@ impl<'a> Calm<'a> {
         let is_new = now.term > self.term;
         self.term = self.term.max(now.term);
         if self.leader.is_none() && now.leads {
-            self.leader = Some(now);
+            self.leader = Some(now.clone());
         }
-        let Some(leader) = self.leader else { return Ok(()) };
+        let Some(leader) = &self.leader else { return Ok(()) };
         if self.is_over || !is_new || now.at <= leader.at + LONG {
             return Ok(());
         }
@@ -176,15 +176,15 @@ fn is_calm<V: Terms>(records: &[Record<V>]) -> bool {
 
 /// Returns whether the node changed because of a packet from the leader of the same term.
 fn comes_from_leader<V: Terms>(trace: &Trace<V>, moment: &Moment) -> bool {
-    let Some(What::Receive { id, .. }) = cause(trace, moment.node, moment.now()) else {
+    let Some(What::Receive { id, .. }) = cause(trace, moment.node, &moment.now()) else {
         return false;
     };
-    let sender = moment.states[id.from];
+    let sender = &moment.states[id.from];
     sender.leads && sender.term == moment.now().term
 }
 
 /// Returns when the timer was set that led to this state, if a timer did.
-fn waited_since<V: Terms>(trace: &Trace<V>, node: NodeId, now: State) -> Option<Time> {
+fn waited_since<V: Terms>(trace: &Trace<V>, node: NodeId, now: &State) -> Option<Time> {
     let What::Timeout { timer, ordinal } = cause(trace, node, now)? else { return None };
     let set = trace.records[..now.record as usize].iter().rev().find(|record| {
         let What::SetTimer { timer: name, ordinal: setting, .. } = &record.what else {
@@ -196,7 +196,7 @@ fn waited_since<V: Terms>(trace: &Trace<V>, node: NodeId, now: State) -> Option<
 }
 
 /// Returns the event that led the node into this state.
-fn cause<'a, V: Terms>(trace: &'a Trace<V>, node: NodeId, now: State) -> Option<&'a What<V>> {
+fn cause<'a, V: Terms>(trace: &'a Trace<V>, node: NodeId, now: &State) -> Option<&'a What<V>> {
     let before = trace.records[..now.record as usize].iter().rev();
     let mut own = before.filter(|record| record.node == node).map(|record| &record.what);
     own.find(|what| {
@@ -238,7 +238,7 @@ struct End<'a> {
 }
 
 impl<'a> End<'a> {
-    fn of<V, M: Value>(trace: &'a Trace<V>) -> Self
+    fn of<V, M: Value>(trace: &'a Trace<V>) -> Result<Self, Violation>
     where
         V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
     {
@@ -246,9 +246,8 @@ impl<'a> End<'a> {
         // Without a timer, everything stays as it is.
         let at = if has_timer(trace, at) { at } else { at + 2 * LONG };
         let mut end = End { at, nodes: trace.nodes, ..End::default() };
-        // The closure never fails.
-        let _ = at_every_change(trace, |moment| {
-            let (node, before, now) = (moment.node, moment.before, moment.now());
+        at_every_change(trace, |moment| {
+            let (node, before, now) = (moment.node, &moment.before, moment.now());
             if now.leads && !(before.leads && before.term == now.term) {
                 end.since.insert(node, now.at);
             }
@@ -257,14 +256,14 @@ impl<'a> End<'a> {
             }
             end.states.insert(node, now);
             Ok(())
-        });
+        })?;
         for (index, record) in (0..).zip(&trace.records) {
             end.note(index, record.node, &record.what);
         }
         if end.leader().is_some() {
             end.last_led = at;
         }
-        end
+        Ok(end)
     }
 
     fn note<V, M: Value>(&mut self, index: u64, node: NodeId, what: &What<V>)

@@ -5,6 +5,7 @@ use crate::{Verdict, Violation};
 use contract::layer::Value;
 use contract::node::{NodeId, PerNode};
 use contract::service::{LogCall, LogEvent, MemberChange, OpId};
+use simulator::printed::Entry;
 use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -215,11 +216,6 @@ fn is_done<M: Value, S: Value>(call: &LogCall<M, S>, indication: &LogEvent<M, S>
     }
 }
 
-/// Returns whether a snapshot has replaced the entry.
-fn is_replaced(entry: &str) -> bool {
-    entry.starts_with('…')
-}
-
 /// Compaction: once a node has delivered the first entries and received a snapshot of the state
 /// after them, these entries are no longer in its log.
 pub fn compaction<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
@@ -233,7 +229,9 @@ where
         let node = record.node;
         match &record.what {
             What::Crash { .. } => (reached[node], wanted[node]) = (0, (0, 0)),
-            What::Facts { facts } => last[node] = State::of(index, record.at, facts),
+            What::Facts { facts } => {
+                last[node] = last[node].next(index, (node, record.at), facts)?
+            }
             What::Deliver {
                 indication: LogEvent::Deliver { length, .. } | LogEvent::Restore { length, .. },
             } => reached[node] = *length,
@@ -246,12 +244,12 @@ where
         }
     }
     for (node, &(length, index)) in wanted.iter() {
-        let State { log, record, .. } = last[node];
-        if let Some(entry) = log.iter().take(length as usize).find(|entry| !is_replaced(entry)) {
+        let State { log, record, .. } = &last[node];
+        if let Some(entry) = log.iter().take(length as usize).find(|entry| !entry.is_replaced()) {
             let explanation = format!(
                 "node {node} was given the state after {length} entries, and still has {entry} of them"
             );
-            return Err(Violation { explanation, records: vec![index, record] });
+            return Err(Violation { explanation, records: vec![index, *record] });
         }
     }
     Ok(())
@@ -263,7 +261,7 @@ pub fn short_log<V: Terms>(trace: &Trace<V>) -> Verdict {
     const MOST: usize = 8;
     at_every_change(trace, |moment| {
         let now = moment.now();
-        let counts = |entry: &&String| !is_replaced(entry) && !entry.starts_with('–');
+        let counts = |entry: &&Entry| !entry.is_replaced() && !entry.is_no_op();
         let kept = now.committed().iter().filter(counts).count();
         if kept <= MOST {
             return Ok(());

@@ -1,6 +1,7 @@
 //! Functions that the properties of shared maps and texts share.
 
 use contract::node::NodeId;
+use simulator::printed::Printed;
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
@@ -48,21 +49,21 @@ pub(crate) fn has_crash<V: Terms>(trace: &Trace<V>) -> bool {
 /// Describes a value without its outer type: `Some(1)` is `1`, and `Account { pence: 5 }` is `5 pence`.
 pub(crate) fn plain(value: &impl Debug) -> String {
     let text = format!("{value:?}");
-    let inside = |start, end| {
-        let (name, inside) = text.strip_suffix(end)?.split_once(start)?;
-        let is_name = !name.is_empty() && name.chars().all(char::is_alphanumeric);
-        is_name.then_some(inside)
+    let Ok(value) = Printed::parse(&text) else { return text };
+    let part = |part: &Printed| match part.key() {
+        "" => part.text().to_string(),
+        field => format!("{field}: {}", part.text()),
     };
-    if text == "None" {
-        return "nothing".to_string();
+    match (value.name(), value.parts()) {
+        ("None", []) => "nothing".to_string(),
+        ("", _) | (_, []) => text.clone(),
+        (_, [only])
+            if !only.key().is_empty() && only.parts().iter().all(|it| it.key().is_empty()) =>
+        {
+            format!("{} {}", only.text(), only.key())
+        }
+        (_, parts) => parts.iter().map(part).collect::<Vec<_>>().join(", "),
     }
-    if let Some(fields) = inside(" { ", " }") {
-        return match fields.split_once(": ") {
-            Some((field, value)) if !value.contains(": ") => format!("{value} {field}"),
-            _ => fields.to_string(),
-        };
-    }
-    inside("(", ")").map_or_else(|| text.clone(), str::to_string)
 }
 
 /// Lists the values that a key has: `1 and 2`, or `nothing`.

@@ -1,6 +1,8 @@
 //! The properties of links, applied to traces made by hand. The tests of each topic, in `code/tests`, show that each of
 //! its properties rejects a mutant.
 
+mod logs;
+
 use algorithms::link::Direct;
 use contract::layer::names::{A, B};
 use contract::service::{Deliver, SendTo};
