@@ -1,17 +1,18 @@
 //! Arrow labels for readings of clocks and replies of time servers.
 
-use super::label;
+use super::label::label_by;
 use contract::node::MILLIS;
+use simulator::printed::Printed;
 
 /// Returns a short label for a packet, request or indication.
 pub fn clock_label(text: &str) -> String {
-    packet(text).or_else(|| told(text)).unwrap_or_else(|| label(text))
+    label_by(text, &|value| packet(value).or_else(|| told(value)))
 }
 
 /// Returns the timestamps in a packet, in seconds of the minute.
-fn packet(text: &str) -> Option<String> {
+fn packet(value: &Printed) -> Option<String> {
     let second = |name: &str| {
-        let ms = number(text, name)?.div_euclid(MS).rem_euclid(60_000);
+        let ms = number(value, name)?.div_euclid(MS).rem_euclid(60_000);
         Some(format!("{name} = {:02}.{:03}", ms / 1_000, ms % 1_000))
     };
     let t1 = second("t1")?;
@@ -22,33 +23,31 @@ fn packet(text: &str) -> Option<String> {
 }
 
 /// Returns the label of an estimate, a correction or a reading.
-fn told(text: &str) -> Option<String> {
-    if text == "ReadClock" {
+fn told(value: &Printed) -> Option<String> {
+    if value.name() == "ReadClock" {
         return Some("what is the time?".to_string());
     }
-    if let Some(time) = number(text, "time_of_day") {
-        let error = number(text, "error");
+    if let Some(time) = number(value, "time_of_day") {
+        let error = number(value, "error");
         let error = error.map_or(String::new(), |error| format!(" ± {}", span(error)));
-        let monotonic = number(text, "monotonic")?;
+        let monotonic = number(value, "monotonic")?;
         return Some(format!("{}{error}, monotonic {}", time_of_day(time), span(monotonic)));
     }
-    let skew = number(text, "skew")?;
-    if let Some((_, correction)) = text.split_once("correction: ") {
-        let correction = correction.trim_end_matches(" }").to_lowercase();
+    let skew = number(value, "skew")?;
+    if let Some(correction) = value.find_field("correction") {
+        let correction = correction.text().to_lowercase();
         return Some(format!("{}: {correction}", span(skew)));
     }
-    let ms = (number(text, "time")? - skew).div_euclid(MS).rem_euclid(60_000);
-    let delay = span(number(text, "delay")?);
+    let ms = (number(value, "time")? - skew).div_euclid(MS).rem_euclid(60_000);
+    let delay = span(number(value, "delay")?);
     let t4 = format!("{:02}.{:03}", ms / 1_000, ms % 1_000);
     Some(format!("t4 = {t4}: δ = {delay}, θ = {}", span(skew)))
 }
 
 /// Returns the number in the field with this name.
-fn number(text: &str, field: &str) -> Option<i64> {
-    let (_, rest) = text.split_once(&format!("{field}: "))?;
-    let rest = rest.trim_start_matches("Some(");
-    let end = rest.find(|c: char| !c.is_ascii_digit() && c != '-').unwrap_or(rest.len());
-    rest[..end].parse().ok()
+fn number(value: &Printed, field: &str) -> Option<i64> {
+    let value = value.find_field(field)?;
+    value.inside("Some").unwrap_or(value).number()
 }
 
 fn time_of_day(clock: i64) -> String {

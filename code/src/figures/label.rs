@@ -1,16 +1,13 @@
 //! Short labels, derived from the `{:?}` output of values.
 
-/// Greatest depth of nested values. Deeper values are not shortened.
-const DEPTH: usize = 60;
-
-/// Fields that matter to the algorithm but not to readers.
-const HOUSEKEEPING: [&str; 3] = ["incarnation", "base", "op"];
+use simulator::printed::{Form, Printed};
 
 /// Shortens the `{:?}` output of a value to a label for an arrow.
 ///
 /// Removes the names of fields, quotes, housekeeping fields and the wrappers of composed layers, and writes `Some(x)`
 /// as `x`. The message in a struct comes last, after a colon. An incarnation after the first is shown as the number of
-/// the node's life. Requests and indications of the services become verbs.
+/// the node's life. Requests and indications of the services become verbs. The output of a hand-written `Debug`
+/// stays as it is.
 ///
 /// ```
 /// use figures::label;
@@ -18,11 +15,33 @@ const HOUSEKEEPING: [&str; 3] = ["incarnation", "base", "op"];
 /// assert_eq!(label(r#"SendTo { to: B, msg: "m1" }"#), "send m1 to B");
 /// ```
 pub fn label(text: &str) -> String {
-    let mut parser = Parser { rest: text };
-    match parser.value(0) {
-        Some(value) if parser.rest.trim().is_empty() => value.top(),
-        _ => one_line(text),
+    label_by(text, &|_| None)
+}
+
+/// Gives some values a label of their own, and returns `None` for all others.
+pub type Rule<'a> = &'a dyn Fn(&Printed) -> Option<String>;
+
+/// Returns the label that the rule gives to the whole value, or else the usual [`label`].
+pub fn label_by(text: &str, rule: Rule) -> String {
+    match Printed::parse(text) {
+        Ok(value) => rule(&value).unwrap_or_else(|| short(&value)),
+        Err(_) => one_line(text),
     }
+}
+
+/// Returns the usual [`label`] of a parsed value.
+pub fn short(value: &Printed) -> String {
+    short_with(value, &|_| None)
+}
+
+/// Does the same as [`short`], but applies the rule to the values at every depth. A part to which it gives an empty
+/// label is left out.
+pub fn short_with(value: &Printed, rule: Rule) -> String {
+    // The entries of a map whose keys have parts are too dense to read without their punctuation.
+    if value.first(&|it| it.key().ends_with([')', ']', '}'])).is_some() {
+        return one_line(value.text());
+    }
+    Shortener(rule).top(value)
 }
 
 /// Returns the first `width` characters. If there are more, the last of them is replaced by `…`.
@@ -39,14 +58,14 @@ pub fn cut(text: &str, width: usize) -> String {
 /// Returns the message in the `{:?}` output of an indication such as `Deliver { from: A, msg: "m1" }`: the field `msg`,
 /// or the whole text if there is none.
 pub fn message(indication: &str) -> &str {
-    let parts = indication.split_once("msg: ").map(|(_, rest)| rest);
-    parts.and_then(|rest| rest.strip_suffix(" }")).unwrap_or(indication)
+    let message = Printed::parse(indication).ok().and_then(|it| Some(it.field("msg")?.text()));
+    message.unwrap_or(indication)
 }
 
 /// Returns the sender in the `{:?}` output of an indication such as `Deliver { from: A, msg: "m1" }`.
 pub fn sender(indication: &str) -> Option<&str> {
-    let (before, _) = indication.split_once(", msg: ")?;
-    before.split_once("from: ").map(|(_, sender)| sender)
+    let indication = Printed::parse(indication).ok()?;
+    indication.field("msg").and(indication.field("from")).map(Printed::text)
 }
 
 /// Returns whether a packet contains the text of a message, not counting parts of longer words.
@@ -66,184 +85,106 @@ fn one_line(text: &str) -> String {
     text.split(blanks).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-/// A parsed value.
-enum Printed {
-    /// A word, a number, or the content of a string.
-    Word(String),
-    /// `(…)` or `Name(…)`.
-    Tuple(String, Vec<Printed>),
-    /// `{ … }` or `Name { … }`.
-    Struct(String, Vec<(String, Printed)>),
-    /// `[…]`.
-    List(Vec<Printed>),
-}
+struct Shortener<'a>(Rule<'a>);
 
-impl Printed {
+impl Shortener<'_> {
     /// Formats the value as a whole label, without outer brackets.
-    fn top(&self) -> String {
-        match self {
-            Printed::Tuple(name, values) if name.is_empty() => join(values),
-            Printed::Tuple(name, values) if transparent(name, values) => values[0].top(),
-            _ => self.show(),
-        }
+    fn top(&self, value: &Printed) -> String {
+        self.0(value).unwrap_or_else(|| match transparent(value) {
+            Some(inner) => self.top(inner),
+            None if value.form() == Form::Tuple && value.name().is_empty() => self.join(value),
+            None => self.show(value),
+        })
     }
 
     /// Formats the value as part of a label.
-    fn show(&self) -> String {
-        match self {
-            Printed::Word(word) if word == "None" => "–".to_string(),
-            Printed::Word(word) => word.clone(),
-            Printed::List(values) => format!("[{}]", join(values)),
-            Printed::Tuple(name, values) if name.is_empty() => format!("({})", join(values)),
-            Printed::Tuple(name, values) if transparent(name, values) => values[0].show(),
-            Printed::Tuple(name, values) => format!("{name}({})", join(values)),
-            Printed::Struct(name, fields) => show_struct(name, fields),
+    fn show(&self, value: &Printed) -> String {
+        self.0(value).unwrap_or_else(|| match (value.form(), transparent(value)) {
+            (_, Some(inner)) => self.show(inner),
+            (Form::Word, _) if value.name() == "None" => "–".to_string(),
+            (Form::Word | Form::Other, _) => one_line(value.text()),
+            (Form::Quoted, _) => value.string().map_or(one_line(value.text()), |it| printable(&it)),
+            (Form::List, _) => format!("[{}]", self.join(value)),
+            (Form::Tuple, _) => format!("{}({})", value.name(), self.join(value)),
+            (Form::Braces, _) => self.verb(value).unwrap_or_else(|| self.fields(value)),
+        })
+    }
+
+    fn join(&self, value: &Printed) -> String {
+        let parts =
+            value.parts().iter().filter(|part| self.0(part).is_none_or(|it| !it.is_empty()));
+        parts.map(|part| self.show(part)).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns the label of a request or an indication of the services.
+    fn verb(&self, value: &Printed) -> Option<String> {
+        let field = |name| value.field(name).map(|field| self.top(field));
+        Some(match (value.name(), value.field("to").is_some()) {
+            ("SendTo", true) => format!("send {} to {}", field("msg")?, field("to")?),
+            ("Broadcast", false) => format!("broadcast {}", field("msg")?),
+            ("Deliver", false) => format!("deliver {}", field("msg")?),
+            ("Invoke", _) => field("call")?,
+            ("Return", _) => format!("return {}", field("result")?),
+            _ => return None,
+        })
+    }
+
+    /// Formats the values in a struct, a set or a map, without their names or keys.
+    fn fields(&self, value: &Printed) -> String {
+        // Leave out `Named`, because the name itself follows.
+        let mut words = vec![if value.name() == "Named" { "" } else { value.name() }.to_string()];
+        let plain = |field: &&Printed| field.key() != "msg" && !is_housekeeping(value, field);
+        words.extend(value.parts().iter().filter(plain).map(|field| self.show(field)));
+        words.retain(|word| !word.is_empty());
+        let head = words.join(" ") + &life(value).unwrap_or_default();
+        match value.field("msg").map(|msg| self.top(msg)) {
+            Some(msg) if head.is_empty() => msg,
+            Some(msg) => format!("{head}: {msg}"),
+            None => head,
         }
     }
 }
 
-fn join(values: &[Printed]) -> String {
-    values.iter().map(Printed::show).collect::<Vec<_>>().join(", ")
+/// Returns the content of a wrapper that is left out: an option, a wrapper of composed layers, or a list with one entry
+/// for each node.
+fn transparent<'a, 'b>(value: &'b Printed<'a>) -> Option<&'b Printed<'a>> {
+    let is_left_out =
+        matches!(value.name(), "Some" | "First" | "Second" | "Upper" | "Lower" | "PerNode");
+    value.inside(value.name()).filter(|_| is_left_out)
 }
 
-/// Returns whether a wrapper is left out: an option, a wrapper of composed layers, or a list with one entry for each
-/// node.
-fn transparent(name: &str, values: &[Printed]) -> bool {
-    values.len() == 1 && matches!(name, "Some" | "First" | "Second" | "Upper" | "Lower" | "PerNode")
+/// Returns whether a field of one of the course's types matters to the algorithm but not to readers.
+fn is_housekeeping(of: &Printed, field: &Printed) -> bool {
+    match field.key() {
+        "op" => field.name() == "OpId" || of.name() == "Edited",
+        "incarnation" | "base" => is_numbered(of),
+        _ => false,
+    }
 }
 
-fn show_struct(name: &str, fields: &[(String, Printed)]) -> String {
-    let field =
-        |wanted| fields.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.top());
-    match (name, field("msg"), field("to")) {
-        ("SendTo", Some(msg), Some(to)) => return format!("send {msg} to {to}"),
-        ("Broadcast", Some(msg), None) => return format!("broadcast {msg}"),
-        ("Deliver", Some(msg), None) => return format!("deliver {msg}"),
-        _ => {}
-    }
-    match (name, field("call"), field("result")) {
-        ("Invoke", Some(call), None) => return call,
-        ("Return", None, Some(result)) => return format!("return {result}"),
-        _ => {}
-    }
-    let plain = |name: &str| name != "msg" && !HOUSEKEEPING.contains(&name);
-    // Leave out `Named`, because the name itself follows.
-    let mut words = vec![if name == "Named" { String::new() } else { name.to_string() }];
-    words.extend(fields.iter().filter(|(name, _)| plain(name)).map(|(_, value)| value.show()));
-    let head = words.iter().map(String::as_str).filter(|word| !word.is_empty());
-    let head = head.collect::<Vec<_>>().join(" ");
-    let head = head + &field("incarnation").map_or(String::new(), |value| life(&value));
-    match field("msg") {
-        Some(msg) if head.is_empty() => msg,
-        Some(msg) => format!("{head}: {msg}"),
-        None => head,
-    }
+/// Returns whether the value is a packet of the reliable link or of RPC, or names a call. These are numbered anew in
+/// each incarnation of their sender.
+fn is_numbered(value: &Printed) -> bool {
+    matches!(value.name(), "Data" | "Ack" | "Request" | "Response" | "Caller")
+        && value.field("incarnation").is_some()
+        && value.field("number").is_some()
 }
 
 /// Distinguishes packets of a recovered node from those of its first life.
-fn life(incarnation: &str) -> String {
-    match incarnation.parse::<u64>() {
-        Ok(0) | Err(_) => String::new(),
-        Ok(earlier) => format!(" (life {})", earlier.saturating_add(1)),
-    }
+fn life(value: &Printed) -> Option<String> {
+    let earlier: u64 = value.field("incarnation").filter(|_| is_numbered(value))?.number()?;
+    (earlier > 0).then(|| format!(" (life {})", earlier.saturating_add(1)))
 }
 
-/// Parser for one line of derived `Debug` output. It returns `None` for any other text.
-struct Parser<'a> {
-    rest: &'a str,
-}
-
-impl Parser<'_> {
-    fn value(&mut self, depth: usize) -> Option<Printed> {
-        if depth > DEPTH {
-            return None;
-        }
-        self.skip_blanks();
-        match self.rest.chars().next()? {
-            '"' => self.quoted('"').map(Printed::Word),
-            '\'' => self.quoted('\'').map(Printed::Word),
-            '(' => self.list('(', ')', depth).map(|values| Printed::Tuple(String::new(), values)),
-            '[' => self.list('[', ']', depth).map(Printed::List),
-            '{' => self.fields(depth).map(|fields| Printed::Struct(String::new(), fields)),
-            _ => self.named(depth),
+/// Replaces line breaks and tabs by blanks, and other unprintable characters by their codes.
+fn printable(text: &str) -> String {
+    let mut shown = String::new();
+    for c in text.chars() {
+        match c {
+            '\n' | '\r' | '\t' => shown.push(' '),
+            ' '..='~' => shown.push(c),
+            _ => shown.push_str(c.escape_debug().to_string().trim_start_matches('\\')),
         }
     }
-
-    /// Reads a word and the brackets after it.
-    fn named(&mut self, depth: usize) -> Option<Printed> {
-        let word = self.word()?;
-        if self.rest.starts_with('(') {
-            return self.list('(', ')', depth).map(|values| Printed::Tuple(word, values));
-        }
-        if self.rest.starts_with(" {") {
-            self.skip_blanks();
-            return self.fields(depth).map(|fields| Printed::Struct(word, fields));
-        }
-        Some(Printed::Word(word))
-    }
-
-    fn word(&mut self) -> Option<String> {
-        let is_mark = |c| matches!(c, '(' | ')' | '{' | '}' | '[' | ']' | ',' | ':' | '"');
-        let ends = |c: char| c.is_whitespace() || c.is_control() || is_mark(c);
-        let end = self.rest.find(ends).unwrap_or(self.rest.len());
-        let (word, rest) = self.rest.split_at(end);
-        self.rest = rest;
-        (!word.is_empty()).then(|| word.to_string())
-    }
-
-    fn list(&mut self, open: char, close: char, depth: usize) -> Option<Vec<Printed>> {
-        self.eat(open)?;
-        let mut values = Vec::new();
-        while self.eat(close).is_none() {
-            values.push(self.value(depth + 1)?);
-            self.eat(',');
-        }
-        Some(values)
-    }
-
-    /// Reads the fields of a struct, the entries of a map (with keys as values), or the members of a set.
-    fn fields(&mut self, depth: usize) -> Option<Vec<(String, Printed)>> {
-        self.eat('{')?;
-        let mut fields = Vec::new();
-        while self.eat('}').is_none() {
-            let first = self.value(depth + 1)?;
-            match (first, self.eat(':')) {
-                (Printed::Word(name), Some(())) => fields.push((name, self.value(depth + 1)?)),
-                (member, None) => fields.push((String::new(), member)),
-                (_, Some(())) => return None,
-            }
-            self.eat(',');
-        }
-        Some(fields)
-    }
-
-    /// Reads a quoted text and replaces escapes of one letter.
-    fn quoted(&mut self, quote: char) -> Option<String> {
-        let mut text = String::new();
-        let mut chars = self.rest.char_indices().skip(1);
-        while let Some((at, c)) = chars.next() {
-            match c {
-                '\\' => match chars.next()?.1 {
-                    'n' | 'r' | 't' => text.push(' '),
-                    other => text.push(other),
-                },
-                c if c == quote => {
-                    self.rest = &self.rest[at + c.len_utf8()..];
-                    return Some(text);
-                }
-                c => text.push(c),
-            }
-        }
-        None
-    }
-
-    fn eat(&mut self, wanted: char) -> Option<()> {
-        self.skip_blanks();
-        self.rest = self.rest.strip_prefix(wanted)?;
-        Some(())
-    }
-
-    fn skip_blanks(&mut self) {
-        self.rest = self.rest.trim_start();
-    }
+    shown
 }

@@ -9,6 +9,7 @@ use super::story::{End, Story};
 use super::{Style, Text};
 use contract::node::NodeId;
 use simulator::event::PacketId;
+use simulator::printed::{Form, Printed, Side, satisfies};
 use simulator::trace::{Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,7 +63,7 @@ fn messages(trace: &Trace<Text>) -> BTreeSet<&str> {
         What::Request { request: text, .. } | What::Deliver { indication: text } => Some(text),
         _ => None,
     });
-    texts.filter_map(|text| text.split_once("msg: ")?.1.strip_suffix(" }")).collect()
+    texts.filter_map(|text| Some(Printed::parse(text).ok()?.field("msg")?.text())).collect()
 }
 
 /// A packet with all packets nested in it, the lowest layer first.
@@ -83,18 +84,22 @@ struct Level<'a> {
 
 impl<'a> Nest<'a> {
     fn of(packet: &'a str, messages: &BTreeSet<&str>) -> Self {
-        let (mut text, mut way, mut levels) = (packet, 1, Vec::new());
+        let Ok(parsed) = Printed::parse(packet) else {
+            // The layers in such a text cannot be told apart.
+            let levels = vec![Level { way: 1, text: packet, sender: None }];
+            return Nest { levels, has_message: messages.contains(packet) };
+        };
+        let (mut value, mut way, mut levels) = (&parsed, 1, Vec::new());
         loop {
-            while let Some((side, inner)) = side(text) {
-                (way, text) = ((way << 2) | side, inner);
+            while let Some((side, inner)) = value.layer() {
+                (way, value) = ((way << 2) | (side as u64 + 1), inner);
             }
-            let has_message = messages.contains(text);
-            let parts = parts(text).filter(|_| !has_message);
-            let field = |name| parts.as_ref()?.1.iter().find_map(|part| part.strip_prefix(name));
-            levels.push(Level { way, text, sender: field("sender: ") });
-            match field("msg: ").or_else(|| carried(parts.as_ref()?)) {
-                Some(inner) => (way, text) = (way << 2, inner),
-                None => return Nest { levels, has_message },
+            let has_message = messages.contains(value.text());
+            let sender = value.field("sender").filter(|_| !has_message).map(Printed::text);
+            levels.push(Level { way, text: value.text(), sender });
+            match value.field("msg").or_else(|| carried(value)) {
+                Some(inner) if !has_message => (way, value) = (way << 2, inner),
+                _ => return Nest { levels, has_message },
             }
         }
     }
@@ -214,7 +219,8 @@ fn hide_events(story: &mut Story, style: &Style) {
         is_shown || story.turns.contains_key(index)
     });
     let causes: BTreeSet<u64> = effects.filter_map(|(_, record)| record.cause).collect();
-    let is_lower = |text: &String| text.starts_with("Second(");
+    let is_lower =
+        |text: &String| satisfies(text, |it| matches!(it.layer(), Some((Side::Second, _))));
     let hidden = (0..).zip(records).filter(|(index, record)| match &record.what {
         What::Timeout { timer, .. } => {
             !causes.contains(index) && (is_lower(timer) || !style.goes_on)
@@ -227,29 +233,22 @@ fn hide_events(story: &mut Story, style: &Style) {
 }
 
 /// Returns the name of a timer or a stored change without the wrappers of its layers.
-pub(super) fn bare(mut text: &str) -> &str {
-    while let Some((_, inner)) = side(text) {
-        text = inner;
+pub(super) fn bare(text: &str) -> &str {
+    let Ok(parsed) = Printed::parse(text) else { return text };
+    let mut value = &parsed;
+    while let Some((_, inner)) = value.layer() {
+        value = inner;
     }
-    text
-}
-
-/// Removes the wrapper `First(…)` or `Second(…)`, and returns which of the two it was.
-fn side(text: &str) -> Option<(u64, &str)> {
-    let (side, rest) = match text.strip_prefix("First(") {
-        Some(rest) => (1, rest),
-        None => (2, text.strip_prefix("Second(")?),
-    };
-    Some((side, rest.strip_suffix(')')?))
+    value.text()
 }
 
 /// Returns the content for the layer above in a packet without field names, if there is any: the last part of `Data(…)`
 /// or `Message(…)`, or the first part of a tuple whose other parts are only numbers and names of nodes.
-fn carried<'a>((name, parts): &(&str, Vec<&'a str>)) -> Option<&'a str> {
-    match (*name, &parts[..]) {
-        ("Data" | "Message", [_, .., last]) if !is_bookkeeping(last) => Some(last),
-        ("", [first, rest @ ..])
-            if !rest.is_empty() && rest.iter().all(|it| is_bookkeeping(it)) =>
+fn carried<'a, 'b>(packet: &'b Printed<'a>) -> Option<&'b Printed<'a>> {
+    match (packet.form(), packet.name(), packet.parts()) {
+        (Form::Tuple, "Data" | "Message", [_, .., last]) if !is_bookkeeping(last) => Some(last),
+        (Form::Tuple, "", [first, rest @ ..])
+            if !rest.is_empty() && rest.iter().all(is_bookkeeping) =>
         {
             Some(first)
         }
@@ -257,44 +256,11 @@ fn carried<'a>((name, parts): &(&str, Vec<&'a str>)) -> Option<&'a str> {
     }
 }
 
-/// Returns whether the text contains only numbers and names of nodes.
-fn is_bookkeeping(text: &str) -> bool {
-    let text = text.strip_prefix("PerNode").unwrap_or(text);
-    let mut words = text.split(|c: char| "()[], ".contains(c)).filter(|word| !word.is_empty());
-    words.all(|word| {
-        word.chars().all(|c| c.is_ascii_digit())
-            || word.len() == 1 && word.starts_with(|c: char| c.is_ascii_uppercase())
-    })
-}
-
-/// Returns the name and the parts of a printed struct or tuple.
-fn parts(text: &str) -> Option<(&str, Vec<&str>)> {
-    let open = text.find(|c: char| !c.is_alphanumeric() && c != '_' && c != ' ')?;
-    let close = match text.as_bytes()[open] {
-        b'(' => ')',
-        b'{' => '}',
-        _ => return None,
-    };
-    let inner = text[open + 1..].strip_suffix(close)?;
-    let (mut parts, mut start, mut depth, mut quote) = (Vec::new(), 0, 0_i32, None);
-    let mut chars = inner.char_indices();
-    while let Some((at, c)) = chars.next() {
-        match (quote, c) {
-            (Some(_), '\\') => _ = chars.next(),
-            (Some(open), _) if c == open => quote = None,
-            (None, '"' | '\'') => quote = Some(c),
-            (None, '(' | '[' | '{') => depth += 1,
-            (None, ')' | ']' | '}') => depth -= 1,
-            (None, ',') if depth == 0 => {
-                parts.push(inner[start..at].trim());
-                start = at + 1;
-            }
-            _ => {}
-        }
+/// Returns whether the value consists only of numbers and names of nodes.
+fn is_bookkeeping(value: &Printed) -> bool {
+    match (value.form(), value.name()) {
+        (Form::Word, _) => value.number::<u64>().is_some() || value.is_node(),
+        (Form::Tuple | Form::List, "" | "PerNode") => value.parts().iter().all(is_bookkeeping),
+        _ => false,
     }
-    // Reject texts with unbalanced brackets or quotes.
-    (depth == 0 && quote.is_none()).then(|| {
-        parts.extend(Some(inner[start..].trim()).filter(|last| !last.is_empty()));
-        (text[..open].trim(), parts)
-    })
 }

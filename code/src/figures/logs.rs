@@ -7,6 +7,7 @@ use super::figure::framed;
 use super::label;
 use super::layout::measure::text_width;
 use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LOG, ROLE, TERM};
+use simulator::printed::Entry;
 
 /// The log of a node, and other facts about the node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,6 +26,7 @@ pub struct Log {
 
 impl Log {
     /// Reads the log from the facts about a node. Entries are texts such as `"m1"/2`, which end with the term.
+    /// One that does not is marked as malformed, and has term 0, which no real entry has.
     pub fn of(name: &str, facts: &[Fact]) -> Log {
         let mut log = Log { name: name.to_string(), ..Log::default() };
         for fact in facts {
@@ -66,8 +68,10 @@ impl Log {
 
 /// Splits `"m1"/2` into the message m1 and the term 2.
 fn split(entry: &str) -> (String, u64) {
-    let (msg, term) = entry.rsplit_once('/').unwrap_or((entry, "0"));
-    (label(msg), term.parse().unwrap_or(0))
+    match Entry::parse(entry) {
+        Ok(Entry { message, term }) => (label(message), term),
+        Err(_) => (format!("malformed: {}", label(entry)), 0),
+    }
 }
 
 const MARGIN: i32 = 8;

@@ -4,6 +4,7 @@
 
 use super::label::{contains, message, sender};
 use contract::node::NodeId;
+use simulator::printed::Printed;
 use simulator::trace::{Text, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,9 +53,9 @@ fn wishes(trace: &Trace<Text>) -> BTreeMap<NodeId, Vec<Wish<'_>>> {
     let mut wishes: BTreeMap<NodeId, Vec<Wish>> = BTreeMap::new();
     for (index, record) in trace.records.iter().enumerate() {
         let What::Request { request, .. } = &record.what else { continue };
-        let Some((before, _)) = request.split_once("msg: ") else { continue };
-        let to = before.split_once("to: ").and_then(|(_, to)| to.strip_suffix(", "));
-        let message = message(request);
+        let Ok(request) = Printed::parse(request) else { continue };
+        let Some(message) = request.field("msg").map(Printed::text) else { continue };
+        let to = request.field("to").map(Printed::text);
         // Ignore numbers, because a packet can contain them for other reasons.
         if message.chars().any(char::is_alphabetic) {
             wishes.entry(record.node).or_default().push(Wish { index, to, message });

@@ -8,9 +8,11 @@ use algorithms::link::Direct;
 use contract::layer::names::{A, B, C};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Service, Time, Value};
 use contract::service::{ReliableLink, SendTo};
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::causality::Stamps;
 use simulator::clock::{EPOCH, LocalClock};
+use simulator::printed::{Form, Printed};
 use simulator::{Node, Record, Script, Text, Trace, TraceOf, What, WorldOf};
 use std::collections::BTreeMap;
 
@@ -184,27 +186,36 @@ pub fn stamped() -> Style {
 
 /// Returns the label of an event or message, with the timestamp if `stamped` is set.
 pub(super) fn words(text: &str, stamped: bool) -> String {
-    let packet = text.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
-    match packet.and_then(|packet| packet.rsplit_once(", ")) {
-        Some((time, msg)) if stamped => {
-            let time = time.replace('[', "⟨").replace(']', "⟩").replace(", ", ",");
-            format!("({time}, {})", label(msg))
-        }
-        Some((_, msg)) => label(msg),
-        None => label(text),
+    label_by(text, &|value| {
+        let (time, msg) = timed(value)?;
+        Some(if stamped { format!("({}, {})", angled(time), short(msg)) } else { short(msg) })
+    })
+}
+
+/// Returns the timestamp and the message of a packet.
+fn timed<'a, 'b>(packet: &'b Printed<'a>) -> Option<(&'b Printed<'a>, &'b Printed<'a>)> {
+    match (packet.form(), packet.name(), packet.parts()) {
+        (Form::Tuple, "", [time, msg]) => Some((time, msg)),
+        _ => None,
+    }
+}
+
+/// Writes a timestamp as the lectures do: a vector as `⟨1,0,2⟩`.
+pub(super) fn angled(time: &Printed) -> String {
+    let parts = time.parts().iter().map(Printed::text).collect::<Vec<_>>().join(",");
+    match time.form() {
+        Form::List => format!("⟨{parts}⟩"),
+        Form::Tuple => format!("{}({parts})", time.name()),
+        _ => time.text().to_string(),
     }
 }
 
 /// Returns the label of a message or an event, with the time of day.
 fn wall_words(text: &str) -> String {
-    let digits = |part: &str| part.parse().map_or_else(|_| part.to_string(), time_of_day);
-    if let Some((time, msg)) = text.strip_prefix('(').and_then(|rest| rest.split_once(", ")) {
-        return format!("{} at {}", label(msg.trim_end_matches(')')), digits(time));
-    }
-    match text.strip_prefix("Stamped { time: ").and_then(|rest| rest.split_once(", ")) {
-        Some((time, _)) => digits(time),
-        None => words(text, false),
-    }
+    label_by(text, &|value| match timed(value) {
+        Some((time, msg)) => Some(format!("{} at {}", short(msg), time_of_day(time.number()?))),
+        None => Some(time_of_day(value.find_struct("Stamped")?.field("time")?.number()?)),
+    })
 }
 
 /// Formats the reading of a simulated time-of-day clock.

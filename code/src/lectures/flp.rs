@@ -6,6 +6,7 @@
 
 use contract::facts::Fact;
 use contract::node::NodeId;
+use simulator::printed::mentions;
 use simulator::{EventId, Hand, Move, Node, Trace, What, World};
 use std::collections::BTreeSet;
 
@@ -59,7 +60,7 @@ pub fn keep_electing<N: Node>(
 
 fn is_timer(id: &EventId, node: NodeId, of_elections: bool) -> bool {
     let EventId::Timer { node: of, timer, .. } = id else { return false };
-    *of == node && timer.contains("Election") == of_elections
+    *of == node && mentions(timer, "Election") == of_elections
 }
 
 /// Processes the first pending event of this kind. Returns false if there is none.

@@ -5,7 +5,9 @@ use algorithms::link::Direct;
 use contract::node::NodeId;
 use contract::node::names::{A, B, C};
 use contract::service::{ReliableLink, SendTo};
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
+use simulator::printed::Printed;
 use simulator::{Fault, Script, TraceOf};
 
 pub(super) const RUNS: &[CourseRun] = &[
@@ -79,9 +81,9 @@ fn played(trace: &TraceOf<Saying>, generals: u32) -> Played {
     let names = (1..=generals).map(|number| format!("G{number}")).collect();
     // The receiver is left out, because the arrow shows it.
     let words = |text: &str| {
-        let text = label(text);
-        let said = text.strip_prefix("send ").and_then(|rest| rest.rsplit_once(" to "));
-        said.map_or(text.clone(), |(said, _)| format!("say {said}"))
+        label_by(text, &|value: &Printed| {
+            Some(format!("say {}", short(value.find_struct("SendTo")?.field("msg")?)))
+        })
     };
     Played::new(trace.text(), Style { names, label: words, ..Style::default() })
 }

@@ -2,10 +2,12 @@
 
 use super::arrivals;
 use super::causality::{played, stamped, without_requests, words};
+use crate::causality::angled;
 use algorithms::clock::logical::{ClockRequest, Happened, Stamped, Timestamps};
 use contract::layer::names::{A, B, C, D};
 use contract::layer::{Layer, MILLIS, NodeId, Value};
 use figures::Style;
+use figures::label::label_by;
 use properties::causality::{Event, Stamps};
 use properties::executions::in_time;
 use simulator::{Node, PacketId, Record, Script, Text, Trace, TraceOf, What, WorldOf};
@@ -74,12 +76,11 @@ where
 
 /// Options for drawing the run: messages with their timestamps, and the timestamp beside each event.
 pub fn practice_style() -> Style {
-    let label = |text: &str| match text.strip_prefix("Stamped { time: ") {
-        Some(rest) => {
-            let time = rest.split_once(", event").map_or(rest, |(time, _)| time);
-            time.replace('[', "⟨").replace(']', "⟩").replace(", ", ",")
-        }
-        None => words(text, true),
+    let label = |text: &str| {
+        label_by(text, &|value| match value.name() {
+            "Stamped" => value.field("time").map(angled),
+            _ => Some(words(value.text(), true)),
+        })
     };
     Style { label, ..stamped() }
 }

@@ -9,6 +9,7 @@ use contract::service::likes::{Act, Likes};
 use contract::service::shared_data::{MapRequest, SharedMap};
 use figures::Style;
 use scenarios::stores::{likes_style, style};
+use simulator::printed::mentions;
 use simulator::{Fault, Script, TraceOf};
 
 pub(super) const RUNS: &[CourseRun] = &[
@@ -70,7 +71,7 @@ fn drawn(names: &[&str]) -> Style {
 /// Returns a label in the words of the lecture, which uses a single key and the timestamps t1 and
 /// t2.
 fn words(text: &str) -> String {
-    if text.contains("Hashes(") {
+    if mentions(text, "Hashes") {
         return "hashes".to_string();
     }
     // Of two writes with the number 1, the one by D is the later one.

@@ -8,8 +8,10 @@ use contract::node::MILLIS;
 use contract::node::names::{A, B, C, D};
 use contract::service::{ReplicatedDatabase, Work};
 use figures::Style;
+use figures::label::label_by;
 use scenarios::replicated::database_style;
 use simulator::TraceOf;
+use simulator::printed::Printed;
 
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R5.10",
@@ -26,18 +28,19 @@ fn drawn() -> Style {
 
 /// Returns a label in the words of the lecture, with the transactions T1 and T2.
 fn words(text: &str) -> String {
-    let mut numbers = text.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
-    let name = numbers.next().unwrap_or_default();
-    let what = [
-        ("Committed", " is committed"),
-        ("Commit", " commits"),
-        ("Ok", ": ok"),
-        ("Done", " is done"),
-    ];
-    let what = what
-        .iter()
-        .find(|(word, _)| text.starts_with(word) || text.starts_with(&format!("({word}")));
-    format!("T{name}{}", what.map_or("", |(_, says)| says))
+    label_by(text, &|value: &Printed| {
+        let name = value.first(&|it| it.number::<u64>().is_some())?.text();
+        // A link may have paired the packet with its number.
+        let kind = if value.name().is_empty() { value.part(0)? } else { value };
+        let says = match kind.name() {
+            "Committed" => " is committed",
+            "Commit" => " commits",
+            "Ok" => ": ok",
+            "Done" => " is done",
+            _ => "",
+        };
+        Some(format!("T{name}{says}"))
+    })
 }
 
 /// Plays R5.10. The clients are A and B, the leader is C, and the follower is D.

@@ -6,7 +6,9 @@ use algorithms::rpc::{Payments, Procedure, Rpc, Stub, Typed};
 use contract::layer::*;
 use contract::node::names::{A, B, C, D};
 use contract::service::*;
+use figures::label::label_by;
 use figures::{Show, Style};
+use simulator::printed::Printed;
 
 pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
@@ -74,17 +76,22 @@ fn style() -> Style {
 }
 
 fn label(text: &str) -> String {
-    let says = |part: &str| text.contains(part);
-    let words = match text {
-        _ if says("Executed") && says("Get(") => "finds the page",
-        _ if says("Executed") => "charges the card",
-        _ if says("Get(") => "GET /teaching",
-        _ if says("html") => "<html>…</html>",
-        _ if says("success: true") => "success",
-        _ if says("amount: 399") => "charge £3.99 to card 1234…",
-        _ => return figures::label(text),
-    };
-    words.to_string()
+    label_by(text, &|value| {
+        let has = |name: &str| value.find(name).is_some();
+        let field = |name: &str| value.find_field(name);
+        let page = value.find("Ok").and_then(|result| result.part(0)?.string());
+        let words = match () {
+            () if has("Executed") && has("Get") => "finds the page",
+            () if has("Executed") => "charges the card",
+            () if has("Get") => "GET /teaching",
+            () if field("success").and_then(Printed::boolean) == Some(true) => "success",
+            () if field("amount").and_then(Printed::number) == Some(399) => {
+                "charge £3.99 to card 1234…"
+            }
+            () => return page,
+        };
+        Some(words.to_string())
+    })
 }
 
 /// One of the four participants of a call.
@@ -192,16 +199,15 @@ fn inside() -> Played {
 }
 
 fn inside_label(text: &str) -> String {
-    let words = match text {
-        _ if text.starts_with("M1") => "m1",
-        _ if text.starts_with("M2") => "m2",
-        _ if text.starts_with("Call") => "call",
-        _ if text.starts_with("Return") => "success",
-        _ if text.starts_with("PaymentRequest") => "processPayment",
-        _ => match text.split('"').nth(1) {
-            Some(does) => does,
-            None => text,
-        },
-    };
-    words.to_string()
+    label_by(text, &|value| {
+        let words = match value.name() {
+            "M1" => "m1",
+            "M2" => "m2",
+            "Call" => "call",
+            "Return" => "success",
+            "PaymentRequest" => "processPayment",
+            _ => return value.inside("Does")?.string(),
+        };
+        Some(words.to_string())
+    })
 }

@@ -15,9 +15,11 @@ use contract::model::{Links, Nodes, Timing};
 use contract::node::names::{A, B, C};
 use contract::service::*;
 use data::Readable;
+use figures::label::label_by;
 use figures::story::Flight;
-use figures::{Doubt, Show, Style, label};
+use figures::{Doubt, Show, Style};
 use properties::{atomic_commit, committed_data};
+use simulator::printed::{Printed, mentions};
 use simulator::{
     Delay, Fate, Fault, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script, Synchrony,
 };
@@ -165,49 +167,52 @@ fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
 pub fn style(names: &[&str]) -> Style {
     let show = Show { timers: true, stores: false, choices: false, facts: false };
     let names = names.iter().map(ToString::to_string).collect();
-    let quiet =
-        |text: &str| ["Ack", "Heartbeat", "Work"].iter().any(|word| label(text).contains(word));
-    let omit = |flight: &Flight| flight.packet.contains("Heartbeat");
+    let quiet = |text: &str| ["Ack", "Heartbeat", "Work"].iter().any(|name| mentions(text, name));
+    let omit = |flight: &Flight| mentions(flight.packet, "Heartbeat");
     Style { names, show, label: words, quiet, omit, doubt, ..Style::default() }
 }
 
 /// A participant that is ready to commit is in doubt until it has heard of the decision.
 fn doubt(change: &str) -> Option<Doubt<'_>> {
-    let about = |name: &str| change.split_once(name)?.1.split([',', ')']).next();
-    about("Ready(").map(Doubt::Begins).or_else(|| about("Ended(").map(Doubt::Ends))
+    let change = Printed::parse(change).ok()?;
+    let about = |name: &str| transaction(&change, name);
+    about("Ready").map(Doubt::Begins).or_else(|| about("Ended").map(Doubt::Ends))
+}
+
+/// Returns the transaction that the variant with this name is about, if the value has that variant.
+fn transaction<'a>(value: &Printed<'a>, name: &str) -> Option<&'a str> {
+    Some(value.first(&|it| it.name() == name && !it.parts().is_empty())?.part(0)?.text())
 }
 
 /// Returns the short label of a record.
 fn words(text: &str) -> String {
-    let after = |start| text.split_once(start).map(|(_, rest)| rest);
-    let name = |text: &str| text.split([',', ' ', ')']).next().unwrap_or_default().to_string();
-    if let (Some(tx), Some(of)) = (after("Vote { tx: "), after(", of: ")) {
-        let vote = if of.contains("yes: true") { "yes" } else { "no" };
-        return format!("{}, {}: {vote}", name(tx), name(of));
+    label_by(text, &sentence)
+}
+
+fn sentence(value: &Printed) -> Option<String> {
+    let vote = if value.find("true").is_some() { "yes" } else { "no" };
+    if let Some(it) = value.find_struct("Vote") {
+        return Some(format!("{}, {}: {vote}", it.field("tx")?.text(), it.field("of")?.text()));
     }
-    let outcome = if text.contains("Commit)") { "commit" } else { "abort" };
-    let vote = if text.contains("true") { "yes" } else { "no" };
+    let outcome = if value.find("Commit").is_some() { "commit" } else { "abort" };
     let events = [
-        ("Begin(", "begin", ""),
-        ("Work(", "do the work of", ""),
-        ("Prepare(", "prepare", ""),
-        ("Vote(", vote, " to"),
-        ("Decision(", outcome, ""),
-        ("Decided(", "decide: ", outcome),
-        ("Ended(", outcome, ""),
-        ("WasOver(", "was over: ", outcome),
-        ("Ready(", "ready for", ""),
-        ("Commit(", "please commit", ""),
+        ("Begin", "begin", ""),
+        ("Work", "do the work of", ""),
+        ("Prepare", "prepare", ""),
+        ("Vote", vote, " to"),
+        ("Decision", outcome, ""),
+        ("Decided", "decide: ", outcome),
+        ("Ended", outcome, ""),
+        ("WasOver", "was over: ", outcome),
+        ("Ready", "ready for", ""),
+        ("Commit", "please commit", ""),
     ];
     // The links below fault-tolerant commit have acknowledgements, too, but these name no transaction.
-    if let Some(tx) = text.strip_prefix("Ack(T") {
-        return format!("done with T{}", name(tx));
+    if let Some(tx) = value.inside("Ack").filter(|tx| tx.number::<u64>().is_none()) {
+        return Some(format!("done with {}", tx.text()));
     }
-    let event = events.iter().find_map(|(start, verb, more)| {
-        let tx = name(after(start)?);
-        Some(format!("{verb}{more} {tx}"))
-    });
-    event.unwrap_or_else(|| label(text))
+    let event = |(name, verb, more)| Some(format!("{verb}{more} {}", transaction(value, name)?));
+    events.into_iter().find_map(event)
 }
 
 const NODES: Parameter = parameter!(nodes = 4 in 3..=26, "how many nodes");

@@ -10,8 +10,10 @@ use contract::layer::*;
 use contract::node::names::A;
 use contract::service::{AtLeast, TotalOrderBroadcast};
 use contract::service::{Consensus, Decide, FifoTotalOrderBroadcast, Instance, Propose};
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::consensus;
+use simulator::printed::{Form, Printed};
 use simulator::{FaultMenu, Network, Node, Partitions, Script};
 use std::collections::BTreeMap;
 
@@ -61,19 +63,22 @@ pub fn style() -> Style {
 
 /// Returns the label of a proposal at any layer, such as "m1 for 2".
 fn words(text: &str) -> String {
-    let (verb, rest) = match text.split_once(" { instance: ") {
-        Some((verb, rest)) => (format!("{} ", verb.to_lowercase()), rest.replace("value: ", "")),
-        None => match text.split('(').find(|part| part.starts_with(|c: char| c.is_ascii_digit())) {
-            Some(part) if !text.contains("Ack") => (String::new(), part.to_string()),
-            _ => return label(text),
-        },
+    label_by(text, &proposal)
+}
+
+fn proposal(value: &Printed) -> Option<String> {
+    let is_pair = |it: &Printed| {
+        it.form() == Form::Tuple && it.part(0).and_then(Printed::number::<u64>).is_some()
     };
-    let (instance, value) = rest.split_once(", ").unwrap_or_default();
-    let value = value.rsplit("msg: ").next().unwrap_or(value);
-    match value.split('"').nth(1) {
-        Some(value) => format!("{verb}{value} for {instance}"),
-        None => label(text),
-    }
+    let (verb, proposal) = match value.field("instance") {
+        Some(_) => (format!("{} ", value.name().to_lowercase()), value),
+        None => (String::new(), value.first(&is_pair)?),
+    };
+    let [instance, proposed] = proposal.parts() else { return None };
+    // In a numbered packet of a lower layer, the proposal is a further pair.
+    let proposed = Some(proposed).filter(|it| it.form() != Form::Tuple)?;
+    let proposed = proposed.first(&|it| it.form() == Form::Quoted)?;
+    Some(format!("{verb}{} for {}", short(proposed), instance.text()))
 }
 
 /// Builds the scenario of total order broadcast over consensus, which is itself over a total order

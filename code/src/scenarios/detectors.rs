@@ -7,8 +7,10 @@ use contract::layer::{Layer, MILLIS, SECONDS, Time, Value};
 use contract::model::{Model, Timing};
 use contract::node::names::C;
 use contract::service::{FailureDetector, ReliableLink};
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::failure_detector;
+use simulator::printed::Printed;
 use simulator::{Delay, FaultMenu, Network, Script, Synchrony};
 
 #[doc(hidden)]
@@ -86,17 +88,14 @@ where
 /// Returns the style in which runs of detectors are drawn: heartbeats are faint, and suspicions are
 /// verbs.
 pub fn style() -> Style {
-    let verbs = |text: &str| {
-        let text = label(text);
-        let verb = |name: &str, verb: &str| {
-            let node = text.strip_prefix(name)?.strip_prefix('(')?.strip_suffix(')')?;
-            Some(format!("{verb} {node}"))
-        };
-        verb("Suspect", "suspect")
-            .or_else(|| verb("Restore", "restore"))
-            .or_else(|| verb("Silence", "silence of"))
-            .unwrap_or(text)
-    };
+    fn verb(value: &Printed) -> Option<String> {
+        if let Some((_, inner)) = value.layer() {
+            return verb(inner);
+        }
+        let verbs = [("Suspect", "suspect"), ("Restore", "restore"), ("Silence", "silence of")];
+        verbs.iter().find_map(|(name, verb)| Some(format!("{verb} {}", short(value.inside(name)?))))
+    }
+    let verbs = |text: &str| label_by(text, &verb);
     Style { label: verbs, quiet: |_| true, ..Style::default() }
 }
 

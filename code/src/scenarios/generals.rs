@@ -7,8 +7,10 @@ use contract::layer::{Layer, MILLIS, SECONDS, Time};
 use contract::node::NodeId;
 use contract::node::names::A;
 use contract::service::ReliableLink;
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::{generals, sale};
+use simulator::printed::Printed;
 use simulator::random::{Draws, below};
 use simulator::{Delay, FaultMenu, Network, Node, Partitions, Rate, Script, Synchrony};
 
@@ -71,39 +73,31 @@ pub fn lie(report: &Report, draws: &mut Draws) -> Report {
 /// Returns the style in which runs of generals are drawn: packets are labelled with what the
 /// generals say.
 pub fn style() -> Style {
-    let words = |text: &str| {
-        let text = label(text);
-        match text.strip_prefix("Report ").and_then(|rest| rest.split_once("] ")) {
-            Some((path, plan)) => {
-                let path: Vec<_> = path.trim_start_matches('[').split(", ").collect();
-                let said = path[..path.len() - 1].iter().map(|node| format!("{node} said "));
-                said.collect::<String>() + plan
-            }
-            None => spoken(&text),
-        }
-    };
+    let words = |text: &str| label_by(text, &spoken);
     Style { label: words, quiet: |_| false, ..Style::default() }
 }
 
-/// Returns the label of a timer or a decision, such as `end of round 1` or `decide Attack`.
-fn spoken(text: &str) -> String {
-    let inside = |name| text.strip_prefix(name)?.strip_suffix(')');
-    match (inside("RoundEnds("), inside("Decide(")) {
-        (Some(round), _) => format!("end of round {round}"),
-        (_, Some(plan)) => format!("decide {plan}"),
-        _ => text.to_string(),
+/// Returns the label of a report, a timer or a decision, such as `A said Attack`, `end of round 1` or `decide Attack`.
+fn spoken(value: &Printed) -> Option<String> {
+    match (value.name(), value.parts()) {
+        ("Report", [path, plan]) => {
+            let said = path.parts().split_last()?.1.iter().map(|node| short(node) + " said ");
+            Some(said.collect::<String>() + &short(plan))
+        }
+        ("RoundEnds", [round]) => Some(format!("end of round {}", short(round))),
+        ("Decide", [plan]) => Some(format!("decide {}", short(plan))),
+        _ => spoken(value.layer()?.1),
     }
 }
 
 /// Returns the style in which runs of a shop are drawn.
 pub fn trade_style() -> Style {
     let words = |text: &str| {
-        let text = label(text);
-        match text.rsplit_once(' ') {
-            Some((order, "true")) => format!("{order}, sold out"),
-            Some((order, "false")) => order.to_string(),
-            _ => text,
-        }
+        label_by(text, &|value| {
+            let sold_out = value.field("sold_out")?.boolean()?;
+            let order = format!("{} {}", value.name(), value.field("number")?.text());
+            Some(if sold_out { order + ", sold out" } else { order })
+        })
     };
     let names = vec!["shop".to_string(), "payments".to_string()];
     Style { names, label: words, quiet: |_| false, ..Style::default() }

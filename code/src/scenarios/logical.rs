@@ -5,8 +5,10 @@ use algorithms::clock::logical::{ClockRequest, Timestamps};
 use algorithms::clock::{DurableLamport, Lamport, Vector};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::model::Nodes;
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::causality;
+use simulator::printed::Printed;
 use simulator::{Delay, FaultMenu, Network, Node, Script};
 
 /// Message between the nodes.
@@ -87,11 +89,11 @@ pub fn style() -> Style {
 /// Returns only the timestamp for an indication of the clock, and the usual label for anything
 /// else.
 fn stamp_label(text: &str) -> String {
-    let stamped = text.strip_prefix("Stamped { time: ");
-    match stamped.and_then(|rest| rest.split_once(", event: ")) {
-        Some((time, _)) => time.to_string(),
-        None => label(text).replace("Send ", "send to "),
-    }
+    label_by(text, &|value: &Printed| match (value.name(), value.parts()) {
+        ("Stamped", _) => Some(value.field("time")?.text().to_string()),
+        ("Send", [to, msg]) => Some(format!("send to {}: {}", short(to), short(msg))),
+        _ => None,
+    })
 }
 
 /// Parameters of a run of a logical clock.

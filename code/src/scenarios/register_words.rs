@@ -1,7 +1,9 @@
 //! How runs of registers are drawn.
 
 use contract::layer::NodeId;
-use figures::{Show, Style, label};
+use figures::label::{label_by, short_with};
+use figures::{Show, Style};
+use simulator::printed::{Form, Printed};
 
 /// Returns the style in which runs of registers are drawn.
 pub fn style() -> Style {
@@ -12,79 +14,69 @@ pub fn style() -> Style {
 /// Returns the label of a record: without the names of operations, and with short timestamps, which
 /// name the node only if it is not the first.
 fn words(text: &str) -> String {
-    if text.starts_with("OpId") {
-        return "ask again".to_string();
-    }
-    let mut text = text.replace("value: None", "nothing").replace("Stamped", "");
-    text = swap(&text);
-    let is_packet = !text.starts_with("Invoke") && !text.starts_with("Return");
-    while let Some(at) = text.find("OpId {").filter(|_| is_packet) {
-        let rest = text[at..].split_once('}').map_or("", |(_, rest)| rest);
-        text = format!("{}{}", &text[..at], rest.strip_prefix(", ").unwrap_or(rest));
-    }
-    let label = label(&stamped(&text)).replace("Done", "ok").replace("Ok()", "ok");
-    in_words(&label).unwrap_or(label)
+    label_by(text, &|value| Some(of_register(value)))
 }
 
-/// Writes an operation, a question or an answer in words: `Set(x, t1 4)` as `set x to 4 (t1)`.
-fn in_words(label: &str) -> Option<String> {
-    if let Some(update) = label.strip_prefix("Update ") {
-        let (key, value) = update.split_once(' ')?;
-        return Some(format!("{key} is {}", dated(value)));
+/// Returns the label of a parsed record.
+pub(crate) fn of_register(value: &Printed) -> String {
+    sentence(value).unwrap_or_else(|| compact(value))
+}
+
+/// Writes an operation, a question or an answer in words: `Set('x', 4)` as `set x to 4`.
+fn sentence(value: &Printed) -> Option<String> {
+    if let Some((_, inner)) = value.layer() {
+        return sentence(inner);
     }
-    let (name, values) = label.strip_suffix(')')?.split_once('(')?;
-    let pair = || values.split_once(", ");
-    Some(match name {
-        "Get" => format!("get {values}"),
-        "Set" => pair().map(|(key, value)| format!("set {key} to {}", dated(value)))?,
-        "Cas" => {
-            let (key, (old, new)) =
-                pair().and_then(|(key, rest)| Some((key, rest.split_once(", ")?)))?;
-            format!("set {key} to {new} if it is {old}")
+    let parts: Vec<_> = value.parts().iter().filter(|part| part.name() != "OpId").collect();
+    Some(match (value.name(), &parts[..]) {
+        ("OpId", _) => "ask again".to_string(),
+        ("Invoke" | "", [call]) if value.form() != Form::List => sentence(call)?,
+        ("Update", [key, stamp, new]) => {
+            format!("{} is {} ({})", compact(key), compact(new), compact(stamp))
         }
-        "Answer" => dated(values),
-        "Own" => "own message".to_string(),
-        "return Got" | "return Swapped" if values == "–" => "return nothing".to_string(),
-        "return Got" | "return Swapped" => format!("return {values}"),
+        ("Get", [key]) => format!("get {}", compact(key)),
+        ("Set", [key, new]) => format!("set {} to {}", compact(key), dated(new)),
+        ("Cas", [key, old, new]) => {
+            format!("set {} to {} if it is {}", compact(key), compact(new), compact(old))
+        }
+        ("Answer", [answer]) => dated(answer),
+        ("Own", [_, ..]) => "own message".to_string(),
+        ("Return", [result]) => match result.inside("Got").or(result.inside("Swapped"))? {
+            result if result.name() == "None" => "return nothing".to_string(),
+            result => format!("return {}", compact(result)),
+        },
         _ => return None,
     })
 }
 
-/// Puts the timestamp behind the value: `t1 4` becomes `4 (t1)`. A value without one stays as it is.
-fn dated(value: &str) -> String {
-    let is_time = |text: &str| {
-        text.strip_prefix('t').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
-    };
-    match value.split_once(' ') {
-        Some((time, value)) if is_time(time) => format!("{value} ({time})"),
-        _ => value.to_string(),
+/// Puts the timestamp behind the value, as in `4 (t1)`. A value without one stays as it is.
+fn dated(value: &Printed) -> String {
+    match (value.field("value"), value.field("stamp")) {
+        (Some(value), Some(stamp)) => format!("{} ({})", compact(value), compact(stamp)),
+        _ => compact(value),
     }
 }
 
-/// Writes a compare-and-swap like the other operations: `Cas(x, 1, 2)`.
-fn swap(text: &str) -> String {
-    let Some((before, rest)) = text.split_once("Cas { key: ") else { return text.to_string() };
-    let Some((values, after)) = rest.split_once(" }") else { return text.to_string() };
-    let values = values.replace("old: None", "nothing").replace("old: ", "").replace("new: ", "");
-    format!("{before}Cas({values}){after}")
+/// Returns the usual label, but without the names of operations, and with short timestamps.
+fn compact(value: &Printed) -> String {
+    short_with(value, &|it| {
+        let parts = || it.parts().iter().map(compact).collect::<Vec<_>>();
+        Some(match (it.key(), it.name()) {
+            ("stamp", _) => timestamp(it),
+            ("value" | "old", "None") => "nothing".to_string(),
+            (_, "OpId") => String::new(),
+            (_, "Stamped") => parts().join(" "),
+            (_, "Cas") => format!("Cas({})", parts().join(", ")),
+            (_, "Done") if it.parts().is_empty() => "ok".to_string(),
+            (_, "Ok") if it.inside("Ok")?.name() == "OpId" => "ok".to_string(),
+            _ => return None,
+        })
+    })
 }
 
-/// Shortens timestamps to the form "t1".
-fn stamped(text: &str) -> String {
-    let Some((before, stamp)) = text.split_once("stamp: ") else { return text.to_string() };
-    let Some((stamp, after)) = stamp.split_once(", value").or(stamp.split_once(", nothing")) else {
-        return text.to_string();
-    };
-    let value = if text.contains(", nothing") { "nothing" } else { "value" };
-    let both = stamp.trim_start_matches("Timestamp").strip_prefix('(');
-    let both = both.and_then(|both| both.strip_suffix(')'));
-    let stamp = match both.and_then(|both| both.split_once(", ")) {
-        Some((number, "0" | "A")) => format!("t{number}"),
-        Some((number, node)) => {
-            let node = node.parse().map_or(node.to_string(), |node| NodeId(node).to_string());
-            format!("t{number}{node}")
-        }
-        None => format!("t{stamp}"),
-    };
-    format!("{before}stamp: {stamp}, {value}{after}")
+/// Shortens a timestamp to the form `t1`, or `t1C` if the node is not the first.
+fn timestamp(stamp: &Printed) -> String {
+    let [number, node] = stamp.parts() else { return format!("t{}", stamp.text()) };
+    let node = node.number().map_or(node.text().to_string(), |node| NodeId(node).to_string());
+    format!("t{}{}", number.text(), if node == "A" { "" } else { &node })
 }

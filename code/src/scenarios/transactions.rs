@@ -8,9 +8,11 @@ use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::node::names::{A, B, C};
 use contract::random::{Purpose, below, draws};
 use contract::service::*;
-use figures::{Show, Style, label};
+use figures::label::{label, label_by, short};
+use figures::{Show, Style};
 use properties::{registers, transactions};
 use simulator::clock::{EPOCH, LocalClock};
+use simulator::printed::Printed;
 use simulator::{Clocks, Delay, Fault, FaultMenu, Network, Script};
 use std::collections::BTreeSet;
 
@@ -90,47 +92,45 @@ pub fn style() -> Style {
 /// Returns the label of a record: without the names of operations, and with timestamps in
 /// milliseconds of the run.
 fn words(text: &str) -> String {
-    let at = field(text, "at: ").and_then(stamp).map(|at| format!("t = {at}"));
-    let set = |name: &str| field(text, &format!("{name}: {{")).map_or(String::new(), values);
-    if text.contains("Update {") {
-        let (reads, writes) = (set("reads"), set("writes"));
-        return if reads.is_empty() {
-            format!("write {writes}")
-        } else {
-            format!("read {reads}, write {writes}")
-        };
-    }
-    match at {
-        _ if text.contains("Snapshot {") => format!("snapshot of {}", set("keys")),
-        _ if text.contains("Aborted") => "aborted".to_string(),
-        Some(at) if text.contains("Committed {") && set("read").is_empty() => format!("done, {at}"),
-        Some(at) if text.contains("Committed {") => format!("done, {at}: {}", set("read")),
-        Some(at) if text.contains("Read(") => format!("{} at {at}?", set("keys")),
-        _ if text.contains("Answer(") => field(text, "{'").map_or(String::new(), values),
-        _ if text.starts_with("Waited") => "waited".to_string(),
-        _ => label(text),
-    }
+    label_by(text, &sentence)
 }
 
-/// Returns the text after `name`, up to the next closing brace.
-fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let (_, rest) = text.split_once(name)?;
-    Some(&rest[..rest.find('}').unwrap_or(rest.len())])
+fn sentence(value: &Printed) -> Option<String> {
+    let at = value.find_field("at").and_then(stamp).map(|at| format!("t = {at}"));
+    let set = |name: &str| value.find_field(name).map_or(String::new(), values);
+    let has = |name: &str| value.find(name).is_some();
+    Some(match at {
+        _ if has("Update") && set("reads").is_empty() => format!("write {}", set("writes")),
+        _ if has("Update") => format!("read {}, write {}", set("reads"), set("writes")),
+        _ if has("Snapshot") => format!("snapshot of {}", set("keys")),
+        _ if has("Aborted") => "aborted".to_string(),
+        Some(at) if has("Committed") && set("read").is_empty() => format!("done, {at}"),
+        Some(at) if has("Committed") => format!("done, {at}: {}", set("read")),
+        Some(at) if has("Read") => format!("{} at {at}?", set("keys")),
+        _ if value.name() == "Waited" => "waited".to_string(),
+        // The answers of time servers have no label.
+        _ => match value.find("Answer")?.parts().last()? {
+            answer if answer.name().is_empty() => values(answer),
+            _ => String::new(),
+        },
+    })
 }
 
 /// Converts a timestamp to milliseconds of the run.
-fn stamp(text: &str) -> Option<String> {
-    let digits: String = text.chars().take_while(char::is_ascii_digit).collect();
-    let micros = (digits.parse::<i64>().ok()? - EPOCH as i64) / 1_000;
+fn stamp(at: &Printed) -> Option<String> {
+    let micros = (at.number::<i64>()? - EPOCH as i64) / 1_000;
     let sign = if micros < 0 { "−" } else { "" };
     let exact = format!("{}.{:03}", micros.abs() / 1_000, micros.abs() % 1_000);
     Some(format!("{sign}{}", exact.trim_end_matches('0').trim_end_matches('.')))
 }
 
-/// Converts values from `'x': Some(2), 'y': None` to `x = 2, y = –`.
-fn values(text: &str) -> String {
-    let text = text.replace(['\'', ')'], "").replace(": Some(", " = ").replace(": None", " = –");
-    text.replace(": ", " = ")
+/// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, y = –`.
+fn values(collection: &Printed) -> String {
+    let item = |it: &Printed| match it.key() {
+        "" => short(it),
+        key => format!("{} = {}", label(key), short(it)),
+    };
+    collection.parts().iter().map(item).collect::<Vec<_>>().join(", ")
 }
 
 const PARAMETERS: &[Parameter] = &[

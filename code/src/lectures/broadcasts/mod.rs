@@ -16,6 +16,7 @@ use contract::service::{
 };
 use figures::Style;
 use figures::story::Flight;
+use simulator::printed::satisfies;
 use simulator::{Fault, Node, Script, TraceOf};
 
 pub use at_will::AtWill;
@@ -56,7 +57,7 @@ pub(super) const RUNS: &[CourseRun] = &[
         title: "the sender of a broadcast crashes",
         caption: "The packet to B is lost, and A crashes before it can send it again. C delivers m1, but B never will.",
         play: || {
-            let omit = |flight: &Flight| flight.packet.starts_with("Ack");
+            let omit = |flight: &Flight| satisfies(flight.packet, |it| it.name() == "Ack");
             Played::new(sender_crashes().text(), Style { omit, ..Style::default() })
         },
     },

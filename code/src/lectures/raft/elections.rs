@@ -7,6 +7,7 @@ use contract::layer::{MILLIS, Time};
 use contract::node::names::{A, B, C};
 use figures::Style;
 use scenarios::raft::style;
+use simulator::printed::{Printed, satisfies};
 use simulator::{EventId, Fault, Script, Trace};
 
 pub(crate) const RUNS: &[CourseRun] = &[
@@ -38,16 +39,13 @@ fn named(names: &[&str]) -> Style {
 /// Options for drawing elections for readers who do not know Raft's messages yet.
 pub fn in_words() -> Style {
     let label = |text: &str| {
-        let says = |part: &str| text.contains(part);
-        let meaning = match () {
-            () if says("VoteRequest {") => "vote for me?",
-            () if says("VoteResponse {") && says("true") => "yes",
-            () if says("VoteResponse {") => "no",
-            () if says("LogRequest {") => "I lead",
-            () if says("LogResponse {") => "ok",
-            () => return (style().label)(text),
-        };
-        meaning.to_string()
+        reworded(text, |name, packet| match name {
+            "VoteRequest" => "vote for me?",
+            "VoteResponse" if packet.find("true").is_some() => "yes",
+            "VoteResponse" => "no",
+            "LogRequest" => "I lead",
+            _ => "ok",
+        })
     };
     Style { label, ..style() }
 }
@@ -108,20 +106,34 @@ pub fn two_rounds() -> Trace<Raft<Word>> {
 /// Options for drawing Raft's messages as questions and answers.
 fn asking() -> Style {
     let label = |text: &str| {
-        let says = |part: &str| text.contains(part);
-        let meaning = match () {
-            () if says("VoteRequest {") => "accept me as leader of term 1?",
-            () if says("VoteResponse {") => "yes",
-            () if says("LogRequest {") && says("msg: ") => "deliver m next in term 1?",
-            () if says("LogRequest {") && says("leader_commit: 1") => "now deliver m",
-            () if says("LogRequest {") => "I lead",
-            () if says("LogResponse {") && says("ack: 1") => "okay",
-            () if says("LogResponse {") => "ok",
-            () => return (style().label)(text),
-        };
-        meaning.to_string()
+        reworded(text, |name, packet| match name {
+            "VoteRequest" => "accept me as leader of term 1?",
+            "VoteResponse" => "yes",
+            "LogRequest" if packet.find_field("msg").is_some() => "deliver m next in term 1?",
+            "LogRequest" if number(packet, "leader_commit") == Some(1) => "now deliver m",
+            "LogRequest" => "I lead",
+            _ if number(packet, "ack") == Some(1) => "okay",
+            _ => "ok",
+        })
     };
-    let quiet =
-        |text: &str| text.contains("ack: 0") || text.contains("leader_commit: 0, suffix: []");
+    let quiet = |text: &str| {
+        satisfies(text, |packet| {
+            let is_zero = |field| number(packet, field) == Some(0);
+            is_zero("ack") || is_zero("leader_commit") && packet.find_field("msg").is_none()
+        })
+    };
     Style { label, quiet, ..named(&["leader", "follower 1", "follower 2"]) }
+}
+
+/// Labels Raft's requests and responses by their meaning, and everything else as usual.
+fn reworded(text: &str, meaning: fn(&str, &Printed) -> &'static str) -> String {
+    let names = ["VoteRequest", "VoteResponse", "LogRequest", "LogResponse"];
+    let of = |packet: Printed| {
+        names.iter().find_map(|name| Some(meaning(name, packet.find_struct(name)?)))
+    };
+    Printed::parse(text).ok().and_then(of).map_or_else(|| (style().label)(text), str::to_string)
+}
+
+fn number(packet: &Printed, field: &str) -> Option<u64> {
+    packet.find_field(field)?.number()
 }

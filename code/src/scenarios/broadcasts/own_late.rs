@@ -28,7 +28,7 @@ pub struct Own(pub u64);
 
 /// Returns the label of a record.
 pub(super) fn words(text: &str) -> String {
-    if text.starts_with("Own(") { "own message".to_string() } else { figures::label(text) }
+    figures::label::label_by(text, &|value| value.inside("Own").map(|_| "own message".to_string()))
 }
 
 impl<M: Value> Layer for OwnLate<M> {

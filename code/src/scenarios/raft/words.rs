@@ -1,14 +1,21 @@
 //! How runs of Raft are drawn.
 
 #[cfg(feature = "raft")]
-use crate::registers;
+use crate::register_words::of_register;
+use figures::label::{label_by, short};
 use figures::story::Flight;
-use figures::{Layers, Show, Style, label};
+use figures::{Layers, Show, Style};
+use simulator::printed::{Printed, satisfies};
 
 /// How runs of Raft are drawn: packets without entries are faint.
 pub fn style() -> Style {
     let show = Show { timers: false, stores: false, choices: false, facts: false };
-    let quiet = |text: &str| text.contains("suffix: []") || text.contains("LogResponse {");
+    let quiet = |text: &str| {
+        satisfies(text, |packet| {
+            packet.find_field("suffix").is_some_and(|suffix| suffix.parts().is_empty())
+                || packet.find_struct("LogResponse").is_some()
+        })
+    };
     // Packets from a node to itself need no arrow.
     let omit = |flight: &Flight| flight.id.from == flight.id.to;
     let layers = Layers::Packets;
@@ -18,97 +25,87 @@ pub fn style() -> Style {
 /// How runs of a store on Raft are drawn.
 #[cfg(feature = "raft")]
 pub(super) fn of_store() -> Style {
-    let words = |text: &str| in_short(text).unwrap_or_else(|| (registers::style().label)(text));
+    let words =
+        |text: &str| label_by(text, &|value| in_short(value).or_else(|| Some(of_register(value))));
     Style { label: words, ..style() }
 }
 
 /// Returns the short label of a record. Messages of another implementation of Raft may have other
 /// fields, and then get the usual label.
 fn words(text: &str) -> String {
-    in_short(text).unwrap_or_else(|| label(text))
+    label_by(text, &in_short)
 }
 
-fn in_short(text: &str) -> Option<String> {
-    if text.contains("VoteRequest {") || text.contains("VoteResponse {") {
-        return vote(text);
+fn in_short(value: &Printed) -> Option<String> {
+    let is_pre_vote = value.find("PreVoteRequest").or(value.find("PreVoteResponse")).is_some();
+    if let Some(request) = value.find_struct("VoteRequest") {
+        return vote_request(request, is_pre_vote);
     }
-    if text.contains("LogRequest {") {
-        let after = |length| if length == "0" { String::new() } else { format!(" after {length}") };
-        let (after, entries) = (after(number(text, "prefix_len: ")?), entries(text));
-        let what = if entries.is_empty() { "heartbeat" } else { "append " };
-        let (term, commit) = (number(text, "term: ")?, number(text, "leader_commit: ")?);
-        return Some(format!("{what}{entries}{after}, term {term}, {commit} committed"));
+    if let Some(response) = value.find_struct("VoteResponse") {
+        let says = if response.field("granted")?.boolean()? { "yes" } else { "no" };
+        let round = if is_pre_vote { "pre-vote: " } else { "" };
+        return Some(format!("{round}{says}, term {}", number(response, "term")?));
     }
-    if text.contains("LogResponse {") {
-        let term = number(text, "term: ")?;
-        return Some(match verdict(text)? {
-            true => format!("has {}, term {term}", number(text, "ack: ")?),
+    if let Some(request) = value.find_struct("LogRequest") {
+        return log_request(request);
+    }
+    if let Some(response) = value.find_struct("LogResponse") {
+        let term = number(response, "term")?;
+        return Some(match response.field("success")?.boolean()? {
+            true => format!("has {}, term {term}", number(response, "ack")?),
             false => format!("refuses, term {term}"),
         });
     }
-    if text.contains("Standing {") {
-        let leads =
-            number(text, "leads: Some((").map(|length| format!("leads, {length} committed"));
-        let leads = leads.unwrap_or("does not lead".to_string());
-        return Some(format!("term {}, {leads}", number(text, "term: ")?));
+    if let Some(standing) = value.find_struct("Standing") {
+        let leads = match standing.field("leads")?.inside("Some") {
+            Some(leads) => format!("leads, {} committed", leads.part(0)?.text()),
+            None => "does not lead".to_string(),
+        };
+        return Some(format!("term {}, {leads}", number(standing, "term")?));
     }
-    if text.starts_with("Read(OpId") {
+    if value.inside("Read").is_some_and(|op| op.name() == "OpId") {
         return Some("read".to_string());
     }
-    let (_, forwarded) = text.split_once("Forward {")?.1.split_once("msg: ")?;
-    Some(format!("forward {}", message(forwarded.rsplit_once(" }")?.0)))
+    Some(format!("forward {}", message(value.find_struct("Forward")?.field("msg")?)))
 }
 
-/// Returns the question of a candidate, or the answer. The length and the last term of an empty log go without saying.
-fn vote(text: &str) -> Option<String> {
-    let vote = if text.contains("PreVote") { "pre-vote" } else { "vote" };
-    if text.contains("VoteResponse {") {
-        let (says, term) = (if verdict(text)? { "yes" } else { "no" }, number(text, "term: ")?);
-        return Some(match vote {
-            "vote" => format!("{says}, term {term}"),
-            _ => format!("{vote}: {says}, term {term}"),
-        });
-    }
-    let log = match number(text, "c_log_length: ")? {
-        "0" => String::new(),
-        length => format!(" log {length}/{}", number(text, "c_log_term: ")?),
+/// Returns the question of a candidate. The length and the last term of an empty log go without saying.
+fn vote_request(request: &Printed, is_pre_vote: bool) -> Option<String> {
+    let vote = if is_pre_vote { "pre-vote" } else { "vote" };
+    let log = match number(request, "c_log_length")? {
+        0 => String::new(),
+        length => format!(" log {length}/{}", number(request, "c_log_term")?),
     };
-    Some(format!("{vote} in term {}?{log}", number(text, "c_term: ")?))
+    Some(format!("{vote} in term {}?{log}", number(request, "c_term")?))
 }
 
-/// Returns the number after a name.
-fn number<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let (_, rest) = text.split_once(name)?;
-    let digits = rest.split(|c: char| !c.is_ascii_digit()).next()?;
-    (!digits.is_empty()).then_some(digits)
-}
-
-/// Returns whether an answer is yes.
-fn verdict(text: &str) -> Option<bool> {
-    match (text.contains("true"), text.contains("false")) {
-        (true, _) => Some(true),
-        (_, true) => Some(false),
-        _ => None,
+/// Returns the label of a heartbeat, or of a request with entries, each with its term.
+fn log_request(request: &Printed) -> Option<String> {
+    let entries = request.field("suffix")?.parts();
+    let mut what = if entries.is_empty() { "heartbeat" } else { "append" }.to_string();
+    for entry in entries {
+        what += &format!(" {}/{}", message(entry.field("msg")?), number(entry, "term")?);
     }
+    let after = match number(request, "prefix_len")? {
+        0 => String::new(),
+        length => format!(" after {length}"),
+    };
+    let (term, commit) = (number(request, "term")?, number(request, "leader_commit")?);
+    Some(format!("{what}{after}, term {term}, {commit} committed"))
 }
 
-/// The entries in a packet, each with its term.
-fn entries(text: &str) -> String {
-    let entries = text.split("Entry { term: ").skip(1).filter_map(|entry| {
-        let (term, _) = entry.split_once(',')?;
-        let (_, msg) = entry.split_once("msg: ")?;
-        let (msg, _) = msg.split_once(" }]").or(msg.rsplit_once(" }, "))?;
-        Some(format!("{}/{term}", message(msg)))
-    });
-    entries.collect::<Vec<_>>().join(" ")
+fn number(value: &Printed, field: &str) -> Option<u64> {
+    value.field(field)?.number()
 }
 
 /// Returns the label of a message in the log: the word of the application, or the value that a
 /// store sets.
-fn message(text: &str) -> String {
-    let app = text.strip_prefix("App(").and_then(|text| text.strip_suffix(')')).unwrap_or(text);
-    match app.strip_prefix("(OpId {").and_then(|set| set.split_once("}, ")) {
-        Some((_, set)) => label(&format!("({set}")).replace(", ", "="),
-        None => label(app),
+fn message(command: &Printed) -> String {
+    let app = command.inside("App").unwrap_or(command);
+    match app.parts() {
+        [op, set @ ..] if app.name().is_empty() && op.name() == "OpId" => {
+            set.iter().map(short).collect::<Vec<_>>().join("=")
+        }
+        _ => short(app),
     }
 }

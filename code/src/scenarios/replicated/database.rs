@@ -5,8 +5,10 @@ use algorithms::link::{self, Retransmit};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::node::names::A;
 use contract::service::{FifoLink, ReplicatedDatabase, Work};
-use figures::{Show, Style, label};
+use figures::label::{label, label_by, short};
+use figures::{Show, Style};
 use properties::replicated_database;
+use simulator::printed::Printed;
 use simulator::{FaultMenu, Network, Partitions, Script};
 
 /// Builds the scenario of a leader, followers and clients over FIFO links.
@@ -48,27 +50,24 @@ pub fn style(names: &[&str]) -> Style {
 
 /// Returns the label of a record: the transaction, and the data after it.
 fn words(text: &str) -> String {
-    let transaction = |name: &str| {
-        let (_, rest) = text.split_once(name)?;
-        let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-        Some(format!("T{}", &rest[..digits]))
-    };
-    let values = |open: char, close: char| {
-        let inner = text.split_once(open).and_then(|(_, rest)| rest.rsplit_once(close));
-        inner.map_or("", |(inner, _)| inner).replace('\'', "").replace(": ", " = ")
-    };
-    let work = || Some(format!("{} writes {}", transaction("name: ")?, values('[', ']')));
-    let commit = || Some(format!("commit {}: {}", transaction("(")?, values('{', '}')));
-    let words = match () {
-        () if text.contains("Work {") => work(),
-        () if text.starts_with("Commit") => commit(),
-        () if text.starts_with("Ok(") => {
-            transaction("(").map(|name| format!("{name} is committed"))
+    label_by(text, &sentence)
+}
+
+fn sentence(value: &Printed) -> Option<String> {
+    if let Some(work) = value.find_struct("Work") {
+        let keys: Vec<_> = work.field("keys")?.parts().iter().map(short).collect();
+        return Some(format!("T{} writes {}", work.field("name")?.text(), keys.join(", ")));
+    }
+    Some(match (value.name(), value.parts()) {
+        ("Commit" | "Committed", [name, data]) => {
+            let write = |it: &Printed| format!("{} = {}", label(it.key()), it.text());
+            let writes: Vec<_> = data.parts().iter().map(write).collect();
+            format!("commit T{}: {}", name.text(), writes.join(", "))
         }
-        () if text.starts_with("Done(") => transaction("(").map(|name| format!("{name} is done")),
-        () => None,
-    };
-    words.unwrap_or_else(|| label(text))
+        ("Ok", [name]) => format!("T{} is committed", name.text()),
+        ("Done", [name]) => format!("T{} is done", name.text()),
+        _ => return None,
+    })
 }
 
 /// Parameters of a run of the database.

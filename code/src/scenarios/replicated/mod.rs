@@ -17,8 +17,10 @@ use contract::beside::Beside;
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
 use contract::node::names::A;
 use contract::service::*;
-use figures::{Style, label};
+use figures::Style;
+use figures::label::{label_by, short};
 use properties::replicated_state;
+use simulator::printed::Printed;
 use simulator::{FaultMenu, Network, Node, Partitions, Script};
 
 #[doc(hidden)]
@@ -211,14 +213,12 @@ pub fn style() -> Style {
 
 /// Returns the label of a record: the update, and the state after it.
 fn words(text: &str) -> String {
-    if let Some(rest) = text.strip_prefix("Applied { ")
-        && let Some((update, state)) = rest.split_once(", state: ")
-    {
-        let update = update.split_once("update: ").map_or(update, |(_, update)| update);
-        let state = state.strip_suffix(" }").unwrap_or(state);
-        return format!("{}: {}", label(update), label(state));
-    }
-    label(&text.replace("Perform(", "("))
+    label_by(text, &|value: &Printed| match value.name() {
+        "Applied" => {
+            Some(format!("{}: {}", short(value.field("update")?), short(value.field("state")?)))
+        }
+        _ => value.inside("Perform").map(short),
+    })
 }
 
 /// Parameters of a run of a state machine.

@@ -4,8 +4,10 @@ use crate::{Parameter, Parameters, Property, Run, Scenario};
 use contract::layer::{Layer, MILLIS, NodeId, Time};
 use contract::node::names::A;
 use contract::service::likes::{Act, Likes};
-use figures::{Show, Style, label};
+use figures::label::{label_by, short, short_with};
+use figures::{Show, Style};
 use properties::likes;
+use simulator::printed::Printed;
 use simulator::{FaultMenu, Network, Node, Script};
 
 /// Time after which a client repeats its request.
@@ -40,24 +42,31 @@ pub fn style(names: &[&str]) -> Style {
 
 /// Returns the label of a record: the request, and the state of the post.
 fn words(text: &str) -> String {
-    let post = |text: &str| {
-        let (count, likers) = text.split_once(", likers: ")?;
-        let count = count.rsplit("count: ").next()?;
-        let likers = likers.trim_end_matches([')', '}', ' ']).trim_start_matches('{');
-        let likers = likers.replace('\'', "");
-        Some(match (count, &*likers) {
-            ("0", "") => "nobody likes it".to_string(),
-            ("0", likers) => format!("liked by {likers}"),
-            (count, _) => count.to_string(),
+    label_by(text, &|value| post(value).or_else(|| Some(with_verbs(value))))
+}
+
+/// Returns the label of the post in a value.
+fn post(value: &Printed) -> Option<String> {
+    let post = value.find_struct("Post")?;
+    let likers: Vec<_> = post.field("likers")?.parts().iter().map(short).collect();
+    Some(match post.field("count")?.number::<i64>()? {
+        0 if likers.is_empty() => "nobody likes it".to_string(),
+        0 => format!("liked by {}", likers.join(", ")),
+        count => count.to_string(),
+    })
+}
+
+/// Returns the usual label, with requests in words.
+fn with_verbs(value: &Printed) -> String {
+    short_with(value, &|it| {
+        let parts = || it.parts().iter().map(with_verbs).collect::<Vec<_>>().join(", ");
+        Some(match it.name() {
+            "Request" => parts(),
+            "Asked" => format!("request({})", parts()),
+            "Like" => format!("add {}", parts()),
+            "Unlike" => format!("remove {}", parts()),
+            _ => return None,
         })
-    };
-    post(text).unwrap_or_else(|| {
-        let label = label(&text.replace("Request(", "(").replace("Asked(", "request("));
-        let said = |(act, verb)| {
-            let (before, who) = label.split_once(act)?;
-            Some(format!("{before}{verb} {}", who.replacen(')', "", 1)))
-        };
-        [("Like(", "add"), ("Unlike(", "remove")].into_iter().find_map(said).unwrap_or(label)
     })
 }
 

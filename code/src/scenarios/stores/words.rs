@@ -1,79 +1,64 @@
 //! Labels in pictures of stores.
 
-use figures::label;
+use figures::label::{label_by, short};
+use simulator::printed::Printed;
 
 /// Returns the label of a record in words: `a is 4 (t1)` is a write with its timestamp.
 pub(super) fn words(text: &str) -> String {
-    in_words(text).unwrap_or_else(|| label(text))
+    label_by(text, &sentence)
 }
 
-fn in_words(text: &str) -> Option<String> {
-    let text = siblings(&dated(&present(text))).replace("None", "removed");
-    let (name, rest) = text.split_once(['(', ' '])?;
-    Some(match name {
-        "Write" => records(rest),
-        "Hashes" => format!("hashes of {}", part(rest)?),
-        "Ours" => format!("Ours, {}: {}", part(rest)?, records(rest)),
-        "Theirs" => format!("Theirs: {}", records(rest)),
-        "Set" => match field(rest, "value: ")? {
-            value if value == "removed" => format!("remove {}", field(rest, "key: ")?),
-            value => format!("set {} to {value}", field(rest, "key: ")?),
-        },
-        "Holds" => {
-            let (_, values) = rest.split_once("values: [")?;
-            format!("{} is {}", field(rest, "key: ")?, values.split(']').next()?)
+fn sentence(value: &Printed) -> Option<String> {
+    Some(match (value.name(), value.parts()) {
+        ("Write", _) => record(value)?,
+        ("Hashes", _) => format!("hashes of {}", part(value)?),
+        ("Ours", [_, ours]) => format!("Ours, {}: {}", part(value)?, records(ours)?),
+        ("Theirs", [theirs]) => format!("Theirs: {}", records(theirs)?),
+        ("Set", [key, new]) if new.name() == "None" => format!("remove {}", short(key)),
+        ("Set", [key, new]) => format!("set {} to {}", short(key), version(new)),
+        ("Holds", [key, values]) => {
+            let values: Vec<_> = values.parts().iter().map(version).collect();
+            format!("{} is {}", short(key), values.join(", "))
         }
         _ => return None,
     })
 }
 
-/// Writes `Some(4)` as `4`.
-fn present(text: &str) -> String {
-    let mut parts = text.split("Some(");
-    let first = parts.next().unwrap_or_default().to_string();
-    parts.fold(first, |text, part| text + &part.replacen(')', "", 1))
-}
-
-/// Puts timestamps behind their values, in the form "t1". They name the node only if it is not the first.
-fn dated(text: &str) -> String {
-    let mut parts = text.split("LastWriterWins { stamp: (");
-    let first = parts.next().unwrap_or_default().to_string();
-    parts.fold(first, |text, part| {
-        let fields = part.split_once("), value: ").and_then(|(stamp, rest)| {
-            let ((number, node), (value, rest)) = (stamp.split_once(", ")?, rest.split_once(" }")?);
-            Some(format!("{value} (t{number}{}){rest}", if node == "A" { "" } else { node }))
-        });
-        text + &fields.unwrap_or_else(|| part.to_string())
-    })
-}
-
-/// Leaves out the wrapper of concurrent values. Each value has its vector before it.
-fn siblings(text: &str) -> String {
-    text.replace("MultiValue { siblings: {", "").replace("} }", "")
+/// Returns a value with its timestamp behind it, or concurrent values, each with its vector before it. A timestamp has
+/// the form "t1", and names the node only if it is not the first.
+fn version(value: &Printed) -> String {
+    match (value.name(), value.parts()) {
+        ("None", []) => "removed".to_string(),
+        ("Some", [present]) => version(present),
+        ("LastWriterWins", [stamp, value]) => {
+            let stamp = stamp.parts().iter().map(Printed::text).filter(|part| *part != "A");
+            format!("{} (t{})", version(value), stamp.collect::<String>())
+        }
+        ("MultiValue", [siblings]) => {
+            let sibling = |it: &Printed| format!("{}: {}", it.key(), version(it));
+            siblings.parts().iter().map(sibling).collect::<Vec<_>>().join(", ")
+        }
+        _ => value.text().to_string(),
+    }
 }
 
 /// Returns the part of the keys that a packet is about.
-fn part(text: &str) -> Option<String> {
-    let (_, path) = text.split_once("Part([")?;
-    let (path, _) = path.split_once("])")?;
-    Some(if path.is_empty() { "all parts".to_string() } else { format!("part {path}") })
+fn part(packet: &Printed) -> Option<String> {
+    let path: Vec<_> = packet.find("Part")?.part(0)?.parts().iter().map(Printed::text).collect();
+    Some(if path.is_empty() {
+        "all parts".to_string()
+    } else {
+        format!("part {}", path.join(", "))
+    })
 }
 
-/// Returns the records in a packet: `a is 4 (t1), b is removed (t2)`.
-fn records(text: &str) -> String {
-    let words = text.split('\'').skip(1).collect::<Vec<_>>();
-    let records = words.chunks_exact(2).map(|record| {
-        let value = record[1].trim_start_matches(", ");
-        let end = value.find(')').unwrap_or(value.len());
-        let stamp = if value[..end].contains('(') { ")" } else { "" };
-        format!("{} is {}{stamp}", record[0], &value[..end])
-    });
-    let records = records.collect::<Vec<_>>().join(", ");
-    if records.is_empty() { "nothing".to_string() } else { records }
+/// Returns a list of records: `a is 4 (t1), b is removed (t2)`.
+fn records(list: &Printed) -> Option<String> {
+    let records = list.parts().iter().map(record).collect::<Option<Vec<_>>>()?;
+    Some(if records.is_empty() { "nothing".to_string() } else { records.join(", ") })
 }
 
-/// Returns the value of a field.
-fn field(text: &str, name: &str) -> Option<String> {
-    let (_, rest) = text.split_once(name)?;
-    Some(rest.split([',', '}']).next()?.trim().replace('\'', ""))
+fn record(pair: &Printed) -> Option<String> {
+    let [key, value] = pair.parts() else { return None };
+    Some(format!("{} is {}", short(key), version(value)))
 }
