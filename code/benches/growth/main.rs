@@ -1,11 +1,7 @@
 //! How the costs of the simulator grow: with messages, nodes and records of a trace.
 
-#[path = "../simulator/bursts.rs"]
-mod bursts;
-#[path = "../simulator/ours.rs"]
-mod ours;
-
 use benches::{Curve, Section, nanos, report::median};
+use workloads::{bursts, ours};
 
 fn main() -> Result<(), String> {
     let mut section = Section::new(

@@ -1,14 +1,12 @@
 //! A recording of how a text was written, replayed by the sequence CRDT: one of the size and kind of that of a paper.
 
-mod made;
-
 use benches::{Section, by_turns, nanos};
 use distsys::crdt::Indexed;
 use distsys::formats::editing::Recording;
 use distsys::node::NodeId;
 
 fn main() -> Result<(), String> {
-    let mut recordings = vec![("one that is made up", made::recording())];
+    let mut recordings = vec![("one that is made up", workloads::typing::recording())];
     if let Some(file) = std::env::args().skip_while(|it| it != "--recording").nth(1) {
         let bytes = std::fs::read(&file).map_err(|error| format!("{file}: {error}"))?;
         recordings.push(("a real one", Recording::read(&bytes)?));

@@ -1,7 +1,6 @@
 //! What the checker of transactions takes for long histories, at each level.
 
 use benches::database::{self, Engine, History, Shape};
-#[allow(dead_code, reason = "the tests need the other engines")]
 use benches::measure::Contestant;
 use benches::{Section, Wanted, by_turns, nanos};
 use histories::txn::{Guarantee, Report, STEPS, Store, judge};

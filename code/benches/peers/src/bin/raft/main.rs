@@ -50,7 +50,7 @@ fn main() -> Result<(), String> {
         "The number of entries that are committed in a second of time on one core. Entries have eight bytes. All \
          nodes run in one thread, with a queue of packets between them, and without a network or a disk. Only the \
          rows for the simulator include its network, timers and stable storage.",
-        "cd code/benches/peers && cargo run --release --bin raft -- --record",
+        "cd code/benches/peers && cargo run --release --features raft --bin raft -- --record",
         figures,
     );
     for three in names.chunks(3) {

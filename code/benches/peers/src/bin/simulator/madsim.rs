@@ -1,12 +1,12 @@
 //! The work in madsim: each node is an async program with a UDP socket.
 
-use crate::simulator::bursts::{BURST, DELAY, LOSS, NODES, PERIOD, receiver};
 use madsim::net::UdpSocket;
 use madsim::runtime::Runtime;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
+use workloads::bursts::{BURST, DELAY, LOSS, NODES, PERIOD, receiver};
 
 /// Runs `rounds` rounds; returns the number of messages that arrived.
 pub fn run(seed: u64, rounds: u32) -> u64 {

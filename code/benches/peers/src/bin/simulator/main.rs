@@ -1,12 +1,10 @@
 //! Simulators: ours, the least that any does, turmoil and madsim, by turns.
 
 mod madsim;
-#[path = "../../../../simulator/mod.rs"]
-mod simulator;
 mod turmoil;
 
 use benches::{Section, Wanted, by_turns, nanos};
-use simulator::{bursts, heap, ours};
+use workloads::{bursts, heap, ours};
 
 /// Rounds of bursts in a run: 10,000 messages.
 const ROUNDS: u32 = 40;
@@ -64,7 +62,7 @@ fn main() -> Result<(), String> {
         "Five nodes send messages to each other, in bursts of 50. The links take 1 to 10 ms, and lose 1 % of the \
          messages. A run has 10,000 messages, and a long run has 100,000. The table shows the time on one core for \
          each message that is delivered.",
-        "cd code/benches/peers && cargo run --release --bin simulator -- --record",
+        "cd code/benches/peers && cargo run --release --features simulator --bin simulator -- --record",
         figures,
     );
     use Wanted::{AtLeast, AtMost};
@@ -87,10 +85,10 @@ fn main() -> Result<(), String> {
         AtMost(3.0),
     );
     section.claim(
-        "ours has at least 4 times turmoil's throughput",
+        "ours has at least 6.2 times turmoil's throughput",
         "turmoil 0.7",
         "ours",
-        AtLeast(4.0),
+        AtLeast(6.2),
     );
     section.claim(
         "ours has at least 12 times madsim's throughput",

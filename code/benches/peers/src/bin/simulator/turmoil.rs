@@ -4,7 +4,6 @@
 //! maximum, and when it loses a packet, loses all others in flight between the two nodes as well. So here the program
 //! itself loses one packet in a hundred.
 
-use crate::simulator::bursts::{BURST, DELAY, LOSS, NODES, PERIOD, receiver};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::net::Ipv4Addr;
@@ -12,6 +11,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use turmoil::net::UdpSocket;
+use workloads::bursts::{BURST, DELAY, LOSS, NODES, PERIOD, receiver};
 
 /// Runs `rounds` rounds; returns the number of messages that arrived.
 pub fn run(seed: u64, rounds: u32) -> u64 {

@@ -8,8 +8,7 @@ mod actors;
 #[path = "../../../../../src/model_checker/tests/nodes/paxos.rs"]
 mod paxos;
 
-use benches::{Section, Wanted, by_turns};
-use cpu_time::ProcessTime;
+use benches::{Section, Wanted, by_turns, cpu_nanos};
 use distsys::check::{Explored, Packets};
 use stateright::{Checker, CheckerBuilder, Model};
 use std::hash::Hash;
@@ -44,7 +43,7 @@ fn main() -> Result<(), String> {
          and {clients} clients. It has {states} different states, and linearizability is checked in each of them. \
          The table shows how many states are explored in a second of processor time."
     );
-    let command = "cd code/benches/peers && cargo run --release --bin stateright -- 3 --record";
+    let command = "cd code/benches/peers && cargo run --release --features stateright --bin stateright -- 3 --record";
     let mut section = Section::new(&about, command, figures);
     for order in ["depth-first", "breadth-first"] {
         let (ours, theirs) = (format!("ours, {order}"), format!("Stateright 0.31 actors, {order}"));
@@ -62,12 +61,11 @@ where
         + Sync
         + 'static,
 {
-    let start = ProcessTime::now();
-    let states = match breadth_first {
+    let (nanos, states) = cpu_nanos(|| match breadth_first {
         true => states(checker.spawn_bfs()),
         false => states(checker.spawn_dfs()),
-    };
-    states as f64 / start.elapsed().as_secs_f64()
+    });
+    states as f64 / (nanos / 1e9)
 }
 
 fn states<M: Model>(checker: impl Checker<M>) -> usize {

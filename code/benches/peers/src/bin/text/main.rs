@@ -1,8 +1,6 @@
 //! A recording of how a text was written, replayed by our sequence CRDT and by those that applications use.
 
 mod contestants;
-#[path = "../../../../replay/made.rs"]
-mod made;
 
 use benches::{Section, Wanted, by_turns, nanos};
 use contestants::CONTESTANTS;
@@ -15,7 +13,10 @@ fn main() -> Result<(), String> {
     let file = std::env::args().skip_while(|it| it != "--recording").nth(1);
     let (recording, whose) = match &file {
         Some(file) => (read(file)?, "automerge-paper, the keystrokes of a paper"),
-        None => (made::recording(), "a made-up recording of the size and kind of automerge-paper"),
+        None => (
+            workloads::typing::recording(),
+            "a made-up recording of the size and kind of automerge-paper",
+        ),
     };
     let recording = &recording;
     let contestants = CONTESTANTS.iter().map(|&(name, replay)| {
@@ -33,7 +34,7 @@ fn main() -> Result<(), String> {
          compared with the right one.",
         recording.edits()
     );
-    let command = "cd code/benches/peers && cargo run --release --bin text -- --recording automerge-paper.json.gz --record";
+    let command = "cd code/benches/peers && cargo run --release --features text --bin text -- --recording automerge-paper.json.gz --record";
     let mut section = Section::new(&about, command, figures);
     let loro = "loro 1.17";
     section.claim("takes no longer than loro", OURS, loro, Wanted::AtMost(1.0));

@@ -1,10 +1,7 @@
 //! Benchmarks for engineers who change the simulator: compares with the last run on the same machine.
 
-mod bursts;
-mod heap;
-mod ours;
-
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
+use workloads::{bursts, heap, ours};
 
 const ROUNDS: u32 = 40;
 

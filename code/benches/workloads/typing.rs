@@ -1,15 +1,15 @@
 //! A recording that is made up: typing with corrections, and now and then a jump to another place.
 
-use distsys::formats::editing::{Patch, Recording, Transaction};
-use distsys::sim::random::{Purpose, below, draws};
+use algorithms::crdt::recording::{Patch, Recording, Transaction};
+use contract::random::{Purpose, below, draws};
 
 /// As many edits as the recording of a paper has that CRDTs are often measured with …
 const EDITS: u64 = 259_778;
 /// … about three in ten of them deletions, like there, most of them one after the other.
 const DELETED: u64 = 30;
 
-/// The recording.
-pub(crate) fn recording() -> Recording {
+/// Returns the recording.
+pub fn recording() -> Recording {
     let mut draw = draws(8, Purpose::Workload, 0, 0);
     let (mut text, mut txns): (Vec<char>, Vec<Transaction>) = (Vec::new(), Vec::new());
     let (mut at, mut left, mut deleting) = (0, 0, false);

@@ -1,13 +1,13 @@
 //! The work in the simulator of this notebook.
 
 use super::bursts::{BURST, DELAY, LOSS, PERIOD, receiver};
-use distsys::layer::*;
-use distsys::service::{Deliver, FairLossLink, SendTo};
-use distsys::sim::{Delay, Network, Rate, World};
+use contract::layer::*;
+use contract::service::{Deliver, FairLossLink, SendTo};
+use simulator::{Delay, Network, Rate, World};
 
 /// Sends bursts, and counts the messages that it receives.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Bursts {
+struct Bursts {
     nodes: u32,
     left: u32,
     received: u64,
@@ -15,7 +15,7 @@ pub(crate) struct Bursts {
 
 /// Time for a burst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Burst;
+struct Burst;
 
 impl Layer for Bursts {
     type Implements = FairLossLink<u64>;
@@ -49,7 +49,7 @@ impl Layer for Bursts {
 }
 
 /// Runs `rounds` rounds; returns the number of messages that arrived.
-pub(crate) fn run(seed: u64, nodes: u32, rounds: u32, traced: bool) -> u64 {
+pub fn run(seed: u64, nodes: u32, rounds: u32, traced: bool) -> u64 {
     let world = world(seed, nodes, rounds);
     let mut world = if traced { world } else { world.untraced() };
     world.run().expect("bursts come to an end");
@@ -58,7 +58,7 @@ pub(crate) fn run(seed: u64, nodes: u32, rounds: u32, traced: bool) -> u64 {
 }
 
 /// Runs `rounds` rounds; returns the number of records in the trace.
-pub(crate) fn records(seed: u64, nodes: u32, rounds: u32) -> usize {
+pub fn records(seed: u64, nodes: u32, rounds: u32) -> usize {
     let mut world = world(seed, nodes, rounds);
     world.run().expect("bursts come to an end");
     world.trace().records.len()

@@ -17,7 +17,7 @@ struct Entry {
 }
 
 /// Runs `rounds` rounds; returns the number of messages that arrived.
-pub(crate) fn run(seed: u64, rounds: u32) -> u64 {
+pub fn run(seed: u64, rounds: u32) -> u64 {
     let mut draws = Xoshiro256PlusPlus::seed_from_u64(seed);
     let mut heap = BinaryHeap::new();
     let mut entered = 0;
