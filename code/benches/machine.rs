@@ -25,7 +25,7 @@ impl Machine {
             cpu: cpu().unwrap_or_else(|| "unknown".to_string()),
             cores: cores as u32,
             os: format!("{} {}", std::env::consts::OS, std::env::consts::ARCH),
-            rust: said_by("rustc", &["--version"]).unwrap_or_else(|| "unknown".to_string()),
+            rust: output_of("rustc", &["--version"]).unwrap_or_else(|| "unknown".to_string()),
         }
     }
 }
@@ -37,15 +37,15 @@ fn cpu() -> Option<String> {
             let line = info.lines().find(|line| line.starts_with("model name"))?;
             Some(line.split_once(':')?.1.trim().to_string())
         }
-        "macos" => said_by("sysctl", &["-n", "machdep.cpu.brand_string"]),
+        "macos" => output_of("sysctl", &["-n", "machdep.cpu.brand_string"]),
         _ => std::env::var("PROCESSOR_IDENTIFIER").ok(),
     }
 }
 
-fn said_by(program: &str, arguments: &[&str]) -> Option<String> {
+fn output_of(program: &str, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).output().ok()?;
-    let said = String::from_utf8(output.stdout).ok()?;
-    Some(said.trim().to_string()).filter(|said| !said.is_empty())
+    let text = String::from_utf8(output.stdout).ok()?;
+    Some(text.trim().to_string()).filter(|text| !text.is_empty())
 }
 
 /// Today's date in universal time, as `2026-01-31`.

@@ -47,16 +47,16 @@ fn write(template: &Template, code: &Path, folder: &Path) -> Result<(), String> 
     let (about, guarantees, reference) = Default::default();
     let given = Template { bodies: &[], ..*template }.given(code)?;
     let texts = Texts { given, about, guarantees, reference };
-    let told = |error: std::io::Error| format!("{}: {error}", folder.display());
+    let with_path = |error: std::io::Error| format!("{}: {error}", folder.display());
     // Not every template has this file.
     let _ = fs::remove_file(folder.join("tests/own.rs"));
     for (name, text) in template.files("graded", &Source::Path(code.display().to_string()), &texts)
     {
         let file = folder.join(name);
-        fs::create_dir_all(file.parent().unwrap_or(folder)).map_err(told)?;
-        fs::write(file, text).map_err(told)?;
+        fs::create_dir_all(file.parent().unwrap_or(folder)).map_err(with_path)?;
+        fs::write(file, text).map_err(with_path)?;
     }
-    fs::copy(code.join("Cargo.lock"), folder.join("Cargo.lock")).map(drop).map_err(told)
+    fs::copy(code.join("Cargo.lock"), folder.join("Cargo.lock")).map(drop).map_err(with_path)
 }
 
 /// Runs `cargo test`, which must pass, and returns its processor time.

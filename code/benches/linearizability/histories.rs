@@ -102,7 +102,7 @@ impl Run {
             }
             Some(open) => {
                 let (kind, value) = open.result.clone().unwrap_or((Kind::Info, Datum::Nil));
-                self.tell(&open, kind, value);
+                self.record(&open, kind, value);
             }
         }
         // A call takes effect after 1 to 10 units of time, returns 1 to 10 later, and so on.
@@ -132,13 +132,13 @@ impl Run {
             }
         };
         let open = Open { process, f, key, argument, result: None };
-        self.tell(&open, Kind::Invoke, open.argument.clone());
+        self.record(&open, Kind::Invoke, open.argument.clone());
         open
     }
 
     /// The client continues as another process. Its open operation takes effect late or never.
     fn give_up(&mut self, open: Open) {
-        self.tell(&open, Kind::Info, Datum::Keyword("timed-out".into()));
+        self.record(&open, Kind::Info, Datum::Keyword("timed-out".into()));
         self.late.push(open);
         self.processes += self.shape.clients;
     }
@@ -161,7 +161,7 @@ impl Run {
         open.result = Some((kind, result));
     }
 
-    fn tell(&mut self, open: &Open, kind: Kind, value: Datum) {
+    fn record(&mut self, open: &Open, kind: Kind, value: Datum) {
         let key = open.key.map(|key| Datum::Text(key.to_string()));
         let (process, f) = (open.process, open.f.to_string());
         let line = self.events.len() as u64 + 1;

@@ -109,14 +109,14 @@ impl Porcupine {
         let files = all.iter().map(|it| &it.file);
         let output = Command::new(&self.program).args(files).output().map_err(text)?;
         let line = |line: &str| {
-            let mut words = line.rsplitn(3, ' ');
-            let nanos = words.next()?.parse().ok()?;
-            let verdict = match words.next()? {
+            let mut fields = line.rsplitn(3, ' ');
+            let nanos = fields.next()?.parse().ok()?;
+            let verdict = match fields.next()? {
                 "Ok" => Some(true),
                 "Illegal" => Some(false),
                 _ => None,
             };
-            Some((PathBuf::from(words.next()?), (verdict, nanos)))
+            Some((PathBuf::from(fields.next()?), (verdict, nanos)))
         };
         Ok(String::from_utf8_lossy(&output.stdout).lines().filter_map(line).collect())
     }

@@ -13,15 +13,13 @@ fn main() -> Result<(), String> {
     }
     let mut contestants: Vec<benches::measure::Contestant> = Vec::new();
     for (name, recording) in &recordings {
-        let edits = recording.edits();
-        let told = format!("{edits} edits, {name}");
-        println!("{told}");
+        println!("{} edits, {name}", recording.edits());
         contestants.push((*name, Box::new(move || nanos(|| replay(recording)).0 / 1e6)));
     }
     let section = Section::new(
         "Replaying a recording of how a text was written, character by character, on one thread: 259,778 edits that are made \
-         up to be like those of a paper, and if there is a file, those in it. Each edit leads to a change that others could be \
-         told; in the end the text is compared.",
+         up to be like those of a paper, and if there is a file, those in it. Each edit leads to a change for the other \
+         replicas; in the end the text is compared.",
         "cargo bench --manifest-path code/Cargo.toml -p benches --bench replay -- --record",
         by_turns("ms", 7, contestants),
     );

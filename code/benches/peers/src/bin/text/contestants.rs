@@ -16,7 +16,7 @@ type Replay = fn(&Recording) -> String;
 /// Their names and functions.
 pub const CONTESTANTS: [(&str, Replay); 6] = [
     ("ours", ours),
-    ("ours, and a second node that is told", told),
+    ("ours, and a second node that applies the changes", two_nodes),
     ("loro 1.17", loro),
     ("diamond-types 1.0", diamond_types),
     ("automerge 0.7", automerge),
@@ -30,13 +30,13 @@ fn patches(recording: &Recording) -> impl Iterator<Item = (usize, usize, &str)> 
 
 fn ours(recording: &Recording) -> String {
     let mut text = Indexed::new();
-    let mut told = Vec::new();
-    let replayed = recording.replay(&mut text, NodeId(0), |change| told.push(change));
+    let mut changes = Vec::new();
+    let replayed = recording.replay(&mut text, NodeId(0), |change| changes.push(change));
     replayed.expect("the recording fits");
     text.text()
 }
 
-fn told(recording: &Recording) -> String {
+fn two_nodes(recording: &Recording) -> String {
     let (mut text, mut other) = (Indexed::new(), Indexed::new());
     let replayed = recording.replay(&mut text, NodeId(0), |change| other.apply(change));
     replayed.expect("the recording fits");
