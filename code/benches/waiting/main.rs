@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
+use tempfile::TempDir;
 
 const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 const RAFT: &str = "code/src/algorithms/raft/course";
@@ -138,9 +139,9 @@ struct Cost {
 }
 
 /// A clone of the repository, and a cargo that knows nothing yet.
-struct Clone(PathBuf);
+struct Clone(TempDir);
 
-/// The server of the notebook, and when it was started or asked last.
+/// The server of the notebook.
 struct Server {
     child: Child,
 }
@@ -160,8 +161,7 @@ impl Server {
 
 impl Clone {
     fn new() -> Result<Self, String> {
-        let folder = std::env::temp_dir().join(format!("waiting-{}", std::process::id()));
-        let clone = Clone(folder);
+        let clone = Clone(TempDir::with_prefix("waiting-").map_err(|error| error.to_string())?);
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let mut git = Command::new("git");
         run(git.args(["clone", "--quiet"]).arg(root).arg(clone.root()))?;
@@ -172,7 +172,7 @@ impl Clone {
     }
 
     fn root(&self) -> PathBuf {
-        self.0.join("notebook")
+        self.0.path().join("notebook")
     }
 
     fn cargo(&self, arguments: &[&str]) -> Command {
@@ -187,7 +187,10 @@ impl Clone {
         let path = std::env::var_os("PATH").unwrap_or_default();
         let folders = std::env::split_paths(&path).filter(|folder| !folder.join("mdbook").exists());
         cargo.env("PATH", std::env::join_paths(folders).unwrap_or(path.clone()));
-        cargo.args(arguments).current_dir(self.root()).env("CARGO_HOME", self.0.join("home"));
+        cargo
+            .args(arguments)
+            .current_dir(self.root())
+            .env("CARGO_HOME", self.0.path().join("home"));
         cargo
     }
 
@@ -203,7 +206,7 @@ impl Clone {
 
     /// Starts a project in this folder beside the notebook, and grades it as it is.
     fn new_project(&self, template: &str, folder: &str) -> Result<Cost, String> {
-        let folder = self.0.join(folder);
+        let folder = self.0.path().join(folder);
         let made = self.book(&["new", template, &folder.to_string_lossy()])?;
         let graded = cost(self.cargo(&["test"]).current_dir(&folder), &[1, 101])?;
         Ok(Cost { wall: made.wall + graded.wall, cpu: made.cpu + graded.cpu })
@@ -211,14 +214,14 @@ impl Clone {
 
     /// Writes the worked solution into a project, and grades it.
     fn write_raft(&self, folder: &str) -> Result<Cost, String> {
-        let (worked, folder) = (self.root().join(RAFT), self.0.join(folder));
-        let told = |error: std::io::Error| format!("{}: {error}", worked.display());
-        for file in fs::read_dir(&worked).map_err(told)? {
-            let file = file.map_err(told)?;
+        let (worked, folder) = (self.root().join(RAFT), self.0.path().join(folder));
+        let with_path = |error: std::io::Error| format!("{}: {error}", worked.display());
+        for file in fs::read_dir(&worked).map_err(with_path)? {
+            let file = file.map_err(with_path)?;
             let name = file.file_name().to_string_lossy().replace("mod.rs", "lib.rs");
             let text =
-                fs::read_to_string(file.path()).map_err(told)?.replace("crate::", "distsys::");
-            fs::write(folder.join("src").join(name), text).map_err(told)?;
+                fs::read_to_string(file.path()).map_err(with_path)?.replace("crate::", "distsys::");
+            fs::write(folder.join("src").join(name), text).map_err(with_path)?;
         }
         cost(self.cargo(&["test"]).current_dir(&folder), &[0])
     }
@@ -237,12 +240,6 @@ impl Clone {
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         let child = command.spawn().map_err(|error| format!("cannot start cargo: {error}"))?;
         Ok(Server { child })
-    }
-}
-
-impl Drop for Clone {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
     }
 }
 
