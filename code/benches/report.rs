@@ -31,7 +31,7 @@ pub struct Section {
     pub curves: Vec<Curve>,
 }
 
-/// One thing that was measured several times.
+/// One thing that was measured, in one round or in several.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Figure {
@@ -45,23 +45,23 @@ pub struct Figure {
     pub runs: Vec<f64>,
 }
 
-/// A ratio of two figures, and its target.
+/// A bound on a figure, or on the ratio of two figures.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Target {
     /// The claim in words.
     pub claim: String,
-    /// The name of the figure above the line …
+    /// The name of the figure.
     pub of: String,
-    /// … and of the one below it.
-    pub to: String,
-    /// The median, over the rounds, of one divided by the other in the same round.
+    /// The name of the figure by which it is divided, if any.
+    pub to: Option<String>,
+    /// The median, over the rounds, of the figure divided by the other one in the same round, or else by 1.
     pub ratio: f64,
     /// The target.
     pub wanted: Wanted,
 }
 
-/// A bound on a ratio.
+/// A bound on a value.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Wanted {
     /// Not more than this.
@@ -125,7 +125,14 @@ impl Section {
         let figure = |name| self.figure(name).unwrap_or_else(|| panic!("no figure {name:?}"));
         let ratio = figure(of).ratio_to(figure(to));
         let [claim, of, to] = [claim, of, to].map(str::to_string);
-        self.targets.push(Target { claim, of, to, ratio, wanted });
+        self.targets.push(Target { claim, of, to: Some(to), ratio, wanted });
+    }
+    /// Adds a figure, and claims an upper bound on it.
+    pub fn add_with_limit(&mut self, figure: Figure, most: f64) {
+        let (claim, of) = (format!("{}, in {}", figure.name, figure.unit), figure.name.clone());
+        let (ratio, wanted) = (figure.median, Wanted::AtMost(most));
+        self.targets.push(Target { claim, of, to: None, ratio, wanted });
+        self.figures.push(figure);
     }
     /// Prints the results. If the program was called with `--record`, they replace those of its last run in
     /// `results.json`.
@@ -197,7 +204,10 @@ impl std::fmt::Display for Wanted {
 impl std::fmt::Display for Section {
     fn fmt(&self, f: &mut std::fmt::Formatter) -> std::fmt::Result {
         for Figure { name, unit, median, runs } in &self.figures {
-            writeln!(f, "{name:40} {median:>12} {unit}   {runs:?}")?;
+            match runs.len() {
+                1 => writeln!(f, "{name:40} {median:>12} {unit}")?,
+                _ => writeln!(f, "{name:40} {median:>12} {unit}, the median of {runs:?}")?,
+            }
         }
         for target in &self.targets {
             let met = if target.is_met() { "met" } else { "MISSED" };
@@ -258,5 +268,16 @@ mod verdicts {
         assert_eq!(verdict(3.0, 2.0), Ok(()));
         assert_eq!(verdict(5.0, 2.0), Err("missed: at most twice".into()));
         assert!(verdict(5.0, 0.0).is_err());
+    }
+
+    #[test]
+    fn a_median_above_its_limit_fails_the_benchmark() {
+        let verdict = |most| {
+            let mut section = Section::new("", "", Vec::new());
+            section.add_with_limit(Figure::new("time", "s", vec![9.0, 4.0, 1.0]), most);
+            section.verdict()
+        };
+        assert_eq!(verdict(4.0), Ok(()));
+        assert_eq!(verdict(3.9), Err("missed: time, in s".into()));
     }
 }

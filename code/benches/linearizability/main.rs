@@ -44,14 +44,15 @@ struct Arguments {
 impl Arguments {
     fn read() -> Result<Self, String> {
         let mut arguments = Arguments { porcupine: None, go: "go".into() };
-        let mut words = std::env::args().skip(1);
-        while let Some(word) = words.next() {
-            let mut path = || words.next().map(PathBuf::from).ok_or(format!("{word} needs a path"));
-            match word.as_str() {
+        let mut rest = std::env::args().skip(1);
+        while let Some(option) = rest.next() {
+            let mut path =
+                || rest.next().map(PathBuf::from).ok_or(format!("{option} needs a path"));
+            match option.as_str() {
                 "--porcupine" => arguments.porcupine = Some(path()?),
                 "--go" => arguments.go = path()?,
                 "--record" | "--bench" => {}
-                _ => return Err(format!("unknown argument {word}; see the top of main.rs")),
+                _ => return Err(format!("unknown argument {option}; see the top of main.rs")),
             }
         }
         Ok(arguments)
@@ -95,7 +96,7 @@ fn growth() -> Section {
         curve("5 clients and one key", 1, 5, 10_000),
     ];
     let about = "The time that it takes to check the history of a map with the operations get, append and put, on one \
-         thread.";
+         thread. Each point is the median of five checks.";
     Section { curves, ..Section::new(about, COMMAND, Vec::new()) }
 }
 

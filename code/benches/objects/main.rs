@@ -2,8 +2,7 @@
 
 mod made;
 
-use benches::report::Figure;
-use benches::{Section, Wanted};
+use benches::{Figure, Section, children};
 use made::Object;
 use std::error::Error;
 use std::fs::{self, File};
@@ -31,38 +30,25 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     let program = built()?;
     let file = program.with_file_name("objects-bench.edn");
-    let mut figures = Vec::new();
+    let mut section = Section::new(
+        "Processor time and peak memory of `check-history` for a linearizable history of five clients: reading the file, finding \
+         an order and replaying it. The queue has unique values, empty dequeues, timeouts and a final drain.",
+        "cargo run --manifest-path code/Cargo.toml -p benches --bin objects -- --record",
+        Vec::new(),
+    );
     for (name, object, model, operations) in HISTORIES {
         let mut to = BufWriter::new(File::create(&file)?);
         made::write(object, operations, &mut to)?;
         to.flush()?;
         let runs = (0..ROUNDS).map(|_| checked(&program, &file, model, operations));
         let runs: Vec<[f64; 2]> = runs.collect::<Result<_, _>>()?;
-        for (at, (what, unit, _)) in MEASURED.into_iter().enumerate() {
+        for (at, (what, unit, most)) in MEASURED.into_iter().enumerate() {
             let runs = runs.iter().map(|run| run[at]).collect();
-            figures.push(Figure::new(&format!("{name}: {what}"), unit, runs));
+            section.add_with_limit(Figure::new(&format!("{name}: {what}"), unit, runs), most);
         }
     }
     fs::remove_file(file)?;
-    Ok(section(figures).finish("objects")?)
-}
-
-fn section(figures: Vec<Figure>) -> Section {
-    let mut section = Section::new(
-        "Processor time and peak memory of `check-history` for a linearizable history of five clients: reading the file, finding \
-         an order and replaying it. The queue has unique values, empty dequeues, timeouts and a final drain.",
-        "cargo run --manifest-path code/Cargo.toml -p benches --bin objects -- --record",
-        figures,
-    );
-    for (what, unit, most) in MEASURED {
-        let limit = format!("the limit of {what}");
-        section.figures.push(Figure::new(&limit, unit, vec![most; ROUNDS]));
-        for (name, ..) in HISTORIES {
-            let claim = format!("{name}: at most {most} {unit}");
-            section.claim(&claim, &format!("{name}: {what}"), &limit, Wanted::AtMost(1.0));
-        }
-    }
-    section
+    Ok(section.finish("objects")?)
 }
 
 /// Builds `check-history` and returns its path.
@@ -83,7 +69,7 @@ fn checked(
     model: &str,
     operations: u64,
 ) -> Result<[f64; 2], Box<dyn Error>> {
-    let before = seconds_of_children()?;
+    let before = children()?;
     let mut command = Command::new(program);
     let mut child = command.arg(file).args(["--model", model]).stdout(Stdio::piped()).spawn()?;
     // The peak only grows, so the last reading counts. It is gone once the program has ended.
@@ -92,24 +78,17 @@ fn checked(
         peak = peak_megabytes(child.id()).unwrap_or(peak);
         std::thread::sleep(Duration::from_millis(2));
     }
-    let words = String::from_utf8(child.wait_with_output()?.stdout)?;
-    if !words.starts_with("linearizable") || !words.contains(&format!(" {operations} operations")) {
-        return Err(format!("check-history said: {words}").into());
+    let verdict = String::from_utf8(child.wait_with_output()?.stdout)?;
+    if !verdict.starts_with("linearizable")
+        || !verdict.contains(&format!(" {operations} operations"))
+    {
+        return Err(format!("check-history printed: {verdict}").into());
     }
-    Ok([seconds_of_children()? - before, peak])
+    Ok([children()? - before, peak])
 }
 
 fn peak_megabytes(process: u32) -> Option<f64> {
     let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
     let kibibytes = status.split_once("VmHWM:")?.1.split_whitespace().next()?;
     Some(kibibytes.parse::<f64>().ok()? * 1024.0 / 1e6)
-}
-
-/// Returns the processor time of the programs that this one has waited for, the kernel's share included.
-fn seconds_of_children() -> Result<f64, Box<dyn Error>> {
-    let stat = fs::read_to_string("/proc/self/stat")?;
-    let after_name = stat.rsplit(')').next().unwrap_or_default();
-    // `cutime` and `cstime`, in hundredths of a second.
-    let ticks = after_name.split_whitespace().skip(13).take(2).map(str::parse::<f64>);
-    Ok(ticks.sum::<Result<f64, _>>()? / 100.0)
 }

@@ -54,17 +54,10 @@ fn measured(name: &str, section: &Section) -> String {
     let Section { about, command, date, machine, figures, targets, curves } = section;
     let Machine { cpu, cores, os, rust } = machine;
     let mut text = format!("{about}\n\n");
-    if !figures.is_empty() {
-        text += "| | median | lowest to highest | |\n| --- | --: | --: | --- |\n";
-    }
-    for Figure { name, unit, median, runs } in figures {
-        let lowest = runs.iter().copied().fold(f64::INFINITY, f64::min);
-        let highest = runs.iter().copied().fold(0.0, f64::max);
-        let (median, lowest, highest) = (number(*median), number(lowest), number(highest));
-        let _ = writeln!(text, "| {name} | {median} | {lowest} to {highest} | {unit} |");
-    }
+    let tables: Vec<_> = figures.chunk_by(|a, b| a.runs.len() == b.runs.len()).map(table).collect();
+    text += &tables.join("\n");
     if !targets.is_empty() {
-        text += "\n| Ratio | wanted | measured | met |\n| --- | --- | --: | --- |\n";
+        text += "\n| Target | wanted | measured | met |\n| --- | --- | --: | --- |\n";
     }
     for target in targets {
         let Target { claim, ratio, wanted, .. } = target;
@@ -78,6 +71,24 @@ fn measured(name: &str, section: &Section) -> String {
     let _ =
         writeln!(text, "\nMeasured on {date}: {cpu}, {cores}, {os}, {rust}. To measure it again:");
     let _ = writeln!(text, "\n```console\n{command}\n```");
+    text
+}
+
+/// Returns a table of figures that have the same number of rounds. A single round has no median and no range.
+fn table(figures: &[Figure]) -> String {
+    let rounds = figures.first().map_or(0, |figure| figure.runs.len());
+    let mut text = match rounds {
+        1 => "| | measured once | |\n| --- | --: | --- |\n".to_owned(),
+        _ => format!(
+            "| | median of {rounds} rounds | lowest to highest | |\n| --- | --: | --: | --- |\n"
+        ),
+    };
+    for Figure { name, unit, median, runs } in figures {
+        let lowest = number(runs.iter().copied().fold(f64::INFINITY, f64::min));
+        let highest = number(runs.iter().copied().fold(0.0, f64::max));
+        let range = if rounds == 1 { String::new() } else { format!(" {lowest} to {highest} |") };
+        let _ = writeln!(text, "| {name} | {} |{range} {unit} |", number(*median));
+    }
     text
 }
 
@@ -121,6 +132,18 @@ mod tests {
         assert!(page.contains("| ours | 2,000 | 1,000 to 3,000 | ns |"), "{page}");
         assert!(page.contains("| twice theirs | at most 1.5 | 2 | **no** |"), "{page}");
         assert_eq!(with_measured(&page, &report()).unwrap(), page, "writing again");
+    }
+
+    #[test]
+    fn each_table_states_its_rounds_and_one_round_has_no_median_or_range() {
+        let figures = [vec![3.0, 1.0, 2.0], vec![18.9]].map(|runs| Figure::new("wait", "s", runs));
+        let text = measured("work", &Section::new("Work.", "cargo bench", figures.into()));
+        let (several, once) = text.split_once("\n\n| | measured once | |\n").unwrap();
+        assert!(
+            several.contains("median of 3 rounds") && several.contains("| 2 | 1 to 3 |"),
+            "{text}"
+        );
+        assert!(once.starts_with("| --- | --: | --- |\n| wait | 18.9 | s |\n"), "{text}");
     }
 
     #[test]
@@ -187,8 +210,10 @@ mod tests {
                 assert_eq!(*median, Figure::new("", "", runs.clone()).median, "{name}: {runs:?}");
             }
             for target in &section.targets {
-                let [of, to] = [&target.of, &target.to].map(|name| section.figure(name).unwrap());
-                assert_eq!(target.ratio, of.ratio_to(to), "{name}: {target:?}");
+                let of = section.figure(&target.of).unwrap();
+                let to = target.to.as_ref().map(|name| section.figure(name).unwrap());
+                let wanted = to.map_or(of.median, |to| of.ratio_to(to));
+                assert_eq!(target.ratio, wanted, "{name}: {target:?}");
             }
             for curve in &section.curves {
                 let again = Curve::new("", "", "", curve.points.clone());
