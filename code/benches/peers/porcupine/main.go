@@ -75,17 +75,17 @@ const noNumber = -1
 var registerModel = porcupine.Model{
 	Init: func() interface{} { return noNumber },
 	Step: func(state, in, out interface{}) (bool, interface{}) {
-		now, asked, told := state.(int), in.(number), out.(answer)
-		switch asked.f {
+		now, request, response := state.(int), in.(number), out.(answer)
+		switch request.f {
 		case read:
-			return told.unknown || told.value == now, state
+			return response.unknown || response.value == now, state
 		case write:
-			return true, asked.to
+			return true, request.to
 		}
-		if now == asked.from {
-			return told.unknown || told.ok, asked.to
+		if now == request.from {
+			return response.unknown || response.ok, request.to
 		}
-		return told.unknown || !told.ok, state
+		return response.unknown || !response.ok, state
 	},
 	Hash: func(state interface{}) uint64 { return uint64(state.(int)) },
 }
@@ -108,14 +108,14 @@ var mapModel = porcupine.Model{
 	},
 	Init: func() interface{} { return "" },
 	Step: func(state, in, out interface{}) (bool, interface{}) {
-		now, asked, told := state.(string), in.(input), out.(output)
-		switch asked.f {
+		now, request, response := state.(string), in.(input), out.(output)
+		switch request.f {
 		case "get":
-			return told.unknown || told.value == now, state
+			return response.unknown || response.value == now, state
 		case "put":
-			return true, asked.value
+			return true, request.value
 		}
-		return true, now + asked.value
+		return true, now + request.value
 	},
 	Hash: func(state interface{}) uint64 {
 		hash := fnv.New64a()
@@ -129,11 +129,11 @@ var registerLine = regexp.MustCompile(`(\d+)\s+:(invoke|ok|fail|info)\s+:(read|w
 func readRegister(name string) []porcupine.Event {
 	history := newHistory()
 	for _, line := range lines(name) {
-		told := registerLine.FindStringSubmatch(line)
-		if told == nil {
+		match := registerLine.FindStringSubmatch(line)
+		if match == nil {
 			continue
 		}
-		process, kind, f, rest := told[1], told[2], told[3], told[4]
+		process, kind, f, rest := match[1], match[2], match[3], match[4]
 		timedOut := strings.HasPrefix(rest, ":")
 		values := strings.Fields(strings.Trim(rest, "[]"))
 		switch {
@@ -162,11 +162,11 @@ var mapLine = regexp.MustCompile(
 func readMap(name string) []porcupine.Event {
 	history := newHistory()
 	for _, line := range lines(name) {
-		told := mapLine.FindStringSubmatch(line)
-		if told == nil {
+		match := mapLine.FindStringSubmatch(line)
+		if match == nil {
 			continue
 		}
-		process, kind, f, key, value := told[1], told[2], told[3], told[4], told[6]
+		process, kind, f, key, value := match[1], match[2], match[3], match[4], match[6]
 		switch kind {
 		case "invoke":
 			history.call(process, input{f: f, key: key, value: value})
