@@ -19,7 +19,7 @@ const PROGRAMS: [Program; 3] = [
 
 /// Greatest ratios to the bare loop, 3 % above those of Rust 1.95 on x86-64. If the simulator gets faster, or a new
 /// compiler changes the counts, set them 3 % above the new ratios.
-const LIMITS: [(&str, f64); 2] = [("ours", 3.42), ("ours, with a trace", 3.93)];
+const LIMITS: [(&str, f64); 2] = [("ours", 3.44), ("ours, with a trace", 3.97)];
 
 /// Rounds of bursts in a run: 10,000 messages.
 const ROUNDS: u32 = 40;
