@@ -161,6 +161,8 @@ const WORDY: &str = r#"
 #[derive(Clone, Debug, PartialEq, Eq, Hash)] pub struct Counter { pub counter_value: usize }
 #[derive(Clone, Debug, PartialEq, Eq, Hash)] #[repr(C)] pub struct Pair(pub Counter, pub Counter);
 macro_rules! counters { ($($counter_value:expr),*) => { $crate::Pair($($crate::Counter { counter_value: $counter_value }),*) } }
+macro_rules! copy { ($name:ident) => { impl Copy for $crate::$name {} } }
+copy!(Counter);
 pub fn pair(counter_value: usize) -> Pair { counters!(counter_value, counter_value + 1) }
 pub fn padded(counter_value: usize, padded_width: usize) -> String { format!("{counter_value:0padded_width$}") }
 pub fn check(counter_value: usize, padded_width: usize) {
@@ -181,6 +183,15 @@ fn abbreviations_change_nothing_that_a_program_prints() {
     let expected = "Pair(Counter { counter_value: 1 }, Counter { counter_value: 2 }) 007\n";
     assert!(printed.starts_with(expected), "{printed}");
     assert!(printed.contains("assertion failed: counter_value > padded_width"), "{printed}");
+}
+
+#[test]
+fn a_module_may_shadow_one_from_a_glob() {
+    let source = "pub mod new { pub mod inner { pub struct New; } }\n\
+        pub mod old { pub use crate::new::*; pub use inner::Old; pub mod inner { pub struct Old; } }";
+    let snippet = "distsys::sim::old::Old; distsys::sim::new::inner::New;";
+    let bundle = bundle_from(source, snippet);
+    assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
 }
 
 #[test]

@@ -159,7 +159,10 @@ fn uses_of(tree: &Tree<'_>, module: Id, used: &[Id]) -> String {
     let mut uses = [Branch::default(), Branch::default()];
     for item in used.iter().map(|id| &tree.items[*id]) {
         let Kind::Use(path) = &item.kind else { continue };
-        let first = absolute(tree, module, path[0]);
+        // Within an expansion, `name::…` is ambiguous if a module and a glob both supply the name.
+        let is_inner = tree.named(module, path[0]).any(|id| tree.items[id].kind == Kind::Module);
+        let own = || is_inner.then(|| format!("self::{}", path[0]));
+        let first = absolute(tree, module, path[0]).or_else(own);
         let start = first.as_deref().unwrap_or(path[0]).split("::");
         let mut names: Vec<String> =
             start.chain(path[1..].iter().copied()).map(str::to_owned).collect();
@@ -248,6 +251,7 @@ fn write(
             // A trailing comma is dropped.
         } else if token.is("$") && is(at, "crate") {
             // The path that replaces `crate` is valid everywhere.
+            text.push(' ');
         } else if is_path(at) && !(at > 2 && is_path(at - 3)) {
             text.push_str(absolute(tree, module, token.text).as_deref().unwrap_or(token.text));
         } else {
