@@ -164,7 +164,7 @@
         const lines = program.split("\n");
         const first = lines.findLastIndex((line) => line.startsWith("macro_rules! words{")) + 1;
         const last = lines.findLastIndex((line) => line.startsWith("words!{")) + 1;
-        if (!first || !last || !/^ *--> /m.test(said)) return said;
+        if (!first || !last || !/^ *-{2}> /m.test(said)) return said;
         const words = lines[last - 1].slice("words!{".length, -1).split(" ");
         const meanings = new Map(lines[first - 1].match(/\$\w+/g)?.map((short, i) => [short, words[i]]));
         let number = 0;
