@@ -54,11 +54,11 @@ fn json_can_be_read_and_svg_is_written() {
         serde_json::from_value(scenes[0]["run"].clone()).unwrap();
     assert_eq!(run_again.subject, "fifo-link");
 
-    let file = std::env::temp_dir().join(format!("distsys-{}.svg", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("run.svg");
     let path = file.to_str().unwrap();
     assert!(run("ex04_fifo_link", &["--scene", "1", "--svg", path]).status.success());
     let svg = std::fs::read_to_string(&file).unwrap();
-    std::fs::remove_file(&file).unwrap();
     assert!(svg.starts_with("<svg") && svg.contains("deliver alfa"));
 }
 
@@ -66,12 +66,12 @@ fn json_can_be_read_and_svg_is_written() {
 fn a_run_can_be_replayed_from_a_file() {
     let zoo = include_str!("golden/zoo-links.txt");
     let run = zoo.lines().find(|line| line.contains("fifo-if-for-while") && line.contains('{'));
-    let file = std::env::temp_dir().join(format!("distsys-{}.json", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("run.json");
     std::fs::write(&file, run.unwrap()).unwrap();
     let output = run_file(&file);
     std::fs::write(&file, "{}").unwrap();
     let refused = run_file(&file);
-    std::fs::remove_file(&file).unwrap();
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output).contains("BROKEN  reliable_link::delivery"), "{}", text(&output));
     assert_eq!(refused.status.code(), Some(2));
@@ -81,12 +81,12 @@ fn a_run_can_be_replayed_from_a_file() {
 #[test]
 fn what_json_prints_can_be_replayed() {
     let printed = text(&run("ex04_fifo_link", &["--seed", "7", "--json"]));
-    let file = std::env::temp_dir().join(format!("distsys-list-{}.json", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("run.json");
     std::fs::write(&file, &printed).unwrap();
     let replayed = run("ex04_fifo_link", &["--replay", file.to_str().unwrap(), "--json"]);
     std::fs::write(&file, "[]").unwrap();
     let refused = run_file(&file);
-    std::fs::remove_file(&file).unwrap();
     let runs = |text: &str| -> Vec<String> {
         text.split("\"run\": ")
             .skip(1)
@@ -101,14 +101,14 @@ fn what_json_prints_can_be_replayed() {
 #[test]
 fn a_run_is_replayed_as_powershell_saves_it() {
     let printed = format!("\u{feff}{}", text(&run("ex04_fifo_link", &["--json"])));
-    let file = std::env::temp_dir().join(format!("distsys-saved-{}.json", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("run.json");
     for bytes in [printed.encode_utf16().flat_map(u16::to_le_bytes).collect(), printed.into_bytes()]
     {
         std::fs::write(&file, bytes).unwrap();
         let replayed = run_file(&file);
         assert!(replayed.status.success(), "{}", String::from_utf8_lossy(&replayed.stderr));
     }
-    std::fs::remove_file(&file).unwrap();
 }
 
 fn run_file(file: &Path) -> Output {

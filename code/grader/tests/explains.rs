@@ -3,9 +3,7 @@
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::shrink_beside;
 use grader::{Effort, Explained, Failure, Here, NO_PANIC, Why, explain, judge, watched};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
+use rayon::prelude::*;
 use templates::{TEMPLATES, Template, question};
 use zoo::{Mutant, UNSEEN};
 
@@ -54,21 +52,14 @@ fn look(mutant: &Mutant) -> Row {
     Row { text, is_right }
 }
 
-/// Grades the mutants on all cores. The results are in the order in which they are ready.
+/// Grades the mutants on all cores.
 fn look_at_all(mutants: &[&'static Mutant]) -> Vec<Row> {
-    let (next, rows) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while let Some(mutant) = mutants.get(next.fetch_add(1, Ordering::SeqCst)) {
-                    let row = look(mutant);
-                    eprintln!("{} {}", if row.is_right { "+" } else { "-" }, row.text);
-                    rows.lock().expect("nobody panicked").push(row);
-                }
-            });
-        }
-    });
-    rows.into_inner().expect("nobody panicked")
+    let row = |mutant: &&Mutant| {
+        let row = look(mutant);
+        eprintln!("{} {}", if row.is_right { "+" } else { "-" }, row.text);
+        row
+    };
+    mutants.par_iter().with_max_len(1).map(row).collect()
 }
 
 /// The zoo is compiled without line tables, so its call stacks are no evidence.

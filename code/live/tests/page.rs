@@ -152,7 +152,8 @@ fn the_worked_solution_stands_beside_it_under_the_same_faults() {
 
 #[test]
 fn the_page_leads_to_the_run_that_failed_last() {
-    let project = std::env::temp_dir().join(format!("own-nodes-{}", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let project = folder.path().to_owned();
     let kept = project.join("target/grade");
     fs::create_dir_all(&kept).unwrap();
     let run = json!({ "version": 2, "subject": "fifo-link", "seed": 7 });
@@ -168,7 +169,6 @@ fn the_page_leads_to_the_run_that_failed_last() {
     let opened = program.ask(&question)["ok"].take();
     assert_eq!(opened["trouble"], Value::Null);
     assert_eq!(opened["view"]["state"]["run"]["seed"], 7);
-    fs::remove_dir_all(project).unwrap();
 }
 
 #[test]
@@ -207,8 +207,8 @@ fn a_run_without_end_is_ended_and_told() {
 #[cfg(target_os = "linux")]
 fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
     let project = fs::canonicalize(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let project = project.join(format!("reload-{}", std::process::id()));
-    fs::create_dir_all(&project).unwrap();
+    let folder = tempfile::tempdir_in(project).unwrap();
+    let project = folder.path().to_owned();
     let built = project.join("mine-live");
     fs::hard_link(env!("CARGO_BIN_EXE_unbuffered-link"), &built).unwrap();
     let program = Program::start_file(&built, |command| {
@@ -221,7 +221,6 @@ fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
     assert!(files.len() >= 2, "the server and the nodes run: {files:?}");
     assert!(built.is_file() && !files.contains(&built), "{files:?}");
     drop(program);
-    fs::remove_dir_all(project).unwrap();
 }
 
 #[test]

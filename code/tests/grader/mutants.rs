@@ -5,12 +5,10 @@ use crate::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
 use grader::{Answer, Effort, Failure, Here, Plan, Player, Task, Why, judged, watched};
+use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
 use templates::{Runs, TEMPLATES, Template};
 use tests::{effort, golden, mutants};
 use zoo::{HARMLESS, Hunt, Mutant, TOPICS, mutants};
@@ -145,22 +143,12 @@ fn line(found: &Found) -> String {
 /// Grades the mutants on all cores, because it takes long.
 fn look_at_all(mutants: &[(&'static Template, &'static Mutant)]) -> Vec<Result<Found, String>> {
     let known = known();
-    let (next, found) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while let Some((template, mutant)) =
-                    mutants.get(next.fetch_add(1, Ordering::SeqCst))
-                {
-                    let known = known.get(mutant.name).filter(|_| !effort::thorough());
-                    let row = look(template, mutant, known);
-                    eprintln!("{}", row.as_ref().map_or_else(String::clone, line));
-                    found.lock().expect("nobody panicked").push(row);
-                }
-            });
-        }
-    });
-    found.into_inner().expect("nobody panicked")
+    let row = |(template, mutant): &(&Template, &Mutant)| {
+        let row = look(template, mutant, known.get(mutant.name).filter(|_| !effort::thorough()));
+        eprintln!("{}", row.as_ref().map_or_else(String::clone, line));
+        row
+    };
+    mutants.par_iter().with_max_len(1).map(row).collect()
 }
 
 /// Returns the number of seeds until a run finds the mutant: the median over all starts. After the

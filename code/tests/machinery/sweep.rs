@@ -16,10 +16,10 @@ fn sweep(options: &[&str]) -> Result<(bool, String), String> {
 }
 
 /// Runs the three shards of a sweep, and merges them.
-fn in_shards(name: &str, options: &[&str]) -> (bool, String) {
-    let folder = std::env::temp_dir().join(format!("distsys-{name}-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
-    let files: Vec<PathBuf> = (1..=3).map(|shard| folder.join(format!("{shard}.json"))).collect();
+fn in_shards(options: &[&str]) -> (bool, String) {
+    let folder = tempfile::tempdir().unwrap();
+    let files: Vec<PathBuf> =
+        (1..=3).map(|shard| folder.path().join(format!("{shard}.json"))).collect();
     for (shard, file) in (1..).zip(&files) {
         let shard = format!("{shard}/3");
         let shard =
@@ -32,7 +32,6 @@ fn in_shards(name: &str, options: &[&str]) -> (bool, String) {
     assert_eq!(twice, "shard 1/3 is there twice");
     let (_, part) = sweep(&["--merge", files[2]]).unwrap();
     assert!(part.ends_with("without these shards of 3: 1, 2\n"), "{part}");
-    std::fs::remove_dir_all(&folder).unwrap();
     merged
 }
 
@@ -41,7 +40,7 @@ fn shards_merge_to_the_result_of_a_single_run() {
     let options = ["reliable-link", "--seeds", "5..25", "--faults", "loss=20%"];
     let alone = sweep(&options).unwrap();
     assert!(alone.0 && alone.1.starts_with("20 runs"), "{}", alone.1);
-    assert_eq!(in_shards("kept", &options), alone);
+    assert_eq!(in_shards(&options), alone);
 }
 
 #[test]

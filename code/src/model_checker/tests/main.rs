@@ -12,6 +12,7 @@ mod two_phase;
 use algorithms::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
 use contract::layer::*;
 use contract::node::names::{A, B};
+use contract::random::{Draws, Purpose, below, draws};
 use contract::service::{Broadcast, FifoLink, SendTo};
 use contract::stack::Stack;
 use model_checker::{Action, Explorable, Explored, Order, Packets, Replay, SETTLES, Situation};
@@ -239,7 +240,7 @@ fn timers_run_out_at_most_as_often_as_allowed() {
 
 /// Takes random runs of the checker, and repeats each step in the simulator.
 fn conform<N: Explorable + Debug>(system: &Explored<N>, steps: u64) {
-    let (mut random, mut taken) = (Random(1), 0);
+    let (mut random, mut taken) = (Random::new(1), 0);
     while taken < effort::share_of(steps) {
         let seed = random.below(1 << 20) as u64;
         let mut replay = Replay::start(system, seed).expect("both start alike");
@@ -256,15 +257,16 @@ fn conform<N: Explorable + Debug>(system: &Explored<N>, steps: u64) {
     }
 }
 
-/// SplitMix64 by Steele and Vigna.
-pub(crate) struct Random(pub(crate) u64);
+/// Seeded random choices, from the simulator's generator.
+pub(crate) struct Random(Draws);
+
 impl Random {
+    pub(crate) fn new(seed: u64) -> Self {
+        Random(draws(seed, Purpose::Workload, 0, 0))
+    }
+
     pub(crate) fn below(&mut self, n: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((z ^ (z >> 31)) % n as u64) as usize
+        below(&mut self.0, n as u64) as usize
     }
 }
 

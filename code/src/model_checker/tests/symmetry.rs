@@ -84,7 +84,7 @@ fn stands_for_all<T: Rename + Eq + Hash + Debug>(value: &T, n: u32) {
 
 #[test]
 fn one_graph_stands_for_all_that_differ_in_names() {
-    let mut random = Random(7);
+    let mut random = Random::new(7);
     for n in 2..=5 {
         let edges: Vec<_> = (0..n).flat_map(|a| (0..n).map(move |b| (a, b))).collect();
         for _ in 0..60 {
@@ -101,7 +101,7 @@ fn one_graph_stands_for_all_that_differ_in_names() {
 #[test]
 fn one_situation_stands_for_all_that_differ_in_names() {
     let system = election(Bug::None, 2);
-    let mut random = Random(3);
+    let mut random = Random::new(3);
     for _ in 0..20 {
         let mut now = system.init_states().swap_remove(0);
         for _ in 0..12 {

@@ -42,11 +42,11 @@ fn how_far_the_programs_go_can_be_chosen() {
 
 #[test]
 fn the_run_with_its_timestamps_is_drawn_into_a_file() {
-    let file = std::env::temp_dir().join(format!("distsys-ex12-{}.svg", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("run.svg");
     let path = file.to_str().unwrap();
     assert!(run("ex12_vector_timestamps", &["--svg", path]).status.success());
     let svg = std::fs::read_to_string(&file).unwrap();
-    std::fs::remove_file(&file).unwrap();
     assert!(svg.starts_with("<svg") && svg.contains("⟨2,3,5,0⟩"), "{svg}");
     let refused = run("ex10_lamport_timestamps", &["--svg", "/nowhere/at/all.svg"]);
     assert_eq!(refused.status.code(), Some(2));

@@ -10,7 +10,8 @@ use distsys::draw::{Style, figure, svg};
 use distsys::scenarios::Scenario;
 use distsys::sim::What;
 use excerpt::Excerpt;
-use std::thread;
+use rayon::prelude::*;
+use std::collections::BTreeSet;
 use tests::{golden, mutants};
 use zoo::{Mutant, TOPICS, Topic};
 
@@ -23,11 +24,7 @@ const OF_SOLUTIONS: &str = "zoo-of-solutions";
 /// The runs come from the golden files of the topics.
 #[test]
 fn the_smallest_run_of_each_mutant_is_drawn() {
-    thread::scope(|scope| {
-        for topic in TOPICS {
-            scope.spawn(|| each_is_drawn(topic));
-        }
-    });
+    TOPICS.par_iter().for_each(each_is_drawn);
 }
 
 #[test]

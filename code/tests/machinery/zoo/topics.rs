@@ -1,10 +1,10 @@
 //! Checks for the mutants of every topic.
 
 use distsys::scenarios::scenarios;
+use rayon::prelude::*;
 use std::collections::BTreeSet;
-use std::thread;
 use tests::mutants;
-use zoo::{Mutant, TOPICS, Topic, mutants};
+use zoo::{Mutant, TOPICS, mutants};
 
 /// Properties that are tested in other ways than by a mutant in its recorded run. The tests of
 /// links use a message that was never sent, those of transactions the anomalies of the small
@@ -17,12 +17,12 @@ const ELSEWHERE: [&str; 3] = [
 
 #[test]
 fn every_mutant_breaks_its_property() {
-    for_each_topic(|topic| drop(mutants::each_breaks_its_property(topic)));
+    TOPICS.par_iter().for_each(|topic| drop(mutants::each_breaks_its_property(topic)));
 }
 
 #[test]
 fn the_original_survives_the_smallest_run_of_each_mutant() {
-    for_each_topic(mutants::the_originals_survive);
+    TOPICS.par_iter().for_each(mutants::the_originals_survive);
 }
 
 #[test]
@@ -39,13 +39,4 @@ fn every_property_of_every_scenario_rejects_some_mutant() {
 #[test]
 fn every_mutant_fits_its_algorithm() {
     assert_eq!(mutants().filter_map(Mutant::misfit).collect::<Vec<_>>(), Vec::<&str>::new());
-}
-
-/// Calls `ask` with every topic, on all cores.
-fn for_each_topic(ask: fn(&Topic)) {
-    thread::scope(|scope| {
-        for topic in TOPICS {
-            scope.spawn(|| ask(topic));
-        }
-    });
 }
