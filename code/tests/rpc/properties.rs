@@ -1,7 +1,7 @@
 //! The properties, applied to traces made by hand: what they reject, and what they allow.
 
+use distsys::layer::NodeId;
 use distsys::layer::names::{A, B};
-use distsys::layer::{Layer, NodeId};
 use distsys::rpc::{Rpc, Stub, Typed};
 use distsys::scenarios::rpc::Till;
 use distsys::service::{Call, CallEvent, Failure, OpId};
@@ -114,10 +114,4 @@ fn no_result_is_excused_by_a_crash_of_the_server_after_the_call() {
     assert!(rpc::result(&trace(&[Calls("x"), failed.clone()])).is_err());
     assert!(rpc::result(&trace(&[Crashes(B), Recovers(B), Calls("x"), failed.clone()])).is_err());
     assert_eq!(rpc::result(&trace(&[Calls("x"), Crashes(B), Recovers(B), failed])), Ok(()));
-}
-
-/// Builds a node, because the traces above use only the terms of its type.
-#[test]
-fn the_words_are_those_of_a_node() {
-    let _: Node = Stub::new(Till::new(0)).over(Rpc::new());
 }

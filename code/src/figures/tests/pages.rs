@@ -124,6 +124,9 @@ fn the_page_and_the_standalone_picture_have_the_same_looks() {
         (figures::history::CSS, "history/looks.css"),
         (figures::plot::CSS, "plot/looks.css"),
     ] {
-        assert!(page.contains(looks), "code/live/theme/runs.css must hold code/src/draw/{file}");
+        assert!(
+            page.contains(looks),
+            "code/live/theme/runs.css must contain code/src/figures/{file}"
+        );
     }
 }

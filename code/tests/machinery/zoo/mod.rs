@@ -28,12 +28,14 @@ fn the_smallest_run_of_each_mutant_is_drawn() {
 }
 
 #[test]
-fn each_picture_is_of_a_mutant() {
-    let count = |folder| std::fs::read_dir(golden::path(folder)).expect("it is there").count();
-    assert_eq!(
-        count(RUNS) + count(OF_SOLUTIONS),
-        TOPICS.iter().map(|topic| topic.mutants.len()).sum::<usize>()
-    );
+fn each_mutant_has_one_picture_and_there_are_no_others() {
+    let files = |folder| std::fs::read_dir(golden::path(folder)).expect("it is there").flatten();
+    let mut missing: BTreeSet<_> = zoo::mutants().map(|it| format!("{}.svg", it.name)).collect();
+    for file in files(RUNS).chain(files(OF_SOLUTIONS)) {
+        let is_expected = missing.remove(&*file.file_name().to_string_lossy());
+        assert!(is_expected, "{} is of no mutant, or exists twice", file.path().display());
+    }
+    assert!(missing.is_empty(), "these are missing: {missing:?}");
 }
 
 fn each_is_drawn(topic: &Topic) {
