@@ -20,10 +20,6 @@ use std::collections::{BTreeSet, VecDeque};
 use templates::Template;
 use worked::raft_by_other_messages::{Packet, Raft, Timer};
 
-#[allow(missing_docs, unreachable_pub, dead_code)]
-#[path = "../templates/worked/mod.rs"]
-mod worked;
-
 /// A mistake: changes the packets, the effects or the stable storage of a correct solution's node.
 trait Mistake: Value + Default {
     /// The correct solution.

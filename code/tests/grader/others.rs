@@ -2,7 +2,6 @@
 //! one of them grades style.
 
 use crate::start::{for_correct_solutions, graded};
-use crate::worked::*;
 use distsys::crdt::{MultiValueMap, OperationMap};
 use distsys::quorum::AbdMultiWriter;
 use distsys::raft::{Options, Raft};
@@ -13,6 +12,7 @@ use distsys::scenarios::registers::abd;
 use distsys::scenarios::shared_data::{convergent, exchanged, map};
 use distsys::scenarios::stores::last_writer;
 use templates::Template;
+use worked::*;
 
 /// Asserts that each scenario passes every step.
 fn accepts(others: Vec<(&str, Scenario)>) {

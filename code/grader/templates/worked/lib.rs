@@ -1,6 +1,8 @@
 //! Correct solutions of the templates that differ from the notebook's. Each file says how. The
 //! tests check that the grader accepts them.
 
+#![allow(missing_docs, reason = "they are written like a builder's code")]
+
 pub mod abd_by_exchange;
 pub mod abd_in_rounds;
 pub mod commit_by_asking;
