@@ -21,8 +21,8 @@ pub struct Trial {
     /// The [marks](distsys::sim::marks) that must be seen in the runs of each scenario, because the runs prove too
     /// little without them.
     pub marks: &'static [&'static str],
-    /// Texts that nodes must often tell the application: an algorithm that never answers breaks no safety guarantee.
-    pub told: &'static [&'static str],
+    /// Texts that the indications of the nodes must often contain: an algorithm that never answers breaks no safety guarantee.
+    pub indications: &'static [&'static str],
 }
 
 /// Defines three tests for each named [`Trial`]. The name is also that of its golden file, `faced-NAME.md`.
@@ -61,7 +61,7 @@ impl Trial {
         seeds: (5, 30),
         changes: (50, 1_000),
         marks: &[],
-        told: &[""],
+        indications: &[""],
     };
 
     /// Runs every hunt of every scenario, and panics if a run breaks a guarantee. Returns a row of a table for each
@@ -77,17 +77,17 @@ impl Trial {
                     let name = scenario.name;
                     assert!(report.promised, "{name} is asked for more than it guarantees");
                     assert_kept(&scenario, &run, &report);
-                    seen.add(&report, self.told);
+                    seen.add(&report, self.indications);
                 }
             }
             let missing = |mark: &&&str| !seen.marks.contains_key(**mark);
             let missing: Vec<_> = self.marks.iter().filter(missing).collect();
             assert!(missing.is_empty(), "{}: there was never {missing:?}", scenario.name);
             assert!(
-                seen.told.iter().all(|times| *times as u64 > effort::share_of(100)),
+                seen.indications.iter().all(|times| *times as u64 > effort::share_of(100)),
                 "{}: {:?}",
                 scenario.name,
-                seen.told
+                seen.indications
             );
             let [runs, faults] = [seen.runs, seen.faults].map(golden::thousands);
             format!("| {} | {runs} | {faults} | {} |", scenario.title, seen.marks.len())
@@ -123,7 +123,7 @@ struct Seen {
     runs: u64,
     faults: u64,
     marks: BTreeMap<&'static str, u64>,
-    told: Vec<usize>,
+    indications: Vec<usize>,
 }
 
 impl Seen {
@@ -132,8 +132,8 @@ impl Seen {
         self.runs += 1;
         self.faults += records().filter(|what| is_fault(what)).count() as u64;
         self.marks.extend(report.marks());
-        self.told.resize(told.len(), 0);
-        for (times, text) in self.told.iter_mut().zip(told) {
+        self.indications.resize(told.len(), 0);
+        for (times, text) in self.indications.iter_mut().zip(told) {
             let tells = |what: &&What<Text>| matches!(what, What::Deliver { indication } if indication.contains(text));
             *times += records().filter(tells).count();
         }

@@ -83,7 +83,7 @@ impl<N: Explorable> Explored<N> {
     ) {
         let (effects, Outcome { state, env, .. }) = (outcome.carried_out(crash), outcome);
         let mut host = now.hosts[node].with(Some(state));
-        let mut news = News { at: now.at, node, cause: None, records: Vec::new() };
+        let mut news = EventRecords { at: now.at, node, cause: None, records: Vec::new() };
         match input {
             Input::Start => {}
             Input::Request(ordinal) => {
@@ -119,7 +119,7 @@ impl<N: Explorable> Explored<N> {
     /// Crashes a node between two events.
     fn crash(now: &mut Situation<N>, node: NodeId) {
         let mut host = now.hosts[node].with(None);
-        let mut news = News { at: now.at, node, cause: None, records: Vec::new() };
+        let mut news = EventRecords { at: now.at, node, cause: None, records: Vec::new() };
         host.crash(&mut news);
         now.hosts[node] = Shared::new(host);
         news.add_to(&mut now.seen);
@@ -187,7 +187,7 @@ impl<N: Explorable> Host<N> {
         let (stable, timers) = (self.stable.clone(), self.timers.clone());
         Host { state, stable, timers, requests: self.requests, crashes: self.crashes }
     }
-    fn carry_out(&mut self, effect: Effect<N>, news: &mut News<N>) {
+    fn carry_out(&mut self, effect: Effect<N>, news: &mut EventRecords<N>) {
         match effect {
             Effect::Request(_) | Effect::SetTimer(..) => {}
             Effect::Indicate(indication) => news.see(What::Deliver { indication }),
@@ -199,7 +199,7 @@ impl<N: Explorable> Host<N> {
     }
     /// Does not record the number of effects before the crash, because their results are all that
     /// matters.
-    fn crash(&mut self, news: &mut News<N>) {
+    fn crash(&mut self, news: &mut EventRecords<N>) {
         self.state = None;
         self.timers.clear();
         self.crashes += 1;
@@ -209,7 +209,7 @@ impl<N: Explorable> Host<N> {
 }
 
 /// Records of one event.
-struct News<N: Explorable> {
+struct EventRecords<N: Explorable> {
     at: Time,
     node: NodeId,
     /// Index of the record of the event itself, which is the cause of a crash within it.
@@ -217,7 +217,7 @@ struct News<N: Explorable> {
     records: Vec<Record<N>>,
 }
 
-impl<N: Explorable> News<N> {
+impl<N: Explorable> EventRecords<N> {
     fn see(&mut self, what: What<N>) {
         self.records.push(Record { at: self.at, node: self.node, cause: None, what });
     }

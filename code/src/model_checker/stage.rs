@@ -70,10 +70,10 @@ impl<N: Explorable> Explored<N> {
         goals: Goals,
     ) -> Result<Self, Unreached> {
         self.cut.clear();
-        let mut search = Breadth { known: BTreeSet::new(), met: Vec::new(), work: 0 };
+        let mut search = Breadth { known: BTreeSet::new(), visited: Vec::new(), work: 0 };
         let reached = search.reach(&self, holds, goals);
         if reached.is_empty() {
-            let situations = search.met.len() as u64;
+            let situations = search.visited.len() as u64;
             return Err(Unreached { goal, situations, cut: self.cuts() });
         }
         self.reached = reached;
@@ -106,11 +106,11 @@ impl<N: Explorable> Start<N> {
 /// Breadth-first search, in the order of actions.
 struct Breadth<N: Explorable> {
     known: BTreeSet<u64>,
-    met: Vec<Met<N>>,
+    visited: Vec<Visited<N>>,
     work: u64,
 }
 /// A situation, with the index of the previous one and the action that led from there.
-struct Met<N: Explorable> {
+struct Visited<N: Explorable> {
     situation: Situation<N>,
     from: Option<(usize, Action<N>)>,
 }
@@ -133,8 +133,8 @@ impl<N: Explorable> Breadth<N> {
             self.meet(explored, start.situation.clone(), None);
         }
         let (mut reached, mut place) = (Vec::new(), 0);
-        while place < self.met.len() && reached.len() < most {
-            if holds(explored, &self.met[place].situation) {
+        while place < self.visited.len() && reached.len() < most {
+            if holds(explored, &self.visited[place].situation) {
                 reached.push(self.run(&starts, place));
             } else if explored.bounds.work.is_some_and(|most| self.work >= most) {
                 explored.cut_by(Bound::Work);
@@ -147,7 +147,7 @@ impl<N: Explorable> Breadth<N> {
         reached
     }
     fn go_on(&mut self, explored: &Explored<N>, place: usize) {
-        let now = self.met[place].situation.clone();
+        let now = self.visited[place].situation.clone();
         for (action, next) in explored.steps(&now) {
             self.work += 1;
             self.meet(explored, next, Some((place, action)));
@@ -160,19 +160,19 @@ impl<N: Explorable> Breadth<N> {
         from: Option<(usize, Action<N>)>,
     ) {
         if explored.within_boundary(&situation) && self.known.insert(hash(&situation)) {
-            self.met.push(Met { situation, from });
+            self.visited.push(Visited { situation, from });
         }
     }
     /// Returns the run that leads to this place.
     fn run(&self, starts: &[Start<N>], place: usize) -> Start<N> {
-        let (mut met, mut steps) = (&self.met[place], Vec::new());
+        let (mut met, mut steps) = (&self.visited[place], Vec::new());
         while let Some((from, action)) = &met.from {
             steps.push(action.clone());
-            met = &self.met[*from];
+            met = &self.visited[*from];
         }
         steps.reverse();
         let run = [run_to(starts, &met.situation), steps].concat();
-        Start { run, situation: self.met[place].situation.clone() }
+        Start { run, situation: self.visited[place].situation.clone() }
     }
 }
 

@@ -12,7 +12,7 @@ use tests::{golden, mutants};
 
 /// Returns the nodes that have indicated an event whose text starts with `what`, one for each
 /// event.
-fn told<'a>(report: &'a Report, what: &'a str) -> impl Iterator<Item = NodeId> + 'a {
+fn nodes_indicating<'a>(report: &'a Report, what: &'a str) -> impl Iterator<Item = NodeId> + 'a {
     report.trace.records.iter().filter_map(move |record| match &record.what {
         What::Deliver { indication } if indication.starts_with(what) => Some(record.node),
         _ => None,
@@ -21,8 +21,9 @@ fn told<'a>(report: &'a Report, what: &'a str) -> impl Iterator<Item = NodeId> +
 
 /// Returns the nodes that are ready and never learn the outcome.
 fn in_doubt(report: &Report) -> BTreeSet<NodeId> {
-    let ended: BTreeSet<_> = told(report, "Ended").chain(told(report, "WasOver")).collect();
-    told(report, "Ready").filter(|node| !ended.contains(node)).collect()
+    let ended: BTreeSet<_> =
+        nodes_indicating(report, "Ended").chain(nodes_indicating(report, "WasOver")).collect();
+    nodes_indicating(report, "Ready").filter(|node| !ended.contains(node)).collect()
 }
 
 /// Returns every run with one transaction in which the coordinator crashes while it handles an

@@ -9,7 +9,7 @@ tests::trials! {
         scenarios: scenarios::commit::scenarios,
         seeds: (20, 100),
         marks: &[marks::OVERTAKEN, marks::CRASH, marks::PAUSE],
-        told: &[", Commit)", ", Abort)"],
+        indications: &[", Commit)", ", Abort)"],
         ..Trial::USUAL
     };
 }

@@ -15,7 +15,7 @@ use tests::golden;
 type FifoStack<M> =
     Stack<Fifo<M>, Stack<NobodyCrashes<(M, u64)>, Stack<Direct<(M, u64)>, link::Direct<(M, u64)>>>>;
 
-fn told<M: Value>(n: u32) -> FifoStack<M> {
+fn fifo_broadcast<M: Value>(n: u32) -> FifoStack<M> {
     Fifo::new(n).over(NobodyCrashes::new().over(Direct::new(n).over(link::Direct::new())))
 }
 
@@ -23,7 +23,7 @@ fn told<M: Value>(n: u32) -> FifoStack<M> {
 macro_rules! led {
     ($n:expr) => {{
         let link = link::Fifo::new($n).over(link::Direct::new());
-        FromTotalOrder::new().over(Leader::new(A).over(Beside::new(link, told($n))))
+        FromTotalOrder::new().over(Leader::new(A).over(Beside::new(link, fifo_broadcast($n))))
     }};
 }
 
@@ -74,7 +74,7 @@ fn the_first_message_of_a_leader_is_the_decision() {
 
 #[test]
 fn the_first_message_by_lamport_clocks_is_the_decision() {
-    let node = |n| FromTotalOrder::new().over(LamportOrder::new(n).over(told(n)));
+    let node = |n| FromTotalOrder::new().over(LamportOrder::new(n).over(fifo_broadcast(n)));
     let sizes = [
         explore(proposing(vec![node(2); 2], &[(A, 1, 'x'), (B, 1, 'y'), (B, 2, 'z')])),
         explore(proposing(vec![node(3); 3], &[(B, 1, 'x')])),

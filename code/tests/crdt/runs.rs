@@ -9,7 +9,7 @@ use distsys::sim::{TraceOf, What};
 use distsys::spec::{shared_map, shared_text};
 
 /// Returns the indications of the node with their times in milliseconds.
-fn told<S: Service>(trace: &TraceOf<S>, node: NodeId) -> Vec<(u64, S::Indication)> {
+fn indications<S: Service>(trace: &TraceOf<S>, node: NodeId) -> Vec<(u64, S::Indication)> {
     let records = trace.records.iter().filter(|record| record.node == node);
     let told = records.filter_map(|record| match &record.what {
         What::Deliver { indication } => Some((record.at / MILLIS, indication.clone())),
@@ -28,15 +28,15 @@ fn r8_1_ends_with_both_changes_at_both_nodes() {
         holds(56, "time", "10:00"),
     ];
     let own = [holds(10, "title", "Lecture 1"), holds(43, "time", "10:00")];
-    assert_eq!(told(&trace, A), [&own[..], &finally].concat());
+    assert_eq!(indications(&trace, A), [&own[..], &finally].concat());
     let own = [holds(13, "time", "10:00"), holds(40, "title", "Lecture 1")];
-    assert_eq!(told(&trace, B), [&own[..], &finally].concat());
+    assert_eq!(indications(&trace, B), [&own[..], &finally].concat());
     assert_eq!(shared_map::convergence(&trace), Ok(()));
 }
 
 /// Returns the texts that A and B show, with their times.
 fn shown(trace: &TraceOf<SharedText>) -> [Vec<(u64, String)>; 2] {
-    [A, B].map(|node| told(trace, node).into_iter().map(|(at, it)| (at, it.text)).collect())
+    [A, B].map(|node| indications(trace, node).into_iter().map(|(at, it)| (at, it.text)).collect())
 }
 
 fn texts(shown: &[(u64, &str)]) -> Vec<(u64, String)> {

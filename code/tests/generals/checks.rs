@@ -18,11 +18,11 @@ fn order<N: Explorable + Layer<Implements = Sale>>(nodes: Vec<N>, sold_out: bool
         .always("nobody pays twice", |_, now| sale::nobody_pays_twice(&now.seen).is_ok())
         .always("settlement", |all, now| all.ends_with(now, sale::settlement))
         .sometimes("called off before it was paid", |_, now| {
-            told(now, Done::CalledOff(1)) && !told(now, Done::Charged(1))
+            has_indicated(now, Done::CalledOff(1)) && !has_indicated(now, Done::Charged(1))
         })
 }
 
-fn told<N: Explorable + Layer<Implements = Sale>>(now: &Situation<N>, done: Done) -> bool {
+fn has_indicated<N: Explorable + Layer<Implements = Sale>>(now: &Situation<N>, done: Done) -> bool {
     let is_it =
         |what: &What<N>| matches!(what, What::Deliver { indication } if *indication == done);
     now.seen.records.iter().any(|record| is_it(&record.what))
@@ -39,10 +39,10 @@ where
 #[test]
 fn the_shop_settles_every_order_whatever_is_lost_or_late() {
     let sent = order(Trade::both(), false).sometimes("goods for money", |_, now| {
-        told(now, Done::Charged(1)) && told(now, Done::Dispatched(1))
+        has_indicated(now, Done::Charged(1)) && has_indicated(now, Done::Dispatched(1))
     });
     let sold_out = order(Trade::both(), true).sometimes("money back", |_, now| {
-        told(now, Done::Charged(1)) && told(now, Done::Refunded(1))
+        has_indicated(now, Done::Charged(1)) && has_indicated(now, Done::Refunded(1))
     });
     for (system, situations) in [(sent, 20), (sold_out, 19)] {
         let report = explore(system);
@@ -58,9 +58,9 @@ fn if_the_payments_service_stops_goods_are_still_paid() {
     let system = system.sometimes("paid, and nobody will ever know", |all, now| {
         let is_down = now.hosts[PAYMENTS].state.is_none();
         is_down
-            && all
-                .finish(now)
-                .is_ok_and(|end| told(&end, Done::Charged(1)) && !told(&end, Done::Dispatched(1)))
+            && all.finish(now).is_ok_and(|end| {
+                has_indicated(&end, Done::Charged(1)) && !has_indicated(&end, Done::Dispatched(1))
+            })
     });
     let report = explore(system);
     assert!(report.is_exhaustive() && report.holds(), "{report}");

@@ -234,7 +234,7 @@ fn delivery_despite_sender_crash_rejects_a_message_that_never_comes() {
 
 /// Returns a trace in which A asks to send these words to B (true) and B delivers them (false).
 /// Each `None` is a crash and a recovery of B.
-fn told(events: &[Option<(bool, &'static str)>]) -> Trace<Fifo2> {
+fn trace_of(events: &[Option<(bool, &'static str)>]) -> Trace<Fifo2> {
     let mut trace = Trace::new(2);
     let mut record = |node, what| {
         let at = trace.records.len() as u64;
@@ -267,30 +267,30 @@ fn delivers(word: &'static str) -> Option<(bool, &'static str)> {
 #[test]
 fn at_most_once_excuses_a_skip_only_by_a_crash_after_the_request() {
     let skipped = [sends("m1"), None, sends("m2"), delivers("m2")];
-    assert_eq!(fifo_link::at_most_once(&told(&skipped)), Ok(()));
+    assert_eq!(fifo_link::at_most_once(&trace_of(&skipped)), Ok(()));
     let before = [sends("m0"), delivers("m0"), None];
     let unexplained = [&before[..], &[sends("m1"), sends("m2"), delivers("m2")]].concat();
-    assert!(fifo_link::at_most_once(&told(&unexplained)).is_err());
+    assert!(fifo_link::at_most_once(&trace_of(&unexplained)).is_err());
     let repeated = [sends("m1"), delivers("m1"), None, delivers("m1")];
-    assert!(fifo_link::at_most_once(&told(&repeated)).is_err());
+    assert!(fifo_link::at_most_once(&trace_of(&repeated)).is_err());
 }
 
 #[test]
 fn at_least_once_excuses_a_repetition_only_by_a_crash_and_a_skip_by_nothing() {
     let repeated = [sends("m1"), sends("m2"), delivers("m1"), None, delivers("m1"), delivers("m2")];
-    assert_eq!(fifo_link::at_least_once(&told(&repeated)), Ok(()));
+    assert_eq!(fifo_link::at_least_once(&trace_of(&repeated)), Ok(()));
     let unexplained = [sends("m1"), delivers("m1"), delivers("m1")];
-    assert!(fifo_link::at_least_once(&told(&unexplained)).is_err());
+    assert!(fifo_link::at_least_once(&trace_of(&unexplained)).is_err());
     let skipped = [sends("m1"), None, sends("m2"), delivers("m2")];
-    assert!(fifo_link::at_least_once(&told(&skipped)).is_err());
+    assert!(fifo_link::at_least_once(&trace_of(&skipped)).is_err());
 }
 
 #[test]
 fn delivery_counts_only_what_comes_after_the_request() {
     let lost = [sends("x"), delivers("x"), None, sends("x")];
-    assert!(reliable_link::delivery(&told(&lost)).is_err());
+    assert!(reliable_link::delivery(&trace_of(&lost)).is_err());
     let kept = [sends("x"), delivers("x"), None, sends("x"), delivers("x")];
-    assert_eq!(reliable_link::delivery(&told(&kept)), Ok(()));
+    assert_eq!(reliable_link::delivery(&trace_of(&kept)), Ok(()));
 }
 
 #[test]

@@ -54,7 +54,7 @@ fn shards_agree_on_the_first_seed_that_breaks_a_guarantee() {
 }
 
 #[test]
-fn a_slip_is_told() {
+fn invalid_options_are_refused_with_a_reason() {
     let told = |options: &[&str]| sweep(options).unwrap_err();
     assert!(told(&["rafd"]).starts_with("say which algorithm: "));
     assert_eq!(

@@ -12,7 +12,7 @@ use distsys::spec::quorums::{read_after_write, repaired};
 type Word = &'static str;
 
 /// Returns the results that the client got, with their times in milliseconds.
-fn told(trace: &TraceOf<Registers<Word>>) -> Vec<(u64, RegisterResult<Word>)> {
+fn results(trace: &TraceOf<Registers<Word>>) -> Vec<(u64, RegisterResult<Word>)> {
     let told = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { indication: Return { result, .. } } => {
             Some((record.at / MILLIS, result.clone()))
@@ -29,7 +29,7 @@ fn got(value: Word) -> RegisterResult<Word> {
 #[test]
 fn r5_7_loses_sight_of_what_was_set() {
     let trace = any_one_will_do();
-    assert_eq!(told(&trace), [(13, RegisterResult::Done), (32, got("v0"))]);
+    assert_eq!(results(&trace), [(13, RegisterResult::Done), (32, got("v0"))]);
     let stale = read_after_write(&trace).unwrap_err();
     assert!(stale.explanation.contains("gets \"v0\" at 32 ms"), "{}", stale.explanation);
 }
@@ -37,14 +37,14 @@ fn r5_7_loses_sight_of_what_was_set() {
 #[test]
 fn r5_8_reads_what_it_has_written() {
     let trace = two_of_three();
-    assert_eq!(told(&trace), [(23, RegisterResult::Done), (47, got("v1"))]);
+    assert_eq!(results(&trace), [(23, RegisterResult::Done), (47, got("v1"))]);
     assert_eq!(read_after_write(&trace), Ok(()));
 }
 
 #[test]
 fn r5_9_repairs_with_the_original_timestamp() {
     let trace = read_repair();
-    assert_eq!(told(&trace), [(23, got("v1"))]);
+    assert_eq!(results(&trace), [(23, got("v1"))]);
     let arrived = trace.records.iter().filter_map(|record| match &record.what {
         What::Receive { packet, .. } => match packet.get()? {
             Packet::Set(_, _, pair) => {

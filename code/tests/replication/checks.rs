@@ -19,7 +19,7 @@ use tests::systems::explore;
 type Reliable<M> = Stack<NobodyCrashes<M>, Stack<Direct<M>, link::Direct<M>>>;
 type FifoStack<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
 
-fn told<M: Value>(n: u32) -> FifoStack<M> {
+fn fifo_broadcast<M: Value>(n: u32) -> FifoStack<M> {
     Fifo::new(n).over(NobodyCrashes::new().over(Direct::new(n).over(link::Direct::new())))
 }
 
@@ -60,10 +60,10 @@ const INTEREST: Banking = Banking::Interest(10);
 
 #[test]
 fn an_account_is_the_same_everywhere_over_either_total_order() {
-    let by_clocks = |n| StateMachine::new(START).over(LamportOrder::new(n).over(told(n)));
+    let by_clocks = |n| StateMachine::new(START).over(LamportOrder::new(n).over(fifo_broadcast(n)));
     let by_leader = |n| {
         let links = link::Fifo::new(n).over(link::Direct::new());
-        StateMachine::new(START).over(Leader::new(A).over(Beside::new(links, told(n))))
+        StateMachine::new(START).over(Leader::new(A).over(Beside::new(links, fifo_broadcast(n))))
     };
     let sizes = [
         explore(in_order(asking(by_clocks(2), 2, &[(A, IN), (B, INTEREST)]))),

@@ -51,7 +51,7 @@ fn runs<N: Node + Layer<Implements = Shop>>(node: &N) -> Runs {
         let (charged, _) = outcome(&trace);
         let trace = trace.text();
         let stage = Stage::of(&trace, &style());
-        runs.insert(fates, Played { stage, told: told(&trace, charged), charged });
+        runs.insert(fates, Played { stage, told: narration(&trace, charged), charged });
     }
     runs
 }
@@ -79,7 +79,7 @@ fn style() -> Style {
 }
 
 /// Describes the run in the words of the first page.
-fn told(trace: &Trace<Text>, charged: usize) -> Vec<(Time, String)> {
+fn narration(trace: &Trace<Text>, charged: usize) -> Vec<(Time, String)> {
     /// Time after sending at which the page shows that a packet is lost.
     const LATER: Time = 5 * MILLIS;
     let mut times = 0;

@@ -103,7 +103,7 @@ fn a_short_run_of_two_nodes_fits_on_a_phone() {
 }
 
 #[test]
-fn what_is_never_delivered_has_a_band_to_the_foot_or_to_the_crash() {
+fn the_band_of_an_undelivered_message_ends_at_the_bottom_or_at_the_crash() {
     let band = |trace: &Trace<Text>| {
         let layout = Layout::of(trace, &whole());
         let bands: Vec<_> = layout.spans.iter().filter(|s| s.kind == SpanKind::Never).collect();

@@ -1,7 +1,7 @@
 //! Faults of a menu other than losses and crashes.
 
 use crate::{calm, delays, packet, send};
-use crate::{said, told};
+use crate::{indications, said};
 use contract::layer::{MILLIS, SECONDS, Stable, Time};
 use contract::node::NodeId;
 use contract::node::names::{A, B, C};
@@ -244,7 +244,8 @@ fn a_slow_node_is_slow_in_all_it_does_and_then_is_not() {
     world.run().expect("ends");
     let delays: Vec<Time> = delays(&world).into_values().map(|delay| delay / MILLIS).collect();
     assert_eq!(delays, [10, 60, 10, 10, 60], "A>B three times, A>C, B>C");
-    let rang = told(&world, B).into_iter().find(|(_, it)| matches!(it, PuppetEvent::Rang(..)));
+    let rang =
+        indications(&world, B).into_iter().find(|(_, it)| matches!(it, PuppetEvent::Rang(..)));
     assert_eq!(rang.map(|(at, _)| at), Some(72 * MILLIS));
 }
 
@@ -258,7 +259,7 @@ fn a_clock_is_wrong_from_the_start_and_steps() {
         world.request_at(at * MILLIS, A, vec![Do::ReadClock]);
     }
     world.run().expect("ends");
-    let readings: Vec<_> = told(&world, A)
+    let readings: Vec<_> = indications(&world, A)
         .into_iter()
         .map(|(_, told)| match told {
             PuppetEvent::Clock(reading) => {
@@ -317,7 +318,7 @@ fn a_clock_that_is_behind_runs_all_the_same() {
         world.request_at(at * MILLIS, A, vec![Do::ReadClock]);
     }
     world.run().expect("ends");
-    let behind: Vec<_> = told(&world, A)
+    let behind: Vec<_> = indications(&world, A)
         .into_iter()
         .map(|(at, told)| match told {
             PuppetEvent::Clock(reading) => (EPOCH + at - reading.latest) / MILLIS,

@@ -78,7 +78,7 @@ fn traffic(world: &mut World<Puppet>, rounds: u32) {
 }
 
 /// Returns all messages of the puppet at `node` to the application, with their true times.
-fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, PuppetEvent)> {
+fn indications(world: &World<Puppet>, node: NodeId) -> Vec<(Time, PuppetEvent)> {
     let records = world.trace().records.into_iter().filter(|record| record.node == node);
     records
         .filter_map(|record| match record.what {
@@ -90,7 +90,7 @@ fn told(world: &World<Puppet>, node: NodeId) -> Vec<(Time, PuppetEvent)> {
 
 /// Returns the numbers from [`Do::Say`] that the puppet at `node` told the application.
 fn said(world: &World<Puppet>, node: NodeId) -> Vec<u32> {
-    let told = told(world, node).into_iter();
+    let told = indications(world, node).into_iter();
     told.filter_map(
         |(_, told)| if let PuppetEvent::Said(number) = told { Some(number) } else { None },
     )

@@ -1,7 +1,7 @@
 //! A paused node notices nothing until it resumes, and then processes all missed events.
 
 use crate::{calm, losses, packet, send};
-use crate::{said, told};
+use crate::{indications, said};
 use contract::layer::{MILLIS, Reading, Time};
 use contract::node::names::{A, B};
 use simulator::clock::EPOCH;
@@ -37,7 +37,7 @@ fn nothing_is_noticed_until_the_node_goes_on_and_then_all_in_order() {
         PuppetEvent::Said(3),
         PuppetEvent::Rang("bell", reading),
     ];
-    assert_eq!(told(&world, B), expected.map(|told| (ms(50), told)));
+    assert_eq!(indications(&world, B), expected.map(|told| (ms(50), told)));
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn what_it_missed_at_one_moment_comes_in_the_order_in_which_it_came() {
 fn a_node_that_is_never_resumed_never_notices() {
     let mut world = paused();
     world.run().expect("ends");
-    assert_eq!(told(&world, B), []);
+    assert_eq!(indications(&world, B), []);
     assert!(losses(&world).is_empty());
 }
 
@@ -88,7 +88,7 @@ fn a_crash_during_a_pause_loses_what_came_during_it_and_ends_it() {
     world.fault_at(ms(70), Fault::Resume(B));
     world.request_at(ms(80), B, vec![Do::Say(4)]);
     world.run().expect("ends");
-    assert_eq!(told(&world, B), [(ms(80), PuppetEvent::Said(4))]);
+    assert_eq!(indications(&world, B), [(ms(80), PuppetEvent::Said(4))]);
     assert_eq!(losses(&world), [1, 2].map(|ordinal| (packet(A, B, ordinal), Loss::Down)));
     let resumed = world.trace().records.into_iter().any(|record| record.what == What::Resume);
     assert!(!resumed, "there was no pause left to end");

@@ -20,7 +20,7 @@ const S: i64 = SECONDS as i64;
 
 /// A asks three servers on a calm network and reads its clock at these times. `wrong` has the nodes
 /// whose clocks are wrong, with offset and drift. Returns A's indications and the trace.
-fn told(wrong: &[(NodeId, i64, i32)], reads: &[Time]) -> (Vec<ClockReport>, Trace<Node>) {
+fn synchronised(wrong: &[(NodeId, i64, i32)], reads: &[Time]) -> (Vec<ClockReport>, Trace<Node>) {
     let client = Discipline::new().over(Ntp::new(vec![B, C, D], 2));
     let server = Discipline::new().over(Ntp::new(vec![], 1));
     let nodes = vec![client, server.clone(), server.clone(), server];
@@ -50,7 +50,7 @@ fn error(told: ClockReport, at: Time) -> (i64, Option<Time>) {
 
 #[test]
 fn a_clock_that_is_3_s_behind_is_stepped_at_once() {
-    let (told, _) = told(&[(A, -3 * S, 0)], &[MILLIS, SECONDS]);
+    let (told, _) = synchronised(&[(A, -3 * S, 0)], &[MILLIS, SECONDS]);
     assert_eq!(error(told[0], MILLIS), (-3 * S, None));
     assert_eq!(told[1], ClockReport::Corrected { skew: 3 * S, correction: Correction::Step });
     let (off, known) = error(told[2], SECONDS);
@@ -61,7 +61,7 @@ fn a_clock_that_is_3_s_behind_is_stepped_at_once() {
 #[test]
 fn a_clock_that_is_100_ms_ahead_is_slewed_within_200_s() {
     let reads = [SECONDS, 100 * SECONDS, 300 * SECONDS];
-    let (told, _) = told(&[(A, 100 * MS, 0)], &reads);
+    let (told, _) = synchronised(&[(A, 100 * MS, 0)], &reads);
     assert_eq!(told[0], ClockReport::Corrected { skew: -100 * MS, correction: Correction::Slew });
     let clocks = told.iter().filter(|it| matches!(it, ClockReport::Clocks { .. }));
     let off: Vec<i64> = clocks.zip(reads).map(|(&told, at)| error(told, at).0 / MS).collect();
@@ -71,7 +71,7 @@ fn a_clock_that_is_100_ms_ahead_is_slewed_within_200_s() {
 #[test]
 fn a_clock_that_is_1000_s_off_is_left_to_a_human() {
     for offset in [1_000 * S, -1_000 * S] {
-        let (told, _) = told(&[(A, offset, 0)], &[10 * SECONDS]);
+        let (told, _) = synchronised(&[(A, offset, 0)], &[10 * SECONDS]);
         assert_eq!(
             told[0],
             ClockReport::Corrected { skew: -offset, correction: Correction::Panic }
@@ -82,11 +82,11 @@ fn a_clock_that_is_1000_s_off_is_left_to_a_human() {
 
 #[test]
 fn one_wrong_server_of_three_is_outvoted_and_two_are_not() {
-    let (one, _) = told(&[(C, 7 * S, 0)], &[SECONDS]);
+    let (one, _) = synchronised(&[(C, 7 * S, 0)], &[SECONDS]);
     assert_eq!(one[0], ClockReport::Corrected { skew: 0, correction: Correction::Slew });
-    let (two, _) = told(&[(C, 7 * S, 0), (D, 7 * S, 0)], &[SECONDS]);
+    let (two, _) = synchronised(&[(C, 7 * S, 0), (D, 7 * S, 0)], &[SECONDS]);
     assert_eq!(two[0], ClockReport::Corrected { skew: 7 * S, correction: Correction::Step });
-    let (apart, _) = told(&[(B, 7 * S, 0), (D, -7 * S, 0)], &[3 * SECONDS]);
+    let (apart, _) = synchronised(&[(B, 7 * S, 0), (D, -7 * S, 0)], &[3 * SECONDS]);
     assert!(
         matches!(apart[0], ClockReport::Clocks { error: None, .. }),
         "nobody agrees: {apart:?}"
@@ -96,7 +96,7 @@ fn one_wrong_server_of_three_is_outvoted_and_two_are_not() {
 #[test]
 fn two_days_with_a_time_server_leave_a_few_milliseconds() {
     let reads: Vec<Time> = (1..200).map(|read| read * 900 * SECONDS).collect();
-    let (told, _) = told(&[(A, 300 * MS, 50)], &reads);
+    let (told, _) = synchronised(&[(A, 300 * MS, 50)], &reads);
     let clocks = told.iter().filter(|it| matches!(it, ClockReport::Clocks { .. }));
     for (&told, at) in clocks.zip(reads) {
         let (off, known) = error(told, at);
@@ -149,7 +149,7 @@ fn changed(trace: &Trace<Node>, change: impl Fn(&mut ClockReport)) -> Trace<Node
 
 #[test]
 fn the_bounds_of_the_properties_are_tight() {
-    let (_, trace) = told(&[(A, -80 * MS, 0)], &[SECONDS, 2 * SECONDS]);
+    let (_, trace) = synchronised(&[(A, -80 * MS, 0)], &[SECONDS, 2 * SECONDS]);
     let at_most = |late: Time| {
         changed(&trace, |told| {
             if let ClockReport::Estimate(estimate) = told {

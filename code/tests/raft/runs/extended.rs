@@ -33,7 +33,7 @@ fn log(world: &World<Node>, node: NodeId) -> Log {
 }
 
 /// Returns the indications of the node, in order.
-fn told(world: &World<Node>, node: NodeId) -> Vec<LogEvent<&'static str, u64>> {
+fn indications(world: &World<Node>, node: NodeId) -> Vec<LogEvent<&'static str, u64>> {
     let records = world.trace().records;
     let here = records.into_iter().filter(|record| record.node == node);
     here.filter_map(|record| match record.what {
@@ -54,7 +54,7 @@ fn a_read_puts_nothing_in_the_log() {
     world.run_until(2 * SECONDS + 20 * MILLIS).unwrap();
     assert_eq!(log(&world, B), before);
     let deliver = LogEvent::Deliver { length: 2, from: B, msg: "m" };
-    assert_eq!(told(&world, B), [deliver, LogEvent::Ready(OP)]);
+    assert_eq!(indications(&world, B), [deliver, LogEvent::Ready(OP)]);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_leader_that_was_cut_off_answers_no_read() {
     world.request_at(4 * SECONDS, A, LogCall::Read(OP));
     world.run_until(8 * SECONDS).unwrap();
     assert_eq!(log(&world, A).role.as_deref(), Some("leader"), "it does not know better");
-    assert_eq!(told(&world, A), []);
+    assert_eq!(indications(&world, A), []);
 }
 
 /// C is down while six messages are appended, and a snapshot replaces five of them.
@@ -90,7 +90,7 @@ fn who_needs_what_is_gone_gets_a_snapshot() {
     assert_eq!((before[2].entries.len(), after[2].entries.len()), (1, 7));
     assert_eq!(after[2].entries, after[0].entries);
     let last = LogEvent::Deliver { length: 7, from: A, msg: "m6" };
-    assert_eq!(told(&world, C), [LogEvent::Restore { length: 6, state: 5 }, last]);
+    assert_eq!(indications(&world, C), [LogEvent::Restore { length: 6, state: 5 }, last]);
     let captions = [
         "C was down. Meanwhile, A and B have replaced their first six entries by a snapshot. The entry – is the no-op of the leader.",
         "C has installed the leader's snapshot, and then copied m6.",
@@ -133,7 +133,7 @@ fn members_come_and_go_one_at_a_time() {
     let members = |nodes: &[NodeId]| LogEvent::Members(nodes.iter().copied().collect());
     let [with_d, without_a] = [members(&[A, B, C, D]), members(&[B, C, D])];
     for node in [B, C, D] {
-        let told = told(&world, node);
+        let told = indications(&world, node);
         assert_eq!(told[..2], [with_d.clone(), without_a.clone()], "{node}");
         assert!(matches!(told[2..], [LogEvent::Deliver { from: D, msg: "m", .. }]), "{told:?}");
     }

@@ -1,6 +1,6 @@
 //! Free choices: recorded, drawn or enumerated.
 
-use crate::told;
+use crate::indications;
 use contract::layer::*;
 use contract::node::names::A;
 use simulator::step::{Event, step};
@@ -77,7 +77,7 @@ fn the_trace_tells_what_was_chosen() {
         What::Choose { choice } => Some(choice.answer),
         _ => None,
     });
-    let made = told(&world, A).into_iter().map(|(_, told)| match told {
+    let made = indications(&world, A).into_iter().map(|(_, told)| match told {
         PuppetEvent::Chose(answer) => answer,
         other => panic!("{other:?}"),
     });

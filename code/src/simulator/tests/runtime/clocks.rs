@@ -1,6 +1,6 @@
 //! Nodes see only their own clocks, and their timers follow these clocks.
 
-use crate::told;
+use crate::indications;
 use contract::layer::*;
 use contract::node::names::{A, B};
 use simulator::clock::{EPOCH, LocalClock};
@@ -11,7 +11,7 @@ const SLOW: LocalClock = LocalClock { offset: -7, drift_ppm: -200_000, uncertain
 const FAST: LocalClock = LocalClock { offset: 1_000, drift_ppm: 250_000, uncertainty: 0 };
 
 fn rings(world: &World<Puppet>, node: NodeId) -> Vec<(Time, &'static str)> {
-    let told = told(world, node).into_iter();
+    let told = indications(world, node).into_iter();
     told.filter_map(|(at, told)| match told {
         PuppetEvent::Rang(timer, _) => Some((at, timer)),
         _ => None,
@@ -39,8 +39,8 @@ fn a_layer_sees_its_own_reading_and_no_other() {
     world.run().expect("ends");
     let slow = Reading { monotonic: 800, earliest: EPOCH + 790, latest: EPOCH + 796 };
     let fast = Reading { monotonic: 1_250, earliest: EPOCH + 2_250, latest: EPOCH + 2_250 };
-    assert_eq!(told(&world, A), [(1_000, PuppetEvent::Clock(slow))]);
-    assert_eq!(told(&world, B), [(1_000, PuppetEvent::Clock(fast))]);
+    assert_eq!(indications(&world, A), [(1_000, PuppetEvent::Clock(slow))]);
+    assert_eq!(indications(&world, B), [(1_000, PuppetEvent::Clock(fast))]);
 }
 
 #[test]
@@ -55,7 +55,9 @@ fn a_timer_of_a_fast_clock_rings_early_in_true_time_and_that_of_a_slow_one_late(
     assert_eq!(rings(&world, A), [(1_250, "bell")]);
     assert_eq!(rings(&world, B), [(800, "bell")]);
     for node in [A, B] {
-        let (_, PuppetEvent::Rang(_, reading)) = &told(&world, node)[0] else { panic!("no bell") };
+        let (_, PuppetEvent::Rang(_, reading)) = &indications(&world, node)[0] else {
+            panic!("no bell")
+        };
         assert_eq!(reading.monotonic, 1_000, "by its own clock, {node} waited as long as it asked");
     }
 }
