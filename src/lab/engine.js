@@ -52,7 +52,7 @@ function labEngine(name) {
     const known = labEngines.get(name);
     if (known) return known;
     const engine = (async () => {
-        await labScript(`${name}.js`);
+        await labScript(`generated/${name}.js`);
         const base64 = labModules?.[name];
         if (!base64) throw new Error(`the file ${name}.js of the labs is damaged`);
         const packed = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));

@@ -53,7 +53,7 @@ class LabHunt {
 
     /** Shows the stored run for this mutant, or searches for a run if none is stored. @param {string} subject */
     async find(subject) {
-        await labScript("known.js").catch(() => {});
+        await labScript("generated/known.js").catch(() => {});
         const run = globalThis.labKnown?.[subject];
         const { lab } = this;
         if (run === null) return this.end("Every run that is known to show this bug is too long for a page.");

@@ -127,7 +127,7 @@ void (async () => {
     Object.assign(style, { rel: "stylesheet", href: `${path_to_root}lab/lab.css` });
     const looks = new Promise((resolve) => (style.onload = resolve));
     document.head.append(style);
-    for (const name of ["dom", "stage", "start-runs"]) {
+    for (const name of ["dom", "stage", "generated/start-runs"]) {
         const script = document.createElement("script");
         script.src = `${path_to_root}lab/${name}.js`;
         const loaded = new Promise((resolve, reject) => Object.assign(script, { onload: resolve, onerror: reject }));

@@ -31,7 +31,7 @@ for (const [path, name] of LABS) {
     /** @type {Map<string, number>} */
     const sizes = new Map();
     page.on("response", async (response) => {
-        const file = /\/lab\/([\w-]+\.\w+)$/.exec(response.url())?.[1];
+        const file = /\/lab\/([\w/-]+\.\w+)(\?\w+)?$/.exec(response.url())?.[1];
         if (file) sizes.set(file, gzipSync(await response.body()).length);
     });
     await page.addInitScript(() => {

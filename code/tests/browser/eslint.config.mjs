@@ -12,9 +12,8 @@ const EXEMPT = [
     "code/tools/book/theme/{a11y,moved,progress,search}.js",
     "code/live/theme/runs.js",
     "code/live/page/page.js",
-    "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,known,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
-    "src/lab/{broadcasts,cases,consensus,models,register,replicas,replication,spanner,start-runs,time}.js",
-    "src/lab/*-zoo.js",
+    "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
+    "src/lab/generated/",
     "src/review/{file,fresh,fsrs,load,review,schedule}.js",
 ];
 

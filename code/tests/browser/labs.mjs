@@ -528,7 +528,7 @@ export async function testLabs({ open, test, each, barriers }) {
         const { page } = await open(RAFT, { width: 390 });
         await page.setViewportSize({ width: 390, height: 844 });
         // The engine comes when the reader is there.
-        await page.route("**/lab/consensus.js", async (route) => {
+        await page.route("**/lab/generated/consensus.js", async (route) => {
             await new Promise((resolve) => setTimeout(resolve, 1000));
             await route.continue();
         });

@@ -45,7 +45,7 @@ pub(crate) const MODULES: [&str; 16] = [
 
 /// Returns the path from which pages load a module.
 fn path_of(project: &Project, module: &str) -> PathBuf {
-    project.src().join("lab").join(format!("{module}.js"))
+    project.src().join("lab/generated").join(format!("{module}.js"))
 }
 
 /// Rebuilds the modules if they no longer match the sources, or if `in_any_case` is set. Records the algorithms in
@@ -95,7 +95,7 @@ pub(crate) fn check(project: &Project) -> Result<(usize, Vec<Problem>), String> 
     });
     let mut problems: Vec<_> = problems.collect();
     let same = match problems.is_empty() {
-        true => traces::compare(project, &project.src().join("lab"), &mut problems)?,
+        true => traces::compare(project, &project.src().join("lab/generated"), &mut problems)?,
         false => 0,
     };
     Ok((same, problems))

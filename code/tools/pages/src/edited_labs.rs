@@ -64,7 +64,7 @@ const LABS: [(&str, Option<&str>, &str); 17] = [
 
 /// Returns the path of the record.
 pub fn path(project: &Project) -> PathBuf {
-    project.src().join("lab/algorithms.txt")
+    project.src().join("lab/generated/algorithms.txt")
 }
 
 /// Records that the labs were compiled from the algorithms as they are now.
@@ -176,7 +176,8 @@ mod tests {
             let code = paths
                 .iter()
                 .map(|path| (path.as_str(), "fn next(n: u64) -> u64 {\n    n + 1\n}\n"));
-            let fixture = Fixture::new(&code.chain([("src/lab/lab.js", "")]).collect::<Vec<_>>());
+            let fixture =
+                Fixture::new(&code.chain([("src/lab/generated/time.js", "")]).collect::<Vec<_>>());
             record(fixture.project()).unwrap();
             let labs = golden(&Project::find().unwrap());
             Notebook(fixture, labs.iter().map(|path| fs::read_to_string(path).unwrap()).collect())
