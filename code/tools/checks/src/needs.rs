@@ -17,6 +17,8 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
         let (is_met, advice) = match need {
             "--thorough" => (mode == Mode::Thorough, ""),
             "mdBook" => (succeeds("mdbook", &["--version"]), " on the PATH"),
+            "Node" => (succeeds("node", &["--version"]), " on the PATH"),
+            "git" => (succeeds("git", &["--version"]), " on the PATH"),
             "Anki" => {
                 let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
                 let is_met = succeeds(&python, &["-c", "import anki.collection"]);
