@@ -52,15 +52,27 @@ function labEngine(name) {
     const known = labEngines.get(name);
     if (known) return known;
     const engine = (async () => {
-        await labScript(`generated/${name}.js`);
-        const base64 = labModules?.[name];
-        if (!base64) throw new Error(`the file ${name}.js of the labs is damaged`);
-        const packed = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-        return new LabEngine(await WebAssembly.compile(await unpackBeside(packed)));
+        const module = await labPiece(name);
+        const parts = await Promise.all(module[1].needs.map(([part, id]) => labPiece(part, id)));
+        return new LabEngine(await WebAssembly.compile(await unpackBeside([...parts, module])));
     })();
     labEngines.set(name, engine);
     engine.catch(() => labEngines.delete(name));
     return engine;
+}
+
+/**
+ * Loads a module, or a part that modules share. A part's id is in its address, so that no cache supplies one of another build.
+ * @param {string} name
+ * @param {string} [id]
+ * @returns {Promise<[string, Piece]>}
+ */
+async function labPiece(name, id) {
+    if (!id || globalThis.labPieces?.[name]?.id !== id) await labScript(`generated/${name}.js${id ? `?${id}` : ""}`);
+    const piece = globalThis.labPieces?.[name];
+    if (!piece) throw new Error(`the file ${name}.js of the labs is damaged`);
+    if (id && piece.id !== id) throw new Error(`the file ${name}.js of the labs is from another build: reload the page`);
+    return [name, piece];
 }
 
 /**
@@ -94,16 +106,16 @@ function labWorker(script) {
 
 /**
  * Unpacks a module in a worker, so that the page stays responsive.
- * @param {Uint8Array<ArrayBuffer>} packed
+ * @param {[string, Piece][]} pieces
  * @returns {Promise<Uint8Array<ArrayBuffer>>}
  */
-function unpackBeside(packed) {
-    const { worker, stop } = labWorker(`${labUnpack}\nonmessage = ({ data }) => postMessage(labUnpack(data));`);
+function unpackBeside(pieces) {
+    const { worker, stop } = labWorker(`${labModule}${labLink}${labUnpack}\nonmessage = ({ data }) => postMessage(labModule(data));`);
     const unpacked = new Promise((resolve, reject) => {
         worker.onmessage = ({ data }) => resolve(data);
         worker.onerror = ({ message }) => reject(new Error(message));
     });
-    worker.postMessage(packed);
+    worker.postMessage(pieces);
     return unpacked.finally(stop);
 }
 

@@ -3,11 +3,57 @@
 // only within 32 kB, and the modules would be a third larger.
 
 /**
- * Unpacks the output of `xz --format=lzma --lzma1=lc=3,lp=0,pb=0`, whose header must contain the unpacked size. The function is
- * also the source of a worker, so it must be self-contained.
- * @param {Uint8Array<ArrayBuffer>} packed
+ * Returns the WebAssembly of a module. The functions of this file are also the source of a worker, so they use no others.
+ * @param {[string, Piece][]} pieces the parts that the module needs, then the module
  */
-function labUnpack(packed) {
+function labModule(pieces) {
+    /** @type {Record<string, Uint8Array>} */
+    const unpacked = {};
+    for (const [name, { needs, packed }] of pieces) {
+        const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+        unpacked[name] = labUnpack(bytes, needs.map(([part]) => unpacked[part]));
+    }
+    return labLink(unpacked[pieces[pieces.length - 1][0]]);
+}
+
+/**
+ * Puts the relocations and the lengths of the functions back into the code. It undoes `unlinked` in the tool's `labs/pack.rs`.
+ * @param {Uint8Array} bytes
+ */
+function labLink(bytes) {
+    const [MARK, CALL, END] = [0xe7, 0x10, 0x0b];
+    const head = new DataView(bytes.buffer, bytes.byteOffset);
+    const end = 16 + head.getUint32(4);
+    /** The position in each list, by the width of its entries. */
+    const next = [0, end, end + head.getUint32(8), end + head.getUint32(8) + head.getUint32(12)];
+    // A mark and its entry grow to at most twice their length.
+    const wasm = new Uint8Array(2 * bytes.length);
+    let [start, to] = [head.getUint32(0), 0];
+    for (let from = 16, last = 0; from < end; last = bytes[from++]) {
+        const width = bytes[from] !== MARK ? 0 : last === END ? 1 : last === CALL ? 2 : 3;
+        let entry = 0;
+        for (let i = 0; i < width; i += 1) entry = (entry << 8) | bytes[next[width]++];
+        if (entry === 0) {
+            wasm[to++] = bytes[from];
+        } else if (width > 1) {
+            for (let shift = 0; shift < 28; shift += 7) wasm[to++] = 0x80 | (entry >> shift);
+            wasm[to++] = 0;
+        } else {
+            const length = [];
+            for (let rest = to - start; rest > 0; rest >>= 7) length.push(rest < 0x80 ? rest : 0x80 | rest);
+            wasm.copyWithin(start + length.length, start, to).set(length, start);
+            start = to += length.length;
+        }
+    }
+    return wasm.slice(0, to);
+}
+
+/**
+ * Unpacks an LZMA stream (lc=3, lp=0, pb=0) that follows its unpacked size.
+ * @param {Uint8Array<ArrayBuffer>} packed
+ * @param {Uint8Array[]} dictionary the bytes that count as unpacked before it
+ */
+function labUnpack(packed, dictionary) {
     // Offsets of the probabilities for each decision: whether bytes are copied, from which distance and how many, and the value
     // of a new byte.
     const [COPY, KNOWN, SECOND, THIRD, FOURTH, LONG] = [0, 12, 24, 36, 48, 60];
@@ -15,8 +61,9 @@ function labUnpack(packed) {
     /** The probability that each decision is 0, in units of 1/2048, adapted to the data so far. */
     const chances = new Uint16Array(BYTE + 8 * 768).fill(1024);
     const head = new DataView(packed.buffer, packed.byteOffset);
-    const bytes = new Uint8Array(head.getUint32(5, true));
-    let [next, range, code] = [18, 0xffffffff, head.getUint32(14)];
+    const bytes = new Uint8Array(dictionary.reduce((size, part) => size + part.length, head.getUint32(0)));
+    const start = dictionary.reduce((to, part) => (bytes.set(part, to), to + part.length), 0);
+    let [next, range, code] = [9, 0xffffffff, head.getUint32(5)];
 
     const widen = () => {
         if (range >= 0x1000000) return;
@@ -73,7 +120,7 @@ function labUnpack(packed) {
 
     // The state after the last steps, and the last four distances.
     let [state, a, b, c, d] = [0, 0, 0, 0, 0];
-    for (let to = 0; to < bytes.length; ) {
+    for (let to = start; to < bytes.length; ) {
         if (!decide(COPY + state)) {
             const place = BYTE + 768 * ((bytes[to - 1] ?? 0) >> 5);
             let byte = 1;
@@ -104,5 +151,5 @@ function labUnpack(packed) {
         }
         for (; count > 0; count -= 1, to += 1) bytes[to] = bytes[to - a - 1];
     }
-    return bytes;
+    return bytes.subarray(start);
 }

@@ -139,8 +139,16 @@ interface Exports {
     answer(): number;
 }
 
-/** The modules that were loaded, by name: base64 of LZMA. */
-declare var labModules: Record<string, string> | undefined;
+/** A module, or a part that modules share. */
+interface Piece {
+    id: string;
+    /** The names and ids of the parts that make up its dictionary. */
+    needs: [string, string][];
+    /** Base64 of LZMA. */
+    packed: string;
+}
+/** The pieces that were loaded, by name. */
+declare var labPieces: Record<string, Piece> | undefined;
 /** The smallest known run of each bug, by its name; null if it is too long for a page. */
 declare var labKnown: Record<string, State["run"] | null> | undefined;
 /** A run of the first page: how it goes, what is said when, and how often the card is charged. */

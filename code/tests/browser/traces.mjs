@@ -7,27 +7,18 @@
 // @ts-check
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
+import { LabEngine, unpacked } from "./modules.mjs";
 
 const [folder, list] = process.argv.slice(2);
 
-/** A script as pages load it. @param {string} name */
-const script = (name) => readFileSync(new URL(`../../../src/lab/${name}.js`, import.meta.url), "utf8");
-const { LabEngine, labUnpack } = Function(`${script("unpack")}${script("engine")}return { LabEngine, labUnpack };`)();
-
 /** @type {Map<string, any>} */
 const engines = new Map();
-
-/** @param {string} name */
-function engine(name) {
-    const base64 = /= "([^"]*)"/.exec(readFileSync(`${folder}/${name}.js`, "utf8"))?.[1] ?? "";
-    return new LabEngine(new WebAssembly.Module(labUnpack(new Uint8Array(Buffer.from(base64, "base64")))));
-}
 
 for (const line of readFileSync(list, "utf8").trim().split("\n")) {
     const [chapter, lab, seed] = line.split(" ");
     for (const name of [chapter, `${chapter}-zoo`]) {
         if (!existsSync(`${folder}/${name}.js`)) continue;
-        const module = engines.get(name) ?? engine(name);
+        const module = engines.get(name) ?? new LabEngine(new WebAssembly.Module(unpacked(folder, name)));
         engines.set(name, module);
         const { view } = module.ask({ Open: { lab, address: null, prefix: "x" } });
         const { state } = module.ask({ Do: { state: view.state, action: { Seed: Number(seed) }, prefix: "x" } });

@@ -24,15 +24,14 @@ fn main() -> ExitCode {
 fn labs(mut arguments: Parser) -> Result<()> {
     let project = project()?;
     match arguments.next()? {
-        None => labs::write(&project, false).map_err(Error::msg),
-        Some(Arg::Long("all")) => labs::write(&project, true).map_err(Error::msg),
-        Some(Arg::Long("record")) => edited_labs::record(&project).map_err(Error::msg),
+        None => labs::write(&project, false),
+        Some(Arg::Long("all")) => labs::write(&project, true),
+        Some(Arg::Long("record")) => edited_labs::record(&project),
         Some(Arg::Long("check")) => report(|| {
-            labs::check(&project)
-                .map_err(Error::msg)
-                .map(|(same, problems)| CheckResult::Counted(same, problems))
+            labs::warnings(&project)?.iter().for_each(|warning| eprintln!("warning: {warning}"));
+            labs::check(&project).map(|(same, problems)| CheckResult::Counted(same, problems))
         }),
-        Some(Arg::Long("compare")) => report(|| labs::compare(&project).map_err(Error::msg)),
+        Some(Arg::Long("compare")) => report(|| labs::compare(&project)),
         Some(other) => Err(unexpected(other)),
     }
 }

@@ -1,12 +1,13 @@
 //! Says at a compiled lab that it shows the published code, once the owner has edited one of its algorithms.
 //!
-//! `cargo book labs` records a hash of each source file that a lab runs. No check reads this record, so an edit fails
-//! no test because of it.
+//! `cargo book labs` records a hash of each source file that a lab runs. `cargo book labs --check` only warns of an
+//! edit, so no test fails because of this record.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
+use anyhow::{Context as _, Result};
 use front::project::Project;
 use sha2::{Digest, Sha256};
 use snippets::bundle::tokens::tokens;
@@ -68,16 +69,17 @@ pub fn path(project: &Project) -> PathBuf {
 }
 
 /// Records that the labs were compiled from the algorithms as they are now.
-pub fn record(project: &Project) -> Result<(), String> {
+pub fn record(project: &Project) -> Result<()> {
     let mut text = HEADER.to_owned();
     for (lab, _, modules) in LABS {
         for file in files(modules) {
-            let hash = hash(project, &file).ok_or(format!("cannot read {ALGORITHMS}/{file}"))?;
+            let hash =
+                hash(project, &file).with_context(|| format!("cannot read {ALGORITHMS}/{file}"))?;
             text += &format!("{lab} {file} {hash}\n");
         }
     }
     let path = path(project);
-    fs::write(&path, text).map_err(|error| format!("{}: {error}", project.name_of(&path)))
+    fs::write(&path, text).with_context(|| project.name_of(&path))
 }
 
 /// Returns the files of these modules, with the `mod.rs` of their folders.

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
 use notes::problem::Problem;
 
@@ -13,18 +14,15 @@ pub(super) fn compare(
     project: &Project,
     modules: &Path,
     problems: &mut Vec<Problem>,
-) -> Result<usize, String> {
+) -> Result<usize> {
     let golden = project.code().join("tests/golden/lab-traces.txt");
-    let expected =
-        fs::read_to_string(&golden).map_err(|error| format!("{}: {error}", golden.display()))?;
+    let expected = fs::read_to_string(&golden).with_context(|| golden.display().to_string())?;
     let script = project.code().join("tests/browser/traces.mjs");
     let output = Command::new("node").arg(script).arg(modules).arg(&golden).output();
-    let output = output.map_err(|error| format!("cannot start node: {error}"))?;
+    let output = output.context("cannot start node")?;
     let actual = String::from_utf8_lossy(&output.stdout);
     let complaint = String::from_utf8_lossy(&output.stderr);
-    if !output.status.success() {
-        return Err(format!("the labs do not run in Node:\n{complaint}"));
-    }
+    ensure!(output.status.success(), "the labs do not run in Node:\n{complaint}");
     let mut same = 0;
     let mut lines = actual.lines();
     for line in expected.lines() {
