@@ -3,10 +3,11 @@
 //! First, calls with retries over a network that loses packets: how often is each call executed, with and without a
 //! table of executed calls? Then a crash of the server at every possible point. Last, a table that is too small.
 
-use distsys::draw::label;
+use distsys::draw::label::short;
 use distsys::layer::MILLIS;
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::Systematic;
+use distsys::sim::printed::Printed;
 use distsys::sim::{FaultMenu, Network, Text, Trace, What};
 use notebook::Options;
 use std::collections::BTreeMap;
@@ -53,46 +54,43 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
 type Outcome = (usize, String);
 
 /// The calls of a run, each with its result.
-fn outcomes(trace: &Trace<Text>) -> BTreeMap<String, Outcome> {
+fn outcomes(trace: &Trace<Text>) -> Result<BTreeMap<String, Outcome>, String> {
     let (mut calls, mut names) = (BTreeMap::<String, Outcome>::new(), BTreeMap::new());
     for record in &trace.records {
-        match &record.what {
-            What::Request { request, .. } => {
-                let call = format!("{} {}", record.node, between(request, "args: \"", "\""));
-                names.insert(between(request, "op: ", "},"), call.clone());
+        let (What::Request { request: text, .. } | What::Deliver { indication: text }) =
+            &record.what
+        else {
+            continue;
+        };
+        let value = Printed::parse(text).map_err(|error| format!("{text}: {error}"))?;
+        let field = |name| value.field(name).ok_or_else(|| format!("{text} has no field {name}"));
+        match value.name() {
+            "Call" => {
+                let call = format!("{} {}", record.node, short(field("args")?));
+                names.insert(field("op")?.text(), call.clone());
                 calls.insert(call, (0, "no result".to_string()));
             }
-            What::Deliver { indication } if indication.starts_with("Executed") => {
-                let client = between(indication, "client: ", ",");
-                let call = format!("{client} {}", between(indication, "args: \"", "\""));
+            "Executed" => {
+                let call = format!("{} {}", field("client")?.text(), short(field("args")?));
                 calls.entry(call).or_default().0 += 1;
             }
-            What::Deliver { indication } => {
-                if let Some(call) = names.get(&between(indication, "op: ", "},")) {
-                    calls.entry(call.clone()).or_default().1 = told(indication);
+            _ => {
+                if let Some(call) = names.get(field("op")?.text()) {
+                    calls.entry(call.clone()).or_default().1 = answer(field("result")?);
                 }
             }
-            _ => {}
         }
     }
-    calls
-}
-
-/// Returns the text between `before` and `after`.
-fn between(text: &str, before: &str, after: &str) -> String {
-    let found = text.split_once(before).and_then(|(_, rest)| rest.split_once(after));
-    found.map(|(found, _)| found.to_string()).unwrap_or_default()
+    Ok(calls)
 }
 
 /// The client's answer, in words.
-fn told(indication: &str) -> String {
-    match label(indication).trim_start_matches("return ") {
-        "Err(TimedOut)" => "a time-out".to_string(),
-        "Err(Unknown)" => "the answer \"unknown\"".to_string(),
-        result => {
-            let number: String = result.chars().filter(char::is_ascii_digit).collect();
-            format!("receipt {number}")
-        }
+fn answer(result: &Printed) -> String {
+    match (result.inside("Ok"), result.inside("Err").map(Printed::name)) {
+        (Some(number), _) => format!("receipt {}", number.text()),
+        (_, Some("TimedOut")) => "a time-out".to_string(),
+        (_, Some("Unknown")) => "the answer \"unknown\"".to_string(),
+        _ => short(result),
     }
 }
 
@@ -106,8 +104,8 @@ fn calls(scenario: &Scenario, options: &Options) -> Result<bool, String> {
     let report = options.run(scenario).with("nodes", 3).report(scenario)?;
     println!("{}", scenario.title);
     println!("   call         executed   the client gets");
-    for (call, (executed, told)) in outcomes(&report.trace) {
-        println!("   {call:12} {executed:>6} ×   {told}");
+    for (call, (executed, answer)) in outcomes(&report.trace)? {
+        println!("   {call:12} {executed:>6} ×   {answer}");
     }
     println!();
     Ok(is_bad(&report))
@@ -127,7 +125,7 @@ fn every_crash(scenario: &Scenario) -> Result<bool, String> {
         }
         points += 1;
         bad |= is_bad(&report);
-        for outcome in outcomes(&report.trace).into_values() {
+        for outcome in outcomes(&report.trace)?.into_values() {
             *counts.entry(outcome).or_default() += 1;
         }
     }
@@ -143,9 +141,10 @@ fn many_seeds(scenario: &Scenario, options: &Options) -> Result<bool, String> {
         let run = options.run(scenario).with("nodes", 4).with_seed(options.seed() + seed);
         let report = run.report(scenario)?;
         bad |= is_bad(&report);
-        for (executed, told) in outcomes(&report.trace).into_values() {
-            let told = if told.starts_with("receipt") { "its receipt".to_string() } else { told };
-            *counts.entry((executed, told)).or_default() += 1;
+        for (executed, answer) in outcomes(&report.trace)?.into_values() {
+            let answer =
+                if answer.starts_with("receipt") { "its receipt".to_string() } else { answer };
+            *counts.entry((executed, answer)).or_default() += 1;
         }
     }
     println!("{}, 100 runs", scenario.title);
@@ -154,8 +153,8 @@ fn many_seeds(scenario: &Scenario, options: &Options) -> Result<bool, String> {
 }
 
 fn print_counts(counts: &BTreeMap<Outcome, u32>) {
-    for ((executed, told), times) in counts {
-        println!("   {times:>5} calls   executed {executed} ×, the client gets {told}");
+    for ((executed, answer), times) in counts {
+        println!("   {times:>5} calls   executed {executed} ×, the client gets {answer}");
     }
     println!();
 }

@@ -4,8 +4,9 @@
 //! order. Three scenes: one direction; both directions at once, where each has numbers of its own;
 //! and several rounds, in which the numbers go on.
 
-use distsys::draw::label;
+use distsys::draw::label::short;
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Text, Trace, What};
 use notebook::{Options, Scene};
 use std::collections::BTreeMap;
@@ -80,12 +81,11 @@ fn summary(trace: &Trace<Text>) -> BTreeMap<String, Columns> {
         let node = record.node;
         match &record.what {
             What::Request { request, .. } => {
-                let Some((to, word)) = fields(request, "to: ") else { continue };
+                let Some((to, word)) = fields(request, "to") else { continue };
                 links.entry(format!("{node} to {to}")).or_default().sent.push(word);
             }
             What::Receive { id, packet } => {
-                let Some((_, word)) = packet.split_once("msg: (") else { continue };
-                let word = label(word.split_once(',').map_or(word, |(word, _)| word));
+                let Some(word) = carried(packet) else { continue };
                 let link = links.entry(format!("{} to {node}", id.from)).or_default();
                 // Only the first copy gets past the reliable link.
                 if !link.received.contains(&word) {
@@ -93,7 +93,7 @@ fn summary(trace: &Trace<Text>) -> BTreeMap<String, Columns> {
                 }
             }
             What::Deliver { indication } => {
-                let Some((from, word)) = fields(indication, "from: ") else { continue };
+                let Some((from, word)) = fields(indication, "from") else { continue };
                 let link = links.entry(format!("{from} to {node}")).or_default();
                 if link.received.last() != Some(&word) {
                     link.held_back.push(word.clone());
@@ -109,7 +109,11 @@ fn summary(trace: &Trace<Text>) -> BTreeMap<String, Columns> {
 /// The node and the message of `SendTo { to: B, msg: "alfa" }` or `Deliver { from: A, msg: "alfa"
 /// }`.
 fn fields(text: &str, node: &str) -> Option<(String, String)> {
-    let (_, rest) = text.split_once(node)?;
-    let (node, rest) = rest.split_once(", msg: ")?;
-    Some((node.to_string(), label(rest.trim_end_matches(" }"))))
+    let value = Printed::parse(text).ok()?;
+    Some((value.field(node)?.text().to_string(), short(value.field("msg")?)))
+}
+
+/// The word in a packet such as `Data { …, msg: ("alfa", 1) }`. An acknowledgement has none.
+fn carried(packet: &str) -> Option<String> {
+    Some(short(Printed::parse(packet).ok()?.find_field("msg")?.part(0)?))
 }

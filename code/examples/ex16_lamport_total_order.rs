@@ -3,7 +3,7 @@
 //! Three scenes: all nodes broadcast at once; they take turns; and only A broadcasts, so that its messages can be
 //! delivered only thanks to acknowledgements.
 
-use distsys::draw::label;
+use distsys::draw::label::{label, message};
 use distsys::scenarios::{Report, Scenario};
 use distsys::sim::What;
 use notebook::{Options, Scene};
@@ -52,9 +52,7 @@ fn print_summary(report: &Report) {
     for record in &report.trace.records {
         match &record.what {
             What::Deliver { indication } => {
-                let word = label(indication);
-                let word = word.split(' ').nth(1).unwrap_or_default();
-                delivered.entry(record.node).or_default().push(word.to_string());
+                delivered.entry(record.node).or_default().push(label(message(indication)));
             }
             What::Send { .. } => packets += 1,
             What::Request { .. } => broadcasts += 1,

@@ -6,6 +6,7 @@ use distsys::lectures::raft::shown::roles;
 use distsys::lectures::raft::{Run, puzzle};
 use distsys::node::NodeId;
 use distsys::node::names::{A, B, C};
+use distsys::raft::course::Packet;
 use distsys::scenarios::raft::style;
 use distsys::sim::What;
 use lexopt::Arg;
@@ -95,14 +96,12 @@ fn print_lengths() -> Result<(), String> {
 fn print_election(candidate: NodeId) -> Result<(), String> {
     let run = puzzle::election(candidate)?;
     let mut votes = Vec::new();
-    for record in &run.trace().text().records {
-        match &record.what {
-            What::Receive { id, packet }
-                if id.to == candidate && packet.contains("VoteResponse { term: 4") =>
-            {
-                votes.push(format!("{} {}", id.from, yes(packet.contains("granted: true"))));
-            }
-            _ => {}
+    for record in &run.trace().records {
+        if let What::Receive { id, packet: Packet::VoteResponse(vote) } = &record.what
+            && id.to == candidate
+            && vote.term == 4
+        {
+            votes.push(format!("{} {}", id.from, yes(vote.granted)));
         }
     }
     let leads = puzzle::is_elected(candidate)?;
@@ -113,26 +112,30 @@ fn print_election(candidate: NodeId) -> Result<(), String> {
 fn print_repair() -> Result<(), String> {
     let repaired = puzzle::repair()?;
     let before = repaired.trace().records.len();
-    print_packets(&repaired, 0, "term: 4");
+    print_packets(&repaired, 0, Some(4));
     println!();
     print_logs(&repaired);
     println!("\nC has removed m7 from its log, so it broadcasts m7 again\n");
     let forwarded = puzzle::forward(repaired)?;
-    print_packets(&forwarded, before, "");
+    print_packets(&forwarded, before, None);
     println!();
     print_logs(&forwarded);
     Ok(())
 }
 
-/// The packets about logs between B and C, from that record of the run on, that contain this.
-fn print_packets(run: &Run, from: usize, part: &str) {
-    for record in &run.trace().text().records[from..] {
+/// Prints the packets about logs between B and C, from that record of the run on. If a term is given, it prints only
+/// the packets of this term.
+fn print_packets(run: &Run, from: usize, only: Option<u64>) {
+    for record in &run.trace().records[from..] {
         let What::Receive { id, packet } = &record.what else { continue };
-        let between = [(B, C), (C, B)].contains(&(id.from, id.to));
-        if between && packet.contains(part) && !packet.contains("Vote") {
-            // LogRequest(LogRequest { … }) says its name twice.
-            let words = packet.split_once('(').map_or(packet.as_str(), |(_, rest)| rest);
-            println!("{} to {}  {}", id.from, id.to, words.strip_suffix(')').unwrap_or(words));
+        let (term, text) = match packet {
+            Packet::LogRequest(request) => (Some(request.term), format!("{request:?}")),
+            Packet::LogResponse(response) => (Some(response.term), format!("{response:?}")),
+            Packet::Forward(forward) => (None, format!("{forward:?}")),
+            Packet::VoteRequest(_) | Packet::VoteResponse(_) => continue,
+        };
+        if [(B, C), (C, B)].contains(&(id.from, id.to)) && (only.is_none() || term == only) {
+            println!("{} to {}  {text}", id.from, id.to);
         }
     }
 }

@@ -7,6 +7,7 @@ use distsys::draw::label;
 use distsys::layer::MILLIS;
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Fate, PacketId, Script, What};
 use notebook::{Options, Scene};
 use std::process::ExitCode;
@@ -49,10 +50,7 @@ fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
 
 /// The operations, as the clients see them.
 fn print_operations(report: &Report) {
-    let client = |text: &str| {
-        let number = text.split_once("client: ").map(|(_, rest)| rest);
-        number.and_then(|rest| rest.split(',').next()).map(str::to_string)
-    };
+    let client = |text: &str| Printed::parse(text).ok()?.find_field("client")?.number::<u64>();
     for asked in &report.trace.records {
         let What::Request { request, .. } = &asked.what else { continue };
         let returned = report.trace.records.iter().find_map(|it| match &it.what {

@@ -2,8 +2,9 @@
 //!
 //! Three scenes: all set the keys at once; one after the other; and a network that is cut in two.
 
-use distsys::draw::label;
+use distsys::draw::label::short;
 use distsys::scenarios::{Report, Scenario};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Script, What};
 use notebook::{Options, Scene};
 use std::collections::BTreeMap;
@@ -54,12 +55,11 @@ fn scenes(scenario: &Scenario, options: &Options) -> Result<Vec<Scene>, String> 
 fn print_summary(report: &Report) {
     let mut held: BTreeMap<_, BTreeMap<String, String>> = BTreeMap::new();
     for record in &report.trace.records {
-        if let What::Deliver { indication } = &record.what {
-            let words = label(indication);
-            let words = words.strip_prefix("Holds ").unwrap_or(&words);
-            let (key, values) = words.split_once(' ').unwrap_or((words, ""));
-            let of_node = held.entry(record.node).or_default();
-            of_node.insert(key.trim_end_matches([',', ':']).to_string(), values.to_string());
+        if let What::Deliver { indication } = &record.what
+            && let Ok(holds) = Printed::parse(indication)
+            && let (Some(key), Some(values)) = (holds.field("key"), holds.field("values"))
+        {
+            held.entry(record.node).or_default().insert(short(key), short(values));
         }
     }
     for (node, keys) in held {

@@ -8,6 +8,7 @@ use distsys::layer::MILLIS;
 use distsys::lines::{Noted, noted};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::hand::PendingEvent;
+use distsys::sim::printed::Printed;
 use distsys::sim::trace::{Text, Trace};
 use distsys::sim::{EventId, Move};
 use std::collections::BTreeMap;
@@ -71,12 +72,12 @@ impl Heard {
         let event = match next.id {
             EventId::Fault(_) | EventId::Request(_) => told.get(&record)?.clone(),
             _ => {
-                let heard = effects(&below, "Indicate(", style);
+                let heard = effects(&below, "Indicate", style);
                 let who = next.node.filter(|_| !heard.is_empty()).map(|node| style.name(node))?;
                 format!("{} ms: {who} gets: {}", next.due / MILLIS, heard.join(", "))
             }
         };
-        let does = [effects(&own, "Indicate(", style), effects(&own, "Request(", style)].concat();
+        let does = [effects(&own, "Indicate", style), effects(&own, "Request", style)].concat();
         let does = if does.is_empty() { "nothing".to_string() } else { does.join(", ") };
         let does = Some(does).filter(|_| !matches!(next.id, EventId::Fault(_)));
         Some(Heard { record, event, does })
@@ -86,12 +87,21 @@ impl Heard {
 /// Returns the effects of this kind in short, without the states that they contain.
 fn effects(notes: &[Noted], kind: &str, style: &Style) -> Vec<String> {
     let short = |note: &Noted| {
-        let effect = note.effect.strip_prefix(kind)?.strip_suffix(')')?;
-        let without = effect.split_once(", state: ").map(|(before, _)| format!("{before} }}"));
-        let label = (style.label)(&without.unwrap_or_else(|| effect.to_string()));
+        let effect = Printed::parse(&note.effect).ok()?;
+        let label = (style.label)(&without_state(effect.inside(kind)?));
         Some(label.replace("()", "").replace("((", "(").replace("))", ")"))
     };
     notes.iter().filter_map(short).collect()
+}
+
+/// Returns the text of a value without its field `state`.
+fn without_state(value: &Printed) -> String {
+    if value.field("state").is_none() {
+        return value.text().to_string();
+    }
+    let others = value.parts().iter().filter(|part| part.key() != "state");
+    let others: Vec<_> = others.map(|part| format!("{}: {}", part.key(), part.text())).collect();
+    format!("{} {{ {} }}", value.name(), others.join(", "))
 }
 
 /// Describes the last event up to a record.

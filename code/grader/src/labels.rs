@@ -6,6 +6,7 @@
 
 use distsys::draw::label;
 use distsys::scenarios::{Scenario, scenarios};
+use distsys::sim::printed::{Form, Printed};
 use distsys::sim::trace::What;
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
@@ -17,8 +18,6 @@ type Label = fn(&str) -> String;
 /// The number of random runs from which shapes are collected, and the most records of each.
 const RUNS: usize = 4;
 const RECORDS: usize = 1_500;
-/// The greatest depth of nested values that is looked at.
-const DEPTH: usize = 20;
 
 /// Returns the scenario with labels that fit any types. For the only scenario of a program: any further one stays as
 /// it is.
@@ -55,8 +54,8 @@ impl Shapes {
                     What::Request { request: text, .. }
                     | What::Send { packet: text, .. }
                     | What::Deliver { indication: text }
-                    | What::SetTimer { timer: text, .. } => shapes.add(text, DEPTH),
-                    What::Store { changes } => changes.iter().for_each(|it| shapes.add(it, DEPTH)),
+                    | What::SetTimer { timer: text, .. } => shapes.read(text),
+                    What::Store { changes } => changes.iter().for_each(|it| shapes.read(it)),
                     _ => {}
                 }
             }
@@ -64,45 +63,49 @@ impl Shapes {
         shapes
     }
 
-    fn add(&mut self, text: &str, depth: usize) {
-        let Some(value) = Compound::of(text).filter(|_| depth > 0) else { return };
-        self.0.extend(value.shape());
-        value.parts.iter().for_each(|(_, part)| self.add(part, depth - 1));
+    /// Adds the shapes in a text. One that cannot be parsed has none.
+    fn read(&mut self, text: &str) {
+        Printed::parse(text).iter().for_each(|value| self.add(value));
     }
 
-    fn is_foreign(&self, value: &Compound) -> bool {
-        value.shape().is_some_and(|shape| !self.0.contains(&shape))
+    fn add(&mut self, value: &Printed) {
+        self.0.extend(shape(value));
+        value.parts().iter().for_each(|part| self.add(part));
     }
 
-    fn knows(&self, text: &str, depth: usize) -> bool {
-        Compound::of(text).filter(|_| depth > 0).is_none_or(|value| {
-            !self.is_foreign(&value) && value.parts.iter().all(|(_, it)| self.knows(it, depth - 1))
-        })
+    fn is_foreign(&self, value: &Printed) -> bool {
+        shape(value).is_some_and(|shape| !self.0.contains(&shape))
     }
 
     fn label(&self, text: &str, usual: Label) -> String {
-        if self.knows(text, DEPTH) { usual(text) } else { label(&self.spelled(text, DEPTH)) }
+        match Printed::parse(text) {
+            Ok(value) if value.first(&|it| self.is_foreign(it)).is_none() => usual(text),
+            Ok(value) => label(&self.spelled(&value)),
+            Err(_) => label(text),
+        }
     }
 
-    /// Replaces each foreign struct by a string with its fields, which [`label()`] shows as it is.
-    fn spelled(&self, text: &str, depth: usize) -> String {
-        let Some(value) = Compound::of(text).filter(|_| depth > 0) else { return text.to_owned() };
+    /// Replaces each foreign struct by a string with its fields, and each map by one with its keys. [`label()`] shows
+    /// strings as they are.
+    fn spelled(&self, value: &Printed) -> String {
+        let name = value.name();
         let is_spelled =
-            value.open == '{' && self.is_foreign(&value) && !SERVICES.contains(&value.name);
-        let parts = value.parts.iter().map(|&(field, part)| {
-            let part = self.spelled(part, depth - 1);
-            match field {
-                "" => part,
-                _ if is_spelled => format!("{field}={}", inner_label(&part)),
-                _ => format!("{field}: {part}"),
-            }
+            value.form() == Form::Braces && self.is_foreign(value) && !SERVICES.contains(&name);
+        let is_map = name.is_empty() && value.parts().iter().any(|part| !part.key().is_empty());
+        let parts = value.parts().iter().map(|part| match (part.key(), self.spelled(part)) {
+            ("", part) => part,
+            (field, part) if is_spelled => format!("{field}={}", inner_label(&part)),
+            (key, part) if is_map => format!("{}: {}", inner_label(key), inner_label(&part)),
+            (field, part) => format!("{field}: {part}"),
         });
-        let (name, parts) = (value.name, parts.collect::<Vec<_>>().join(", "));
-        match value.open {
-            '{' if is_spelled => format!("{:?}", format!("{name}({parts})")),
-            '{' => format!("{name} {{ {parts} }}"),
-            '(' => format!("{name}({parts})"),
-            _ => format!("[{parts}]"),
+        let parts = parts.collect::<Vec<_>>().join(", ");
+        match value.form() {
+            Form::Braces if is_spelled => format!("{:?}", format!("{name}({parts})")),
+            Form::Braces if is_map => format!("{:?}", format!("{{{parts}}}")),
+            Form::Braces => format!("{name} {{ {parts} }}"),
+            Form::Tuple => format!("{name}({parts})"),
+            Form::List => format!("[{parts}]"),
+            Form::Word | Form::Quoted | Form::Other => value.text().to_owned(),
         }
     }
 }
@@ -116,63 +119,20 @@ fn inner_label(text: &str) -> String {
 /// Requests and indications that [`label()`] turns into verbs. Those to a layer below occur in no trace.
 const SERVICES: [&str; 3] = ["SendTo", "Broadcast", "Deliver"];
 
-/// The `{:?}` output of a struct, a tuple or a collection.
-struct Compound<'a> {
-    name: &'a str,
-    open: char,
-    /// The values inside, each with its field or key, if it has one.
-    parts: Vec<(&'a str, &'a str)>,
-}
-
-impl<'a> Compound<'a> {
-    fn of(text: &'a str) -> Option<Self> {
-        let start = text.find(|c: char| !c.is_alphanumeric() && c != '_' && c != ' ')?;
-        let (name, rest) = text.split_at(start);
-        let open = rest.chars().next()?;
-        let (_, close) =
-            [('(', ')'), ('[', ']'), ('{', '}')].into_iter().find(|it| it.0 == open)?;
-        let part = |part: &'a str| match split(part, ':')?[..] {
-            [field, value] => Some((field, value)),
-            _ => Some(("", part)),
-        };
-        let parts = split(rest[1..].strip_suffix(close)?, ',')?.into_iter().map(part);
-        Some(Compound { name: name.trim(), open, parts: parts.collect::<Option<_>>()? })
-    }
-
-    /// Returns the name with the names of the fields, or with the kinds of the values. Options, collections and plain
-    /// tuples have no shape.
-    fn shape(&self) -> Option<String> {
-        let kind = |&(field, value): &(&'a str, &'a str)| match value {
-            _ if !field.is_empty() => field,
-            "true" | "false" => "bool",
-            "None" => "Some",
-            _ if value.len() == 1 && value.starts_with(char::is_uppercase) => "node",
-            _ => value.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default(),
-        };
-        let kinds: Vec<_> = self.parts.iter().map(kind).collect();
-        (!["", "Some"].contains(&self.name)).then(|| format!("{} {kinds:?}", self.name))
-    }
-}
-
-/// Splits a text at the separators outside brackets and quotes. Returns `None` if these are not balanced.
-fn split(text: &str, separator: char) -> Option<Vec<&str>> {
-    let (mut depth, mut quote, mut is_escaped) = (0, None, false);
-    let mut is_balanced = true;
-    let parts = text.split(|c| {
-        match (quote, c) {
-            _ if std::mem::take(&mut is_escaped) => {}
-            (Some(_), '\\') => is_escaped = true,
-            (Some(open), _) => quote = Some(open).filter(|open| *open != c),
-            (None, '"' | '\'') => quote = Some(c),
-            (None, '(' | '[' | '{') => depth += 1,
-            (None, ')' | ']' | '}') => depth -= 1,
-            (None, _) => return c == separator && depth == 0,
-        }
-        is_balanced &= depth >= 0;
-        false
-    });
-    let parts = parts.map(str::trim).filter(|part| !part.is_empty()).collect();
-    (is_balanced && depth == 0 && quote.is_none()).then_some(parts)
+/// Returns the name of a value with the names of its fields, or with the kinds of its parts. Words, options, collections
+/// and plain tuples have no shape.
+fn shape(value: &Printed) -> Option<String> {
+    let kind = |part: &Printed| match part.name() {
+        _ if !part.key().is_empty() => part.key().to_owned(),
+        "true" | "false" => "bool".to_owned(),
+        "None" => "Some".to_owned(),
+        _ if part.is_node() => "node".to_owned(),
+        // `T1` and `T2` are of one kind, and so are all numbers.
+        name => name.chars().take_while(|c| c.is_alphabetic()).collect(),
+    };
+    let has_shape = value.form() != Form::Word && !["", "Some"].contains(&value.name());
+    let kinds = || value.parts().iter().map(kind).collect::<Vec<_>>();
+    has_shape.then(|| format!("{} {:?}", value.name(), kinds()))
 }
 
 #[cfg(test)]
@@ -192,6 +152,8 @@ mod tests {
         let append =
             r#"Append { term: 1, entries: [Slot { at: (2, B), msg: Some("a, }") }], hint: None }"#;
         assert_eq!(label(append), "Append(term=1, entries=[Slot(at=(2, B), msg=a, })], hint=–)");
+        let acked = r#"Acked { by: {A: 1, B: 2}, at: {("x", 1): None} }"#;
+        assert_eq!(label(acked), "Acked(by={A: 1, B: 2}, at={(x, 1): –})");
         assert_eq!(label(r#"Deliver { from: A, msg: "a1" }"#), "deliver a1");
         let below =
             r#"Data { incarnation: 0, base: 1, number: 2, msg: Mine { seq: 7, text: "m1" } }"#;

@@ -6,6 +6,7 @@ use distsys::facts::Fact;
 use distsys::lines::{Noted, traced};
 use distsys::node::{NodeId, PerNode};
 use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::sim::printed::Printed;
 use distsys::sim::trace::{Record, Text, Trace, What};
 use distsys::sim::{Fault, Move, PacketId};
 use std::backtrace::Backtrace;
@@ -76,6 +77,8 @@ pub(super) struct Snapshot {
 pub(super) struct Effect {
     pub(super) noted: Noted,
     pub(super) stack: Backtrace,
+    /// The kind of the effect, and the text of its first value. `None` if the effect cannot be parsed.
+    parsed: Option<(String, String)>,
 }
 
 impl Snapshot {
@@ -85,14 +88,21 @@ impl Snapshot {
 }
 
 impl Effect {
+    fn new(noted: Noted, stack: Backtrace) -> Self {
+        let parsed = Printed::parse(&noted.effect).ok().and_then(|effect| {
+            Some((effect.name().to_owned(), effect.parts().first()?.text().to_owned()))
+        });
+        Effect { noted, stack, parsed }
+    }
+
     /// Returns the content of the effect if it is of this kind, such as `Store`.
     pub(super) fn of(&self, kind: &str) -> Option<&str> {
-        self.noted.effect.strip_prefix(kind)?.strip_prefix('(')?.strip_suffix(')')
+        self.parsed.as_ref().filter(|(name, _)| name == kind).map(|(_, content)| content.as_str())
     }
 
     /// Returns the timer that the effect sets.
     pub(super) fn timer(&self) -> Option<&str> {
-        Some(self.of("SetTimer")?.rsplit_once(", ")?.0)
+        self.of("SetTimer")
     }
 }
 
@@ -129,7 +139,7 @@ pub(crate) fn is_own(note: &Noted) -> bool {
 
 /// Returns the effects of the builder's layer, and the indications of the notebook's algorithms.
 fn split(notes: Vec<(Noted, Backtrace)>) -> (Vec<Effect>, Vec<String>) {
-    let all = notes.into_iter().map(|(noted, stack)| Effect { noted, stack });
+    let all = notes.into_iter().map(|(noted, stack)| Effect::new(noted, stack));
     let (own, others): (Vec<_>, Vec<_>) = all.partition(|effect| is_own(&effect.noted));
     let below = others.iter().filter(|effect| effect.noted.layer.starts_with("algorithms::"));
     (own, below.filter_map(|effect| effect.of("Indicate")).map(str::to_string).collect())

@@ -2,7 +2,7 @@
 
 use super::Clue;
 use super::case::{Case, Cause, Event};
-use super::maps::holds;
+use super::maps::{holds, written};
 use super::queues::counted;
 use super::source::only;
 use super::state::{numbers, sums};
@@ -10,12 +10,6 @@ use distsys::node::NodeId;
 
 /// Parts of the names of clocks. Other counters, such as the numbers of a node's own writes, need not catch up.
 const NAMES: [&str; 5] = ["clock", "time", "stamp", "lamport", "hlc"];
-
-/// Returns the key and the value of a write.
-fn written(event: &Event) -> Option<(&str, &str)> {
-    let write = event.text.strip_prefix("Set { key: ")?.strip_suffix(" }")?;
-    write.split_once(", value: ").filter(|_| event.cause == Cause::Request)
-}
 
 /// A node stores a remote version without moving its clock, so its next write of the key has the lower timestamp and
 /// loses.

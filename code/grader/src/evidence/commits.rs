@@ -2,7 +2,8 @@
 
 use super::Clue;
 use super::case::{Case, Cause, Effect, Event};
-use super::state::{subjects, values};
+use super::state::subjects;
+use distsys::sim::printed::Printed;
 
 /// An indication about a transaction.
 struct Told<'a> {
@@ -17,9 +18,13 @@ fn told<'a>(case: &'a Case) -> Vec<Told<'a>> {
     let events = case.events.iter().filter(|_| case.guarantee.starts_with("atomic_commit"));
     let effects = events.flat_map(|event| event.effects.iter().map(move |effect| (event, effect)));
     let read = |(event, effect): (&'a Event, &'a Effect)| {
-        let words = values(effect.of("Indicate")?);
-        let outcome = words.get(2).copied().unwrap_or_default();
-        Some(Told { event, effect, kind: words.first()?, tx: words.get(1)?, outcome })
+        let indication = Printed::parse(effect.of("Indicate")?).ok()?;
+        let (tx, outcome) = match indication.parts() {
+            [] => return None,
+            [tx] => (tx.text(), ""),
+            [tx, outcome, ..] => (tx.text(), outcome.name()),
+        };
+        Some(Told { event, effect, kind: indication.name(), tx, outcome })
     };
     effects.filter_map(read).collect()
 }

@@ -4,7 +4,8 @@ use super::Clue;
 use super::case::{Case, Cause, Event};
 use super::queues::counted;
 use super::source::{Site, only};
-use super::state::{around, numbers, subjects, values};
+use super::state::{around, numbers, subjects};
+use distsys::sim::printed::Printed;
 use distsys::sim::trace::What;
 
 /// A message that a node is asked to send.
@@ -19,8 +20,8 @@ impl<'a> Message<'a> {
     fn all(case: &'a Case) -> Option<Vec<Self>> {
         let mut all: Vec<Self> = Vec::new();
         for request in case.events.iter().filter(|it| it.cause == Cause::Request) {
-            request.text.starts_with("SendTo").then_some(())?;
-            let (text, to) = (only(subjects(&request.text))?, *values(&request.text).get(1)?);
+            let send = Printed::parse(&request.text).ok().filter(|it| it.name() == "SendTo")?;
+            let (text, to) = (only(subjects(&request.text))?, send.field("to")?.text());
             all.iter().all(|it| it.text != text).then_some(())?;
             all.push(Message { text, to, request });
         }

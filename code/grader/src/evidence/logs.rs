@@ -6,6 +6,7 @@ use super::source::{Site, only};
 use super::state::subjects;
 use distsys::facts::{COMMIT_LENGTH, Fact, FactValue, LOG};
 use distsys::node::NodeId;
+use distsys::sim::printed::{Entry, mentions};
 
 /// What a node reports about itself.
 #[derive(Clone, Copy, Default)]
@@ -43,17 +44,15 @@ impl<'a> View<'a> {
     }
 
     /// Returns the term of the last entry and the length, by which logs are compared.
-    fn end(&self) -> (u64, usize) {
-        (self.log.last().map_or(0, |entry| term_of(entry)), self.log.len())
+    fn end(&self) -> Option<(u64, usize)> {
+        let Some(last) = self.log.last() else { return Some((0, 0)) };
+        Some((parsed(last)?.term, self.log.len()))
     }
 }
 
-fn term_of(entry: &str) -> u64 {
-    entry.rsplit_once('/').and_then(|(_, term)| term.parse().ok()).unwrap_or(0)
-}
-
-fn message_of(entry: &str) -> &str {
-    entry.rsplit_once('/').map_or(entry, |(message, _)| message)
+/// Parses an entry. A malformed one gives no clue, because the guarantees report it themselves.
+fn parsed(entry: &str) -> Option<Entry<'_>> {
+    Entry::parse(entry).ok()
 }
 
 /// Returns the first event in which a node gives up its vote, an entry or its term without a reason.
@@ -104,7 +103,7 @@ fn changes_vote(case: &Case, event: &Event) -> Option<Clue> {
         case.function(*site).name != "apply" && case.function(*site).line_of(&["None"]).is_some()
     };
     let store =
-        event.effects.iter().find(|it| it.of("Store").is_some_and(|it| it.contains("None")));
+        event.effects.iter().find(|it| it.of("Store").is_some_and(|it| mentions(it, "None")));
     let stack = store.and_then(|store| case.stack(event, store)).unwrap_or_default();
     let writer = || only(case.writers(event, &field).into_iter().filter(clears));
     let evidence =
@@ -160,7 +159,7 @@ fn truncates(case: &Case, event: &Event, leader: View) -> Option<Clue> {
     let evidence = format!(
         "Here {} removes {} from its log, although its leader has the same entry at that index and nothing in the packet conflicts with it.",
         case.name(event.node),
-        message_of(entry)
+        parsed(entry)?.message
     );
     Clue::at(event, log_writer(case, event), evidence)
 }
@@ -171,7 +170,11 @@ fn commits_unchecked(case: &Case, event: &Event, leader: View) -> Option<Clue> {
     let at =
         (before.committed..after.committed).find(|&at| after.log.get(at) != leader.log.get(at))?;
     // If the packet has the right entry, it was not written. If it has no list of entries, its sender must check.
-    let has_it = leader.log.get(at).is_some_and(|entry| event.text.contains(message_of(entry)));
+    let has_it = leader
+        .log
+        .get(at)
+        .and_then(|it| parsed(it))
+        .is_some_and(|it| event.text.contains(it.message));
     let site = event
         .first("Indicate")
         .and_then(|it| case.decider(event, it))
@@ -179,7 +182,7 @@ fn commits_unchecked(case: &Case, event: &Event, leader: View) -> Option<Clue> {
     let evidence = format!(
         "Here {} commits {}, although its leader does not have this entry, and the packet does not confirm it.",
         case.name(event.node),
-        message_of(after.log.get(at)?)
+        parsed(after.log.get(at)?)?.message
     );
     Clue::at(event, site, evidence)
 }
@@ -200,14 +203,14 @@ pub(super) fn lost_entry(case: &Case) -> Option<Clue> {
         if 2 * NodeId::all(case.trace.nodes).filter(has_it).count() <= case.trace.nodes as usize {
             return None;
         }
-        let newest = term_of(leader.log.get(leader.committed - 1)?);
-        if newest < leader.term && winner.end().0 > newest {
+        let newest = parsed(leader.log.get(leader.committed - 1)?)?.term;
+        if newest < leader.term && winner.end()?.0 > newest {
             let evidence = format!(
                 "Here {}, the leader of term {}, commits {} of term {} because a majority has it, but no entry of its own term. {} later wins an election without it.",
                 case.name(commit.node),
                 leader.term,
-                message_of(entry),
-                term_of(entry),
+                parsed(entry)?.message,
+                parsed(entry)?.term,
                 case.name(election.node)
             );
             let counts = |site: &Site| case.function(*site).speaks_of(&["match", "acked", "majority", "quorum"]);
@@ -219,10 +222,11 @@ pub(super) fn lost_entry(case: &Case) -> Option<Clue> {
 }
 
 fn generous_vote(case: &Case, election: &Event, winner: View) -> Option<Clue> {
+    let end = winner.end()?;
     let event = case.events.iter().find(|event| {
         let is_asked = matches!(event.cause, Cause::Packet(id) if id.from == election.node);
         let is_ahead = View::around(event)
-            .is_some_and(|(_, it)| it.term == winner.term && it.end() > winner.end());
+            .is_some_and(|(_, it)| it.term == winner.term && it.end().is_some_and(|own| own > end));
         is_asked
             && is_ahead
             && vote(event).is_some_and(|(.., new)| new == Some(format!("{:?}", election.node)))

@@ -5,15 +5,23 @@ use super::case::{Case, Cause, Event};
 use super::source::{Site, only};
 use super::state::{has_hash, subjects};
 use distsys::node::NodeId;
+use distsys::sim::printed::Printed;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the keys and values that an event reports.
 pub(super) fn holds(event: &Event) -> Vec<(&str, &str)> {
-    let all = event.all("Indicate").into_iter();
-    all.filter_map(|it| {
-        it.strip_prefix("Holds { key: ")?.strip_suffix(" }")?.split_once(", values: ")
-    })
-    .collect()
+    event.all("Indicate").into_iter().filter_map(|it| keyed(it, "Holds", "values")).collect()
+}
+
+/// Returns the key and the value of a write.
+pub(super) fn written(event: &Event) -> Option<(&str, &str)> {
+    (event.cause == Cause::Request).then(|| keyed(&event.text, "Set", "value"))?
+}
+
+/// Returns the key and another field of a struct with this name.
+fn keyed<'a>(text: &'a str, name: &str, field: &str) -> Option<(&'a str, &'a str)> {
+    let value = Printed::parse(text).ok().filter(|it| it.name() == name)?;
+    Some((value.field("key")?.text(), value.field(field)?.text()))
 }
 
 /// Returns the first event in which a replica forgets a key, takes an old value back, or leaves its hashes stale.
@@ -78,25 +86,20 @@ fn blind_hash(
 }
 
 fn is_written_once(case: &Case, key: &str, values: &str) -> bool {
-    let value = values.trim_matches(['[', ']']);
-    let is_it = |it: &&Event| {
-        it.cause == Cause::Request && it.text.contains(&format!("key: {key}, value: {value} }}"))
-    };
-    case.events.iter().filter(is_it).count() == 1
+    let Ok(values) = Printed::parse(values) else { return false };
+    let [value] = values.parts() else { return false };
+    case.events.iter().filter(|it| written(it) == Some((key, value.text()))).count() == 1
 }
 
 /// A removal leaves no trace of its key.
 fn erases(case: &Case, event: &Event) -> Option<Clue> {
     let after = event.after.as_ref().filter(|_| event.cause != Cause::Recovery)?;
-    let is_removal = event.cause == Cause::Request && event.text.ends_with("value: None }");
+    let is_removal = written(event).is_some_and(|(_, value)| value == "None");
     (is_removal || event.changes_state()).then_some(())?;
     let known = subjects(if is_removal { &event.text } else { &event.before.text });
     let kept: BTreeSet<_> = subjects(&after.text).into_iter().collect();
-    let is_key = |key: &&str| {
-        case.events
-            .iter()
-            .any(|it| it.cause == Cause::Request && it.text.contains(&format!("key: {key},")))
-    };
+    let is_key =
+        |key: &&str| case.events.iter().any(|it| written(it).is_some_and(|it| it.0 == *key));
     let key = known.into_iter().filter(|it| !kept.contains(it)).find(is_key)?;
     let evidence = format!(
         "After this event, {} has no record of the key {key}, so it cannot tell an older value from a new one.",
@@ -107,8 +110,7 @@ fn erases(case: &Case, event: &Event) -> Option<Clue> {
 
 /// Returns the key of a write that changes nothing at its own node, although the node has another value.
 fn lost_write<'a>(event: &'a Event, held: &BTreeMap<(NodeId, &str), &str>) -> Option<&'a str> {
-    let write = event.text.strip_prefix("Set { key: ")?.strip_suffix(" }")?;
-    let (key, value) = write.split_once(", value: ").filter(|_| event.cause == Cause::Request)?;
+    let (key, value) = written(event)?;
     let old = held.get(&(event.node, key)).filter(|old| **old != "[]" && !old.contains(value))?;
     let is_kept = event.first("Store").is_none() && holds(event).iter().all(|(_, new)| new == old);
     is_kept.then_some(key)

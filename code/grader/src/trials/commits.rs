@@ -5,6 +5,7 @@ use crate::director::{Director, Steered};
 use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D};
 use distsys::scenarios::{Run, Scenario};
+use distsys::sim::printed::satisfies;
 use distsys::sim::trace::What;
 use distsys::sim::{Fault, FaultMenu, Network, Partitions, Rate};
 use templates::Runs;
@@ -112,17 +113,24 @@ const SITUATIONS: &[Situation] = &[
     ),
 ];
 
-/// The beginnings of indications, as the library prints them.
-const READY: &[&str] = &["Ready("];
-const OUTCOME: &[&str] = &["Decided(", "Ended("];
-const ENDED: &[&str] = &["Ended("];
+/// The names of indications.
+const READY: &[&str] = &["Ready"];
+const OUTCOME: &[&str] = &["Decided", "Ended"];
+const ENDED: &[&str] = &["Ended"];
+
+/// Returns whether a request or an indication is of one of these kinds, and about the transaction.
+fn is_about(text: &str, kinds: &[&str], tx: u32) -> bool {
+    satisfies(text, |it| {
+        kinds.contains(&it.name())
+            && it.parts().first().is_some_and(|first| first.text() == format!("T{tx}"))
+    })
+}
 
 /// Returns the nodes that have made one of these indications about the transaction, in order.
 fn indicated(it: &Director, kinds: &[&str], tx: u32) -> Vec<NodeId> {
-    let is_meant = |text: &str| kinds.iter().any(|kind| text.starts_with(&format!("{kind}T{tx}")));
     let records = it.trace().records.into_iter();
     let meant = records.filter(|record| match &record.what {
-        What::Deliver { indication } => is_meant(indication),
+        What::Deliver { indication } => is_about(indication, kinds, tx),
         _ => false,
     });
     meant.map(|record| record.node).collect()
@@ -139,11 +147,11 @@ fn until(it: &mut Director, kinds: &[&str], tx: u32) -> Steered<NodeId> {
 
 /// Begins a transaction, and asks to commit it when its work has arrived. If it `is_doomed`, its work for D is lost.
 fn transact(it: &mut Director, tx: u32, is_doomed: bool) -> Steered {
-    it.ask_for(|_, request| request.starts_with(&format!("Begin(T{tx},")))?;
+    it.ask_for(|_, request| is_about(request, &["Begin"], tx))?;
     it.wait(MILLIS)?;
     it.lose(|packet| is_doomed && packet.to == D);
     it.wait(30 * MILLIS)?;
-    it.ask_for(|_, request| request == format!("Commit(T{tx})"))
+    it.ask_for(|_, request| is_about(request, &["Commit"], tx))
 }
 
 /// Ends all faults. Much later, the last transaction needs the locks of the earlier ones.

@@ -6,6 +6,7 @@ use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D, E};
 use distsys::scenarios::{Parameter, Run, Scenario};
 use distsys::sim::Fault;
+use distsys::sim::printed::mentions;
 use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
@@ -77,11 +78,11 @@ fn only(it: &mut Director, nodes: &[NodeId]) {
 }
 
 fn begin_set(it: &mut Director) -> Steered {
-    it.ask_for(|node, request| node == A && request.contains("Set("))
+    it.ask_for(|node, request| node == A && mentions(request, "Set"))
 }
 
 fn begin_get(it: &mut Director, client: NodeId) -> Steered {
-    it.ask_for(|node, request| node == client && request.contains("Get("))
+    it.ask_for(|node, request| node == client && mentions(request, "Get"))
 }
 
 /// Goes on until the next operation ends.

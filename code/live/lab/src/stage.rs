@@ -1,11 +1,12 @@
 //! The run for the stage: nodes in a circle, the packets between them, and the state of each node over time.
 
-use distsys::draw::label::{cut, message};
+use distsys::draw::label::cut;
 use distsys::draw::story::{End, Story};
 use distsys::draw::{Doubt, Style, Text, Trace};
 use distsys::layer::Fact;
 use distsys::node::{NodeId, Time};
 use distsys::sim::What;
+use distsys::sim::printed::{Form, Printed, satisfies};
 use serde::Serialize;
 
 /// A run on the stage.
@@ -94,25 +95,28 @@ impl Stage {
     }
 }
 
-/// The messages that the nodes were asked to send, in quotes as `{:?}` writes them.
-fn messages(trace: &Trace<Text>) -> Vec<&str> {
+/// The strings that the nodes were asked to send.
+fn messages(trace: &Trace<Text>) -> Vec<Printed<'_>> {
     let asked = trace.records.iter().filter_map(|record| match &record.what {
-        What::Request { request, .. } => Some(message(request)),
+        What::Request { request, .. } => Printed::parse(request).ok()?.field("msg").cloned(),
         _ => None,
     });
-    asked.filter(|message| message.starts_with('"')).collect()
+    asked.filter(|message| message.form() == Form::Quoted).collect()
 }
 
 /// Returns the messages in a packet, without the headers of the layers.
-fn carried(packet: &str, messages: &[&str], style: &Style) -> String {
-    let inside = messages.iter().filter(|message| packet.contains(**message));
-    let inside: Vec<_> = inside.map(|message| message.trim_matches('"')).collect();
+fn carried(packet: &str, messages: &[Printed], style: &Style) -> String {
+    let parsed = Printed::parse(packet).ok();
+    let is_inside = |message: &&Printed| {
+        parsed.as_ref().and_then(|packet| packet.first(&|it| it.text() == message.text())).is_some()
+    };
+    let inside: Vec<_> = messages.iter().filter(is_inside).filter_map(Printed::string).collect();
     let says = if inside.is_empty() { (style.label)(packet) } else { inside.join(" ") };
     cut(&says, ROOM)
 }
 
 /// Returns the state of each node at the start and after each change.
-fn scenes(story: &Story, messages: &[&str], style: &Style) -> Vec<Scene> {
+fn scenes(story: &Story, messages: &[Printed], style: &Style) -> Vec<Scene> {
     let first = NodeId::all(story.trace.nodes);
     let mut scenes: Vec<Scene> =
         first.map(|node| Scene { node: node.0, is: "up", ..Scene::default() }).collect();
@@ -141,7 +145,7 @@ fn scenes(story: &Story, messages: &[&str], style: &Style) -> Vec<Scene> {
                 let told = (style.label)(indication);
                 let word = told.strip_prefix("deliver ").unwrap_or(&told);
                 scene.waits.retain(|waiting| waiting != word);
-                if indication.starts_with("Holds {") {
+                if satisfies(indication, |it| it.name() == "Holds") {
                     scene.hold(word);
                 } else {
                     scene.tell(word);

@@ -17,6 +17,7 @@ mod partitions;
 mod pauses;
 mod printed;
 mod runtime;
+mod searches;
 
 use contract::layer::{MILLIS, NodeId, Time};
 use simulator::trace::Loss;

@@ -4,6 +4,7 @@ use crate::director::{Director, Halt, Steered};
 use crate::trials::cluster::MOMENT;
 use distsys::layer::{MILLIS, NodeId};
 use distsys::node::names::{A, B, C};
+use distsys::sim::printed::{Entry, Printed, satisfies};
 
 /// The nodes of a store, and the first members of a log of four nodes.
 pub(super) const MEMBERS: [NodeId; 3] = [A, B, C];
@@ -23,15 +24,18 @@ pub(super) struct Log;
 
 impl Clients for Log {
     fn write(director: &mut Director, node: NodeId, count: usize) -> Steered {
-        (0..count).try_for_each(|_| request(director, node, "Append("))
+        (0..count).try_for_each(|_| request(director, node, "Append"))
     }
     fn read(director: &mut Director, node: NodeId) -> Steered {
-        request(director, node, "Read(")
+        request(director, node, "Read")
     }
     fn compact(director: &mut Director, node: NodeId) {
         // The workload has a request only for some lengths.
         for length in (replaced(director, node) + 1..=director.committed(node)).rev() {
-            if request(director, node, &format!("Compact {{ length: {length},")).is_ok() {
+            let has_length =
+                |it: &Printed| it.field("length").and_then(Printed::number) == Some(length);
+            if request_with(director, node, &|it| it.name() == "Compact" && has_length(it)).is_ok()
+            {
                 return;
             }
         }
@@ -48,23 +52,33 @@ impl Store {
 
 impl Clients for Store {
     fn write(director: &mut Director, node: NodeId, count: usize) -> Steered {
-        (0..count).try_for_each(|_| request(director, node, "Set("))
+        (0..count).try_for_each(|_| request(director, node, "Set"))
     }
     fn read(director: &mut Director, node: NodeId) -> Steered {
-        (0..Store::KEYS).try_for_each(|_| request(director, node, "Get("))
+        (0..Store::KEYS).try_for_each(|_| request(director, node, "Get"))
     }
     fn compact(_: &mut Director, _: NodeId) {}
 }
 
-/// Makes the next request of a node that contains this text. If a solution has needed so many that none is left, the
-/// situation is not reached.
-pub(super) fn request(director: &mut Director, node: NodeId, text: &str) -> Steered {
-    director.ask_for(|asked, it| asked == node && it.contains(text)).map_err(|_| Halt::Waited)
+/// Makes the next request of a node that has this part, which is a name such as `Add` or a whole value such as
+/// `Remove(A)`. If a solution has needed so many that none is left, the situation is not reached.
+pub(super) fn request(director: &mut Director, node: NodeId, part: &str) -> Steered {
+    request_with(director, node, &|it| it.name() == part || it.text() == part)
+}
+
+/// Does the same as [`request`], for a request with a value that passes the test.
+fn request_with(director: &mut Director, node: NodeId, test: &dyn Fn(&Printed) -> bool) -> Steered {
+    let is_meant = |text: &str| satisfies(text, |request| request.first(test).is_some());
+    director.ask_for(|asked, text| asked == node && is_meant(text)).map_err(|_| Halt::Waited)
 }
 
 /// Returns the number of entries that a snapshot has replaced at a node.
 pub(super) fn replaced(director: &Director, node: NodeId) -> usize {
-    director.log(node).iter().take_while(|entry| entry.starts_with('…')).count()
+    director
+        .log(node)
+        .iter()
+        .take_while(|text| Entry::parse(text).is_ok_and(|it| it.is_replaced()))
+        .count()
 }
 
 /// Waits until one of these nodes leads, and all of them have committed its whole log. Returns the leader.

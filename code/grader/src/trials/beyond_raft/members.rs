@@ -31,7 +31,7 @@ fn change(director: &mut Director, node: NodeId, text: &str, members: &[NodeId])
 /// The leader is cut off together with E, and both read. E is one of five members, or has been removed in the same term.
 pub(super) fn read_in_a_minority(director: &mut Director) -> Steered {
     elect(director, A)?;
-    change(director, A, "Add(", &ALL)?;
+    change(director, A, "Add", &ALL)?;
     let is_member = director.seed().is_multiple_of(2);
     if is_member {
         director.groups(&[&[A, E], &[B, C, D]]);
@@ -60,7 +60,7 @@ pub(super) fn snapshot_passed_on(director: &mut Director) -> Steered {
     director.hub(B, &[C, D]);
     director.elected(&[B], director.term(A))?;
     director.hub(B, &ALL);
-    request(director, A, "Add(")?;
+    request(director, A, "Add")?;
     Log::read(director, E)?;
     installed(director, E)?;
     director.reached();
@@ -71,7 +71,7 @@ pub(super) fn snapshot_passed_on(director: &mut Director) -> Steered {
 /// and D for another leader.
 pub(super) fn changes_compacted(director: &mut Director) -> Steered {
     begin::<Log>(director)?;
-    change(director, A, "Add(", &FOUR)?;
+    change(director, A, "Add", &FOUR)?;
     change(director, B, "Remove(A)", &[B, C, D])?;
     let length = director.log(B).len();
     let leader = level(director, &[B, C, D])?;
@@ -107,7 +107,7 @@ pub(super) fn last_member(director: &mut Director) -> Steered {
 /// be a majority for it, and A, D and E for another leader.
 pub(super) fn two_changes(director: &mut Director) -> Steered {
     elect(director, B)?;
-    change(director, A, "Add(", &ALL)?;
+    change(director, A, "Add", &ALL)?;
     director.groups(&[&[B, C], &[A, D, E]]);
     request(director, B, "Remove(A)")?;
     request(director, C, "Remove(E)")?;
@@ -124,7 +124,7 @@ pub(super) fn early_change(director: &mut Director) -> Steered {
     elect(director, A)?;
     let (term, length) = (director.term(A), director.log(A).len());
     director.groups(&[&[A, E], &[B, C], &[B, D]]);
-    request(director, A, "Add(")?;
+    request(director, A, "Add")?;
     director.until(|it| it.log(E).len() > length)?;
     director.elected(&[B], term)?;
     director.lose(|packet| packet.to == D);

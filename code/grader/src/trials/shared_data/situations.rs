@@ -4,6 +4,7 @@ use crate::director::{Director, Steered};
 use crate::trials::Situation;
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C};
+use distsys::sim::printed::{Printed, satisfies};
 use distsys::sim::trace::Text;
 use distsys::sim::{Fault, What};
 use templates::Runs;
@@ -28,24 +29,31 @@ const fn situation(
     Situation { name, unless: "", class, runs, parameters: &[("steered", 1)], script }
 }
 
-fn ask(d: &mut Director, node: NodeId, request: &str) -> Steered {
-    d.ask_for(|asked, text| asked == node && text.starts_with(request))
+fn ask(d: &mut Director, node: NodeId, test: impl Fn(&Printed) -> bool) -> Steered {
+    d.ask_for(|asked, text| asked == node && satisfies(text, &test))
+}
+
+/// Returns whether a request sets the key to a value of this variant: `Some`, or `None` for a removal.
+fn sets(request: &Printed, key: char, variant: &str) -> bool {
+    request.name() == "Set"
+        && request.field("key").and_then(Printed::string) == Some(key.to_string())
+        && request.field("value").is_some_and(|value| value.name() == variant)
 }
 
 fn set(d: &mut Director, node: NodeId, key: char) -> Steered {
-    ask(d, node, &format!("Set {{ key: {key:?}, value: Some"))?;
+    ask(d, node, |it| sets(it, key, "Some"))?;
     d.wait(MILLIS)
 }
 
 fn remove(d: &mut Director, node: NodeId, key: char) -> Steered {
-    ask(d, node, &format!("Set {{ key: {key:?}, value: None"))?;
+    ask(d, node, |it| sets(it, key, "None"))?;
     d.wait(MILLIS)
 }
 
 /// Lets every node that is up read every key, which shows what a node has kept through a crash.
 fn read_all(d: &mut Director) -> Steered {
     for node in d.nodes() {
-        (0..3).try_for_each(|_| ask(d, node, "Read"))?;
+        (0..3).try_for_each(|_| ask(d, node, |it| it.name() == "Read"))?;
     }
     d.reached();
     d.wait(MILLIS)
@@ -126,7 +134,7 @@ fn crash_in_write(d: &mut Director) -> Steered {
         cut_off(d, A);
         d.wait(MILLIS)?;
     }
-    ask(d, A, "Set { key: 'a', value: Some")?;
+    ask(d, A, |it| sets(it, 'a', "Some"))?;
     d.wait(0)?;
     d.crash_in_last_event(A, effects);
     d.wait(MILLIS)?;

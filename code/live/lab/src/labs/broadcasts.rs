@@ -81,7 +81,7 @@ const TOTAL: Lab = Lab {
             let asked = asked(played);
             let places = delivered(played)
                 .into_iter()
-                .filter_map(|word| asked.iter().position(|request| request.contains(&word)));
+                .filter_map(|word| asked.iter().position(|request| *request == word));
             !places.is_sorted()
         },
     }],

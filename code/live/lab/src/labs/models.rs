@@ -5,6 +5,7 @@ use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use crate::play::Played;
 use distsys::node::{MILLIS, SECONDS};
 use distsys::scenarios;
+use distsys::sim::printed::mentions;
 use distsys::sim::{PacketId, What, marks};
 use std::collections::BTreeSet;
 
@@ -82,7 +83,7 @@ const RELIABLE_LINK: Lab = Lab {
         reached: |_, played| {
             let mut seen = BTreeSet::new();
             played.whole.records.iter().any(|record| match &record.what {
-                What::Receive { id, packet } if packet.contains("Data") => {
+                What::Receive { id, packet } if mentions(packet, "Data") => {
                     !seen.insert((id.from, id.to, packet))
                 }
                 _ => false,

@@ -7,6 +7,7 @@ use distsys::commit::TwoPhaseCommit;
 use distsys::node::SECONDS;
 use distsys::scenarios::commit;
 use distsys::sim::What;
+use distsys::sim::printed::mentions;
 
 /// The labs of chapter 7.
 pub const REPLICAS: Chapter = Chapter {
@@ -67,7 +68,7 @@ const TWO_PHASE: Lab = Lab {
                 let decided = tells(played, "Commit") || tells(played, "Abort");
                 let voted = happened(
                     played,
-                    |it| matches!(it, What::Send { packet, .. } if packet.contains("Vote")),
+                    |it| matches!(it, What::Send { packet, .. } if mentions(packet, "Vote")),
                 );
                 let crashed = happened(played, |it| matches!(it, What::Crash { .. }));
                 state.hand.is_some() && voted && !decided && crashed

@@ -2,26 +2,34 @@
 
 use crate::play::Played;
 use distsys::draw::story::Story;
-use distsys::draw::{Text, Trace, label::message};
+use distsys::draw::{Text, Trace};
 use distsys::layer::Fact;
 use distsys::node::NodeId;
 use distsys::sim::What;
 use distsys::sim::marks::marks;
+use distsys::sim::printed::{Printed, mentions};
+
+/// Returns the message of a request or an indication, if it has one. A string loses its quotes.
+fn message(text: &str) -> Option<String> {
+    let value = Printed::parse(text).ok()?;
+    let message = value.field("msg")?;
+    Some(message.string().unwrap_or_else(|| message.text().to_string()))
+}
 
 /// Returns the messages that a node delivers, in order.
 pub(super) fn delivered_at(played: &Played, node: NodeId) -> Vec<String> {
     let there = played.whole.records.iter().filter(|record| record.node == node);
-    let told = there.filter_map(|record| match &record.what {
-        What::Deliver { indication } => Some(message(indication).trim_matches('"').to_string()),
+    let messages = there.filter_map(|record| match &record.what {
+        What::Deliver { indication } => message(indication),
         _ => None,
     });
-    told.collect()
+    messages.collect()
 }
 
-/// Returns the requests to all nodes, in order.
-pub(super) fn asked(played: &Played) -> Vec<&str> {
+/// Returns the messages that any node is asked to send, in order.
+pub(super) fn asked(played: &Played) -> Vec<String> {
     let requests = played.whole.records.iter().filter_map(|record| match &record.what {
-        What::Request { request, .. } => Some(request.as_str()),
+        What::Request { request, .. } => message(request),
         _ => None,
     });
     requests.collect()
@@ -117,7 +125,7 @@ pub(super) fn everybody(played: &Played) -> Vec<String> {
 
 /// Ends the run before the first vote.
 pub(super) fn until_a_vote(trace: &mut Trace<Text>) {
-    let vote = |what: &What<Text>| matches!(what, What::Receive { packet, .. } if packet.contains("VoteRequest"));
+    let vote = |what: &What<Text>| matches!(what, What::Receive { packet, .. } if mentions(packet, "VoteRequest"));
     let first = trace.records.iter().position(|record| vote(&record.what));
     trace.records.truncate(first.unwrap_or(trace.records.len()));
 }
@@ -133,9 +141,9 @@ pub(super) fn last_term(played: &Played) -> u64 {
     terms.max().unwrap_or(0)
 }
 
-/// Whether some indication says this.
-pub(super) fn tells(played: &Played, text: &str) -> bool {
+/// Whether some indication has a value of this name.
+pub(super) fn tells(played: &Played, name: &str) -> bool {
     played.whole.records.iter().any(
-        |record| matches!(&record.what, What::Deliver { indication } if indication.contains(text)),
+        |record| matches!(&record.what, What::Deliver { indication } if mentions(indication, name)),
     )
 }
