@@ -55,6 +55,8 @@ pub mod reliable_link;
 pub mod replicated_database;
 pub mod replicated_log;
 pub mod replicated_state;
+#[cfg(feature = "histories")]
+mod requests;
 pub mod rpc;
 #[cfg(feature = "generals")]
 pub mod sale;
@@ -67,8 +69,6 @@ pub mod total_order;
 #[cfg(feature = "histories")]
 pub mod transactions;
 pub mod view;
-#[cfg(feature = "histories")]
-mod words;
 
 pub use contract::node::ms;
 use serde::{Deserialize, Serialize};

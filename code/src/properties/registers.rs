@@ -1,6 +1,6 @@
 //! Guarantees of registers (notes, section 7.2), checked on the operations of clients.
 
-use crate::words::call;
+use crate::requests::call;
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
 use contract::node::{NodeId, SECONDS};

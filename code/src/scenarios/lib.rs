@@ -73,7 +73,7 @@ pub mod quorums;
 #[cfg(feature = "raft_alone")]
 pub mod raft;
 #[cfg(feature = "quorum")]
-mod register_words;
+mod register_labels;
 #[cfg(feature = "quorum")]
 pub mod registers;
 #[cfg(feature = "replication")]

@@ -16,7 +16,7 @@ use contract::service::*;
 use properties::registers;
 use simulator::{Delay, Fate, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
 
-pub use crate::register_words::style;
+pub use crate::register_labels::style;
 
 #[doc(hidden)]
 pub use self::scenarios as subjects;

@@ -63,7 +63,7 @@ where
                 hunts(&run.with("apart", 130))
             },
         )
-        .with_style(super::words::of_store())
+        .with_style(super::labels::of_store())
 }
 
 const OF_STORE: &[Parameter] = &[

@@ -6,17 +6,17 @@ mod extended;
 mod extended_scripts;
 mod hubs;
 mod hunts;
+mod labels;
 mod plan;
 mod scripts;
-mod words;
 
 #[cfg(feature = "raft")]
 pub use extended::{key_value, members, snapshots, store};
+pub use labels::style;
 pub use scripts::{
     doubled_refusal, figure_8, forgotten_vote, isolated_node, late_request, longer_log, lost_entry,
     request_of_an_old_term, two_candidates, unshared_entry, unwritten_vote, vote_of_an_old_term,
 };
-pub use words::style;
 
 use crate::{Parameter, Parameters, Property, Scenario, Workload};
 use algorithms::raft::course::Raft;

@@ -1,6 +1,6 @@
 //! Chapter 4: broadcasts.
 
-use super::told::{
+use super::observe::{
     asked, asked_at, breaks, delivered, delivered_at, holds_back, outlived, without_deliveries,
 };
 use super::{Chapter, Goal, Lab, Question, Zoo, all};

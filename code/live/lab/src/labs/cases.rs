@@ -1,7 +1,7 @@
 //! Section 8.1: shared maps and texts.
 
+use super::observe::happened;
 use super::spanner::COMMIT_WAIT;
-use super::told::happened;
 use super::{Chapter, Goal, Lab, Zoo, all};
 use distsys::crdt::{OperationMap, Text};
 use distsys::scenarios::shared_data;

@@ -1,6 +1,6 @@
 //! Chapter 6: Raft.
 
-use super::told::{everybody, last_term, two_leaders, until_a_vote, winner};
+use super::observe::{everybody, last_term, two_leaders, until_a_vote, winner};
 use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use distsys::node::SECONDS;
 use distsys::raft::course::Raft;

@@ -6,11 +6,11 @@ mod broadcasts;
 mod cases;
 mod consensus;
 mod models;
+mod observe;
 mod replicas;
 mod replication;
 mod spanner;
 mod time;
-mod told;
 
 use crate::explore::Explorer;
 use crate::hunt::Zoo;

@@ -1,6 +1,6 @@
 //! Chapter 2: links and failure detectors.
 
-use super::told::{delivered, tells, times, without_deliveries};
+use super::observe::{delivered, tells, times, without_deliveries};
 use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use crate::play::Played;
 use distsys::node::{MILLIS, SECONDS};

@@ -1,6 +1,6 @@
 //! Chapter 7: two-phase commit, and replicas that converge.
 
-use super::told::{happened, tells};
+use super::observe::{happened, tells};
 use super::{Chapter, Goal, Lab, Zoo, all};
 use crate::puzzle::judge;
 use distsys::commit::TwoPhaseCommit;

@@ -1,6 +1,6 @@
 //! Chapter 5: quorums and registers.
 
-use super::told::{breaks, outlived};
+use super::observe::{breaks, outlived};
 use super::{Chapter, Goal, Lab, Zoo, all};
 use crate::explore::QUORUMS;
 use distsys::node::SECONDS;

@@ -1,6 +1,6 @@
 //! Section 8.2: Spanner's commit wait.
 
-use super::told::breaks;
+use super::observe::breaks;
 use super::{Chapter, Goal, Lab, Zoo, all};
 use distsys::node::SECONDS;
 use distsys::scenarios;

@@ -1,7 +1,7 @@
 //! How runs of Raft are drawn.
 
 #[cfg(feature = "raft")]
-use crate::register_words::of_register;
+use crate::register_labels::of_register;
 use figures::label::{label_by, short};
 use figures::story::Flight;
 use figures::{Layers, Show, Style};
