@@ -1,7 +1,7 @@
 //! The smallest run of each mutant, drawn in `src/zoo/runs/MUTANT.svg` for the pages of the zoo.
 //! Readers guess the mistake there, so the figure states only the guarantee and how the run breaks
 //! it. Some runs are also on the pages of their algorithms, together with the mistake:
-//! `golden/zoo-MUTANT.html`.
+//! `golden/zoo-MUTANT.html`. The pages take the texts of all riddles from `golden/zoo-riddles.jsonl`.
 
 mod excerpt;
 mod topics;
@@ -11,9 +11,10 @@ use distsys::scenarios::Scenario;
 use distsys::sim::What;
 use excerpt::Excerpt;
 use rayon::prelude::*;
+use serde::Serialize;
 use std::collections::BTreeSet;
 use tests::{golden, mutants};
-use zoo::{Mutant, TOPICS, Topic};
+use zoo::{TOPICS, Topic};
 
 /// Folder of the figures, relative to that of the golden files.
 const RUNS: &str = "../../../src/zoo/runs";
@@ -21,10 +22,24 @@ const RUNS: &str = "../../../src/zoo/runs";
 /// is moved there stays there.
 const OF_SOLUTIONS: &str = "zoo-of-solutions";
 
+/// The texts that stand above a mutant's figure.
+#[derive(Serialize)]
+struct Riddle {
+    guarantee: &'static str,
+    mutant: &'static str,
+    /// How the run breaks the guarantee.
+    outcome: String,
+    /// Title of the algorithm.
+    scenario: &'static str,
+}
+
 /// The runs come from the golden files of the topics.
 #[test]
 fn the_smallest_run_of_each_mutant_is_drawn() {
-    TOPICS.par_iter().for_each(each_is_drawn);
+    let mut riddles: Vec<Riddle> = TOPICS.par_iter().flat_map_iter(each_is_drawn).collect();
+    riddles.sort_by_key(|riddle| riddle.mutant);
+    let line = |riddle: &Riddle| serde_json::to_string(riddle).expect("it is plain data") + "\n";
+    golden::check("zoo-riddles.jsonl", &riddles.iter().map(line).collect::<String>());
 }
 
 #[test]
@@ -38,7 +53,8 @@ fn each_mutant_has_one_picture_and_there_are_no_others() {
     assert!(missing.is_empty(), "these are missing: {missing:?}");
 }
 
-fn each_is_drawn(topic: &Topic) {
+fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
+    let mut riddles = Vec::new();
     for (mutant, run) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
         let report = run.report(&mutant.scenario().expect("it is built")).expect("it can be run");
         let original = mutants::scenario(mutant.scenario);
@@ -46,9 +62,17 @@ fn each_is_drawn(topic: &Topic) {
         let violation = report.breaks(mutant.breaks).expect("it breaks the guarantee");
         let what_came =
             original.style.as_drawn(&violation.explanation.replace('`', "").replace("\\\"", ""));
-        let riddle = riddle(mutant, &original, &part, &what_came);
+        let guarantee = original.promises.iter().find(|guarantee| guarantee.name == mutant.breaks);
+        let riddle = Riddle {
+            guarantee: guarantee.expect("the original guarantees it").says,
+            mutant: mutant.name,
+            outcome: format!("{what_came}.{}", part.left_out),
+            scenario: original.title,
+        };
+        let picture = picture(&riddle, &original, &part);
+        riddles.push(riddle);
         let [usual, moved] = [RUNS, OF_SOLUTIONS].map(|it| format!("{it}/{}.svg", mutant.name));
-        golden::check(if golden::path(&moved).exists() { &moved } else { &usual }, &riddle);
+        golden::check(if golden::path(&moved).exists() { &moved } else { &usual }, &picture);
         let name = format!("zoo-{}", mutant.name);
         if golden::is_shown(&format!("{name}.html")) {
             let [bug, what_came] = [mutant.bug, &what_came].map(capitalised);
@@ -57,15 +81,14 @@ fn each_is_drawn(topic: &Topic) {
             golden::check(&format!("{name}.html"), &figure);
         }
     }
+    riddles
 }
 
 /// Returns the figure, with the guarantee and its violation as the title. The texts that show the
 /// violation are highlighted.
-fn riddle(mutant: &Mutant, original: &Scenario, part: &Excerpt, what_came: &str) -> String {
-    let guarantee = original.promises.iter().find(|guarantee| guarantee.name == mutant.breaks);
-    let guarantee = guarantee.expect("the original guarantees it").says;
-    let scenario = original.title;
-    let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {what_came}.{}", part.left_out);
+fn picture(riddle: &Riddle, original: &Scenario, part: &Excerpt) -> String {
+    let Riddle { scenario, guarantee, outcome, .. } = riddle;
+    let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {outcome}");
     let picture = svg(&part.trace, &Style { title, ..style(original, part) });
     if part.conflict.is_empty() {
         return picture;

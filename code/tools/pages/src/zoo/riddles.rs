@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
+use figures::drawing::escape;
 use front::project::Project;
 use notes::html;
 
@@ -22,13 +23,44 @@ answer. In the answer, − marks the lines of the notebook, and + the lines of t
 If you click on a picture, it opens on a page of its own, and explains everything that you point at.
 ";
 
-/// The texts in a run's picture from which its riddle is made.
-struct Picture {
+/// The file with the texts of all riddles, one JSON object a line. The test that draws the pictures writes it.
+const TEXTS: &str = "code/tests/golden/zoo-riddles.jsonl";
+
+/// The texts that stand above a mutant's picture, escaped for HTML.
+struct Texts {
     /// The algorithm.
     scenario: String,
     guarantee: String,
     /// The result of the run.
     outcome: String,
+}
+
+impl Texts {
+    /// Returns the texts of all mutants, by their names.
+    fn read(project: &Project) -> Result<BTreeMap<String, Self>, String> {
+        let file =
+            fs::read_to_string(project.root().join(TEXTS)).map_err(|e| format!("{TEXTS}: {e}"))?;
+        let texts = |(number, line)| {
+            Self::of(line)
+                .ok_or_else(|| format!("{TEXTS}:{number} is no riddle: run `cargo book bless`"))
+        };
+        (1..).zip(file.lines()).map(texts).collect()
+    }
+
+    fn of(line: &str) -> Option<(String, Self)> {
+        let mut fields: BTreeMap<String, String> = serde_json::from_str(line).ok()?;
+        let text = |name: &str| fields.get(name).map(|text| escape(text));
+        let texts = Self {
+            scenario: text("scenario")?,
+            guarantee: text("guarantee")?,
+            outcome: text("outcome")?,
+        };
+        Some((fields.remove("mutant")?, texts))
+    }
+}
+
+/// The properties of a run's picture that a page needs to embed it.
+struct Picture {
     /// Description of the picture, for readers who do not see it.
     description: String,
     width: String,
@@ -44,23 +76,10 @@ impl Picture {
     }
 
     fn of(svg: &str) -> Option<Self> {
-        let inside = |element: &str| {
-            let (_, rest) = svg.split_once(&format!("<{element} "))?.1.split_once('>')?;
-            Some(rest.split_once('<')?.0.to_owned())
-        };
-        let title = inside("title")?;
-        let (scenario, rest) = title.split_once(". Guaranteed: ")?;
-        let (guarantee, outcome) = rest.split_once(". Here: ")?;
+        let (_, rest) = svg.split_once("<desc ")?.1.split_once('>')?;
         let [width, height] =
             html::attributes(svg.lines().next()?, &["width", "height"]).try_into().ok()?;
-        Some(Self {
-            scenario: scenario.to_owned(),
-            guarantee: guarantee.to_owned(),
-            outcome: outcome.to_owned(),
-            description: inside("desc")?,
-            width,
-            height,
-        })
+        Some(Self { description: rest.split_once('<')?.0.to_owned(), width, height })
     }
 }
 
@@ -68,16 +87,20 @@ impl Zoo {
     /// Returns the riddles of one page, algorithm by algorithm.
     pub(super) fn riddles(&self, project: &Project, page: &str) -> Result<String, String> {
         let mut scenarios: Vec<(String, String)> = Vec::new();
-        let mut counts = BTreeMap::new();
+        let (all, mut counts) = (Texts::read(project)?, BTreeMap::new());
         for change in self.changes.iter().filter(|change| change.page == page) {
-            let (file, address) = pictures::of(project, change.mutant.name);
+            let name = change.mutant.name;
+            let texts = all
+                .get(name)
+                .ok_or_else(|| format!("{TEXTS} lacks {name}: run `cargo book bless`"))?;
+            let (file, address) = pictures::of(project, name);
             let picture = Picture::read(project, &file)?;
-            let count = counts.entry(picture.scenario.clone()).or_insert(0);
+            let count = counts.entry(&texts.scenario).or_insert(0);
             *count += 1;
-            let riddle = self.riddle(change, &picture, &address, *count);
-            match scenarios.iter_mut().find(|(scenario, _)| *scenario == picture.scenario) {
+            let riddle = self.riddle(change, texts, &picture, &address, *count);
+            match scenarios.iter_mut().find(|(scenario, _)| *scenario == texts.scenario) {
                 Some((_, riddles)) => *riddles += &riddle,
-                None => scenarios.push((picture.scenario, riddle)),
+                None => scenarios.push((texts.scenario.clone(), riddle)),
             }
         }
         let parts =
@@ -89,11 +112,12 @@ impl Zoo {
     fn riddle(
         &self,
         Patch { mutant, diff, .. }: &Patch,
+        Texts { scenario, guarantee, outcome }: &Texts,
         picture: &Picture,
         address: &str,
         number: usize,
     ) -> String {
-        let Picture { scenario, guarantee, outcome, description, width, height } = picture;
+        let Picture { description, width, height } = picture;
         let name = mutant.name;
         let mut text = format!(
             "\n### Mutant {number} {{#{name}}}\n\n\
@@ -122,14 +146,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_picture_says_what_was_promised_and_what_came_of_it() {
-        let svg = "<svg class=\"x\" width=\"12\" height=\"34\">\n\
-                   <title id=\"t\">FIFO link. Guaranteed: order. Here: a &lt; b.</title>\n\
-                   <desc id=\"d\">Two nodes.</desc>\n</svg>\n";
+    fn the_texts_of_a_riddle_may_contain_anything() {
+        let line = r#"{"guarantee":"order. Here: too","mutant":"m","outcome":"a < b.","scenario":"FIFO link"}"#;
+        let (mutant, Texts { scenario, guarantee, outcome }) = Texts::of(line).unwrap();
+        assert_eq!(
+            [mutant, scenario, guarantee, outcome],
+            ["m", "FIFO link", "order. Here: too", "a &lt; b."]
+        );
+        assert!(Texts::of(r#"{"mutant":"m"}"#).is_none());
+    }
+
+    #[test]
+    fn a_picture_has_a_size_and_a_description() {
+        let svg = "<svg class=\"x\" width=\"12\" height=\"34\">\n<desc id=\"d\">Two nodes.</desc>\n</svg>\n";
         let picture = Picture::of(svg).unwrap();
-        let told = [&picture.scenario, &picture.guarantee, &picture.outcome, &picture.description];
-        assert_eq!(told, ["FIFO link", "order", "a &lt; b.", "Two nodes."]);
-        assert_eq!([picture.width, picture.height], ["12", "34"]);
+        assert_eq!(
+            [picture.width, picture.height, picture.description],
+            ["12", "34", "Two nodes."]
+        );
         assert!(Picture::of("<svg>\n<title id=\"t\">Something else</title>\n").is_none());
     }
 }
