@@ -47,7 +47,8 @@ fn scan(code: &Path, path: &str, found: &mut Vec<(String, usize)>) {
     if path.ends_with(".rs") {
         let source = fs::read_to_string(code.join(path)).expect("it is text");
         let lines = source.lines().take_while(|line| *line != "#[cfg(test)]");
-        let count = lines.filter(|line| searches(line)).count();
+        let count =
+            lines.filter(|line| !line.trim_start().starts_with("//") && searches(line)).count();
         found.extend((count > 0).then(|| (path.to_string(), count)));
     } else if code.join(path).is_dir() {
         for entry in fs::read_dir(code.join(path)).expect("it is a folder") {
