@@ -149,7 +149,7 @@ fn makers(scenarios: &Scenarios) -> String {
              // Some parts of a mutant are made here.\n\
              part.play();\n\
              let scenario = match name {{\n{arms}_ => return None,\n}};\n\
-             Some(scenario.with_part(part))\n}}\n"
+             Some(scenario.with_mutant(part))\n}}\n"
         );
     }
     let calls = scenarios.keys().map(|topic| format!(".or_else(|| {topic}(name))"));

@@ -54,7 +54,9 @@ pub use labels::with_own_labels;
 pub use live::{last_failure, limit_this_process, parameters_in_grading};
 pub use own_tests::{Named, OwnTests};
 pub use plan::{Effort, Plan};
-pub use player::{Here, Limited, Player};
+#[doc(hidden)]
+pub use player::InProcess as Here;
+pub use player::{InProcess, Limited, Player};
 pub use shown::Shown;
 pub use task::{Answer, Task};
 pub use trials::Situation;

@@ -136,7 +136,7 @@ impl<S: Service> OwnTests<S> {
         let judge = Judge::of(vec![Property { promise: guarantee, check: self.property }]);
         let run = (self.scenario)(scenario);
         may_take_long(scenario, &run);
-        let broken = run.broken_for_good(scenario)?;
+        let broken = run.permanently_broken(scenario)?;
         // These two guarantees are only for the first steps of a template.
         let by_run = broken.iter().any(|name| ![ANSWERS.name, LEADS.name].contains(name));
         for seed in 0..SEEDS {

@@ -15,14 +15,14 @@ pub trait Player {
 }
 
 /// A player that runs tasks in this process.
-pub struct Here<'a> {
+pub struct InProcess<'a> {
     /// The scenario, whose code must be trusted.
     pub scenario: &'a Scenario,
     /// The number of threads.
     pub threads: usize,
 }
 
-impl Player for Here<'_> {
+impl Player for InProcess<'_> {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
         let answer = |(): &mut (), task: &Task| carry_out(self.scenario, task.clone(), &mut |_| {});
         share(&mut vec![(); self.threads], answer, &tasks, enough)

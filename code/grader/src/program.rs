@@ -60,7 +60,7 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
     limits::allow(limits::seconds_for(scenario, &run));
     let report = run.report(scenario)?;
     let mut trace = report.trace.clone();
-    let for_good = run.broken_for_good(scenario)?;
+    let for_good = run.permanently_broken(scenario)?;
     let mut broken = None;
     for (guarantee, violation) in report.verdicts.iter().rev() {
         if for_good.contains(&guarantee.name) && applies(scenario, &run, guarantee)? {

@@ -100,7 +100,7 @@ impl Search<'_> {
             self.faults();
         }
         let is_for_good = |run: &Run| {
-            run.broken_for_good(self.scenario).is_ok_and(|it| it.contains(&self.guarantee))
+            run.permanently_broken(self.scenario).is_ok_and(|it| it.contains(&self.guarantee))
         };
         if !is_for_good(&self.best) {
             self.best = first;

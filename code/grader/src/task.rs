@@ -141,7 +141,7 @@ pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(An
 }
 
 fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
-    let mut broken = run.broken_for_good(scenario)?;
+    let mut broken = run.permanently_broken(scenario)?;
     if twice && run.report(scenario)?.trace != run.report(scenario)?.trace {
         broken.push(SAME_AGAIN.name);
     }
@@ -159,7 +159,7 @@ fn steer(
     let situation = situations.get(situation).ok_or("there is no such situation")?;
     let (run, is_reached) = situation.steer(scenario, number, tell)?;
     tell(Answer::Trying(run.clone()));
-    let broken = run.broken_for_good(scenario)?.into_iter().map(str::to_string).collect();
+    let broken = run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
     Ok(Answer::Steered { run, is_reached, broken })
 }
 
@@ -176,7 +176,7 @@ fn vary(
         tell(Answer::Trying(run.clone()));
         tried += 1;
         let broken: Vec<_> =
-            run.broken_for_good(scenario)?.into_iter().map(str::to_string).collect();
+            run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
         if broken.iter().any(|name| judged.contains(name)) {
             return Ok(Answer::Found(Some((run, broken)), tried));
         }

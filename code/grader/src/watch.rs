@@ -60,7 +60,9 @@ pub fn watched(mut scenario: Scenario) -> Scenario {
         match catch_unwind(AssertUnwindSafe(open)) {
             Ok(Ok(world)) => Ok(Box::new(Watched { world, panicked: None })),
             Ok(Err(error)) => Err(error),
-            Err(panic) => Err(format!("a node panics as soon as it starts: {}", words(&*panic))),
+            Err(panic) => {
+                Err(format!("a node panics as soon as it starts: {}", panic_message(&*panic)))
+            }
         }
     })
 }
@@ -81,7 +83,7 @@ impl Watched {
         match catch_unwind(AssertUnwindSafe(|| act(&mut *self.world))) {
             Ok(result) => result,
             Err(panic) => {
-                let words = words(&*panic);
+                let words = panic_message(&*panic);
                 self.panicked = Some(words.clone());
                 Err(words)
             }
@@ -102,7 +104,7 @@ pub(crate) fn keep_panics_quiet() {
 }
 
 /// Returns the message and the place of a panic.
-fn words(panic: &(dyn Any + Send)) -> String {
+fn panic_message(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or("it says no more");
     let place = PLACE.lock().map(|place| place.clone()).unwrap_or_default();

@@ -6,7 +6,7 @@ use simulator::printed::Printed;
 
 /// Returns a short label for a packet, request or indication.
 pub fn clock_label(text: &str) -> String {
-    label_by(text, &|value| packet(value).or_else(|| told(value)))
+    label_by(text, &|value| packet(value).or_else(|| reading(value)))
 }
 
 /// Returns the timestamps in a packet, in seconds of the minute.
@@ -23,7 +23,7 @@ fn packet(value: &Printed) -> Option<String> {
 }
 
 /// Returns the label of an estimate, a correction or a reading.
-fn told(value: &Printed) -> Option<String> {
+fn reading(value: &Printed) -> Option<String> {
     if value.name() == "ReadClock" {
         return Some("what is the time?".to_string());
     }

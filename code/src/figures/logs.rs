@@ -57,7 +57,7 @@ impl Log {
     }
 
     /// Describes the log in words, for readers who cannot see the picture.
-    fn told(&self) -> String {
+    fn describe(&self) -> String {
         let entries = self.entries.iter().map(|(msg, term)| format!("{msg} of term {term}"));
         let entries = entries.collect::<Vec<_>>().join(", ");
         let committed = self.commit_length.map_or(String::new(), |n| format!("; {n} committed"));
@@ -93,7 +93,7 @@ fn picture(id: &str, title: &str, logs: &[Log]) -> String {
     let longest = logs.iter().map(|log| log.entries.len()).max().unwrap_or(0) as i32;
     let (right, bottom) =
         (left + width * longest.max(1) + 2 * MARGIN, HEAD + ROW * logs.len() as i32 + MARGIN);
-    let told = logs.iter().map(Log::told).collect::<Vec<_>>().join(". ");
+    let told = logs.iter().map(Log::describe).collect::<Vec<_>>().join(". ");
     let mut svg = format!(
         "<svg class=\"run-svg\" width=\"{right}\" height=\"{bottom}\" viewBox=\"0 0 {right} {bottom}\" role=\"img\" \
          aria-labelledby=\"{id}-title {id}-desc\">\n<title id=\"{id}-title\">{}</title>\n\

@@ -14,13 +14,13 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Other cases are uncertain.
 pub(super) fn find(trace: &Trace<Text>) -> BTreeSet<usize> {
     let (wishes, delivered) = (wishes(trace), delivered(trace));
-    let mut missing: BTreeMap<(NodeId, NodeId), Vec<&Wish>> = BTreeMap::new();
+    let mut missing: BTreeMap<(NodeId, NodeId), Vec<&SendRequest>> = BTreeMap::new();
     let mut found = BTreeSet::new();
     for (index, record) in trace.records.iter().enumerate() {
         let What::Receive { id, packet } = &record.what else { continue };
         let missing = missing.entry((id.from, id.to)).or_insert_with(|| {
             let from = id.from.to_string();
-            let is_missing = |wish: &&Wish| {
+            let is_missing = |wish: &&SendRequest| {
                 let heard = |from| delivered.contains(&(id.to, from, wish.message));
                 wish.is_for(id.to) && !heard(Some(from.as_str())) && !heard(None)
             };
@@ -36,21 +36,21 @@ pub(super) fn find(trace: &Trace<Text>) -> BTreeSet<usize> {
 }
 
 /// A request to send a message to one node, or to all.
-struct Wish<'a> {
+struct SendRequest<'a> {
     index: usize,
     to: Option<&'a str>,
     message: &'a str,
 }
 
-impl Wish<'_> {
+impl SendRequest<'_> {
     fn is_for(&self, node: NodeId) -> bool {
         self.to.is_none_or(|to| to == node.to_string())
     }
 }
 
 /// Returns the requests to send, by the node that received them.
-fn wishes(trace: &Trace<Text>) -> BTreeMap<NodeId, Vec<Wish<'_>>> {
-    let mut wishes: BTreeMap<NodeId, Vec<Wish>> = BTreeMap::new();
+fn wishes(trace: &Trace<Text>) -> BTreeMap<NodeId, Vec<SendRequest<'_>>> {
+    let mut wishes: BTreeMap<NodeId, Vec<SendRequest>> = BTreeMap::new();
     for (index, record) in trace.records.iter().enumerate() {
         let What::Request { request, .. } = &record.what else { continue };
         let Ok(request) = Printed::parse(request) else { continue };
@@ -58,7 +58,7 @@ fn wishes(trace: &Trace<Text>) -> BTreeMap<NodeId, Vec<Wish<'_>>> {
         let to = request.field("to").map(Printed::text);
         // Ignore numbers, because a packet can contain them for other reasons.
         if message.chars().any(char::is_alphabetic) {
-            wishes.entry(record.node).or_default().push(Wish { index, to, message });
+            wishes.entry(record.node).or_default().push(SendRequest { index, to, message });
         }
     }
     wishes

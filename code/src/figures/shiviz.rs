@@ -3,7 +3,7 @@
 
 use super::Style;
 use super::story::Story;
-use super::transcript::Teller;
+use super::transcript::Narrator;
 use simulator::trace::{Text, Trace, What};
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ pub const PATTERN: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// select the defaults, and are harmless in pasted text.
 pub fn shiviz(trace: &Trace<Text>, style: &Style) -> String {
     let story = Story::of(trace);
-    let teller = Teller::of(&story, style);
+    let teller = Narrator::of(&story, style);
     let mut clocks: BTreeMap<u32, BTreeMap<u32, u64>> = BTreeMap::new();
     let mut sent: BTreeMap<usize, BTreeMap<u32, u64>> = BTreeMap::new();
     let mut text = "\n\n".to_owned();

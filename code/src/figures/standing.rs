@@ -37,7 +37,7 @@ pub(super) fn turns(trace: &Trace<Text>, style: &Style) -> BTreeMap<usize, Turn>
                 let Some((now, term)) = role(facts) else { continue };
                 let before = last.insert(record.node, (now, term));
                 if before != Some((now, term)) {
-                    let says = words(now, term).filter(|_| !style.show.facts && before.is_some());
+                    let says = caption(now, term).filter(|_| !style.show.facts && before.is_some());
                     turns.insert(index, Turn { now, says });
                 }
             }
@@ -85,7 +85,7 @@ fn role(facts: &[Fact]) -> Option<(Standing, Option<u64>)> {
     Some((standing, in_term.or(term)))
 }
 
-fn words(now: Standing, term: Option<u64>) -> Option<String> {
+fn caption(now: Standing, term: Option<u64>) -> Option<String> {
     let term = term?;
     Some(match now {
         Standing::Leader => format!("leads term {term}"),

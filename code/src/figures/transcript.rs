@@ -22,19 +22,19 @@ pub struct Sentence {
 
 /// Returns a sentence for each relevant event of the run, in order.
 pub fn transcript(trace: &Trace<Text>, style: &Style) -> Vec<Sentence> {
-    Teller::of(&Story::drawn(trace, style), style).sentences()
+    Narrator::of(&Story::drawn(trace, style), style).sentences()
 }
 
 /// Describes individual records of a story.
-pub(crate) struct Teller<'a> {
+pub(crate) struct Narrator<'a> {
     pub(crate) story: &'a Story<'a>,
     pub(crate) style: &'a Style,
     pub(crate) times: Times,
 }
 
-impl<'a> Teller<'a> {
+impl<'a> Narrator<'a> {
     pub(crate) fn of(story: &'a Story<'a>, style: &'a Style) -> Self {
-        Teller { story, style, times: Times::of(story.trace) }
+        Narrator { story, style, times: Times::of(story.trace) }
     }
 
     /// Returns the sentences for all relevant records, in order.

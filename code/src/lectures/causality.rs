@@ -176,16 +176,16 @@ pub(super) fn without_requests(trace: &Trace<Text>) -> Trace<Text> {
 
 /// Options for drawing a run without timestamps.
 fn bare() -> Style {
-    Style { label: |text| words(text, false), ..Style::default() }
+    Style { label: |text| short_label(text, false), ..Style::default() }
 }
 
 /// Options for drawing a run with the timestamps of the messages.
 pub fn stamped() -> Style {
-    Style { label: |text| words(text, true), ..Style::default() }
+    Style { label: |text| short_label(text, true), ..Style::default() }
 }
 
 /// Returns the label of an event or message, with the timestamp if `stamped` is set.
-pub(super) fn words(text: &str, stamped: bool) -> String {
+pub(super) fn short_label(text: &str, stamped: bool) -> String {
     label_by(text, &|value| {
         let (time, msg) = timed(value)?;
         Some(if stamped { format!("({}, {})", angled(time), short(msg)) } else { short(msg) })

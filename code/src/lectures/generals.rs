@@ -39,36 +39,36 @@ pub(super) const RUNS: &[CourseRun] = &[
 ];
 
 /// A network for the generals' messages.
-pub type Saying = ReliableLink<&'static str>;
+pub type MessengerLink = ReliableLink<&'static str>;
 
 /// A message: the time at which it is sent, the sender, the receiver, the content, and the time at
 /// which it arrives, or `None` if it is lost. Times are in milliseconds.
-type Said = (u64, NodeId, NodeId, &'static str, Option<u64>);
+type Message = (u64, NodeId, NodeId, &'static str, Option<u64>);
 
 /// Plays R2.1a: the answer is lost.
-pub fn answer_lost() -> TraceOf<Saying> {
+pub fn answer_lost() -> TraceOf<MessengerLink> {
     let answer = (15, B, A, "10 Nov agreed", None);
     play(2, None, &[(0, A, B, "attack 10 Nov?", Some(10)), answer])
 }
 
 /// Plays R2.1b: the question is lost.
-pub fn question_lost() -> TraceOf<Saying> {
+pub fn question_lost() -> TraceOf<MessengerLink> {
     play(2, None, &[(0, A, B, "attack 10 Nov?", None)])
 }
 
 /// Plays R2.2a: G2 lies.
-pub fn second_lies() -> TraceOf<Saying> {
+pub fn second_lies() -> TraceOf<MessengerLink> {
     play(3, Some(B), &[(0, A, C, "attack", Some(8)), (7, A, B, "attack", Some(11)), HEARSAY])
 }
 
 /// Plays R2.2b: G1 tells the other generals different things.
-pub fn first_lies() -> TraceOf<Saying> {
+pub fn first_lies() -> TraceOf<MessengerLink> {
     play(3, Some(A), &[(0, A, C, "attack", Some(8)), (7, A, B, "retreat", Some(11)), HEARSAY])
 }
 
-const HEARSAY: Said = (14, B, C, "G1 said retreat", Some(18));
+const HEARSAY: Message = (14, B, C, "G1 said retreat", Some(18));
 
-fn play(nodes: u32, traitor: Option<NodeId>, said: &[Said]) -> TraceOf<Saying> {
+fn play(nodes: u32, traitor: Option<NodeId>, said: &[Message]) -> TraceOf<MessengerLink> {
     let packets: Vec<_> =
         said.iter().map(|&(_, from, to, _, heard)| (from, to, 1, heard)).collect();
     let faults = traitor.map(|traitor| (0, Fault::Betray(traitor))).into_iter().collect();
@@ -77,7 +77,7 @@ fn play(nodes: u32, traitor: Option<NodeId>, said: &[Said]) -> TraceOf<Saying> {
     scripted(vec![Direct::new(); nodes as usize], script, requests, 60)
 }
 
-fn played(trace: &TraceOf<Saying>, generals: u32) -> Played {
+fn played(trace: &TraceOf<MessengerLink>, generals: u32) -> Played {
     let names = (1..=generals).map(|number| format!("G{number}")).collect();
     // The receiver is left out, because the arrow shows it.
     let words = |text: &str| {
@@ -87,3 +87,6 @@ fn played(trace: &TraceOf<Saying>, generals: u32) -> Played {
     };
     Played::new(trace.text(), Style { names, label: words, ..Style::default() })
 }
+
+#[doc(hidden)]
+pub use MessengerLink as Saying;

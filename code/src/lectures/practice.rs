@@ -1,7 +1,7 @@
 //! The run of exercises 10, 12 and 13, and small executions that can be drawn as runs.
 
 use super::arrivals;
-use super::causality::{played, stamped, without_requests, words};
+use super::causality::{played, short_label, stamped, without_requests};
 use crate::causality::angled;
 use algorithms::clock::logical::{ClockRequest, Happened, Stamped, Timestamps};
 use contract::layer::names::{A, B, C, D};
@@ -47,7 +47,7 @@ where
 
 /// Returns the name of each event of the run, such as `send m1` or `receive m1`, in the order of [`Stamps`].
 pub fn event_names<T: Value>(trace: &TraceOf<Timestamps<T, &'static str>>) -> Vec<String> {
-    let name = |record: &u64| match told(trace, *record).map(|told| &told.event) {
+    let name = |record: &u64| match indication(trace, *record).map(|told| &told.event) {
         Some(Happened::Sent { msg, .. }) => format!("send {msg}"),
         Some(Happened::Received { msg, .. }) => format!("receive {msg}"),
         Some(Happened::Local) | None => "local".to_string(),
@@ -56,7 +56,7 @@ pub fn event_names<T: Value>(trace: &TraceOf<Timestamps<T, &'static str>>) -> Ve
 }
 
 /// Returns the clock's indication about the event of this record.
-fn told<'a, T: Value>(
+fn indication<'a, T: Value>(
     trace: &'a TraceOf<Timestamps<T, &'static str>>,
     record: u64,
 ) -> Option<&'a Stamped<T, &'static str>> {
@@ -79,7 +79,7 @@ pub fn practice_style() -> Style {
     let label = |text: &str| {
         label_by(text, &|value| match value.name() {
             "Stamped" => value.field("time").map(angled),
-            _ => Some(words(value.text(), true)),
+            _ => Some(short_label(value.text(), true)),
         })
     };
     Style { label, ..stamped() }

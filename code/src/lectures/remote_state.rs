@@ -65,12 +65,12 @@ pub(super) const RUNS: &[CourseRun] = &[
 
 /// Options for drawing R5.4 to R5.6.
 fn drawn(names: &[&str]) -> Style {
-    Style { label: words, ..style(names) }
+    Style { label: short_label, ..style(names) }
 }
 
 /// Returns a label in the words of the lecture, which uses a single key and the timestamps t1 and
 /// t2.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     if mentions(text, "Hashes") {
         return "hashes".to_string();
     }

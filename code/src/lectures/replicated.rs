@@ -23,11 +23,11 @@ pub(super) const RUNS: &[CourseRun] = &[CourseRun {
 
 /// Options for drawing R5.10.
 fn drawn() -> Style {
-    Style { label: words, ..database_style(&["client 1", "client 2", "L", "F"]) }
+    Style { label: short_label, ..database_style(&["client 1", "client 2", "L", "F"]) }
 }
 
 /// Returns a label in the words of the lecture, with the transactions T1 and T2.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &|value: &Printed| {
         let name = value.first(&|it| it.number::<u64>().is_some())?.text();
         // A link may have paired the packet with its number.

@@ -177,8 +177,8 @@ fn each_product<T: Clone>(choices: &[Vec<T>], mut see: impl FnMut(Vec<T>)) {
 
 /// Types of the records in an execution's trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Words;
-impl Terms for Words {
+pub struct ExecutionTerms;
+impl Terms for ExecutionTerms {
     type Request = Broadcast<&'static str>;
     type Indication = Deliver<&'static str>;
     type Packet = &'static str;
@@ -214,16 +214,16 @@ impl Execution {
     }
 
     /// Returns the execution as a trace for the properties: one step every 10 ms, without packets.
-    pub fn trace(&self) -> Trace<Words> {
+    pub fn trace(&self) -> Trace<ExecutionTerms> {
         self.as_trace(false)
     }
     /// Returns the execution as a trace for a drawing: with a packet from each broadcast to each
     /// delivery.
-    pub fn picture(&self) -> Trace<Words> {
+    pub fn picture(&self) -> Trace<ExecutionTerms> {
         self.as_trace(true)
     }
 
-    fn as_trace(&self, packets: bool) -> Trace<Words> {
+    fn as_trace(&self, packets: bool) -> Trace<ExecutionTerms> {
         let mut trace = Trace::new(self.nodes.len() as u32);
         let mut sends = BTreeMap::new();
         let mut at = 0;
@@ -272,3 +272,6 @@ impl Execution {
 /// The old name of [`NodeStep`].
 #[doc(hidden)]
 pub use self::NodeStep as Step;
+
+#[doc(hidden)]
+pub use ExecutionTerms as Words;

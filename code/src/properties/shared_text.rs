@@ -63,7 +63,7 @@ pub fn own_edits<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>)
                     let explanation = format!(
                         "at {} node {node} had {before:?} and was asked to {}, which makes {wanted:?}; it shows {text:?}",
                         ms(*at),
-                        words(edit)
+                        describe(edit)
                     );
                     return Err(Violation { explanation, records: vec![index] });
                 }
@@ -75,7 +75,7 @@ pub fn own_edits<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>)
 }
 
 /// Describes an edit, such as `insert h at 1`.
-fn words(edit: Edit) -> String {
+fn describe(edit: Edit) -> String {
     match edit {
         Edit::Insert { index, value } => format!("insert {value} at {index}"),
         Edit::Delete { index } => format!("delete at {index}"),

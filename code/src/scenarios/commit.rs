@@ -169,7 +169,7 @@ pub fn style(names: &[&str]) -> Style {
     let names = names.iter().map(ToString::to_string).collect();
     let quiet = |text: &str| ["Ack", "Heartbeat", "Work"].iter().any(|name| mentions(text, name));
     let omit = |flight: &Flight| mentions(flight.packet, "Heartbeat");
-    Style { names, show, label: words, quiet, omit, doubt, ..Style::default() }
+    Style { names, show, label: short_label, quiet, omit, doubt, ..Style::default() }
 }
 
 /// A participant that is ready to commit is in doubt until it has heard of the decision.
@@ -185,7 +185,7 @@ fn transaction<'a>(value: &Printed<'a>, name: &str) -> Option<&'a str> {
 }
 
 /// Returns the short label of a record.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &sentence)
 }
 

@@ -58,11 +58,11 @@ where
 
 /// Returns the style in which runs of consensus are drawn.
 pub fn style() -> Style {
-    Style { width: 36, label: words, ..Style::default() }
+    Style { width: 36, label: short_label, ..Style::default() }
 }
 
 /// Returns the label of a proposal at any layer, such as "m1 for 2".
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &proposal)
 }
 

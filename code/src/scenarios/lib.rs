@@ -210,7 +210,7 @@ pub struct Scenario {
     packet: TypeId,
     /// Function by which adversaries change packets, if there is one.
     mutator: Option<Mutator<AnyValue>>,
-    part: ActiveMutant,
+    mutant: ActiveMutant,
     scenes: Runs,
     hunts: Runs,
     open: Box<Open>,
@@ -237,7 +237,7 @@ impl Scenario {
             request: TypeId::of::<RequestOf<N>>(),
             packet: TypeId::of::<N::Packet>(),
             mutator: None,
-            part: ActiveMutant::default(),
+            mutant: ActiveMutant::default(),
             scenes: |scenario| vec![Run::new(scenario, 0).with_script(Script::calm())],
             hunts: |scenario| vec![Run::new(scenario, 0)],
             open: Box::new(move |scenario, run, parameters, workload| {
@@ -253,8 +253,8 @@ impl Scenario {
     }
 
     /// Sets the mutant that the scenario runs.
-    pub fn with_part(self, part: ActiveMutant) -> Self {
-        Scenario { part, ..self }
+    pub fn with_mutant(self, mutant: ActiveMutant) -> Self {
+        Scenario { mutant, ..self }
     }
 
     /// Sets the function by which adversaries and traitors change packets. `P` must be the type of
@@ -308,12 +308,12 @@ impl Scenario {
         Ok((self.requests)(&self.parameters(&run.parameters)?)?.len() as u32)
     }
 
-    /// Returns short runs without faults, of which every small variation can be tried.
+    /// Returns the base runs: short runs without faults, of which a systematic search tries every small variation.
     pub fn scenes(&self) -> Vec<Run> {
         (self.scenes)(self)
     }
 
-    /// Returns runs that reveal bugs when they are tried with many seeds. All of them stay within
+    /// Returns the fault profiles: runs with random faults, which a sweep repeats with many seeds. All stay within
     /// the model, so that a correct algorithm keeps its guarantees.
     pub fn hunts(&self) -> Vec<Run> {
         (self.hunts)(self)
@@ -344,7 +344,7 @@ impl Scenario {
     /// the run.
     pub fn open(&self, run: &Run) -> Result<Box<dyn AnyWorld>, String> {
         let parameters = self.parameters(&run.parameters)?;
-        self.part.play();
+        self.mutant.play();
         let requests = (self.requests)(&parameters)?;
         run.check(self, parameters.nodes(), requests.len() as u32)?;
         if run.tampers() && self.mutator.is_none() {

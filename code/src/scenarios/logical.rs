@@ -31,7 +31,7 @@ pub fn lamport<N>(name: &'static str, title: &'static str, clock: fn(u32) -> N) 
 where
     N: Node + Layer<Implements = Timestamps<u64, Word>>,
 {
-    let guarantees = || vec![told(), consistent(), total_order()];
+    let guarantees = || vec![every_event_stamped(), consistent(), total_order()];
     scenario(name, title, guarantees, clock)
 }
 
@@ -41,7 +41,12 @@ where
     N: Node + Layer<Implements = Timestamps<T, Word>>,
     T: Value + PartialOrd,
 {
-    scenario(name, "Vector clock", || vec![told(), consistent(), characterises()], clock)
+    scenario(
+        name,
+        "Vector clock",
+        || vec![every_event_stamped(), consistent(), characterises()],
+        clock,
+    )
 }
 
 fn scenario<N, T>(
@@ -60,7 +65,7 @@ where
         .with_hunts(scenes, hunts)
 }
 
-fn told<T: Value>() -> Property<Timestamps<T, Word>> {
+fn every_event_stamped<T: Value>() -> Property<Timestamps<T, Word>> {
     property!(Safety, causality::told, "every event gets a timestamp")
 }
 fn consistent<T: Value + PartialOrd>() -> Property<Timestamps<T, Word>> {

@@ -1,6 +1,6 @@
 //! Names of the first release, which are deprecated.
 
-use crate::{ActiveMutant, Guarantee, Scenario, scenarios};
+use crate::{ActiveMutant, Guarantee, Run, Scenario, scenarios};
 
 /// The old name of [`Scenario`].
 #[deprecated(note = "renamed to `Scenario`")]
@@ -15,4 +15,20 @@ pub type Part = ActiveMutant;
 #[deprecated(note = "renamed to `scenarios`")]
 pub fn subjects() -> Vec<Scenario> {
     scenarios()
+}
+
+impl Scenario {
+    /// The old name of [`Scenario::with_mutant`].
+    #[doc(hidden)]
+    pub fn with_part(self, mutant: ActiveMutant) -> Self {
+        self.with_mutant(mutant)
+    }
+}
+
+impl Run {
+    /// The old name of [`Run::permanently_broken`].
+    #[doc(hidden)]
+    pub fn broken_for_good(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
+        self.permanently_broken(scenario)
+    }
 }

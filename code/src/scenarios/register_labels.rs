@@ -8,12 +8,12 @@ use simulator::printed::{Form, Printed};
 /// Returns the style in which runs of registers are drawn.
 pub fn style() -> Style {
     let show = Show { timers: true, stores: false, choices: false, facts: false };
-    Style { show, label: words, quiet: |_| false, ..Style::default() }
+    Style { show, label: short_label, quiet: |_| false, ..Style::default() }
 }
 
 /// Returns the label of a record: without the names of operations, and with short timestamps, which
 /// name the node only if it is not the first.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &|value| Some(of_register(value)))
 }
 

@@ -228,7 +228,7 @@ impl Run {
 
     /// Like [`broken`](Run::broken), but tolerates unlucky runs: if only liveness is violated, the
     /// run goes on for twice its patience and is checked again.
-    pub fn broken_for_good(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
+    pub fn permanently_broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
         let mut world = scenario.open(self)?;
         let over = self.finish(&mut *world).is_ok();
         let mut broken = world.verdicts(over);

@@ -86,12 +86,12 @@ fn committing_guarantees() -> Vec<Property<Transactions>> {
 /// Returns the style in which runs of transactions are drawn.
 pub fn style() -> Style {
     let show = Show { timers: true, stores: false, choices: false, facts: false };
-    Style { show, label: words, quiet: |_| false, ..Style::default() }
+    Style { show, label: short_label, quiet: |_| false, ..Style::default() }
 }
 
 /// Returns the label of a record: without the names of operations, and with timestamps in
 /// milliseconds of the run.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &sentence)
 }
 

@@ -121,7 +121,7 @@ impl Opened {
         for (at, fault) in plan {
             world.fault_at(at, fault);
         }
-        Opened { hand: Hand::new(world), judge, part: scenario.part, requests, planned }
+        Opened { hand: Hand::new(world), judge, part: scenario.mutant, requests, planned }
     }
 }
 

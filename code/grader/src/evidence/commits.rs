@@ -6,7 +6,7 @@ use super::state::subjects;
 use distsys::sim::printed::Printed;
 
 /// An indication about a transaction.
-struct Told<'a> {
+struct Announcement<'a> {
     event: &'a Event,
     effect: &'a Effect,
     kind: &'a str,
@@ -14,7 +14,7 @@ struct Told<'a> {
     outcome: &'a str,
 }
 
-fn told<'a>(case: &'a Case) -> Vec<Told<'a>> {
+fn announcements<'a>(case: &'a Case) -> Vec<Announcement<'a>> {
     let events = case.events.iter().filter(|_| case.guarantee.starts_with("atomic_commit"));
     let effects = events.flat_map(|event| event.effects.iter().map(move |effect| (event, effect)));
     let read = |(event, effect): (&'a Event, &'a Effect)| {
@@ -24,7 +24,7 @@ fn told<'a>(case: &'a Case) -> Vec<Told<'a>> {
             [tx] => (tx.text(), ""),
             [tx, outcome, ..] => (tx.text(), outcome.name()),
         };
-        Some(Told { event, effect, kind: indication.name(), tx, outcome })
+        Some(Announcement { event, effect, kind: indication.name(), tx, outcome })
     };
     effects.filter_map(read).collect()
 }
@@ -32,8 +32,8 @@ fn told<'a>(case: &'a Case) -> Vec<Told<'a>> {
 /// A participant that has voted yes ends the transaction without being told how, or the coordinator commits without a
 /// new vote.
 pub(super) fn acts_alone(case: &Case) -> Option<Clue> {
-    let all = told(case);
-    all.iter().enumerate().filter(|_| !case.is_never).find_map(|(at, &Told { event, effect, kind, tx, outcome })| {
+    let all = announcements(case);
+    all.iter().enumerate().filter(|_| !case.is_never).find_map(|(at, &Announcement { event, effect, kind, tx, outcome })| {
         let earlier = || all[..at].iter().filter(|it| it.tx == tx);
         let is_known = earlier().any(|it| it.outcome == outcome);
         let is_ready = earlier().any(|it| it.kind == "Ready" && it.event.node == event.node);
@@ -61,8 +61,8 @@ pub(super) fn acts_alone(case: &Case) -> Option<Clue> {
 
 /// A node announces its vote or a commit without a store, and then crashes.
 pub(super) fn not_stored(case: &Case) -> Option<Clue> {
-    let all = told(case);
-    all.iter().enumerate().find_map(|(at, &Told { event, effect, kind, tx, outcome })| {
+    let all = announcements(case);
+    all.iter().enumerate().find_map(|(at, &Announcement { event, effect, kind, tx, outcome })| {
         let is_first =
             !all[..at].iter().any(|it| (it.kind, it.tx, it.event.node) == (kind, tx, event.node));
         let mut earlier = case.at(event.node).filter(|it| it.moves <= event.moves);
@@ -100,9 +100,9 @@ pub(super) fn not_stored(case: &Case) -> Option<Clue> {
 
 /// A transaction is still in a node's table of locks after it has ended there.
 pub(super) fn keeps_locks(case: &Case) -> Option<Clue> {
-    let all = told(case);
+    let all = announcements(case);
     let mut ended = all.iter().filter(|it| it.kind == "Ended" && case.guarantee.contains("free"));
-    ended.find_map(|&Told { event, effect, tx, .. }| {
+    ended.find_map(|&Announcement { event, effect, tx, .. }| {
         let fields = event.after.as_ref()?.fields();
         let (path, _) = fields.iter().find(|(path, field)| {
             path.iter().any(|name| name.contains("lock"))

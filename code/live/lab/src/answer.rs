@@ -54,21 +54,21 @@ enum Simple {
 /// reader.
 pub fn answer(chapter: &Chapter, question: &str) -> String {
     match serde_json::from_str(question) {
-        Ok(simple) => told(simply_answered(chapter, simple)),
-        Err(_) => told(read(question).and_then(|question| answered(chapter, question))),
+        Ok(simple) => response(simply_answered(chapter, simple)),
+        Err(_) => response(read(question).and_then(|question| answered(chapter, question))),
     }
 }
 
 /// Like [`answer()`], for a chapter that has no labs and needs no simulator.
 pub fn answer_simple(chapter: &Chapter, question: &str) -> String {
-    told(read(question).and_then(|question| simply_answered(chapter, question)))
+    response(read(question).and_then(|question| simply_answered(chapter, question)))
 }
 
 fn read<'a, Q: Deserialize<'a>>(question: &'a str) -> Result<Q, String> {
     serde_json::from_str(question).map_err(|error| error.to_string())
 }
 
-fn told(answer: Result<String, String>) -> String {
+fn response(answer: Result<String, String>) -> String {
     match answer {
         Ok(answer) => format!("{{\"ok\":{answer}}}"),
         Err(error) => format!("{{\"error\":{}}}", json(&error).unwrap_or_default()),

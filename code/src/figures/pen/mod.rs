@@ -8,7 +8,7 @@ use crate::layout::measure::{Direction, Point};
 use crate::layout::{Anchor, Label, Layout, Look};
 
 /// The texts of a picture that are not drawn.
-pub(crate) struct Words<'a> {
+pub(crate) struct Descriptions<'a> {
     /// Title and description, for screen readers.
     pub(crate) title: &'a str,
     pub(crate) description: &'a str,
@@ -17,13 +17,13 @@ pub(crate) struct Words<'a> {
 }
 
 /// Returns a layout as an SVG element whose ids start with `prefix`. If it stands `alone`, it contains its styles.
-pub(crate) fn draw(prefix: &str, layout: &Layout, words: &Words, alone: bool) -> String {
+pub(crate) fn draw(prefix: &str, layout: &Layout, words: &Descriptions, alone: bool) -> String {
     Writer { prefix: identifier(prefix), words, out: String::new() }.write(layout, alone)
 }
 
 struct Writer<'a> {
     prefix: String,
-    words: &'a Words<'a>,
+    words: &'a Descriptions<'a>,
     out: String,
 }
 

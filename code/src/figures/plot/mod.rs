@@ -205,7 +205,7 @@ impl Plot {
             ),
         };
         let title = escape(&self.title);
-        let told: Vec<_> = self.lines.iter().map(|line| self.told(line)).collect();
+        let told: Vec<_> = self.lines.iter().map(|line| self.describe(line)).collect();
         format!(
             "{start} width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
              role=\"img\" aria-labelledby=\"{id}-title {id}-desc\">\n\
@@ -216,7 +216,7 @@ impl Plot {
     }
 
     /// Describes a line in words.
-    fn told(&self, line: &Line) -> String {
+    fn describe(&self, line: &Line) -> String {
         let point = |(x, y): &(i64, i64)| format!("{} at {}", self.y.number(*y), self.x.number(*x));
         let highest = line.points.iter().max_by_key(|point| point.1);
         let [first, last, highest] =

@@ -6,7 +6,7 @@ mod shapes;
 
 use crate::layout::Layout;
 use crate::layout::settle::settle;
-use crate::pen::{self, Words};
+use crate::pen::{self, Descriptions};
 
 /// A diagram. Nodes and events are referred to by their indexes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,7 +84,7 @@ impl Sketch {
             let event = self.message(index).map_or(index, |message| message.sent);
             Some(self.events[event].sentence.clone())
         };
-        pen::draw(prefix, layout, &Words { title, description, tooltip: &tooltip }, false)
+        pen::draw(prefix, layout, &Descriptions { title, description, tooltip: &tooltip }, false)
     }
 
     /// Returns the message with this index of the layout.

@@ -4,9 +4,9 @@
 //! own colours for light and dark themes.
 
 use super::layout::Layout;
-use super::pen::{self, Words};
+use super::pen::{self, Descriptions};
 use super::story::Story;
-use super::transcript::{Sentence, Teller, summary};
+use super::transcript::{Narrator, Sentence, summary};
 use super::{Style, Text, Trace};
 pub use crate::drawing::{CSS, escape};
 use contract::node::Time;
@@ -14,7 +14,7 @@ use contract::node::Time;
 /// Returns the run as an SVG file.
 pub fn svg(trace: &Trace<Text>, style: &Style) -> String {
     let story = Story::drawn(trace, style);
-    let teller = Teller::of(&story, style);
+    let teller = Narrator::of(&story, style);
     draw("run", &teller, &Layout::of_story(&story, style), Medium::File)
 }
 
@@ -22,7 +22,7 @@ pub fn svg(trace: &Trace<Text>, style: &Style) -> String {
 /// contains no blank lines, styles or scripts.
 pub fn inline(prefix: &str, trace: &Trace<Text>, style: &Style) -> String {
     let story = Story::drawn(trace, style);
-    let teller = Teller::of(&story, style);
+    let teller = Narrator::of(&story, style);
     draw(prefix, &teller, &Layout::of_story(&story, style), Medium::Page)
 }
 
@@ -40,7 +40,7 @@ pub struct Live {
 /// Returns the run as an SVG element, with the data for changing and explaining it.
 pub fn live(prefix: &str, trace: &Trace<Text>, style: &Style) -> Live {
     let story = Story::drawn(trace, style);
-    let teller = Teller::of(&story, style);
+    let teller = Narrator::of(&story, style);
     let layout = Layout::of_story(&story, style);
     let svg = draw(prefix, &teller, &layout, Medium::Lab);
     Live { svg, heights: layout.heights(trace), words: teller.sentences() }
@@ -55,13 +55,14 @@ enum Medium {
 }
 
 /// Draws a layout. The tooltip of a record is its sentence in the transcript.
-fn draw(prefix: &str, teller: &Teller, layout: &Layout, medium: Medium) -> String {
-    let Teller { story, style, .. } = teller;
+fn draw(prefix: &str, teller: &Narrator, layout: &Layout, medium: Medium) -> String {
+    let Narrator { story, style, .. } = teller;
     let title = match style.title.as_str() {
         "" => format!("A run of {} nodes", story.trace.nodes),
         title => title.to_string(),
     };
     let tooltip = |index| (medium != Medium::Lab).then(|| teller.sentence(index))?;
-    let words = Words { title: &title, description: &summary(story, style), tooltip: &tooltip };
+    let words =
+        Descriptions { title: &title, description: &summary(story, style), tooltip: &tooltip };
     pen::draw(prefix, layout, &words, medium == Medium::File)
 }

@@ -9,7 +9,7 @@ mod grid;
 use self::grid::Grid;
 use super::Style;
 use super::story::Story;
-use super::transcript::Teller;
+use super::transcript::Narrator;
 use simulator::trace::{Text, Trace, What};
 
 /// Draws the run with box characters. The caller decides about colours, because only the caller knows where the text is
@@ -34,7 +34,7 @@ pub fn terminal_lines(trace: &Trace<Text>, colour: bool, style: &Style) -> Lines
 }
 
 fn lines(story: &Story, colour: bool, style: &Style) -> Lines {
-    let teller = Teller::of(story, style);
+    let teller = Narrator::of(story, style);
     let records = &story.trace.records;
     let wide = records.iter().map(|record| teller.times.ms(record.at).len()).max().unwrap_or(0);
     let mut grid = Grid::new(story, style);
@@ -93,7 +93,7 @@ fn paint(text: &str, ink: &str) -> String {
 }
 
 /// Returns the ANSI colour of an event.
-fn ink(teller: &Teller, index: usize) -> &'static str {
+fn ink(teller: &Narrator, index: usize) -> &'static str {
     const FAINT: &str = "\x1b[2m";
     let faint = |packet: &str| (teller.style.quiet)(packet);
     match &teller.story.trace.records[index].what {

@@ -8,11 +8,11 @@ use properties::{causal_broadcast, fifo_broadcast, gossip, reliable_broadcast, t
 use std::sync::Arc;
 
 /// Broadcast that carries words.
-pub trait Words: Service<Request = Broadcast<Word>, Indication = Deliver<Word>> {}
-impl<S: Service<Request = Broadcast<Word>, Indication = Deliver<Word>>> Words for S {}
+pub trait WordBroadcast: Service<Request = Broadcast<Word>, Indication = Deliver<Word>> {}
+impl<S: Service<Request = Broadcast<Word>, Indication = Deliver<Word>>> WordBroadcast for S {}
 
 /// Returns the guarantees of every broadcast.
-fn safe<S: Words>() -> Vec<Property<S>> {
+fn safe<S: WordBroadcast>() -> Vec<Property<S>> {
     vec![
         property!(
             Safety,
@@ -27,7 +27,7 @@ fn safe<S: Words>() -> Vec<Property<S>> {
     ]
 }
 
-pub(super) fn direct<S: Words>() -> Vec<Property<S>> {
+pub(super) fn direct<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Liveness,
@@ -37,7 +37,7 @@ pub(super) fn direct<S: Words>() -> Vec<Property<S>> {
     guarantees
 }
 
-pub(super) fn gossip<S: Words>() -> Vec<Property<S>> {
+pub(super) fn gossip<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(own_messages());
     guarantees.push(property!(
@@ -61,7 +61,7 @@ pub(super) fn judge_of_gossip(fan_out: usize) -> Judge {
     Judge::of_checks(checks.collect())
 }
 
-pub(super) fn reliable<S: Words>() -> Vec<Property<S>> {
+pub(super) fn reliable<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(own_messages());
     guarantees.push(property!(
@@ -72,17 +72,17 @@ pub(super) fn reliable<S: Words>() -> Vec<Property<S>> {
     guarantees
 }
 
-fn own_messages<S: Words>() -> Property<S> {
+fn own_messages<S: WordBroadcast>() -> Property<S> {
     property!(Liveness, reliable_broadcast::validity, "a correct node delivers its own messages")
 }
 
-pub(super) fn fifo<S: Words>() -> Vec<Property<S>> {
+pub(super) fn fifo<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = reliable();
     guarantees.push(fifo_order());
     guarantees
 }
 
-fn fifo_order<S: Words>() -> Property<S> {
+fn fifo_order<S: WordBroadcast>() -> Property<S> {
     property!(
         Safety,
         fifo_broadcast::order,
@@ -90,7 +90,7 @@ fn fifo_order<S: Words>() -> Property<S> {
     )
 }
 
-pub(super) fn causal<S: Words>() -> Vec<Property<S>> {
+pub(super) fn causal<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = fifo();
     guarantees.push(property!(
         Safety,
@@ -100,7 +100,7 @@ pub(super) fn causal<S: Words>() -> Vec<Property<S>> {
     guarantees
 }
 
-pub(super) fn total<S: Words>() -> Vec<Property<S>> {
+pub(super) fn total<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Safety,

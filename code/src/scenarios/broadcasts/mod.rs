@@ -4,7 +4,9 @@ mod guarantees;
 mod hunts;
 mod own_late;
 
-pub use guarantees::Words;
+pub use guarantees::WordBroadcast;
+#[doc(hidden)]
+pub use guarantees::WordBroadcast as Words;
 pub use own_late::{Own, OwnLate};
 
 use crate::world::Opened;
@@ -182,12 +184,12 @@ fn scenario<N>(
     build: impl Fn(&Parameters) -> N + Send + Sync + 'static,
 ) -> Scenario
 where
-    N: Node + Layer<Implements: Words>,
+    N: Node + Layer<Implements: WordBroadcast>,
 {
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
     Scenario::new(name, title, PARAMETERS, guarantees, nodes, workload::<N>)
         .with_hunts(hunts::scenes, hunts::hunts)
-        .with_style(Style { width: 36, label: own_late::words, ..Style::default() })
+        .with_style(Style { width: 36, label: own_late::short_label, ..Style::default() })
 }
 
 /// Parameters of a run of a broadcast.
@@ -208,7 +210,7 @@ const MOST: u64 = 100_000;
 /// The grader adds the parameter `words`: unless it is 0, all senders share that many words.
 fn workload<N>(parameters: &Parameters) -> Result<Workload<N>, String>
 where
-    N: Node + Layer<Implements: Words>,
+    N: Node + Layer<Implements: WordBroadcast>,
 {
     let (n, messages, apart) =
         (parameters.nodes(), parameters.get("messages"), parameters.get("apart"));

@@ -27,7 +27,7 @@ impl<M> OwnLate<M> {
 pub struct Own(pub u64);
 
 /// Returns the label of a record.
-pub(super) fn words(text: &str) -> String {
+pub(super) fn short_label(text: &str) -> String {
     figures::label::label_by(text, &|value| value.inside("Own").map(|_| "own message".to_string()))
 }
 

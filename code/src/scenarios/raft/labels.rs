@@ -19,7 +19,7 @@ pub fn style() -> Style {
     // Packets from a node to itself need no arrow.
     let omit = |flight: &Flight| flight.id.from == flight.id.to;
     let layers = Layers::Packets;
-    Style { show, label: words, quiet, omit, layers, width: 36, ..Style::default() }
+    Style { show, label: short_label, quiet, omit, layers, width: 36, ..Style::default() }
 }
 
 /// How runs of a store on Raft are drawn.
@@ -32,7 +32,7 @@ pub(super) fn of_store() -> Style {
 
 /// Returns the short label of a record. Messages of another implementation of Raft may have other
 /// fields, and then get the usual label.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &in_short)
 }
 

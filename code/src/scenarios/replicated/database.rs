@@ -45,11 +45,11 @@ fn guarantees() -> Vec<Property<ReplicatedDatabase>> {
 pub fn style(names: &[&str]) -> Style {
     let show = Show { timers: true, stores: false, choices: false, facts: false };
     let names = names.iter().map(ToString::to_string).collect();
-    Style { names, show, label: words, ..Style::default() }
+    Style { names, show, label: short_label, ..Style::default() }
 }
 
 /// Returns the label of a record: the transaction, and the data after it.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &sentence)
 }
 

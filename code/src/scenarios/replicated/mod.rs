@@ -208,11 +208,11 @@ fn ordered_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
 
 /// Returns the style in which runs of state machines are drawn.
 pub fn style() -> Style {
-    Style { width: 36, label: words, ..Style::default() }
+    Style { width: 36, label: short_label, ..Style::default() }
 }
 
 /// Returns the label of a record: the update, and the state after it.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &|value: &Printed| match value.name() {
         "Applied" => {
             Some(format!("{}: {}", short(value.field("update")?), short(value.field("state")?)))

@@ -17,17 +17,17 @@ type Word = String;
 /// Requests of a run: the time, the node, and the change.
 pub(super) type Changes<A> = Vec<(Time, NodeId, A)>;
 /// Map from words to words.
-pub type Words = SharedMap<Word, Word>;
+pub type WordMap = SharedMap<Word, Word>;
 
 /// Builds the scenario of a shared map over its default stack.
 pub fn map<U>(
     name: &'static str,
     title: &'static str,
-    guarantees: fn() -> Vec<Property<Words>>,
+    guarantees: fn() -> Vec<Property<WordMap>>,
     upper: fn() -> U,
 ) -> Scenario
 where
-    U: Layer<Implements = Words, Uses: DefaultStack>,
+    U: Layer<Implements = WordMap, Uses: DefaultStack>,
     <<U::Uses as DefaultStack>::Stack as Layer>::Implements: AtLeast<U::Uses>,
 {
     let nodes = move |p: &Parameters| {
@@ -84,7 +84,7 @@ pub(super) fn changes<A>(
 }
 
 /// Returns the guarantees of every shared map.
-fn safe() -> Vec<Property<Words>> {
+fn safe() -> Vec<Property<WordMap>> {
     vec![
         property!(Safety, shared_map::no_creation, "a key has only values that some node has set"),
         property!(
@@ -96,7 +96,7 @@ fn safe() -> Vec<Property<Words>> {
 }
 
 /// Returns the guarantees of maps that need every message.
-pub fn convergent() -> Vec<Property<Words>> {
+pub fn convergent() -> Vec<Property<WordMap>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Liveness,
@@ -107,7 +107,7 @@ pub fn convergent() -> Vec<Property<Words>> {
 }
 
 /// Returns the guarantees of maps that keep concurrent values.
-pub fn multi_value() -> Vec<Property<Words>> {
+pub fn multi_value() -> Vec<Property<WordMap>> {
     let mut guarantees = convergent();
     guarantees.push(property!(
         Liveness,
@@ -118,7 +118,7 @@ pub fn multi_value() -> Vec<Property<Words>> {
 }
 
 /// Returns the guarantees of maps whose nodes exchange states.
-pub fn exchanged() -> Vec<Property<Words>> {
+pub fn exchanged() -> Vec<Property<WordMap>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Liveness,

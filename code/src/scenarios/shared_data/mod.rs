@@ -7,7 +7,9 @@ mod texts;
 pub use ground::DefaultStack;
 #[doc(hidden)]
 pub use ground::DefaultStack as Ground;
-pub use maps::{Words, convergent, exchanged, map, multi_value};
+#[doc(hidden)]
+pub use maps::WordMap as Words;
+pub use maps::{WordMap, convergent, exchanged, map, multi_value};
 pub use texts::{identified, ordered, text};
 
 use crate::{Parameter, Run, Scenario};

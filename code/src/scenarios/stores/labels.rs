@@ -4,7 +4,7 @@ use figures::label::{label_by, short};
 use simulator::printed::Printed;
 
 /// Returns the label of a record in words: `a is 4 (t1)` is a write with its timestamp.
-pub(super) fn words(text: &str) -> String {
+pub(super) fn short_label(text: &str) -> String {
     label_by(text, &sentence)
 }
 

@@ -37,11 +37,11 @@ fn guarantees() -> Vec<Property<Likes>> {
 pub fn style(names: &[&str]) -> Style {
     let show = Show { timers: false, stores: false, choices: false, facts: false };
     let names = names.iter().map(ToString::to_string).collect();
-    Style { names, show, label: words, quiet: |_| false, ..Style::default() }
+    Style { names, show, label: short_label, quiet: |_| false, ..Style::default() }
 }
 
 /// Returns the label of a record: the request, and the state of the post.
-fn words(text: &str) -> String {
+fn short_label(text: &str) -> String {
     label_by(text, &|value| post(value).or_else(|| Some(with_verbs(value))))
 }
 

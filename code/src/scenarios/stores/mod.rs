@@ -92,7 +92,7 @@ fn multi_guarantees() -> Vec<Property<Store>> {
 pub fn style(names: &[&str]) -> Style {
     let show = Show { timers: false, stores: false, choices: false, facts: false };
     let names = names.iter().map(ToString::to_string).collect();
-    Style { names, show, label: labels::words, width: 34, ..Style::default() }
+    Style { names, show, label: labels::short_label, width: 34, ..Style::default() }
 }
 
 /// Parameters of a run of a store.

@@ -15,25 +15,25 @@ pub(super) trait Written: Value + Ord {
     /// The value that removes a key, if there is one.
     const REMOVAL: Option<Self>;
     /// Returns the value in words.
-    fn words(&self) -> String;
+    fn describe(&self) -> String;
 }
 
 impl Written for String {
     const REMOVAL: Option<Self> = None;
-    fn words(&self) -> String {
+    fn describe(&self) -> String {
         format!("{self:?}")
     }
 }
 
 impl Written for Option<u64> {
     const REMOVAL: Option<Self> = Some(None);
-    fn words(&self) -> String {
+    fn describe(&self) -> String {
         self.map_or("nothing".into(), |value| value.to_string())
     }
 }
 
 fn listed<V: Written>(values: &[V]) -> String {
-    let values: Vec<_> = values.iter().map(V::words).collect();
+    let values: Vec<_> = values.iter().map(V::describe).collect();
     if values.is_empty() { "nothing".into() } else { values.join(" and ") }
 }
 
@@ -181,7 +181,7 @@ pub(super) fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict
                 _ => values.iter().find_map(lost_to),
             };
             if let Some(write) = lost {
-                let (by, new, old) = (write.by, write.value.words(), listed(values));
+                let (by, new, old) = (write.by, write.value.describe(), listed(values));
                 let explanation = format!(
                     "node {by} set {name:?} to {new}, but in the end node {node} has {old} there, as before this write"
                 );

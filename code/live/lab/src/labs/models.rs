@@ -1,6 +1,6 @@
 //! Chapter 2: links and failure detectors.
 
-use super::observe::{delivered, tells, times, without_deliveries};
+use super::observe::{delivered, indicates, times, without_deliveries};
 use super::{Chapter, Goal, Lab, Question, Zoo, all};
 use crate::play::Played;
 use distsys::node::{MILLIS, SECONDS};
@@ -113,7 +113,7 @@ const DETECTOR: Lab = Lab {
         says: "Let a node be suspected although it is up.",
         hint: "Silence is all that a detector notices. What else than a crash makes a node silent for a while?",
         learnt: "To whoever waits, a late message and a crashed sender look the same. When the heartbeat came after all, the suspicion was taken back.",
-        reached: |_, played| tells(played, "Restore"),
+        reached: |_, played| indicates(played, "Restore"),
     }],
     question: None,
     typed: false,

@@ -142,7 +142,7 @@ pub(super) fn last_term(played: &Played) -> u64 {
 }
 
 /// Whether some indication has a value of this name.
-pub(super) fn tells(played: &Played, name: &str) -> bool {
+pub(super) fn indicates(played: &Played, name: &str) -> bool {
     played.whole.records.iter().any(
         |record| matches!(&record.what, What::Deliver { indication } if mentions(indication, name)),
     )

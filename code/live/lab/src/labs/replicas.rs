@@ -1,6 +1,6 @@
 //! Chapter 7: two-phase commit, and replicas that converge.
 
-use super::observe::{happened, tells};
+use super::observe::{happened, indicates};
 use super::{Chapter, Goal, Lab, Zoo, all};
 use crate::puzzle::judge;
 use distsys::commit::TwoPhaseCommit;
@@ -57,7 +57,7 @@ const TWO_PHASE: Lab = Lab {
             says: "Let a transaction be aborted.",
             hint: "One participant that says no is enough, and it does so if another transaction holds what this one needs. Let there be two transactions, set \u{201c}contended\u{201d} to 1, and try some seeds.",
             learnt: "A transaction commits only if all say yes. Whoever says nothing counts as a no.",
-            reached: |_, played| tells(played, "Abort"),
+            reached: |_, played| indicates(played, "Abort"),
         },
         Goal {
             name: "commit-in-doubt",
@@ -65,7 +65,7 @@ const TWO_PHASE: Lab = Lab {
             hint: "Be the network: deliver the votes but one, then crash the coordinator.",
             learnt: "Nothing but wait. They guaranteed to commit if asked to, and only the coordinator knows whether they will be.",
             reached: |state, played| {
-                let decided = tells(played, "Commit") || tells(played, "Abort");
+                let decided = indicates(played, "Commit") || indicates(played, "Abort");
                 let voted = happened(
                     played,
                     |it| matches!(it, What::Send { packet, .. } if mentions(packet, "Vote")),
