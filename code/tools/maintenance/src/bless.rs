@@ -1,6 +1,6 @@
 //! `cargo book bless`: rewrites the golden files, the recordings and the generated tables.
 
-use anyhow::{Error, Result, anyhow};
+use anyhow::{Result, anyhow};
 use book::command::{project, unexpected};
 use checks::{Mode, tables};
 use front::project::Project;

@@ -6,7 +6,7 @@ mod mutants;
 
 use std::process::ExitCode;
 
-use anyhow::{Error, Result};
+use anyhow::Result;
 use book::command::{self, project, unexpected};
 use checks::{CheckResult, Summary};
 use lexopt::{Arg, Parser};
