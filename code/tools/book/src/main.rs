@@ -15,7 +15,7 @@ use templates::Template;
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
         "serve" => serve(arguments),
-        serve::EVALUATE => serve::evaluate_in_this_process().map_err(Error::msg),
+        serve::EVALUATE => serve::evaluate_in_this_process(),
         "setting" => setting(arguments),
         "solution" => serve_pages(None, Some(format!("{}.html", solution(arguments)?.page))),
         other => Err(command::unknown(other)),
@@ -59,9 +59,7 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
             move |run| runs::program::command(&project, run)
         }),
         compile_crates: Box::new(move || {
-            externs::Externs::build(&project)
-                .map(|crates| crates.arguments())
-                .map_err(|error| format!("{error:#}"))
+            externs::Externs::build(&project).map(|crates| crates.arguments())
         }),
     })
 }

@@ -4,6 +4,7 @@
 
 mod tool;
 
+use anyhow::anyhow;
 use front::project;
 use std::fs;
 use std::io::{Read, Write};
@@ -91,7 +92,7 @@ impl Site {
             helper: tool::TOOL.clone(),
             scratch: folder.0.join("scratch"),
             compile_crates,
-            compile_run: Arc::new(|run| Err(format!("{run} does not compile"))),
+            compile_run: Arc::new(|run| Err(anyhow!("{run} does not compile"))),
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());
@@ -200,9 +201,7 @@ fn a_snippet_may_use_distsys_and_rand() {
     let project = project::Project::at(&root);
     let compile = move || match std::env::var("DISTSYS_CRATES") {
         Ok(arguments) => Ok(arguments.lines().map(str::to_owned).collect()),
-        Err(_) => externs::Externs::build(&project)
-            .map(|crates| crates.arguments())
-            .map_err(|error| format!("{error:#}")),
+        Err(_) => externs::Externs::build(&project).map(|crates| crates.arguments()),
     };
     let site = Site::start_with(patient(), Arc::new(compile));
     let reply = site.run(
@@ -216,7 +215,7 @@ fn a_snippet_may_use_distsys_and_rand() {
 
 #[test]
 fn a_crate_that_does_not_compile_is_said_to_be_so() {
-    let site = Site::start_with(patient(), Arc::new(|| Err("it does not compile".to_owned())));
+    let site = Site::start_with(patient(), Arc::new(|| Err(anyhow!("it does not compile"))));
     assert_eq!(parts(&site.run("fn main() {}")).1, "it does not compile");
 }
 

@@ -55,7 +55,7 @@ pub fn run(project: &Project, mode: Mode) -> Result<()> {
             let old = Page::read(project, &project.code().join("tests/released.md"))?;
             let pages = pages.iter().chain([&old]);
             let snippets::Outcome { passed, problems } =
-                snippets::test(project, pages, &of_snippets()?.arguments()).map_err(Error::msg)?;
+                snippets::test(project, pages, &of_snippets()?.arguments())?;
             anyhow::Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
         });
         sum.add("recorded outputs", || {

@@ -6,6 +6,7 @@ pub mod recorded;
 
 use std::collections::BTreeSet;
 
+use anyhow::{Error, Result};
 use figures::drawing::escape;
 use front::project::Project;
 use notes::page::Page;
@@ -52,7 +53,7 @@ fn replaced(
     project: &Project,
     page: &str,
     content: &str,
-    mut draw: impl FnMut(&str, &str) -> Result<Drawn, String>,
+    mut draw: impl FnMut(&str, &str) -> Result<Drawn>,
 ) -> (String, Vec<Problem>) {
     let found = directives(content);
     if found.is_empty() {
@@ -69,12 +70,12 @@ fn replaced(
         if line.is_none() && source.contains(&format!("\\{}", &content[range.clone()])) {
             continue;
         }
-        let html = run.and_then(|run| {
+        let html = run.map_err(Error::msg).and_then(|run| {
             let id = id_of(page, &run, &mut ids);
             draw(&id, &run).map(|drawn| picture(&id, &run, &drawn))
         });
-        let html = html.unwrap_or_else(|what| {
-            let problem = Problem { file: format!("src/{page}"), line, what };
+        let html = html.unwrap_or_else(|error| {
+            let problem = Problem { file: format!("src/{page}"), line, what: format!("{error:#}") };
             let html = complaint(&problem);
             problems.push(problem);
             html
@@ -130,7 +131,7 @@ mod tests {
     fn rendered(source: &str) -> (String, Vec<Problem>) {
         let fixture = Fixture::new(&[("src/a.md", source)]);
         let draw = |id: &str, run: &str| match run.contains("bad") {
-            true => Err("it does not compile\nerror: <b>\n\n*here*".to_owned()),
+            true => Err(Error::msg("it does not compile\nerror: <b>\n\n*here*")),
             false => Ok(Drawn { html: format!("<svg id=\"{id}-s\">\n</svg>\n"), has_lab: true }),
         };
         let content = source.replace("\\{{#", "{{#");

@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Condvar, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use anyhow::{Context as _, Error, Result, anyhow, bail};
 use serde::{Deserialize, Serialize};
 
 use super::library::Library;
@@ -68,8 +69,8 @@ pub(super) struct Reply {
 
 impl Reply {
     /// Creates a reply that contains only an error.
-    pub(super) fn failure(reason: impl Into<String>) -> Self {
-        let error = reason.into();
+    pub(super) fn failure(reason: &Error) -> Self {
+        let error = format!("{reason:#}");
         Reply { result: error.clone(), error: Some(error) }
     }
 }
@@ -105,11 +106,10 @@ struct Queue {
 }
 
 impl Evaluator {
-    pub(super) fn new(setup: Setup) -> Result<Self, String> {
+    pub(super) fn new(setup: Setup) -> Result<Self> {
         let Setup { helper, scratch, limits, compile_crates, .. } = setup;
-        fs::create_dir_all(&scratch).map_err(|error| format!("{}: {error}", scratch.display()))?;
-        let scratch = fs::canonicalize(&scratch)
-            .map_err(|error| format!("{}: {error}", scratch.display()))?;
+        fs::create_dir_all(&scratch).with_context(|| scratch.display().to_string())?;
+        let scratch = fs::canonicalize(&scratch).with_context(|| scratch.display().to_string())?;
         let library = Library::new(compile_crates);
         let queue = Mutex::default();
         Ok(Evaluator { helper, scratch, limits, library, queue, turn: Condvar::new() })
@@ -122,10 +122,10 @@ impl Evaluator {
     /// Compiles and runs a program, when it is its turn.
     pub(super) fn evaluate(&self, question: Question) -> Reply {
         let deadline = Instant::now() + self.limits.answer;
-        self.try_evaluate(question, deadline).unwrap_or_else(Reply::failure)
+        self.try_evaluate(question, deadline).unwrap_or_else(|error| Reply::failure(&error))
     }
 
-    fn try_evaluate(&self, question: Question, deadline: Instant) -> Result<Reply, String> {
+    fn try_evaluate(&self, question: Question, deadline: Instant) -> Result<Reply> {
         let crates = self.library.arguments(deadline)?;
         let _turn = self.wait_for_turn(deadline)?;
         let answer = deadline.saturating_duration_since(Instant::now());
@@ -146,30 +146,30 @@ impl Evaluator {
     ///
     /// The helper's standard input stays open until it is done: when the server ends, however it
     /// ends, the input does too, and the helper stops its program.
-    fn run_in_helper(&self, job: &Job) -> Result<Reply, String> {
+    fn run_in_helper(&self, job: &Job) -> Result<Reply> {
         let mut command = Command::new(&self.helper);
         command.arg(super::EVALUATE).stdin(Stdio::piped()).stdout(Stdio::piped());
         // A Ctrl-C in the terminal is for the server; the helper has to outlive it to clean up.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        let lost = |error| format!("the process that runs programs failed: {error}");
-        let mut helper = Running(command.spawn().map_err(lost)?);
-        let mut job = serde_json::to_string(job).map_err(|error| error.to_string())?;
+        let lost = "the process that runs programs failed";
+        let mut helper = Running(command.spawn().context(lost)?);
+        let mut job = serde_json::to_string(job)?;
         job.push('\n');
-        let input = helper.0.stdin.as_mut().ok_or("the helper has no input")?;
-        input.write_all(job.as_bytes()).map_err(lost)?;
+        let input = helper.0.stdin.as_mut().context("the helper has no input")?;
+        input.write_all(job.as_bytes()).context(lost)?;
         let mut reply = String::new();
-        let output = helper.0.stdout.as_mut().ok_or("the helper has no output")?;
-        output.read_to_string(&mut reply).map_err(lost)?;
-        serde_json::from_str(&reply).map_err(|_| "the process that runs programs died".to_owned())
+        let output = helper.0.stdout.as_mut().context("the helper has no output")?;
+        output.read_to_string(&mut reply).context(lost)?;
+        serde_json::from_str(&reply).map_err(|_| anyhow!("the process that runs programs died"))
     }
 
     /// Waits for a free slot. Fails if too many programs are already waiting.
-    fn wait_for_turn(&self, deadline: Instant) -> Result<Turn<'_>, String> {
+    fn wait_for_turn(&self, deadline: Instant) -> Result<Turn<'_>> {
         let mut queue = self.queue();
         let is_busy = queue.running >= self.limits.running;
         if is_busy && queue.waiting >= self.limits.waiting {
-            return Err("Too many programs are waiting: try again in a moment.".to_owned());
+            bail!("Too many programs are waiting: try again in a moment.");
         }
         queue.waiting += 1;
         let left = deadline.saturating_duration_since(Instant::now());
@@ -179,7 +179,7 @@ impl Evaluator {
             .unwrap_or_else(PoisonError::into_inner);
         queue.waiting -= 1;
         if queue.running >= self.limits.running {
-            return Err("Other programs are running: try again in a moment.".to_owned());
+            bail!("Other programs are running: try again in a moment.");
         }
         queue.running += 1;
         Ok(Turn(self))

@@ -4,13 +4,14 @@ use std::collections::VecDeque;
 use std::process::Command;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use anyhow::Result;
 use loopback::{Engine, MARK};
 
 /// The number of programs that stay running. The oldest one is stopped, and starts again when it is asked.
 const MOST: usize = 8;
 
 /// A function that compiles the program for the words of a `{{#run}}`, and returns its command.
-pub type CompileRun = dyn Fn(&str) -> Result<Command, String> + Send + Sync;
+pub type CompileRun = dyn Fn(&str) -> Result<Command> + Send + Sync;
 
 /// The running programs, by the names of their labs.
 pub(super) struct Labs {
@@ -40,7 +41,7 @@ impl Labs {
         }
         let (compile, name, run) = (Arc::clone(&self.compile), lab.to_owned(), run.to_owned());
         let engine = Arc::new(Engine::new(move || {
-            let mut program = compile(&run)?;
+            let mut program = compile(&run).map_err(|error| format!("{error:#}"))?;
             program.env("NOTEBOOK_LAB", &name).env("NOTEBOOK_ANSWER", MARK);
             Ok(program)
         }));

@@ -3,8 +3,10 @@
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use anyhow::{Result, bail};
+
 /// A function that compiles the crates and returns the compiler arguments that name them.
-pub type CompileCrates = dyn Fn() -> Result<Vec<String>, String> + Send + Sync;
+pub type CompileCrates = dyn Fn() -> Result<Vec<String>> + Send + Sync;
 
 /// The compiler's arguments by which a snippet finds the crates.
 pub(super) struct Library {
@@ -21,7 +23,7 @@ struct Shared {
 struct State {
     /// The number of unfinished builds.
     builds: usize,
-    arguments: Option<Result<Vec<String>, String>>,
+    arguments: Option<Result<Vec<String>>>,
 }
 
 impl Library {
@@ -45,7 +47,7 @@ impl Library {
     }
 
     /// Returns the arguments for the up-to-date crates, waiting for any running build.
-    pub(super) fn arguments(&self, deadline: Instant) -> Result<Vec<String>, String> {
+    pub(super) fn arguments(&self, deadline: Instant) -> Result<Vec<String>> {
         let state = self.shared.state();
         let left = deadline.saturating_duration_since(Instant::now());
         let (state, _) = self
@@ -54,8 +56,9 @@ impl Library {
             .wait_timeout_while(state, left, |state| state.builds > 0)
             .unwrap_or_else(PoisonError::into_inner);
         match &state.arguments {
-            Some(arguments) if state.builds == 0 => arguments.clone(),
-            _ => Err("The crate distsys is being compiled: run again in a moment.".to_owned()),
+            Some(Ok(arguments)) if state.builds == 0 => Ok(arguments.clone()),
+            Some(Err(error)) if state.builds == 0 => bail!("{error:#}"),
+            _ => bail!("The crate distsys is being compiled: run again in a moment."),
         }
     }
 }

@@ -143,7 +143,7 @@ mod tests {
                 helper: PathBuf::new(),
                 scratch: std::env::temp_dir(),
                 compile_crates: Arc::new(|| Ok(Vec::new())),
-                compile_run: Arc::new(|_| Err(String::new())),
+                compile_run: Arc::new(|_| Err(anyhow!("there are no runs"))),
                 limits: Limits::default(),
             })
         })

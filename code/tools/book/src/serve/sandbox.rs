@@ -12,7 +12,7 @@
 
 use std::fs;
 use std::io::{self, BufRead, PipeReader, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver};
@@ -20,7 +20,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use loopback::random_hex;
+use anyhow::{Context as _, Result, bail};
+use tempfile::TempDir;
 
 use super::evaluate::{Job, Limits, Reply};
 use super::processes;
@@ -34,13 +35,13 @@ const COMPILER_MEMORY: u64 = 2 * 1024 * 1024 * 1024;
 const EDITIONS: [&str; 4] = ["2015", "2018", "2021", "2024"];
 
 /// Reads a job from standard input and writes the reply to standard output.
-pub fn evaluate_in_this_process() -> Result<(), String> {
+pub fn evaluate_in_this_process() -> Result<()> {
     let mut line = String::new();
-    io::stdin().lock().read_line(&mut line).map_err(|error| format!("no job: {error}"))?;
-    let job: Job = serde_json::from_str(&line).map_err(|error| format!("not a job: {error}"))?;
+    io::stdin().lock().read_line(&mut line).context("no job")?;
+    let job: Job = serde_json::from_str(&line).context("not a job")?;
     let cancelled = Arc::new(AtomicBool::new(false));
     cancel_at_end_of_input(Arc::clone(&cancelled));
-    let reply = evaluate(&job, &cancelled).unwrap_or_else(Reply::failure);
+    let reply = evaluate(&job, &cancelled).unwrap_or_else(|error| Reply::failure(&error));
     println!("{}", serde_json::json!(reply));
     Ok(())
 }
@@ -54,30 +55,29 @@ fn cancel_at_end_of_input(cancelled: Arc<AtomicBool>) {
 }
 
 /// Compiles the program and, if it compiles, runs it.
-fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply, String> {
+fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
     let deadline = Instant::now() + job.limits.answer;
     processes::adopt_orphans();
-    let folder = Folder::new(&job.scratch)?;
-    fs::write(folder.0.join("snippet.rs"), &job.code)
-        .map_err(|error| format!("cannot write the program: {error}"))?;
+    let folder = private_folder(&job.scratch)?;
+    fs::write(folder.path().join("snippet.rs"), &job.code).context("cannot write the program")?;
 
     let limits = Limits { memory: job.limits.memory.max(COMPILER_MEMORY), ..job.limits.clone() };
     let compiler = Watch { who: "the compiler", limits: &limits, deadline, cancelled };
-    let compiled = compiler.run(&mut compile(job, &folder.0)?)?;
+    let compiled = compiler.run(&mut compile(job, folder.path())?)?;
     if !compiled.is_success() {
         return Ok(compiled.into_reply());
     }
     processes::limit_this_process(&job.limits);
     let deadline = deadline.min(Instant::now() + job.limits.run);
     let program = Watch { who: "the program", limits: &job.limits, deadline, cancelled };
-    Ok(program.run(&mut run(&folder.0))?.into_reply())
+    Ok(program.run(&mut run(folder.path()))?.into_reply())
 }
 
 /// Returns the command that compiles `snippet.rs`. It runs in the file's folder, so that messages show no path.
-fn compile(job: &Job, folder: &Path) -> Result<Command, String> {
+fn compile(job: &Job, folder: &Path) -> Result<Command> {
     let edition = if job.edition.is_empty() { "2024" } else { &job.edition };
     if !EDITIONS.contains(&edition) {
-        return Err(format!("there is no edition {edition:?} of Rust"));
+        bail!("there is no edition {edition:?} of Rust");
     }
     let optimize =
         if matches!(job.optimize.as_str(), "1" | "2" | "3") { &job.optimize } else { "0" };
@@ -148,15 +148,15 @@ struct Watch<'a> {
 
 impl Watch<'_> {
     /// Runs the command until it ends or exceeds a limit, and then ends all processes that it started.
-    fn run(&self, command: &mut Command) -> Result<Outcome, String> {
-        let failed = |error: io::Error| format!("cannot start {}: {error}", self.who);
+    fn run(&self, command: &mut Command) -> Result<Outcome> {
+        let failed = || format!("cannot start {}", self.who);
         // One pipe for both outputs, so that they keep their order.
-        let (reader, writer) = io::pipe().map_err(failed)?;
-        let errors = writer.try_clone().map_err(failed)?;
+        let (reader, writer) = io::pipe().with_context(failed)?;
+        let errors = writer.try_clone().with_context(failed)?;
         command.stdin(Stdio::null()).stdout(writer).stderr(errors);
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
-        let mut child = command.spawn().map_err(failed)?;
+        let mut child = command.spawn().with_context(failed)?;
         // The pipe ends when all its writing ends are closed, and the command holds two.
         command.stdout(Stdio::null()).stderr(Stdio::null());
         let output = Output::collect(reader, self.limits.output);
@@ -167,10 +167,10 @@ impl Watch<'_> {
     }
 
     /// Waits for the process's end, or for a reason to end it.
-    fn wait(&self, child: &mut Child, output: &Output) -> Result<End, String> {
+    fn wait(&self, child: &mut Child, output: &Output) -> Result<End> {
         let start = Instant::now();
         for look in 1.. {
-            let status = child.try_wait().map_err(|error| format!("lost a process: {error}"))?;
+            let status = child.try_wait().context("lost a process")?;
             let is_time_to_count = look % LOOKS_PER_COUNT == 0;
             let stop = self.reason_to_stop(start, output);
             let stop = stop.or_else(|| is_time_to_count.then(|| self.takes_too_much())?);
@@ -243,22 +243,10 @@ impl Output {
     }
 }
 
-/// The private folder of one program, deleted with its contents.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(scratch: &Path) -> Result<Self, String> {
-        let path = scratch.join(random_hex()?);
-        let builder = &mut fs::DirBuilder::new();
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
-        builder.create(&path).map_err(|error| format!("{}: {error}", path.display()))?;
-        Ok(Folder(path))
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
+/// Creates the folder of one program, which other users cannot read.
+fn private_folder(scratch: &Path) -> Result<TempDir> {
+    let builder = &mut tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder.tempdir_in(scratch).context("cannot create a folder for the program")
 }

@@ -61,7 +61,7 @@ impl Notebook {
             port: setup.port,
             guard: Guard::new().map_err(Error::msg)?,
             labs: Labs::new(Arc::clone(&setup.compile_run)),
-            evaluator: Evaluator::new(setup).map_err(Error::msg)?,
+            evaluator: Evaluator::new(setup)?,
             pages: RwLock::default(),
             start: random_hex().map_err(Error::msg)?,
             changes: AtomicU64::new(0),

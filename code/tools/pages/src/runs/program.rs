@@ -8,6 +8,7 @@ use std::process::{self, Command, ExitStatus, Stdio};
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
+use anyhow::{Context as _, Error, Result, anyhow, bail};
 use front::examples;
 use front::project::Project;
 use serde_json::Value;
@@ -27,12 +28,12 @@ pub struct Drawn {
 }
 
 /// Runs the program that the words of a directive name, and returns its picture.
-pub(super) fn draw(project: &Project, id: &str, run: &str) -> Result<Drawn, String> {
+pub(super) fn draw(project: &Project, id: &str, run: &str) -> Result<Drawn> {
     let mut program = command(project, run)?;
     let folder = project.target().join("runs");
     let [figure, errors] = ["json", "txt"].map(|it| folder.join(format!("{}.{it}", process::id())));
     let log = fs::create_dir_all(&folder).and_then(|()| File::create(&errors));
-    let log = log.map_err(|error| format!("{}: {error}", errors.display()))?;
+    let log = log.with_context(|| errors.display().to_string())?;
     program.env("NOTEBOOK_FIGURE", &figure).env("NOTEBOOK_FIGURE_ID", format!("{id}-static"));
     let status = finish(program.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log));
     let [figure, errors] = [figure, errors].map(|file| take(&file));
@@ -43,15 +44,15 @@ pub(super) fn draw(project: &Project, id: &str, run: &str) -> Result<Drawn, Stri
         return Ok(Drawn { html: html.to_owned(), has_lab: figure["lab"] == true });
     }
     if status.success() {
-        return Err(format!("`{run}` draws no run: its `main` must call `Algorithm::main`"));
+        bail!("`{run}` draws no run: its `main` must call `Algorithm::main`");
     }
-    Err(format!("`{run}` fails:\n{}", beginning(errors.lines())))
+    Err(anyhow!("`{run}` fails:\n{}", beginning(errors.lines())))
 }
 
 /// Compiles the program that the words of a directive name, and returns the command with its options.
-pub fn command(project: &Project, run: &str) -> Result<Command, String> {
-    let words = shlex::split(run).ok_or("a quotation mark is not closed")?;
-    let (name, options) = words.split_first().ok_or("name an example or a scenario")?;
+pub fn command(project: &Project, run: &str) -> Result<Command> {
+    let words = shlex::split(run).context("a quotation mark is not closed")?;
+    let (name, options) = words.split_first().context("name an example or a scenario")?;
     let mut command = match example(project, name) {
         Some((name, _)) => Command::new(compile(project, &name, &["--example", &name])?),
         None => {
@@ -77,43 +78,43 @@ pub(super) fn example(project: &Project, name: &str) -> Option<(String, PathBuf)
 
 /// Compiles a program, showing cargo's progress, and returns a copy that later builds leave alone. The error has the
 /// compiler's messages.
-fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf, String> {
+fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf> {
     let mut cargo = project.cargo("build");
     cargo.args(selection).args(["--message-format=json-render-diagnostics", "--color=never"]);
     let cargo = cargo.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-    let mut cargo = cargo.map_err(|error| format!("cannot start cargo: {error}"))?;
-    let progress = cargo.stderr.take().ok_or("cannot read cargo's messages")?;
+    let mut cargo = cargo.context("cannot start cargo")?;
+    let progress = cargo.stderr.take().context("cannot read cargo's messages")?;
     let messages = thread::spawn(move || {
         let lines = BufReader::new(progress).lines().map_while(Result::ok);
         let lines = lines.filter(|line| !line.trim_start().starts_with("Finished"));
         lines.inspect(|line| eprintln!("{line}")).collect::<Vec<_>>()
     });
-    let output = cargo.wait_with_output().map_err(|error| format!("lost cargo: {error}"))?;
+    let output = cargo.wait_with_output().context("lost cargo")?;
     let messages = messages.join().unwrap_or_default();
     let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
     match artifacts.iter().find_map(|artifact| artifact["executable"].as_str()) {
-        Some(program) if output.status.success() => running::private(program.as_ref()),
+        Some(program) if output.status.success() => {
+            running::private(program.as_ref()).map_err(Error::msg)
+        }
         _ => {
             let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
-            Err(format!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
+            Err(anyhow!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
         }
     }
 }
 
 /// Runs a program to its end, or stops it after [`PATIENCE`].
-fn finish(program: &mut Command) -> Result<ExitStatus, String> {
-    let lost = |error| format!("cannot run the program: {error}");
-    let (mut child, start) = (program.spawn().map_err(lost)?, Instant::now());
+fn finish(program: &mut Command) -> Result<ExitStatus> {
+    let lost = "cannot run the program";
+    let (mut child, start) = (program.spawn().context(lost)?, Instant::now());
     loop {
-        if let Some(status) = child.try_wait().map_err(lost)? {
+        if let Some(status) = child.try_wait().context(lost)? {
             return Ok(status);
         }
         if start.elapsed() > PATIENCE {
-            child.kill().and_then(|()| child.wait()).map_err(lost)?;
+            child.kill().and_then(|()| child.wait()).context(lost)?;
             let seconds = PATIENCE.as_secs();
-            return Err(format!(
-                "the run takes more than {seconds} s: does a handler loop for ever?"
-            ));
+            bail!("the run takes more than {seconds} s: does a handler loop for ever?");
         }
         sleep(Duration::from_millis(10));
     }
@@ -155,8 +156,8 @@ mod tests {
             fs::write(project.code().join("examples/mine.rs"), code).unwrap();
             draw(project, "id", "mine --caption \"a; $b\"").map(|drawn| drawn.html)
         };
-        assert_eq!(drawn(DRAWS).as_deref(), Ok("old --caption|a; $b"));
-        assert_eq!(drawn(&DRAWS.replace("old", "new")).as_deref(), Ok("new --caption|a; $b"));
+        assert_eq!(drawn(DRAWS).unwrap(), "old --caption|a; $b");
+        assert_eq!(drawn(&DRAWS.replace("old", "new")).unwrap(), "new --caption|a; $b");
         // A lab runs while its example is rebuilt, and Windows locks the file of a running program.
         let lab = command(project, "mine").unwrap();
         let rebuilt = project.target().join("debug/examples");
@@ -166,7 +167,7 @@ mod tests {
             ("fn main() { panic!(\"on purpose\"); }", "on purpose"),
             ("fn main() {}", "draws no run"),
         ] {
-            let error = drawn(code).unwrap_err();
+            let error = format!("{:#}", drawn(code).unwrap_err());
             assert!(error.contains(says), "{error}");
         }
     }

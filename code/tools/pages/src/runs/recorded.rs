@@ -65,9 +65,8 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let stale =
             "the first page would have to compile this run: run `cargo book bless --outputs`";
-        let look_up = |id: &str, run: &str| {
-            find(project, id, run).inspect(|_| passed += 1).ok_or(stale.to_owned())
-        };
+        let look_up =
+            |id: &str, run: &str| find(project, id, run).inspect(|_| passed += 1).context(stale);
         let name = page.name.trim_start_matches("src/");
         problems.extend(super::replaced(project, name, &page.text, look_up).1);
     }
