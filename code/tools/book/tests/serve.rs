@@ -9,11 +9,11 @@ use front::project;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 #[cfg(target_os = "linux")]
 use std::process::{Command, Stdio};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
+
 use std::thread::{scope, sleep};
 use std::time::Duration;
 
@@ -24,13 +24,12 @@ use snippets::externs;
 const SECRET: &str = "nobody may read this";
 
 /// A folder of a test's own, removed at its end.
-struct Folder(PathBuf);
+struct Folder(tempfile::TempDir);
 
 impl Folder {
     fn new() -> Self {
-        static COUNT: AtomicU32 = AtomicU32::new(0);
-        let count = COUNT.fetch_add(1, Ordering::SeqCst);
-        let path = std::env::temp_dir().join(format!("serve-{}-{count}", std::process::id()));
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path();
         fs::create_dir_all(path.join("book/sub")).unwrap();
         fs::write(path.join("secret.txt"), SECRET).unwrap();
         fs::write(path.join("book/index.html"), "<html><head></head><p>first page</p></html>")
@@ -39,13 +38,7 @@ impl Folder {
             .unwrap();
         fs::write(path.join("book/sub/style.css"), "p {}").unwrap();
         fs::write(path.join("book/.hidden"), SECRET).unwrap();
-        Folder(path)
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
+        Folder(folder)
     }
 }
 
@@ -90,13 +83,13 @@ impl Site {
         let setup = Setup {
             port,
             helper: tool::TOOL.clone(),
-            scratch: folder.0.join("scratch"),
+            scratch: folder.0.path().join("scratch"),
             compile_crates,
             compile_run: Arc::new(|run| Err(anyhow!("{run} does not compile"))),
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());
-        notebook.show(folder.0.join("book"), true);
+        notebook.show(folder.0.path().join("book"), true);
         notebook.prepare_library();
         serve::start(&notebook).unwrap();
         Site { folder, notebook, port }
@@ -389,11 +382,12 @@ fn pages_carry_a_strict_policy_and_right_types() {
 #[test]
 fn no_spelling_of_a_path_leads_out_of_the_book() {
     let site = Site::start(patient());
-    let absolute = site.folder.0.join("secret.txt").display().to_string();
+    let absolute = site.folder.0.path().join("secret.txt").display().to_string();
     #[cfg(unix)]
-    std::os::unix::fs::symlink("../secret.txt", site.folder.0.join("book/link.txt")).unwrap();
+    std::os::unix::fs::symlink("../secret.txt", site.folder.0.path().join("book/link.txt"))
+        .unwrap();
     #[cfg(unix)]
-    std::os::unix::fs::symlink("..", site.folder.0.join("book/up")).unwrap();
+    std::os::unix::fs::symlink("..", site.folder.0.path().join("book/up")).unwrap();
     let attempts = [
         "/../secret.txt",
         "/sub/../../secret.txt",
@@ -449,7 +443,7 @@ fn an_endless_loop_is_stopped_and_keeps_what_it_wrote() {
     let reply = site.run("fn main() { println!(\"before\"); loop { std::hint::spin_loop(); } }");
     let (result, error) = parts(&reply);
     assert!(result.starts_with("before\n") && error.starts_with("stopped: "), "{reply}");
-    assert_eq!(fs::read_dir(site.folder.0.join("scratch")).unwrap().count(), 0);
+    assert_eq!(fs::read_dir(site.folder.0.path().join("scratch")).unwrap().count(), 0);
 }
 
 #[test]
@@ -523,7 +517,7 @@ fn a_fork_bomb_is_stopped() {
         }",
     );
     assert!(parts(&reply).1.contains("more than 16 processes"), "{reply}");
-    assert_eq!(processes_with(&site.folder.0.display().to_string()), Vec::<String>::new());
+    assert_eq!(processes_with(&site.folder.0.path().display().to_string()), Vec::<String>::new());
 }
 
 /// The command lines of this machine's processes that contain a text.
@@ -572,7 +566,7 @@ fn a_program_does_not_outlive_the_server() {
     let limits = serde_json::to_value(patient()).unwrap();
     let job = json!({
         "code": program_with_children(&seconds, "loop {}"), "edition": "2024", "optimize": "0",
-        "crates": [], "scratch": folder.0, "limits": limits,
+        "crates": [], "scratch": folder.0.path(), "limits": limits,
     });
     let mut helper = Command::new(&*tool::TOOL)
         .arg(serve::EVALUATE)
@@ -594,7 +588,7 @@ fn a_program_does_not_outlive_the_server() {
 #[test]
 fn programs_take_turns() {
     let site = Site::start(Limits { running: 2, waiting: 100, ..patient() });
-    let log = site.folder.0.join("log");
+    let log = site.folder.0.path().join("log");
     let code = format!(
         "use std::io::Write;
         fn main() {{
@@ -622,7 +616,7 @@ fn programs_take_turns() {
 #[test]
 fn a_program_that_would_wait_too_long_is_refused() {
     let site = Site::start(Limits { running: 1, waiting: 0, ..patient() });
-    let (started, go) = (site.folder.0.join("started"), site.folder.0.join("go"));
+    let (started, go) = (site.folder.0.path().join("started"), site.folder.0.path().join("go"));
     let code = format!(
         "fn main() {{
             std::fs::write({started:?}, \"\").unwrap();
@@ -663,7 +657,7 @@ fn connections_that_browsers_keep_open_hold_up_no_other() {
 #[test]
 fn an_open_page_learns_that_it_has_changed() {
     let site = Site::start(patient());
-    let book = site.folder.0.join("book");
+    let book = site.folder.0.path().join("book");
     let version = |page: &str| site.get(&format!("/notebook-version{page}")).body;
     let before = version("/");
     assert!(site.get("/").body.contains(&before));

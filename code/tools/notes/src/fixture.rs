@@ -1,24 +1,24 @@
 //! Small notebooks on disk for the tests of the checks.
 
-use std::env;
 use std::fs;
-use std::process;
-use std::sync::atomic::{AtomicU32, Ordering};
 
 use front::project::Project;
+use tempfile::TempDir;
 
 use crate::page::Page;
 
 /// A notebook that is deleted at the end of its test.
-pub struct Fixture(Project);
+pub struct Fixture {
+    project: Project,
+    _folder: TempDir,
+}
 
 impl Fixture {
     /// Creates a notebook from these files, with paths relative to its root. Unless SUMMARY.md is among them, it
     /// lists all pages.
     pub fn new(files: &[(&str, &str)]) -> Self {
-        static COUNT: AtomicU32 = AtomicU32::new(0);
-        let number = COUNT.fetch_add(1, Ordering::Relaxed);
-        let root = env::temp_dir().join(format!("notebook-{}-{number}", process::id()));
+        let folder = tempfile::Builder::new().prefix("notebook-").tempdir().unwrap();
+        let root = folder.path();
         for (name, text) in files {
             let path = root.join(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -33,22 +33,16 @@ impl Fixture {
             let summary: String = pages.map(|page| format!("- [{page}]({page})\n")).collect();
             fs::write(root.join("src/SUMMARY.md"), summary).unwrap();
         }
-        Self(Project::at(&root))
+        Self { project: Project::at(root), _folder: folder }
     }
 
     /// Returns the paths of the notebook.
     pub fn project(&self) -> &Project {
-        &self.0
+        &self.project
     }
 
     /// Reads its pages.
     pub fn pages(&self) -> Vec<Page> {
-        Page::all(&self.0).unwrap()
-    }
-}
-
-impl Drop for Fixture {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(self.0.root());
+        Page::all(&self.project).unwrap()
     }
 }

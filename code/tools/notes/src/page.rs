@@ -3,10 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Error, Result, bail};
 use front::course::{Exercise, listed_pages, markdown};
 use front::project::Project;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
+use walkdir::WalkDir;
 
 use crate::html;
 
@@ -228,17 +229,21 @@ fn line_of(text: &str, offset: usize) -> usize {
 
 /// Returns every file below `dir` whose name ends in `.extension`, in the order of their paths.
 pub fn files_below(dir: &Path, extension: &str) -> Result<Vec<PathBuf>> {
-    let entries = fs::read_dir(dir).with_context(|| dir.display().to_string())?;
     let mut files = Vec::new();
-    for entry in entries {
-        let path = entry.with_context(|| dir.display().to_string())?.path();
-        if path.is_dir() {
-            files.extend(files_below(&path, extension)?);
-        } else if path.extension().is_some_and(|found| found == extension) {
+    for entry in WalkDir::new(dir).follow_links(true).sort_by_file_name() {
+        // A broken link, such as an editor's lock file, counts as a file.
+        let path = match entry {
+            Ok(entry) if entry.file_type().is_dir() => continue,
+            Ok(entry) => entry.into_path(),
+            Err(error) => match error.path() {
+                Some(link) if link.is_symlink() && !link.exists() => link.to_owned(),
+                _ => bail!("{error}"),
+            },
+        };
+        if path.extension().is_some_and(|found| found == extension) {
             files.push(path);
         }
     }
-    files.sort();
     Ok(files)
 }
 

@@ -3,12 +3,14 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use percent_encoding::percent_decode_str;
+
 /// Returns the file below `root` that a request path names, if it names one.
 ///
 /// The path is taken apart before it meets the file system: a segment that could mean anything but
 /// a plain name is refused on every system. Links are followed afterwards, and must not lead out.
 pub(super) fn find(root: &Path, request_path: &str) -> Option<PathBuf> {
-    let decoded = percent_decode(request_path)?;
+    let decoded = percent_decode_str(request_path).decode_utf8().ok()?;
     let relative = decoded.strip_prefix('/')?;
     let mut path = root.to_owned();
     let mut segments = relative.split('/').peekable();
@@ -30,24 +32,6 @@ pub(super) fn find(root: &Path, request_path: &str) -> Option<PathBuf> {
 fn is_plain_name(segment: &str) -> bool {
     let odd = |c: char| matches!(c, '\\' | ':') || c.is_control();
     !segment.is_empty() && !segment.starts_with('.') && !segment.contains(odd)
-}
-
-/// Decodes `%41` and the like, once. Returns `None` for a malformed text.
-fn percent_decode(text: &str) -> Option<String> {
-    let mut bytes = text.bytes();
-    let mut decoded = Vec::with_capacity(text.len());
-    while let Some(byte) = bytes.next() {
-        decoded.push(match byte {
-            b'%' => 16 * hex_digit(bytes.next()?)? + hex_digit(bytes.next()?)?,
-            byte => byte,
-        });
-    }
-    String::from_utf8(decoded).ok()
-}
-
-/// Returns the value of a hexadecimal digit.
-fn hex_digit(byte: u8) -> Option<u8> {
-    char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok())
 }
 
 /// Returns the content type of a file, by its extension.
@@ -72,7 +56,7 @@ pub(super) fn content_type(path: &Path) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_plain_name, percent_decode};
+    use super::{find, is_plain_name};
 
     #[test]
     fn a_plain_name_is_plain_on_every_system() {
@@ -82,11 +66,16 @@ mod tests {
     }
 
     #[test]
-    fn percent_decoding_is_done_once_and_strictly() {
-        assert_eq!(percent_decode("/a%20b").as_deref(), Some("/a b"));
-        assert_eq!(percent_decode("/%252e").as_deref(), Some("/%2e"));
-        for malformed in ["/%", "/%4", "/%zz", "/%ff"] {
-            assert_eq!(percent_decode(malformed), None, "{malformed}");
+    fn a_path_is_decoded_exactly_once() {
+        let root = tempfile::tempdir().unwrap();
+        for name in ["a b", "A", "%41"] {
+            std::fs::write(root.path().join(name), name).unwrap();
         }
+        let read = |path| Some(std::fs::read_to_string(find(root.path(), path)?).unwrap());
+        assert_eq!(
+            ["/a%20b", "/%41", "/%2541"].map(|path| read(path).unwrap()),
+            ["a b", "A", "%41"]
+        );
+        assert_eq!(["/%", "/%4", "/%zz", "/%ff"].map(read), [const { None }; 4]);
     }
 }

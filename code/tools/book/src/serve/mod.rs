@@ -9,7 +9,7 @@ mod files;
 mod labs;
 mod library;
 mod page;
-pub use page::base64;
+
 mod pages;
 mod processes;
 mod sandbox;

@@ -1,5 +1,6 @@
 //! Additions of the server to a page: its token, live reload, and a content policy.
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use sha2::{Digest, Sha256};
 
 /// The script that carries the token and reloads the page after a rebuild.
@@ -49,35 +50,16 @@ fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
 
 /// Returns a script's SHA-256 in the form of a content policy.
 fn hash(script: &str) -> String {
-    base64(&Sha256::digest(script))
-}
-
-/// Encodes bytes as RFC 4648 base64 with padding.
-pub fn base64(bytes: &[u8]) -> String {
-    const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let word =
-            (0..3).fold(0, |word, i| word << 8 | usize::from(chunk.get(i).copied().unwrap_or(0)));
-        for i in 0..4 {
-            let symbol = char::from(ALPHABET[word >> (18 - 6 * i) & 63]);
-            text.push(if i <= chunk.len() { symbol } else { '=' });
-        }
-    }
-    text
+    BASE64_STANDARD.encode(Sha256::digest(script))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{base64, dress, hash};
+    use super::{dress, hash};
 
     #[test]
-    fn base64_agrees_with_the_vectors_of_rfc_4648() {
-        let vectors =
-            [("", ""), ("f", "Zg=="), ("fo", "Zm8="), ("foo", "Zm9v"), ("foob", "Zm9vYg==")];
-        for (plain, coded) in vectors {
-            assert_eq!(base64(plain.as_bytes()), coded);
-        }
+    fn a_hash_is_in_base64_with_padding() {
+        assert_eq!(hash(""), "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=");
     }
 
     #[test]

@@ -69,13 +69,9 @@ mod tests {
     use std::sync::Arc;
     use std::sync::atomic::{AtomicBool, Ordering};
 
-    fn folder(name: &str) -> PathBuf {
-        std::env::temp_dir().join(format!("{name}-{}", std::process::id()))
-    }
-
     #[test]
     fn a_failed_build_leaves_the_old_pages_in_place() {
-        let folder = folder("failed");
+        let folder = tempfile::tempdir().unwrap();
         let is_broken = Arc::new(AtomicBool::new(false));
         let flag = Arc::clone(&is_broken);
         let build = move |build: &Build<'_>| {
@@ -83,7 +79,7 @@ mod tests {
             fs::write(build.folder.join("index.html"), "").unwrap();
             if flag.load(Ordering::SeqCst) { Err(anyhow::anyhow!("broken")) } else { Ok(true) }
         };
-        let mut builder = Builder::new(&folder, Box::new(build));
+        let mut builder = Builder::new(folder.path(), Box::new(build));
         let mut build = || builder.build(&|| false);
         let (first, second) = (build().unwrap().unwrap(), build().unwrap().unwrap());
         assert_ne!(first, second);
@@ -94,12 +90,11 @@ mod tests {
             assert!(build().is_err());
             assert!(first.exists() && second.exists());
         }
-        fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
     fn an_edited_page_takes_its_place_among_the_others() {
-        let folder = folder("edited");
+        let folder = tempfile::tempdir().unwrap();
         // Like mdBook with the preprocessor: pages that are not asked for are empty.
         let build = |build: &Build<'_>| {
             fs::create_dir_all(build.folder.join("sub")).unwrap();
@@ -111,7 +106,7 @@ mod tests {
             }
             Ok(true)
         };
-        let mut builder = Builder::new(&folder, Box::new(build));
+        let mut builder = Builder::new(folder.path(), Box::new(build));
         let shown = builder.build(&|| false).unwrap().unwrap();
         let read = |page: &str| fs::read_to_string(shown.join(page)).unwrap();
         builder.build_only(&["sub/b.md".into()], Some("a.md")).unwrap();
@@ -122,6 +117,5 @@ mod tests {
             ["new", "new"],
             "the first page is there twice"
         );
-        fs::remove_dir_all(folder).unwrap();
     }
 }

@@ -156,33 +156,27 @@ mod tests {
 
     use super::*;
 
-    struct Folder(PathBuf);
+    struct Folder(tempfile::TempDir);
 
     impl Folder {
-        fn new(name: &str) -> Self {
-            let root = std::env::temp_dir().join(format!("{name}-{}", std::process::id()));
+        fn new() -> Self {
+            let root = tempfile::tempdir().unwrap();
             for folder in ["src/sub", "code/src", "code/target", "code/tests/browser/node_modules"]
             {
-                fs::create_dir_all(root.join(folder)).unwrap();
+                fs::create_dir_all(root.path().join(folder)).unwrap();
             }
             Folder(root)
         }
 
         fn write(&self, name: &str, text: &str) {
-            fs::write(self.0.join(name), text).unwrap();
-        }
-    }
-
-    impl Drop for Folder {
-        fn drop(&mut self) {
-            let _ = fs::remove_dir_all(&self.0);
+            fs::write(self.0.path().join(name), text).unwrap();
         }
     }
 
     #[test]
     fn a_change_is_seen_in_the_notes_and_in_the_code_but_not_in_what_tools_make() {
-        let folder = Folder::new("look");
-        let root = &folder.0;
+        let folder = Folder::new();
+        let root = folder.0.path();
         let empty = look(root);
         for made in ["code/target/x", "code/tests/browser/node_modules/x", "src/.swap", "x"] {
             folder.write(made, "");
@@ -199,8 +193,8 @@ mod tests {
 
     #[test]
     fn only_the_pages_that_were_edited_or_show_edited_code_come_first() {
-        let folder = Folder::new("edited");
-        let root = &folder.0;
+        let folder = Folder::new();
+        let root = folder.0.path();
         folder.write("src/SUMMARY.md", "# S\n\n[One](./one.md)\n- [Two](sub/two.md)\n");
         folder.write("src/one.md", "one");
         folder.write("src/sub/two.md", "{{#include ../../code/src/fifo.rs}}");

@@ -1,13 +1,14 @@
 //! Runs one command as a reader's terminal would, and judges what it prints.
 
+use std::fs;
 use std::io::{self, BufRead as _, BufReader};
 use std::path::PathBuf;
-use std::process::{self, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Instant;
-use std::{env, fs};
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use front::project::Project;
+use tempfile::TempDir;
 
 use super::Entry;
 
@@ -17,15 +18,14 @@ const PROJECTS: &str = "code/projects.txt";
 /// A terminal at the root of the notebook, with a temporary folder for whatever the commands create.
 pub(super) struct Terminal {
     root: PathBuf,
-    scratch: PathBuf,
+    scratch: TempDir,
     /// The list of projects before the check, which is put back afterwards.
     projects: Option<Vec<u8>>,
 }
 
 impl Terminal {
     pub(super) fn new(project: &Project) -> Result<Self> {
-        let scratch = env::temp_dir().join(format!("commands-{}", process::id()));
-        fs::create_dir_all(&scratch).with_context(|| scratch.display().to_string())?;
+        let scratch = tempfile::Builder::new().prefix("commands-").tempdir()?;
         let root = project.root().to_path_buf();
         Ok(Terminal { projects: fs::read(root.join(PROJECTS)).ok(), root, scratch })
     }
@@ -64,7 +64,7 @@ impl Terminal {
 
     /// Reads a line, which may begin with `cd FOLDER &&`.
     fn command(&self, line: &str) -> io::Result<Command> {
-        let scratch = self.scratch.to_string_lossy();
+        let scratch = self.scratch.path().to_string_lossy();
         let words = shlex::split(line).unwrap_or_default().into_iter().map(|word| {
             // Readers keep their projects beside the notebook.
             let word = word.replace("../my-", "$TMP/my-");
@@ -85,7 +85,6 @@ impl Terminal {
 
 impl Drop for Terminal {
     fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.scratch);
         let _ = match &self.projects {
             Some(before) => fs::write(self.root.join(PROJECTS), before),
             None => fs::remove_file(self.root.join(PROJECTS)),

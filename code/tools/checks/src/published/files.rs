@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, anyhow};
+use walkdir::WalkDir;
 use zip::ZipArchive;
 
 /// The program that extracts the text of a PDF.
@@ -16,15 +17,13 @@ pub(super) type File = (String, Vec<u8>);
 
 /// Returns every file below a folder, in the order of their paths.
 pub(super) fn all(folder: &Path) -> Result<Vec<File>> {
-    let named = || folder.display().to_string();
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).with_context(named)? {
-        let entry = entry.with_context(named)?;
-        let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
-        if path.is_dir() {
-            files.extend(all(&path)?.into_iter().map(|it| (format!("{name}/{}", it.0), it.1)));
-        } else {
-            files.push((name, fs::read(path).with_context(named)?));
+    for entry in WalkDir::new(folder).follow_links(true) {
+        let entry = entry?;
+        if !entry.file_type().is_dir() {
+            let path = entry.path();
+            let name = path.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
+            files.push((name, fs::read(path).with_context(|| path.display().to_string())?));
         }
     }
     files.sort();

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use front::project::Project;
+use walkdir::WalkDir;
 
 use super::folds;
 
@@ -17,17 +18,9 @@ const LARGEST: u64 = 4 << 20;
 
 /// Returns the backups, and all other files that hold the fold of a solution, named from the root of the notebook.
 pub(super) fn find(project: &Project) -> Vec<String> {
-    let (mut folders, mut copies) = (vec![project.src()], Vec::new());
-    while let Some(folder) = folders.pop() {
-        for path in fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()) {
-            if path.is_dir() {
-                folders.push(path);
-            } else if is_copy(&path) {
-                copies.push(project.name_of(&path));
-            }
-        }
-    }
-    copies
+    let entries = WalkDir::new(project.src()).follow_links(true).into_iter().flatten();
+    let copies = entries.filter(|entry| !entry.file_type().is_dir() && is_copy(entry.path()));
+    copies.map(|copy| project.name_of(copy.path())).collect()
 }
 
 fn is_copy(file: &Path) -> bool {
