@@ -1,16 +1,92 @@
-//! Minimal helpers for HTML.
+//! The HTML in a page of Markdown, read as mdBook reads it: pulldown-cmark decides what is HTML, and a tokenizer reads
+//! each block of it. So a tag in code, in a script or in the value of an attribute is no tag.
 
-/// Returns the values of the named attributes, in document order.
-pub fn attributes(html: &str, names: &[&str]) -> Vec<String> {
-    let mut values = Vec::new();
-    for (at, _) in html.match_indices("=\"") {
-        let name = html[..at].rsplit(|c: char| c.is_whitespace()).next().unwrap_or_default();
-        let value = html[at + 2..].split('"').next().unwrap_or_default();
-        if names.contains(&name) {
-            values.push(value.to_owned());
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use html5gum::{DefaultEmitter, Tokenizer};
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use crate::page::parser;
+
+/// A piece of HTML markup. Names are in lower case.
+#[derive(Debug)]
+pub enum Token {
+    /// An opening tag.
+    Start {
+        /// The name of the element.
+        name: String,
+        /// The values by name, with their character references decoded.
+        attributes: BTreeMap<String, String>,
+    },
+    /// A closing tag.
+    End {
+        /// The name of the element.
+        name: String,
+    },
+    /// The text of a comment.
+    Comment(String),
+}
+
+impl Token {
+    /// Returns the values of those of the named attributes that this tag has.
+    pub(crate) fn values(&self, names: &[&str]) -> Vec<String> {
+        let Self::Start { attributes, .. } = self else { return Vec::new() };
+        names.iter().filter_map(|name| attributes.get(*name).cloned()).collect()
+    }
+}
+
+/// Returns the tags and comments of a page, each with its bytes.
+pub fn in_markdown(text: &str) -> Vec<(Token, Range<usize>)> {
+    let mut tokens = Vec::new();
+    // The marks of quotations and lists become blanks in `block`, so that its offsets are those of the page.
+    let (mut block, mut start) = (String::new(), 0);
+    for (event, range) in parser(text).into_offset_iter() {
+        match event {
+            Event::Start(Tag::HtmlBlock) => (block, start) = (String::new(), range.start),
+            Event::Html(_) => {
+                block += &" ".repeat(range.start.saturating_sub(start + block.len()));
+                block += &text[range];
+            }
+            Event::End(TagEnd::HtmlBlock) => {
+                let moved = |at: Range<usize>| start + at.start..start + at.end;
+                tokens.extend(in_html(&block).into_iter().map(|(token, at)| (token, moved(at))));
+            }
+            // This event is one tag or one comment.
+            Event::InlineHtml(html) => {
+                tokens.extend(in_html(&html).into_iter().map(|(token, _)| (token, range.clone())));
+            }
+            _ => {}
         }
     }
-    values
+    tokens
+}
+
+/// Returns the tags and comments of HTML, each with its bytes.
+pub fn in_html(html: &str) -> Vec<(Token, Range<usize>)> {
+    let mut emitter = DefaultEmitter::<usize>::new_with_span();
+    emitter.naively_switch_states(true);
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    let token = |token| match token {
+        html5gum::Token::StartTag(tag) => {
+            let attributes = tag.attributes.iter().map(|(name, value)| (text(name), text(value)));
+            let start = Token::Start { name: text(&tag.name), attributes: attributes.collect() };
+            Some((start, tag.span.start..tag.span.end))
+        }
+        html5gum::Token::EndTag(tag) => {
+            Some((Token::End { name: text(&tag.name) }, tag.span.start..tag.span.end))
+        }
+        html5gum::Token::Comment(comment) => {
+            Some((Token::Comment(text(&comment)), comment.span.start..comment.span.end))
+        }
+        _ => None,
+    };
+    Tokenizer::new_with_emitter(html, emitter).flatten().filter_map(token).collect()
+}
+
+/// Returns the values of the named attributes: tag by tag, and within a tag in the order of `names`.
+pub fn attributes(html: &str, names: &[&str]) -> Vec<String> {
+    in_html(html).iter().flat_map(|(token, _)| token.values(names)).collect()
 }
 
 #[cfg(test)]
@@ -18,8 +94,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn attributes_are_found_by_name() {
-        let html = "<a class=\"x\" href=\"y.md\"><img\nsrc=\"z.png\" data-src=\"no\">";
-        assert_eq!(attributes(html, &["href", "src"]), ["y.md", "z.png"]);
+    fn attributes_are_found_by_name_however_they_are_quoted() {
+        let html = "<a class=\"x\" HREF='y.md?a&amp;b'><img\nsrc=z.png data-src=\"no\">";
+        assert_eq!(attributes(html, &["href", "src"]), ["y.md?a&b", "z.png"]);
+        assert_eq!(attributes("<svg height=\"1\" width=\"2\">", &["width", "height"]), ["2", "1"]);
+    }
+
+    #[test]
+    fn text_comments_and_scripts_have_no_attributes() {
+        let html = "a id=\"a\" <!-- <p id=\"b\"> --><script>'<p id=\"c\">'</script><p id=\"d\">";
+        assert_eq!(attributes(html, &["id"]), ["d"]);
     }
 }

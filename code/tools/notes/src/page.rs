@@ -92,13 +92,15 @@ impl Page {
                 Event::Start(Tag::Image { dest_url, .. }) => {
                     links.push(Link { line, target: dest_url.into_string() });
                 }
-                Event::Html(html) | Event::InlineHtml(html) => {
-                    let targets = html::attributes(&html, &["href", "src"]);
-                    links.extend(targets.into_iter().map(|target| Link { line, target }));
-                }
                 _ => {}
             }
         }
+        for (tag, range) in html::in_markdown(&self.text) {
+            for target in tag.values(&["href", "src"]) {
+                links.push(Link { line: line_of(&self.text, range.start), target });
+            }
+        }
+        links.sort_by_key(|link| link.line);
         links
     }
 
@@ -165,6 +167,8 @@ struct Ids {
     found: Vec<String>,
     /// The text of the heading that is open, and the id that its author gave it.
     heading: Option<(String, Option<String>)>,
+    /// The block of HTML that is open. Its tags may span several lines.
+    block: String,
 }
 
 impl Ids {
@@ -184,9 +188,11 @@ impl Ids {
                     heading.push_str(&text);
                 }
             }
-            Event::Html(html) | Event::InlineHtml(html) => {
-                self.found.extend(html::attributes(&html, &["id"]));
+            Event::Html(line) => self.block.push_str(&line),
+            Event::End(TagEnd::HtmlBlock) => {
+                self.found.extend(html::attributes(&std::mem::take(&mut self.block), &["id"]));
             }
+            Event::InlineHtml(tag) => self.found.extend(html::attributes(&tag, &["id"])),
             _ => {}
         }
     }

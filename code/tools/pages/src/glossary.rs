@@ -5,11 +5,11 @@
 use std::fmt::Write as _;
 
 use front::course::{Course, Section, is_lesson};
+use notes::html::{self, Token};
 use notes::page::Page;
 use notes::problem::Problem;
 
 use crate::contents::{cell, link};
-use crate::solutions::tags::{self, Token};
 
 /// A term where it is defined.
 struct Term<'a> {
@@ -53,7 +53,7 @@ fn terms<'a>(course: &'a Course, pages: &'a [Page]) -> Vec<Term<'a>> {
 fn terms_of<'a>(section: &'a Section, page: &'a Page) -> Vec<Term<'a>> {
     let plain = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let (mut terms, mut open) = (Vec::new(), None);
-    for (token, at) in tags::in_markdown(&page.text) {
+    for (token, at) in html::in_markdown(&page.text) {
         match token {
             Token::Start { name, attributes } if name == "dfn" => open = Some((attributes, at.end)),
             Token::End { name } if name == "dfn" => {

@@ -7,7 +7,6 @@ mod copies;
 mod cut;
 mod folds;
 pub mod refusals;
-pub(crate) mod tags;
 #[cfg(test)]
 mod tests;
 mod withheld;

@@ -5,10 +5,9 @@ use std::ops::Range;
 
 use front::course::Exercise;
 use front::course::markdown::{headings, plain};
+use notes::html::{self, Token};
 use notes::page::parser;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, html::push_html};
-
-use crate::solutions::tags::{self, Token};
 
 /// How to write a question, for messages.
 const FORM: &str = "write <details>, <summary>the question</summary>, an empty line, the answer, an empty line and </details>";
@@ -79,7 +78,7 @@ pub(super) fn all(text: &str) -> Vec<Fold> {
     // For each open fold: its index, and the ends of its `<summary>` and `</summary>`.
     let mut open: Vec<(usize, Option<usize>, Option<usize>)> = Vec::new();
     let mut figures = 0_usize;
-    for (token, at) in tags::in_markdown(text) {
+    for (token, at) in html::in_markdown(text) {
         match (token, open.last_mut()) {
             (Token::Start { name, mut attributes }, parent) if name == "details" => {
                 let is_nested = parent.is_some() || figures > 0;

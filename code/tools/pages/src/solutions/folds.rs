@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::tags::{self, Token};
+use notes::html::{self, Token};
 
 /// A tag that leaves open where a solution begins or ends.
 #[derive(Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub(super) const UNMARKED: &str = "this fold looks like a solution, but would be
 
 /// Returns the bytes of each outermost solution, in the order of the page.
 pub(super) fn find(text: &str) -> Result<Vec<Range<usize>>, Unbalanced> {
-    among(text, &tags::in_markdown(text))
+    among(text, &html::in_markdown(text))
 }
 
 /// Finds the solutions of a page whose tags are already known.
@@ -50,7 +50,7 @@ pub(super) fn among(
             // mdBook publishes comments, and thus a solution that is commented out.
             Token::Comment(comment)
                 if open.is_none()
-                    && tags::in_html(comment).iter().any(|(token, _)| opens_solution(token)) =>
+                    && html::in_html(comment).iter().any(|(token, _)| opens_solution(token)) =>
             {
                 folds.push(range.clone());
             }

@@ -7,11 +7,11 @@ use std::path::Path;
 
 use anyhow::{Context as _, Error, Result};
 use front::project::{Project, clean};
+use notes::html::{self, Token};
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag};
 
 use super::cut::Parts;
-use super::tags::{self, Token};
 use super::{NESTED_INCLUDES, copies, expanded, folds, in_source};
 
 /// The page whose rows repeat the definitions of terms.
@@ -51,7 +51,7 @@ impl Withheld {
     fn add(&mut self, project: &Project, page: &Page) -> Result<()> {
         let lines = expanded(project, page, NESTED_INCLUDES);
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-        let tags = tags::in_markdown(&text);
+        let tags = html::in_markdown(&text);
         let folds = folds::among(&text, &tags)
             .map_err(|tag| in_source(page, &lines, &tag))
             .map_err(Error::msg)?;
