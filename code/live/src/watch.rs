@@ -1,15 +1,11 @@
 //! Compiles the project again whenever its code changes, so that the page always shows the saved
 //! code.
 
-use loopback::Engine;
-use std::path::{Path, PathBuf};
+use loopback::{Engine, Snapshot};
+use std::env;
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::time::{Duration, SystemTime};
-use std::{env, fs, thread};
-
-/// Interval between two checks for changes.
-const LOOK: Duration = Duration::from_millis(400);
 
 /// Results of the builds so far.
 #[derive(Default)]
@@ -30,16 +26,10 @@ impl Builds {
     /// start it.
     pub(crate) fn watch(&self, engine: &Engine) {
         let Some((cargo, project)) = project() else { return };
-        let source = project.join("src");
         let program = format!("{}-live", env::var("CARGO_PKG_NAME").unwrap_or_default());
-        let mut seen = stamps(&source);
+        let mut seen = Snapshot::of(vec![project.join("src")]);
         loop {
-            thread::sleep(LOOK);
-            let now = stamps(&source);
-            if now == seen {
-                continue;
-            }
-            seen = now;
+            seen = seen.after_change();
             let mut build = Command::new(&cargo);
             build.args(["build", "--quiet", "--features", "live", "--bin", &program]);
             let built = build.current_dir(&project).status().is_ok_and(|status| status.success());
@@ -56,17 +46,4 @@ impl Builds {
 /// Returns the cargo that started this program, and the folder of its project.
 pub(crate) fn project() -> Option<(PathBuf, PathBuf)> {
     Some((env::var_os("CARGO")?.into(), env::var_os("CARGO_MANIFEST_DIR")?.into()))
-}
-
-/// Returns the files below a folder, each with the time of its last change.
-fn stamps(folder: &Path) -> Vec<(PathBuf, Option<SystemTime>)> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut stamps: Vec<_> = entries
-        .flat_map(|entry| match entry.path() {
-            path if path.is_dir() => stamps(&path),
-            path => vec![(path, entry.metadata().and_then(|it| it.modified()).ok())],
-        })
-        .collect();
-    stamps.sort();
-    stamps
 }

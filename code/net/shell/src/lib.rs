@@ -1,11 +1,13 @@
 //! What the notebook's programs need to work with shells and other programs: text as these save it, output that is
 //! closed early, a parent that is killed, and the options of test runners.
 
+mod files;
 mod output;
 mod process;
 mod selection;
 mod text;
 
+pub use files::{File, list_files};
 pub use output::end_when_output_closes;
 pub use process::{WITH_PARENT, questions, replace_process};
 pub use selection::selected_tests;

@@ -2,10 +2,11 @@
 
 use std::env;
 use std::ffi::OsString;
-use std::fs;
+
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
-use std::time::SystemTime;
+
+pub use shell::{File, list_files};
 
 /// A copy of the notebook on disk.
 #[derive(Clone, Debug)]
@@ -91,27 +92,4 @@ pub fn clean(path: &Path) -> PathBuf {
         }
     }
     cleaned
-}
-
-/// File with its modification time and length, which show changes.
-pub type File = (PathBuf, Option<SystemTime>, u64);
-
-/// Folders of generated files, which are not part of the book's sources.
-const MADE: [&str; 3] = ["target", "node_modules", "bundles"];
-
-/// Adds a file, or all files in a folder. Ignores unreadable entries, generated files and hidden
-/// files.
-pub fn list_files(path: &Path, files: &mut Vec<File>) {
-    let Ok(metadata) = fs::metadata(path) else { return };
-    if metadata.is_file() {
-        files.push((path.to_owned(), metadata.modified().ok(), metadata.len()));
-        return;
-    }
-    for entry in fs::read_dir(path).into_iter().flatten().flatten() {
-        let name = entry.file_name();
-        let is_made = MADE.iter().any(|made| name == *made);
-        if !is_made && !name.to_string_lossy().starts_with('.') {
-            list_files(&entry.path(), files);
-        }
-    }
 }

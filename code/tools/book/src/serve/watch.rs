@@ -2,24 +2,20 @@
 
 use std::cell::Cell;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use front::project::{File, list_files};
+use loopback::Snapshot;
 
 use super::pages::Builder;
 use super::server::Notebook;
-
-/// The interval between scans of the files. A scan costs about 15 ms of processor time.
-const LOOK: Duration = Duration::from_millis(500);
 
 /// Watches the files for ever. A failed build leaves the old pages in place. `built` is the files' state before the
 /// first build, since they may have changed in the meantime.
 pub(super) fn rebuild_on_change(
     root: &Path,
-    mut built: Seen,
+    mut built: Snapshot,
     builder: &mut Builder,
     notebook: &Arc<Notebook>,
 ) {
@@ -27,14 +23,16 @@ pub(super) fn rebuild_on_change(
     let mut concerns_all = false;
     let mut is_complete = true;
     loop {
-        sleep(LOOK);
-        let seen = look(root);
-        if seen == built && is_complete {
-            continue;
-        }
+        let seen = if is_complete {
+            built.after_change()
+        } else {
+            // The editor may not have saved all files yet.
+            std::thread::sleep(Snapshot::INTERVAL);
+            built.again()
+        };
         if seen != built {
             println!("Files have changed: building again …");
-            if seen.code != built.code {
+            if code_has_changed(root, &built, &seen) {
                 notebook.stop_labs();
                 notebook.prepare_library();
             }
@@ -44,7 +42,7 @@ pub(super) fn rebuild_on_change(
             }
             built = seen;
         }
-        is_complete = match builder.build(&has_changed_since(root, &built)) {
+        is_complete = match builder.build(&has_changed_since(&built)) {
             Ok(Some(pages)) => {
                 notebook.show(pages, std::mem::take(&mut concerns_all));
                 true
@@ -60,13 +58,13 @@ pub(super) fn rebuild_on_change(
 
 /// Returns a function that reports whether files have changed. It scans at most once per interval, however often it is
 /// called.
-fn has_changed_since<'a>(root: &'a Path, built: &'a Seen) -> impl Fn() -> bool + 'a {
+fn has_changed_since(built: &Snapshot) -> impl Fn() -> bool {
     let looked = Cell::new(Instant::now());
     move || {
-        if looked.get().elapsed() < LOOK {
+        if looked.get().elapsed() < Snapshot::INTERVAL {
             return false;
         }
-        let has_changed = look(root) != *built;
+        let has_changed = built.again() != *built;
         looked.set(Instant::now());
         has_changed
     }
@@ -92,8 +90,11 @@ fn first_page(root: &Path) -> Option<String> {
 
 /// Returns the pages that were edited, or that embed or run a file that was, as in `ch01/page.md`; nothing if other files changed,
 /// too.
-fn edited(root: &Path, before: &Seen, now: &Seen) -> Option<Vec<String>> {
-    let mut changed = before.changed(now)?;
+fn edited(root: &Path, before: &Snapshot, now: &Snapshot) -> Option<Vec<String>> {
+    if !before.paths().eq(now.paths()) {
+        return None;
+    }
+    let mut changed = before.changes(now);
     let source = root.join("src");
     let is_page = |path: &Path| {
         path.starts_with(&source)
@@ -105,49 +106,28 @@ fn edited(root: &Path, before: &Seen, now: &Seen) -> Option<Vec<String>> {
     if !changed.iter().all(|path| is_page(path)) {
         return None;
     }
-    for (page, ..) in now.notes.iter().filter(|file| !code.is_empty() && is_page(&file.0)) {
+    for page in now.paths().filter(|path| !code.is_empty() && is_page(path)) {
         let text = fs::read_to_string(page).unwrap_or_default();
         let mut names = code.iter().filter_map(|path| path.file_stem()?.to_str());
         let is_shown = |name| {
             [format!("{name}.rs"), format!("#run {name}")].iter().any(|it| text.contains(it))
         };
-        if names.any(is_shown) && !changed.contains(page) {
-            changed.push(page.clone());
+        if names.any(is_shown) && !changed.contains(&page) {
+            changed.push(page);
         }
     }
-    let name = |path: &PathBuf| Some(path.strip_prefix(&source).ok()?.to_str()?.replace('\\', "/"));
-    changed.iter().map(name).collect()
+    let name = |path: &Path| Some(path.strip_prefix(&source).ok()?.to_str()?.replace('\\', "/"));
+    changed.into_iter().map(name).collect()
 }
 
-/// All files of the notes and of the code, with times and lengths.
-#[derive(PartialEq, Eq)]
-pub(super) struct Seen {
-    notes: Vec<File>,
-    code: Vec<File>,
+/// Scans the files of the notes and of the code.
+pub(super) fn look(root: &Path) -> Snapshot {
+    Snapshot::of(["book.toml", "src", "code"].map(|name| root.join(name)).into())
 }
 
-impl Seen {
-    /// Returns the changed files, or `None` if files were added or removed.
-    fn changed(&self, now: &Self) -> Option<Vec<PathBuf>> {
-        let mut changed = Vec::new();
-        for (before, now) in [(&self.notes, &now.notes), (&self.code, &now.code)] {
-            if before.len() != now.len() || before.iter().zip(now).any(|(a, b)| a.0 != b.0) {
-                return None;
-            }
-            let pairs = before.iter().zip(now).filter(|(before, now)| before != now);
-            changed.extend(pairs.map(|(_, now)| now.0.clone()));
-        }
-        Some(changed)
-    }
-}
-
-/// Scans the current state of the files.
-pub(super) fn look(root: &Path) -> Seen {
-    let mut seen = Seen { notes: Vec::new(), code: Vec::new() };
-    list_files(&root.join("book.toml"), &mut seen.notes);
-    list_files(&root.join("src"), &mut seen.notes);
-    list_files(&root.join("code"), &mut seen.code);
-    seen
+/// Returns whether a file of the code has changed.
+fn code_has_changed(root: &Path, before: &Snapshot, now: &Snapshot) -> bool {
+    before.changes(now).iter().any(|path| path.starts_with(root.join("code")))
 }
 
 #[cfg(test)]
@@ -184,11 +164,14 @@ mod tests {
         assert!(look(root) == empty);
         folder.write("src/page.md", "");
         let with_page = look(root);
-        assert!(with_page.notes != empty.notes && with_page.code == empty.code);
+        assert!(with_page != empty && !code_has_changed(root, &empty, &with_page));
         folder.write("src/page.md", "longer");
-        assert!(look(root).notes != with_page.notes);
+        assert!(with_page.changes(&look(root)) == [root.join("src/page.md")]);
         folder.write("code/src/lib.rs", "");
-        assert!(look(root).code != with_page.code);
+        let with_code = look(root);
+        assert!(code_has_changed(root, &with_page, &with_code));
+        fs::remove_file(root.join("code/src/lib.rs")).unwrap();
+        assert!(code_has_changed(root, &with_code, &look(root)));
     }
 
     #[test]
