@@ -225,6 +225,8 @@ await test("an address of what has moved to another page leads there, a lab with
 });
 
 await test("print.html is light, and whole on paper", async () => {
+    // The server compiles the program that makes this page on the first request, which may outlast the browser's patience.
+    await fetch(`${server.url}print.html`, { method: "HEAD" });
     const { page, troubles } = await open("print");
     const ids = await page.locator("[id]").evaluateAll((all) => all.map((one) => one.id));
     assert.deepEqual(ids.filter((id, index) => ids.indexOf(id) !== index), []);

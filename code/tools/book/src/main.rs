@@ -46,10 +46,8 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
             let project = project.clone();
             move |build| {
                 let is_done = mdbook::build_for_server(&project, &mdbook, build)?;
-                match build.only {
-                    _ if !is_done => {}
-                    None => complete(&project, build.folder)?,
-                    Some(_) => offers::link(build.folder, &[])?,
+                if is_done {
+                    offers::link(build.folder, &[])?;
                 }
                 Ok(is_done)
             }
@@ -58,18 +56,28 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
             let project = project.clone();
             move |run| runs::program::command(&project, run)
         }),
+        make_downloads: Box::new({
+            let project = project.clone();
+            move |site| make_downloads(&project, site)
+        }),
         compile_crates: Box::new(move || {
             externs::Externs::build(&project).map(|crates| crates.arguments())
         }),
     })
 }
 
-/// Adds the deck and the page for printing to a built notebook.
-fn complete(project: &Project, site: &Path) -> Result<()> {
-    let paper = front::compile::compile(project, &front::programs::tool_arguments("paper"), &[])?;
-    let status = Command::new(paper).arg("complete").arg(site).status();
+/// Adds the deck and the page for printing to a built notebook, with the program `paper`.
+fn make_downloads(project: &Project, site: &Path) -> Result<()> {
+    println!("Making the page for printing and the deck …");
+    let paper = front::compile::compile(project, &front::programs::tool_arguments("paper"), &[])
+        .map_err(Error::msg)?;
+    let status = Command::new(paper).arg(offers::MAKE_DOWNLOADS).arg(site).status();
     let status = status.context("cannot start paper")?;
-    if status.success() { Ok(()) } else { Err(anyhow!("the downloads cannot be made: see above")) }
+    if status.success() {
+        Ok(())
+    } else {
+        Err(anyhow!("the downloads cannot be made: see the server's messages"))
+    }
 }
 
 /// Returns the value of `--port`.

@@ -1,5 +1,5 @@
-//! Downloads that the built notebook offers: the Anki deck, and the PDFs that were made. A link is added only when its
-//! file exists.
+//! Downloads that the built notebook offers: the Anki deck, and the PDFs that were made. The package `paper` makes
+//! them.
 
 use std::fs;
 use std::path::Path;
@@ -13,6 +13,8 @@ use crate::editor;
 pub const DECK: &str = "distributed-systems.apkg";
 /// The folder of the PDFs in the built notebook.
 pub const PDFS: &str = "pdf";
+/// The hidden command of the program `paper` that adds the deck and the page for printing to the pages in a folder.
+pub const MAKE_DOWNLOADS: &str = "make-downloads";
 /// A line with links that is on each page of a section.
 const LINE: &str = "<div class=\"lecture\">";
 /// The marker of the list of chapters in the introduction.

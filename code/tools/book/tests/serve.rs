@@ -17,6 +17,7 @@ use std::sync::Arc;
 use std::thread::{scope, sleep};
 use std::time::Duration;
 
+use book::offers::DECK;
 use book::serve::{self, Limits, Notebook, Setup};
 use serde_json::{Value, json};
 use snippets::externs;
@@ -72,6 +73,13 @@ fn patient() -> Limits {
     Limits { answer: patience, run: patience, ..Limits::default() }
 }
 
+/// Appends a letter to the deck, so that its length counts the calls. Fails if the pages have a file `broken`.
+fn append_to_deck(pages: &Path) -> anyhow::Result<()> {
+    anyhow::ensure!(!pages.join("broken").exists(), "a card is broken");
+    let deck = pages.join(DECK);
+    Ok(fs::write(&deck, fs::read_to_string(&deck).unwrap_or_default() + "x")?)
+}
+
 impl Site {
     fn start(limits: Limits) -> Self {
         Self::start_with(limits, Arc::new(|| Ok(Vec::new())))
@@ -86,6 +94,7 @@ impl Site {
             scratch: folder.0.path().join("scratch"),
             compile_crates,
             compile_run: Arc::new(|run| Err(anyhow!("{run} does not compile"))),
+            make_downloads: Arc::new(append_to_deck),
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());
@@ -186,6 +195,25 @@ fn both_outputs_are_shown_in_their_order_and_a_panic_as_it_is() {
     assert!(result.starts_with("one\ntwo\nthree\n"), "{result}");
     assert!(result.contains("panicked at snippet.rs:1:") && result.contains("four"), "{result}");
     assert!(error.contains("101") && result.contains(error), "{error}");
+}
+
+#[test]
+fn the_downloads_are_made_when_they_are_first_asked_for_after_a_build() {
+    let site = Site::start(patient());
+    let pages = site.folder.0.path().join("book");
+    let deck = || site.get(&format!("/{DECK}"));
+    assert_eq!(site.get("/").status, 200);
+    assert!(!pages.join(DECK).exists());
+    site.get("/print.html");
+    assert!(pages.join(DECK).exists());
+    assert_eq!(deck().body, "x");
+
+    site.notebook.show(pages.clone(), false);
+    fs::write(pages.join("broken"), "").unwrap();
+    let refused = deck();
+    assert_eq!((refused.status, &*refused.body), (500, "a card is broken\n"));
+    fs::remove_file(pages.join("broken")).unwrap();
+    assert_eq!(deck().body, "xx");
 }
 
 #[test]

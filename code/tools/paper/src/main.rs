@@ -16,7 +16,9 @@ fn main() -> ExitCode {
         "build" => no_more(arguments).and_then(|()| site::build(SITE)),
         "pdf" => site::pdf(arguments, SITE),
         "cards" => deck(arguments),
-        "complete" => site::complete(&project()?, arguments.value()?.as_ref(), &[]),
+        book::offers::MAKE_DOWNLOADS => {
+            site::make_downloads(&project()?, arguments.value()?.as_ref())
+        }
         other => Err(command::unknown(other)),
     })
 }

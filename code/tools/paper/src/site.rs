@@ -65,8 +65,13 @@ fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
 }
 
 /// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
-pub fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
-    deck::write_to(project, &book.join(offers::DECK))?;
-    paper::lighten(book, &Course::read(project).map_err(Error::msg)?)?;
+fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
+    make_downloads(project, book)?;
     offers::link(book, chapters)
+}
+
+/// Adds the deck to a notebook that mdBook has built, and replaces its page for printing.
+pub fn make_downloads(project: &Project, book: &Path) -> Result<()> {
+    deck::write_to(project, &book.join(offers::DECK))?;
+    paper::lighten(book, &Course::read(project).map_err(Error::msg)?)
 }

@@ -4,6 +4,7 @@
 //! [`loopback::Guard`] rejects every page but its own. A program runs in a process of its own ([`sandbox`]) with limits
 //! on time, memory and output, and leaves no child behind.
 
+mod downloads;
 mod evaluate;
 mod files;
 mod labs;
@@ -25,6 +26,7 @@ use loopback::open_browser;
 use oxhttp::ListeningServer;
 use pages::Builder;
 
+pub use downloads::MakeDownloads;
 pub use evaluate::Limits;
 pub use labs::CompileRun;
 pub use library::CompileCrates;
@@ -55,6 +57,8 @@ pub struct Options {
     pub compile_crates: Box<CompileCrates>,
     /// Compiles the program of a `{{#run}}`.
     pub compile_run: Box<CompileRun>,
+    /// Makes the page for printing and the deck.
+    pub make_downloads: Box<MakeDownloads>,
 }
 
 /// Builds and serves the notebook until it is interrupted.
@@ -63,12 +67,18 @@ pub fn run(options: Options) -> Result<()> {
     let scratch = options.target.join("snippets");
     let compile_crates: Arc<CompileCrates> = options.compile_crates.into();
     let compile_run: Arc<CompileRun> = options.compile_run.into();
+    let make_downloads: Arc<MakeDownloads> = options.make_downloads.into();
     // The server listens first, so that it holds the port while it builds.
     let (notebook, server) = listen(options.port, &|port| {
-        let (helper, scratch) = (helper.clone(), scratch.clone());
-        let compile_crates = Arc::clone(&compile_crates);
-        let (compile_run, limits) = (Arc::clone(&compile_run), Limits::default());
-        Notebook::new(Setup { port, helper, scratch, compile_crates, compile_run, limits })
+        Notebook::new(Setup {
+            port,
+            helper: helper.clone(),
+            scratch: scratch.clone(),
+            compile_crates: Arc::clone(&compile_crates),
+            compile_run: Arc::clone(&compile_run),
+            make_downloads: Arc::clone(&make_downloads),
+            limits: Limits::default(),
+        })
     })?;
     println!("Building the notebook …");
     // The folders are this port's own: a second server must not disturb the first.
@@ -144,6 +154,7 @@ mod tests {
                 scratch: std::env::temp_dir(),
                 compile_crates: Arc::new(|| Ok(Vec::new())),
                 compile_run: Arc::new(|_| Err(anyhow!("there are no runs"))),
+                make_downloads: Arc::new(|_| Ok(())),
                 limits: Limits::default(),
             })
         })

@@ -6,13 +6,14 @@ use std::io;
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
 use anyhow::{Error, Result};
 use loopback::{Answer, Guard, Refusal, answer, json_of, random_hex, refuse, secure, set, text};
 use oxhttp::model::{Body, Method, Request};
 use oxhttp::{ListeningServer, Server};
 
+use super::downloads::{self, MakeDownloads};
 use super::evaluate::{Evaluator, Limits};
 use super::labs::{CompileRun, Labs};
 use super::library::CompileCrates;
@@ -30,6 +31,8 @@ pub struct Setup {
     pub compile_crates: Arc<CompileCrates>,
     /// Compiles the program of a `{{#run}}`.
     pub compile_run: Arc<CompileRun>,
+    /// Makes the page for printing and the deck.
+    pub make_downloads: Arc<MakeDownloads>,
     /// Limits of the programs that it runs.
     pub limits: Limits,
 }
@@ -42,6 +45,9 @@ pub struct Notebook {
     labs: Labs,
     /// The folder of the pages, once they are built.
     pages: RwLock<Option<PathBuf>>,
+    make_downloads: Arc<MakeDownloads>,
+    /// Whether these pages have their downloads. It is locked while they are made, so that no build reuses the folder.
+    has_downloads: Mutex<bool>,
     start: String,
     /// The number of changes to files that every page uses.
     changes: AtomicU64,
@@ -61,6 +67,8 @@ impl Notebook {
             port: setup.port,
             guard: Guard::new().map_err(Error::msg)?,
             labs: Labs::new(Arc::clone(&setup.compile_run)),
+            make_downloads: Arc::clone(&setup.make_downloads),
+            has_downloads: Mutex::new(false),
             evaluator: Evaluator::new(setup)?,
             pages: RwLock::default(),
             start: random_hex().map_err(Error::msg)?,
@@ -76,6 +84,8 @@ impl Notebook {
     /// Serves the pages in this folder from now on. Open pages reload if they, or files that every page uses, have
     /// changed.
     pub fn show(&self, pages: PathBuf, concerns_all: bool) {
+        let mut has_downloads = self.has_downloads.lock().unwrap_or_else(PoisonError::into_inner);
+        *has_downloads = false;
         *self.pages.write().unwrap_or_else(PoisonError::into_inner) = Some(pages);
         self.changes.fetch_add(concerns_all.into(), Ordering::SeqCst);
     }
@@ -142,6 +152,11 @@ impl Notebook {
         if self.pages().is_none() {
             return text(503, "The notebook is being built: load again in a moment.\n".to_owned());
         }
+        if downloads::are_needed_for(path)
+            && let Err(error) = self.add_downloads()
+        {
+            return text(500, format!("{error:#}\n"));
+        }
         let Some((status, file, content)) = self.read(path) else {
             return text(404, "There is no such page.\n".to_owned());
         };
@@ -154,6 +169,16 @@ impl Notebook {
         let mut answer = answer(status, content_type, page.html);
         set(&mut answer, "content-security-policy", &page.policy);
         answer
+    }
+
+    /// Makes the downloads of the current pages, unless they have them.
+    fn add_downloads(&self) -> Result<()> {
+        let mut has_downloads = self.has_downloads.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(pages) = self.pages().filter(|_| !*has_downloads) {
+            (self.make_downloads)(&pages)?;
+            *has_downloads = true;
+        }
+        Ok(())
     }
 
     /// Returns the folder of the pages, once they are built.
