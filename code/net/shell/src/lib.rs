@@ -1,14 +1,16 @@
 //! What the notebook's programs need to work with shells and other programs: text as these save it, output that is
-//! closed early, a parent that is killed, and the options of test runners.
+//! closed early, a parent that is killed, the options of test runners, changed files, and progress.
 
 mod files;
 mod output;
 mod process;
+mod progress;
 mod selection;
 mod text;
 
 pub use files::{File, list_files};
 pub use output::end_when_output_closes;
 pub use process::{WITH_PARENT, questions, replace_process};
+pub use progress::Progress;
 pub use selection::selected_tests;
 pub use text::{decode, lines, read_text};
