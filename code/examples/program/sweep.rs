@@ -140,6 +140,9 @@ impl Options {
         };
         let runs: Vec<_> = runs.into_iter().map(with).collect();
         let (shard, of) = self.shard.unwrap_or((1, 1));
-        Sweep::of(scenario, &runs, self.seeds.clone().unwrap_or(0..1_000), shard, of)
+        let seeds = self.seeds.clone().unwrap_or(0..1_000);
+        let own = (seeds.end - seeds.start).saturating_sub(shard - 1).div_ceil(of);
+        let progress = shell::Progress::new("seeds", own);
+        Sweep::with_progress(scenario, &runs, seeds, shard, of, || progress.advance())
     }
 }

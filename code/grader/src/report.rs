@@ -1,11 +1,15 @@
 //! Grades a builder's scenario, and prints the results.
 
+use crate::player::Player;
 use crate::pool::Pool;
+use crate::task::{Answer, Task};
 use crate::{Effort, Grade, Situation, budget, failed, failure};
 use distsys::scenarios::Scenario;
 use lexopt::{Arg, Parser, ValueExt};
+use shell::Progress;
+use std::cell::Cell;
 use std::collections::BTreeSet;
-use std::io::{IsTerminal, Write, stdout};
+use std::io::{IsTerminal, stdout};
 use templates::{Template, note_steps};
 
 const HELP: &str = "\
@@ -59,7 +63,7 @@ fn steps(
     pool: &mut Pool,
 ) -> Result<(usize, Grade), String> {
     let (mut all, mut counted) = (0, BTreeSet::new());
-    announce(template, 0);
+    let running = Cell::new(0);
     let mut told = |step: usize, runs, passed| {
         // Steps that judge the same runs count them only once.
         if counted.insert(template.steps[step].runs) {
@@ -67,11 +71,10 @@ fn steps(
         }
         let mark = if passed { paint("32", "✓") } else { paint("31", "✗") };
         println!("{mark} {}. {:<28} {runs:>5} runs", step + 1, template.steps[step].name);
-        if passed {
-            announce(template, step + 1);
-        }
+        running.set(step + 1);
     };
-    let grade = crate::grade(template, scenario, effort, pool, &mut told)?;
+    let mut player = WithProgress { pool, template, step: &running };
+    let grade = crate::grade(template, scenario, effort, &mut player, &mut told)?;
     let passed = grade.failure.as_ref().map_or(template.steps.len(), |failure| failure.step);
     note_steps(&failure::project(), passed, template.steps.len());
     Ok((all, grade))
@@ -133,11 +136,23 @@ fn effort() -> Result<Option<Effort>, lexopt::Error> {
     Ok(Some(effort))
 }
 
-/// Prints on a terminal which step is running. Its result overwrites this line.
-fn announce(template: &Template, number: usize) {
-    if let Some(step) = template.steps.get(number).filter(|_| stdout().is_terminal()) {
-        print!("… {}. {}\r", number + 1, step.name);
-        let _ = stdout().flush();
+/// A player that shows which step is running, and how many of its runs are done.
+struct WithProgress<'a> {
+    pool: &'a mut Pool,
+    template: &'a Template,
+    /// The index of the step that is running.
+    step: &'a Cell<usize>,
+}
+
+impl Player for WithProgress<'_> {
+    fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
+        let step = self.step.get();
+        let label = format!("{}. {}", step + 1, self.template.steps[step].name);
+        let progress = Progress::new(&label, tasks.len() as u64);
+        self.pool.play(tasks, &|answer| {
+            progress.advance();
+            enough(answer)
+        })
     }
 }
 

@@ -36,6 +36,18 @@ impl Sweep {
         shard: u64,
         of: u64,
     ) -> Result<Self, String> {
+        Self::with_progress(scenario, runs, seeds, shard, of, || {})
+    }
+
+    /// Executes one shard, and calls `after_seed` when all runs of a seed are done.
+    pub fn with_progress(
+        scenario: &Scenario,
+        runs: &[Run],
+        seeds: Range<u64>,
+        shard: u64,
+        of: u64,
+        mut after_seed: impl FnMut(),
+    ) -> Result<Self, String> {
         let mut sweep = Sweep {
             runs_like: runs.to_vec(),
             seeds: seeds.clone(),
@@ -52,6 +64,7 @@ impl Sweep {
             for run in runs {
                 sweep.add(&Tally::of(scenario, run, [seed])?, seed);
             }
+            after_seed();
         }
         Ok(sweep)
     }

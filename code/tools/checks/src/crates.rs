@@ -97,8 +97,11 @@ impl Compiled {
         let crates = self.externs()?.arguments().join("\n");
         let programs = programs(&self.artifacts, self.topic.as_deref());
         eprintln!("     Testing {} programs", programs.len());
+        let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
-            run_all(mode, |arguments| program.run(mode, arguments, &folder, &crates))
+            let report = run_all(mode, |arguments| program.run(mode, arguments, &folder, &crates));
+            progress.advance();
+            report
         };
         let mut all = Report::default();
         for report in side_by_side(programs, run) {

@@ -5,6 +5,7 @@ use std::time::Instant;
 
 use anyhow::Result;
 use notes::problem::Problem;
+use shell::Progress;
 
 use super::report::{Report, Skip};
 
@@ -80,7 +81,9 @@ impl Summary {
     ) {
         let start = Instant::now();
         let failure = |error| CheckResult::Checked(vec![Problem::new(name, format!("{error:#}"))]);
+        let progress = Progress::new(name, 0);
         let lines = self.record(name, check().unwrap_or_else(failure));
+        drop(progress);
         println!("{lines} ({:.1} s)", start.elapsed().as_secs_f64());
     }
 

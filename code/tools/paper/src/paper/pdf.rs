@@ -26,6 +26,7 @@ pub(crate) fn make(
     let folder = book.join(PDFS);
     fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     let mut made = Vec::new();
+    let progress = shell::Progress::new("PDFs", chapters.len() as u64);
     for document in documents {
         let chapter = chapters.iter().find(|chapter| Some(chapter.number) == document.number);
         if let Some(chapter) = chapter {
@@ -33,6 +34,7 @@ pub(crate) fn make(
             let html = document::chapter(document, legend.clone(), &links, &sections);
             print(browser, book, &html, &pdf)?;
             made.push(pdf);
+            progress.advance();
         }
     }
     Ok(made)
