@@ -84,8 +84,8 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Result<Option<&'stati
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{OF_THE_TOOL, OTHERS};
-    use std::collections::BTreeSet;
+    use crate::{COMMANDS, Handler};
+    use std::collections::{BTreeMap, BTreeSet};
 
     fn asked(command: &str, arguments: &[&str]) -> Result<Option<&'static str>, String> {
         of(command, &arguments.iter().map(OsString::from).collect::<Vec<_>>())
@@ -95,9 +95,39 @@ mod tests {
         asked(command, &["--help"]).unwrap().unwrap()
     }
 
+    fn tools() -> impl Iterator<Item = &'static str> {
+        let tools = COMMANDS.into_iter().filter(|(_, handler)| matches!(handler, Handler::Tool(_)));
+        tools.map(|(name, _)| name)
+    }
+
+    fn options(text: &str) -> BTreeSet<&str> {
+        let words = text.split(|c: char| !c.is_alphabetic() && c != '-');
+        words.filter(|word| word.starts_with("--") && *word != "--help").collect()
+    }
+
+    #[test]
+    fn the_list_of_commands_agrees_with_their_own_texts() {
+        let (list, _examples) = USAGE.split_once("\nExamples:").unwrap();
+        let mut listed: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for line in list.lines().filter(|line| line.starts_with("  ")) {
+            let command = line.split_whitespace().next().unwrap();
+            listed.entry(command).or_default().extend(options(line));
+        }
+        let commands = COMMANDS.iter().map(|(name, _)| *name).filter(|name| *name != "preprocess");
+        assert_eq!(BTreeSet::from_iter(listed.keys().copied()), commands.collect());
+        for (command, listed) in listed {
+            let described = options(text(command));
+            // The other commands have more options than a line can hold.
+            if tools().any(|tool| tool == command) {
+                assert_eq!(listed, described, "{command}");
+            }
+            assert!(listed.is_subset(&described), "{command}");
+        }
+    }
+
     #[test]
     fn every_command_has_a_text_of_its_own() {
-        for command in OTHERS.iter().chain(&OF_THE_TOOL).filter(|it| **it != "help") {
+        for command in COMMANDS.iter().map(|(name, _)| name).filter(|it| **it != "help") {
             let usage = text(command).lines().find(|line| line.starts_with("Usage: ")).unwrap();
             assert_eq!(usage.split_whitespace().nth(3), Some(*command), "{usage}");
             assert_eq!(asked("help", &[command]), Ok(Some(text(command))));
@@ -129,7 +159,7 @@ mod tests {
             include_str!("../../maintenance/src/bless.rs"),
         ];
         let taken = sources.into_iter().flat_map(|source| after(source, "Arg::Long(\""));
-        let listed = OF_THE_TOOL.into_iter().flat_map(|command| after(text(command), "  --"));
+        let listed = tools().flat_map(|command| after(text(command), "  --"));
         assert_eq!(BTreeSet::from_iter(listed), BTreeSet::from_iter(taken));
     }
 }

@@ -17,33 +17,40 @@ use std::process::ExitCode;
 
 use project::Project;
 
-/// Commands of the programs in `code/tools` that handle pages, tests and generated files.
-pub const OF_THE_TOOL: [&str; 10] = [
-    "serve",
-    "build",
-    "pdf",
-    "cards",
-    "test",
-    "solution",
-    "labs",
-    "mutants",
-    "bless",
-    "preprocess",
-];
+/// Where the code of a command is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Handler {
+    /// In this package.
+    Front,
+    /// In this program, one of those that work on the pages.
+    Tool(&'static str),
+    /// In a program that is compiled by itself.
+    Program,
+}
 
-/// Commands that this program handles itself, or that have a program of their own.
-const OTHERS: [&str; 11] = [
-    "exercise",
-    "run",
-    "check",
-    "replay",
-    "sweep",
-    "cluster",
-    "maelstrom",
-    "new",
-    "grade",
-    "lab",
-    "help",
+/// All commands. `help/book.txt` lists them for readers, and `help/NAME.txt` describes each.
+const COMMANDS: [(&str, Handler); 21] = [
+    ("serve", Handler::Tool("book")),
+    ("build", Handler::Tool("paper")),
+    ("pdf", Handler::Tool("paper")),
+    ("cards", Handler::Tool("paper")),
+    ("test", Handler::Tool("checks")),
+    ("solution", Handler::Tool("book")),
+    ("labs", Handler::Tool("maintenance")),
+    ("mutants", Handler::Tool("maintenance")),
+    ("bless", Handler::Tool("maintenance")),
+    ("preprocess", Handler::Tool("book")),
+    ("exercise", Handler::Front),
+    ("run", Handler::Front),
+    ("check", Handler::Program),
+    ("replay", Handler::Program),
+    ("sweep", Handler::Program),
+    ("cluster", Handler::Program),
+    ("maelstrom", Handler::Program),
+    ("new", Handler::Program),
+    ("grade", Handler::Program),
+    ("lab", Handler::Program),
+    ("help", Handler::Front),
 ];
 
 /// Runs the command in the arguments, and prints an error if it fails.
@@ -66,23 +73,24 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
         print!("{text}");
         return Ok(());
     }
-    match command.as_str() {
-        "exercise" => exercise::exercise(&Project::find()?, &arguments),
-        "run" => exercise::run_of_a_lecture(&Project::find()?, &arguments),
-        tool if OF_THE_TOOL.contains(&tool) => programs::tool(tool, &arguments),
-        program if OTHERS.contains(&program) => programs::run(program, &arguments),
-        option if option.starts_with('-') => {
+    let handler = COMMANDS.iter().find(|(name, _)| *name == command).map(|(_, handler)| *handler);
+    match (command.as_str(), handler) {
+        ("exercise", _) => exercise::exercise(&Project::find()?, &arguments),
+        ("run", _) => exercise::run_of_a_lecture(&Project::find()?, &arguments),
+        (command, Some(Handler::Tool(program))) => programs::tool(program, command, &arguments),
+        (command, Some(Handler::Program)) => programs::run(command, &arguments),
+        (option, _) if option.starts_with('-') => {
             Err(format!("invalid option '{option}'; try `cargo book help`"))
         }
-        unknown => Err(not_a_command(unknown)),
+        (unknown, _) => Err(not_a_command(unknown)),
     }
 }
 
 /// Returns the error message for an unknown command, with a similar one if there is any.
 fn not_a_command(unknown: &str) -> String {
     let shared =
-        |command: &&&str| command.chars().zip(unknown.chars()).take_while(|(a, b)| a == b).count();
-    let known = OF_THE_TOOL.iter().filter(|command| **command != "preprocess").chain(&OTHERS);
+        |command: &&str| command.chars().zip(unknown.chars()).take_while(|(a, b)| a == b).count();
+    let known = COMMANDS.iter().map(|(name, _)| *name).filter(|name| *name != "preprocess");
     match known.max_by_key(shared).filter(|command| shared(command) > 0) {
         Some(near) => format!("there is no command `{unknown}`; did you mean `cargo book {near}`?"),
         None => format!("there is no command `{unknown}`; `cargo book help` lists them"),

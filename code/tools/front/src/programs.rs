@@ -73,15 +73,9 @@ pub fn tool_arguments(program: &str) -> Vec<&str> {
     packages.into_iter().flat_map(|package| ["-p", package]).chain(["--bin", program]).collect()
 }
 
-/// Compiles the program of a command that works on the pages, and replaces this process by it.
-pub(crate) fn tool(command: &str, arguments: &[OsString]) -> Result<(), String> {
+/// Compiles the program `name`, one of those that work on the pages, and replaces this process by it.
+pub(crate) fn tool(name: &str, command: &str, arguments: &[OsString]) -> Result<(), String> {
     let project = Project::find()?;
-    let name = match command {
-        "build" | "pdf" | "cards" => "paper",
-        "test" => "checks",
-        "bless" | "labs" | "mutants" => "maintenance",
-        _ => "book",
-    };
     let tool = compile(&project, &tool_arguments(name), &[])?;
     let mut program = Command::new(tool);
     program.arg(command).args(arguments);
