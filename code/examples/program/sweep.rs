@@ -10,8 +10,8 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 Runs an algorithm with many seeds, and counts dangerous situations and broken guarantees.
 
-Usage: cargo book sweep SUBJECT [--seeds 0..1000] [--faults MENU] [--with NAME=VALUE]…
-                        [--shard K/N] [--out FILE]
+Usage: cargo book sweep SCENARIO [--seeds 0..1000] [--faults MENU] [--with NAME=VALUE]…
+                                 [--shard K/N] [--out FILE]
        cargo book sweep --merge FILE…
 
   --seeds FROM..TO   which seeds (0..1000)
