@@ -4,11 +4,12 @@
 //! The built notebook gets its tables from the preprocessor. The committed ones may therefore lag behind what an owner
 //! has added, moved or renamed.
 
+mod file;
+
 use std::fs;
-use std::io::ErrorKind;
 
 use anyhow::{Context as _, Error, Result, bail};
-use front::course::{Course, EXERCISES_OF_THE_COURSE, LESSONS};
+use front::course::Course;
 use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
@@ -16,6 +17,7 @@ use pages::generated::{self, Block};
 use pages::{cards, contents};
 
 use crate::performance;
+use file::File;
 
 /// The files that hold tables, each with its relative path to `src/`.
 const FILES: [(&str, &str); 4] = [
@@ -24,20 +26,6 @@ const FILES: [(&str, &str); 4] = [
     ("src/glossary.md", ""),
     ("code/CONTRIBUTING.md", "../src/"),
 ];
-
-const OUTDATED: &str = "is out of date: run `cargo book bless --tables`";
-
-/// A file with generated text.
-struct File {
-    name: String,
-    found: String,
-    /// The text that `bless` writes, in which blocks that were edited by hand are unchanged.
-    wanted: String,
-    /// The blocks that were edited by hand.
-    edited: Vec<Problem>,
-    /// The places where the file is wrong about the course itself.
-    outdated: Vec<Problem>,
-}
 
 /// Rewrites the files that are out of date, and returns their names. Writes nothing if a table was edited by hand.
 pub fn bless(project: &Project) -> Result<Vec<String>> {
@@ -77,71 +65,33 @@ pub fn check(project: &Project) -> Result<(usize, Vec<Problem>)> {
     Ok((passed, problems))
 }
 
+/// Reads all files with generated text, and generates that text again.
 fn compare(project: &Project) -> Result<Vec<File>> {
-    let read = |name: &str| match fs::read_to_string(project.root().join(name)) {
-        Err(error) if error.kind() != ErrorKind::NotFound => Err(error).context(name.to_owned()),
-        text => Ok(text.unwrap_or_default().replace("\r\n", "\n")),
-    };
-    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
-    let mut files = Vec::new();
-    for (name, base) in FILES {
-        let table = |block: &Block<'_>| contents::table(block.name, &course, &pages, base);
-        files.push(with_blocks(name, read(name)?, table));
-    }
-    let (name, found, measured) = performance::page(project)?;
-    let measured = generated::blocks(&measured);
-    files.push(with_blocks(name, found, |block| {
-        measured.iter().find(|new| new.name == block.name).map(|new| new.text.to_owned())
-    }));
-    let whole = |name: &str, wanted: String, is_strict: bool| -> Result<File> {
-        let found = read(name)?;
-        let outdated = (is_strict && found != wanted).then(|| Problem::new(name, OUTDATED));
-        let outdated = outdated.into_iter().collect();
-        Ok(File { name: name.to_owned(), found, wanted, edited: Vec::new(), outdated })
-    };
+    let mut files = course_tables(project)?;
+    files.push(measurements(project)?);
     let (name, wanted, is_outdated) = cards::compare(project)?;
-    files.push(whole(name, wanted, is_outdated)?);
+    files.push(File::whole(project, name, wanted, is_outdated)?);
     for (name, wanted) in templates::for_pages() {
-        files.push(whole(&name, wanted, true)?);
+        files.push(File::whole(project, &name, wanted, true)?);
     }
     Ok(files)
 }
 
-/// Compares each block of a file with the text that `new` returns for it.
-fn with_blocks(name: &str, found: String, new: impl Fn(&Block<'_>) -> Option<String>) -> File {
-    let (mut edited, mut outdated) = (Vec::new(), Vec::new());
-    let wanted = generated::replaced(&found, |block| {
-        let new = new(block)?;
-        if block.is_edited(&new) {
-            edited.push(Problem::at(name, block.line, generated::EDITED));
-            return None;
-        }
-        if is_wrong_about_the_course(block, &new) {
-            outdated.push(Problem::at(name, block.line, format!("this table {OUTDATED}")));
-        }
-        Some(generated::signed(&new))
-    });
-    File { name: name.to_owned(), found, wanted, edited, outdated }
+/// Returns the files with tables of the course's chapters, sections, exercises and terms.
+fn course_tables(project: &Project) -> Result<Vec<File>> {
+    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
+    let file = |(name, base)| {
+        let table = |block: &Block<'_>| contents::table(block.name, &course, &pages, base);
+        Ok(File::with_blocks(name, file::read(project, name)?, table))
+    };
+    FILES.into_iter().map(file).collect()
 }
 
-/// Returns whether a block differs from its `new` text in a way that no addition, and no edit of SUMMARY.md, explains.
-fn is_wrong_about_the_course(block: &Block<'_>, new: &str) -> bool {
-    // The last cell is the section, which depends on SUMMARY.md.
-    let facts = |row: &str| {
-        let (facts, _) = row.trim_end().strip_suffix('|')?.rsplit_once('|')?;
-        Some(facts.split_whitespace().collect::<String>())
-    };
-    let is_of_the_course = |row: &&str| {
-        let number = row.split('|').nth(1).and_then(|cell| cell.trim().parse::<u32>().ok());
-        number.is_none_or(|number| number <= EXERCISES_OF_THE_COURSE)
-            && LESSONS.iter().any(|lesson| row.contains(lesson))
-    };
-    match block.name {
-        "chapters" | "sections" => false,
-        "exercises" | "glossary" => {
-            let rows: Vec<_> = new.lines().map(facts).collect();
-            block.text.lines().filter(is_of_the_course).any(|row| !rows.contains(&facts(row)))
-        }
-        _ => !block.says(new),
-    }
+/// Returns the page on performance.
+fn measurements(project: &Project) -> Result<File> {
+    let (name, found, measured) = performance::page(project)?;
+    let measured = generated::blocks(&measured);
+    Ok(File::with_blocks(name, found, |block| {
+        measured.iter().find(|new| new.name == block.name).map(|new| new.text.to_owned())
+    }))
 }
