@@ -4,6 +4,8 @@ mod browser;
 mod commands;
 mod coverage;
 mod crates;
+#[cfg(test)]
+mod layout;
 mod lessons;
 mod links;
 mod misfits;
