@@ -28,7 +28,7 @@ pub use crates::{Mode, compile, side_by_side};
 use std::time::Instant;
 pub use summary::{CheckResult, Summary};
 
-use anyhow::{Error, Result};
+use anyhow::Result;
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include;

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 use std::{env, fs, process, slice};
 
-use anyhow::{Context as _, Error, Result, anyhow};
+use anyhow::{Context as _, Result, anyhow};
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include::{Expanded, warn};
@@ -101,7 +101,7 @@ fn report(project: &Project, pages: &[String], crates: &[String], file: &str) ->
 fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Results> {
     let read = |name: &String| Page::read(project, &project.root().join(name));
     let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let failures = snippets::test(project, &pages, crates).map_err(Error::msg)?.problems;
+    let failures = snippets::test(project, &pages, crates)?.problems;
     let result = |(name, page): (&String, &Page)| {
         let mut mistakes = mistakes(project, page, Expanded::of(project, page));
         mistakes.extend(runs::check(project, slice::from_ref(page)).1);

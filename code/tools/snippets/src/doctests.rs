@@ -11,6 +11,7 @@ use std::fs;
 use std::path::Path;
 use std::process::{self, Command};
 
+use anyhow::{Context as _, Result, bail};
 pub use blocks::{Snippet, snippets_of};
 use front::project::Project;
 use notes::include::Expanded;
@@ -35,14 +36,14 @@ pub fn test<'a>(
     project: &Project,
     pages: impl IntoIterator<Item = &'a Page>,
     crates: &[String],
-) -> Result<Outcome, String> {
+) -> Result<Outcome> {
     let of_page = |page: &Page| snippets_of(&page.name, &Expanded::of(project, page));
     let snippets: Vec<_> = pages.into_iter().flat_map(of_page).collect();
     // `mdbook test` and `cargo book test` may run at the same time.
     let dir = project.target().join("doctests").join(process::id().to_string());
     let text: String = snippets.iter().enumerate().map(|(i, it)| section(i, it)).collect();
     let written = fs::create_dir_all(&dir).and_then(|()| fs::write(dir.join(FILE), text));
-    written.map_err(|error| format!("{}: {error}", dir.display()))?;
+    written.with_context(|| dir.display().to_string())?;
     let report = rustdoc(&dir, crates);
     // A leftover folder does no harm.
     let _ = fs::remove_dir_all(&dir);
@@ -51,7 +52,7 @@ pub fn test<'a>(
     let passed = passed.filter_map(number_in).count();
     let problems = failures(&report, &snippets);
     if !has_passed && problems.is_empty() {
-        return Err(format!("rustdoc failed:\n{report}"));
+        bail!("rustdoc failed:\n{report}");
     }
     Ok(Outcome { passed, problems })
 }
@@ -64,14 +65,14 @@ fn section(number: usize, Snippet { info, code, .. }: &Snippet) -> String {
 }
 
 /// Returns whether all snippets in `dir` pass, and rustdoc's output.
-fn rustdoc(dir: &Path, crates: &[String]) -> Result<(bool, String), String> {
+fn rustdoc(dir: &Path, crates: &[String]) -> Result<(bool, String)> {
     let output = Command::new(Project::rustdoc())
         .current_dir(dir)
         .args([FILE, "--test", "--edition", "2024"])
         .args(crates)
         .env_remove("RUST_BACKTRACE")
         .output()
-        .map_err(|error| format!("cannot start rustdoc: {error}"))?;
+        .context("cannot start rustdoc")?;
     let report = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
     Ok((output.status.success(), report.into_owned()))
 }

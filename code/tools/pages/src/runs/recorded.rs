@@ -41,10 +41,7 @@ pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let record = |id: &str, run: &str| {
             let drawn = program::draw(project, id, run)?;
-            recordings.insert(
-                id.to_owned(),
-                recording(project, run, &drawn).map_err(|error| format!("{error:#}"))?,
-            );
+            recordings.insert(id.to_owned(), recording(project, run, &drawn)?);
             Ok(drawn)
         };
         let name = page.name.trim_start_matches("src/");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Result, anyhow};
 use front::project::{Project, clean};
 use notes::html::{self, Token};
 use notes::page::{Page, parser};
@@ -52,9 +52,8 @@ impl Withheld {
         let lines = expanded(project, page, NESTED_INCLUDES);
         let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
         let tags = html::in_markdown(&text);
-        let folds = folds::among(&text, &tags)
-            .map_err(|tag| in_source(page, &lines, &tag))
-            .map_err(Error::msg)?;
+        let folds =
+            folds::among(&text, &tags).map_err(|tag| anyhow!(in_source(page, &lines, &tag)))?;
         let parts = Parts::of(&text, folds);
         let mut at = 0;
         for line in &lines {
