@@ -1,4 +1,4 @@
-//! The committed files with generated text: the tables in README.md, ARCHITECTURE.md, the introduction, the glossary and
+//! The committed files with generated text: the tables in README.md, CONTRIBUTING.md, the introduction, the glossary and
 //! the page on performance, the names of the cards, and the steps of the builders' projects.
 //!
 //! The built notebook gets its tables from the preprocessor. The committed ones may therefore lag behind what an owner
