@@ -105,3 +105,13 @@ fn a_run_for_real_is_drawn_beside_a_simulated_one() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/raft-for-real.json");
     both(&std::fs::read_to_string(file).unwrap(), &raft(3));
 }
+
+#[test]
+fn the_text_of_a_client_changes_neither_the_label_nor_the_look_of_a_packet() {
+    let packet = r#"LogRequest(LogRequest { term: 1, suffix: [
+        Entry { msg: Some((OpId { client: 2, number: 1 }, Put("LogResponse))", 1))) },
+        Entry { msg: Some((OpId { client: 2, number: 2 }, Get("x"))) }] })"#;
+    assert_eq!((style().label)(packet), "LogRequest: put LogResponse)) 1, get x");
+    assert!(!(style().quiet)(packet));
+    assert!((style().quiet)("LogRequest(LogRequest { term: 1, suffix: [] })"));
+}

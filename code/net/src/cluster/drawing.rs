@@ -1,13 +1,27 @@
 //! Style of the drawings of runs on real processes.
 
-use figures::{Show, Style, label};
+use figures::label::label_by;
+use figures::{Show, Style};
+use simulator::printed::{Printed, satisfies};
 use simulator::{Text, Trace, What};
+
+/// Names of Raft's packets.
+const PACKETS: [&str; 7] = [
+    "LogRequest",
+    "LogResponse",
+    "PreVoteRequest",
+    "PreVoteResponse",
+    "VoteRequest",
+    "VoteResponse",
+    "Forward",
+];
 
 /// Returns the style, in which packets without log entries are faint.
 pub fn style() -> Style {
     let show = Show { timers: false, stores: false, choices: false, facts: false };
-    let quiet = |text: &str| text.contains("suffix: []") || text.contains("LogResponse");
-    Style { show, label: words, quiet, width: 26, ..Style::default() }
+    let quiet = |text: &str| satisfies(text, is_quiet);
+    let label = |text: &str| label_by(text, &packet_label);
+    Style { show, label, quiet, width: 26, ..Style::default() }
 }
 
 /// Removes the clocks from the trace. Real clocks differ from the simulator's by decades, which
@@ -21,36 +35,30 @@ pub fn without_clocks(mut trace: Trace<Text>) -> Trace<Text> {
     trace
 }
 
-/// Returns the label of a packet: its type, and the operations in it.
-fn words(text: &str) -> String {
-    let packets = [
-        "LogRequest",
-        "LogResponse",
-        "PreVoteRequest",
-        "PreVoteResponse",
-        "VoteRequest",
-        "VoteResponse",
-        "Forward",
-    ];
-    let Some(packet) = packets.into_iter().find(|name| text.starts_with(name)) else {
-        return label(text);
-    };
-    // An operation follows its name: `Some((OpId { … }, Append("x", 1)))`.
-    let operations = text.split("OpId {").skip(1).filter_map(|rest| {
-        let (_, operation) = rest.split_once("}, ")?;
-        let end = operation.find("))")?;
-        Some(
-            operation[..=end]
-                .replace(['"', '(', ')', ','], " ")
-                .to_lowercase()
-                .trim()
-                .replace("  ", " "),
-        )
-    });
-    let operations: Vec<_> = operations.collect();
-    if operations.is_empty() {
-        packet.to_string()
-    } else {
-        format!("{packet}: {}", operations.join(", "))
+/// Returns whether a packet is a heartbeat or an acknowledgement.
+fn is_quiet(packet: &Printed) -> bool {
+    let is_heartbeat = packet.find_field("suffix").is_some_and(|it| it.parts().is_empty());
+    is_heartbeat || packet.find("LogResponse").is_some()
+}
+
+/// Returns the label of one of Raft's packets: its name, and the operations in it.
+fn packet_label(packet: &Printed) -> Option<String> {
+    let name = PACKETS.into_iter().find(|name| *name == packet.name())?;
+    Some(match operations(packet).as_slice() {
+        [] => name.to_string(),
+        operations => format!("{name}: {}", operations.join(", ")),
+    })
+}
+
+/// Returns the operations in a value, as clients type them: `append x 1`. Each is paired with its id.
+fn operations(value: &Printed) -> Vec<String> {
+    match value.parts() {
+        [id, call] if id.name() == "OpId" => {
+            let argument = |it: &Printed| it.string().unwrap_or_else(|| it.text().to_string());
+            let mut words = vec![call.name().to_lowercase()];
+            words.extend(call.parts().iter().map(argument));
+            vec![words.join(" ")]
+        }
+        parts => parts.iter().flat_map(operations).collect(),
     }
 }
