@@ -230,7 +230,7 @@ where
         match &record.what {
             What::Crash { .. } => (reached[node], wanted[node]) = (0, (0, 0)),
             What::Facts { facts } => {
-                last[node] = last[node].next(index, (node, record.at), facts)?
+                last[node] = last[node].next(index, (node, record.at), facts)?;
             }
             What::Deliver {
                 indication: LogEvent::Deliver { length, .. } | LogEvent::Restore { length, .. },

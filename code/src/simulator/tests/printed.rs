@@ -115,7 +115,7 @@ fn no_text_causes_a_panic_and_no_string_is_taken_for_syntax() {
         for quote in ["", "\""] {
             match Printed::parse(&format!("{quote}{text}{quote}")) {
                 Ok(printed) => {
-                    assert!(printed.string().is_none() || printed.form() == Form::Quoted)
+                    assert!(printed.string().is_none() || printed.form() == Form::Quoted);
                 }
                 Err(error) => assert!(error.at <= text.len() + 2 * quote.len(), "{text:?}"),
             }

@@ -37,7 +37,7 @@ pub fn link(book: &Path, chapters: &[&Chapter]) -> Result<()> {
             change(&page, |html| inserted(html, LINE, "</p>", &link))?;
         }
     }
-    let deck = format!("<a href=\"{}\">the questions as a deck for Anki</a>", DECK);
+    let deck = format!("<a href=\"{DECK}\">the questions as a deck for Anki</a>");
     let all = format!("<p>To take with you: {deck}{}.</p>\n", pdfs(chapters));
     for page in ["index.html", "introduction.html"] {
         change(&book.join(page), |html| {

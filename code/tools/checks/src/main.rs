@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use anyhow::{Error, Result};
+use anyhow::Result;
 use book::command::{self, no_more, project, unexpected};
 use checks::{Mode, published};
 use lexopt::{Arg, Parser};

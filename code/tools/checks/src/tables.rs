@@ -41,7 +41,7 @@ pub fn bless(project: &Project) -> Result<Vec<String>> {
         if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
             wanted = wanted.replace('\n', "\r\n");
         }
-        fs::write(path, wanted).with_context(|| name.to_string())?;
+        fs::write(path, wanted).with_context(|| name.clone())?;
         changed.push(name);
     }
     Ok(changed)

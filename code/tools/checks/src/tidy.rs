@@ -36,7 +36,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let mut problems = Vec::new();
     for path in &files {
         let name = project.name_of(path);
-        let text = fs::read_to_string(path).with_context(|| name.to_string())?;
+        let text = fs::read_to_string(path).with_context(|| name.clone())?;
         problems.extend(too_long(&name, &text));
         let algorithm = path.strip_prefix(source.join("algorithms"));
         if algorithm.is_ok_and(|path| is_algorithm(path, &text)) {

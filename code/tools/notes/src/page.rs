@@ -53,7 +53,7 @@ impl Page {
     /// Reads the page at `path`.
     pub fn read(project: &Project, path: &Path) -> Result<Self> {
         let name = project.name_of(path);
-        let text = fs::read_to_string(path).with_context(|| name.to_string())?;
+        let text = fs::read_to_string(path).with_context(|| name.clone())?;
         Ok(Self {
             name,
             path: path.to_path_buf(),

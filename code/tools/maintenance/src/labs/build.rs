@@ -3,7 +3,7 @@
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Child, Command, ExitStatus};
 
 use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
@@ -44,9 +44,9 @@ pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> R
         cargo.args((!builds.is_empty()).then_some("--quiet"));
         builds.push(cargo.spawn().context("cannot start cargo")?);
     }
-    let statuses = builds.iter_mut().map(|build| build.wait()).collect::<Result<Vec<_>, _>>()?;
+    let statuses = builds.iter_mut().map(Child::wait).collect::<Result<Vec<_>, _>>()?;
     ensure!(
-        statuses.iter().all(|status| status.success()),
+        statuses.iter().all(ExitStatus::success),
         "the labs do not compile to WebAssembly with {}: see above",
         toolchain.version()?
     );
