@@ -12,12 +12,16 @@ const FOLDERS: [&str; 9] =
 /// Packages or folders, each with those that it imports.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
-/// Returns the folder of each package, and the packages that each needs in order to compile, with any features.
-fn workspace() -> (BTreeMap<String, String>, Graph) {
+fn metadata() -> Value {
     let mut cargo = Project::find().unwrap().cargo("metadata");
     let output = cargo.args(["--no-deps", "--format-version=1"]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let metadata: Value = serde_json::from_slice(&output.stdout).unwrap();
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+/// Returns the folder of each package, and the packages that each needs in order to compile, with any features.
+fn workspace() -> (BTreeMap<String, String>, Graph) {
+    let metadata = metadata();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let (mut folders, mut imports) = (BTreeMap::new(), Graph::new());
     for package in metadata["packages"].as_array().unwrap() {
@@ -75,5 +79,22 @@ fn the_first_page_compiles_no_downloads_checks_or_algorithms() {
             assert!(imports.contains_key(package), "there is no package {package}");
             assert!(!compiled.contains(package), "{program} imports {package}");
         }
+    }
+}
+
+#[test]
+fn a_topic_is_a_feature_and_a_test_target_of_the_same_name() {
+    let metadata = metadata();
+    let packages = metadata["packages"].as_array().unwrap();
+    let package = |name: &str| packages.iter().find(|it| it["name"] == name).unwrap();
+    for topic in crate::topics::all(&Project::find().unwrap()).unwrap() {
+        for name in ["algorithms", "scenarios", "distsys", "zoo"] {
+            let features = &package(name)["features"];
+            assert!(features[&topic].is_array(), "{name} lacks the feature {topic}");
+            let all = features["all"].as_array().unwrap();
+            assert!(all.iter().any(|it| *it == topic), "the feature all of {name} lacks {topic}");
+        }
+        let targets = package("tests")["targets"].as_array().unwrap();
+        assert!(targets.iter().any(|it| it["name"] == topic), "tests lacks the target {topic}");
     }
 }

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use front::project::Project;
 
 /// Returns the names of all topics, sorted.
-fn all(project: &Project) -> Result<Vec<String>> {
+pub(crate) fn all(project: &Project) -> Result<Vec<String>> {
     let folder = project.code().join("src/algorithms");
     let entries = fs::read_dir(&folder).with_context(|| folder.display().to_string())?;
     let folders = entries.flatten().filter(|entry| entry.path().is_dir());
