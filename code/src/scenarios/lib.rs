@@ -68,6 +68,7 @@ pub mod links;
 #[cfg(feature = "clock")]
 pub mod logical;
 mod old_names;
+mod parameters;
 #[cfg(feature = "quorum")]
 pub mod quorums;
 #[cfg(feature = "raft_alone")]
@@ -99,7 +100,7 @@ use contract::model::Model;
 use contract::node::{NodeId, Time};
 use figures::Style;
 use properties::{Kind, Verdict};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use simulator::erased::{AnyValue, Erased, ServiceTerms};
 use simulator::random::Draws;
 use simulator::trace::Trace;
@@ -112,46 +113,10 @@ pub use catalogue::scenarios;
 pub use closures::Check;
 #[allow(deprecated, reason = "the old names go on working")]
 pub use old_names::*;
+pub use parameters::{Parameter, Parameters};
 pub use run::{Heal, Report, Run, VERSION, search, with_either_end};
 pub use world::{AnyWorld, Judge};
 use world::{Opened, erased};
-
-/// Number that can be set for a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Parameter {
-    /// Name.
-    pub name: &'static str,
-    /// Description.
-    pub about: &'static str,
-    /// Default value.
-    pub default: u64,
-    /// Smallest valid value.
-    pub least: u64,
-    /// Largest valid value.
-    pub most: u64,
-}
-
-/// Values of all parameters of a run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Parameters(pub BTreeMap<String, u64>);
-
-impl Parameters {
-    /// Returns the value of a parameter, or 0 if the scenario does not have it.
-    pub fn get(&self, name: &str) -> u64 {
-        self.0.get(name).copied().unwrap_or(0)
-    }
-    /// Returns the number of nodes.
-    pub fn nodes(&self) -> u32 {
-        self.get("nodes") as u32
-    }
-    /// Returns the value of a parameter that counts nodes, where 0 stands for all nodes.
-    fn some_nodes(&self, name: &str) -> u32 {
-        match self.get(name) as u32 {
-            0 => self.nodes(),
-            some => some.min(self.nodes()),
-        }
-    }
-}
 
 /// Name and description of a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
