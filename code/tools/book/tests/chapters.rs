@@ -21,7 +21,7 @@ const FILES: [(&str, &str); 12] = [
     ("code/rand/src/lib.rs", "pub const TWO: u8 = 2;"),
     // The tool recognises its notebook by these two.
     ("code/tools/front/src/course.rs", ""),
-    ("code/tools/book/Cargo.toml", ""),
+    ("code/tools/pages/Cargo.toml", ""),
     ("src/SUMMARY.md", "- [Good](good.md)\n- [Bad](<b ä d.md>)\n- [Glossary](glossary.md)\n"),
     (
         "src/good.md",
@@ -49,7 +49,7 @@ fn notebook() -> PathBuf {
 fn test(root: &Path, arguments: &[&str]) -> Option<(bool, String)> {
     let mut mdbook = Command::new("mdbook");
     mdbook.arg("test").args(arguments).current_dir(root).env_remove("CARGO_TARGET_DIR");
-    let output = mdbook.env("CARGO_MANIFEST_DIR", root.join("code/tools/book")).output().ok()?;
+    let output = mdbook.env("CARGO_MANIFEST_DIR", root.join("code/tools/pages")).output().ok()?;
     Some((output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned()))
 }
 
