@@ -73,6 +73,12 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<()> {
     edited_labs::record(project)
 }
 
+/// Notes that the edits since the last build change neither a behaviour nor a text of the labs.
+pub(crate) fn record(project: &Project) -> Result<()> {
+    Sources::read(project)?.record_same_texts(project)?;
+    edited_labs::record(project)
+}
+
 /// Makes a quick build of the modules, and checks that their runs match the native ones. Skipped if no compiler can
 /// target WebAssembly.
 pub(crate) fn compare(project: &Project) -> Result<CheckResult> {

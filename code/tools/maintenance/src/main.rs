@@ -10,7 +10,6 @@ use anyhow::Result;
 use book::command::{self, project, unexpected};
 use checks::{CheckResult, Summary};
 use lexopt::{Arg, Parser};
-use pages::edited_labs;
 
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
@@ -26,7 +25,7 @@ fn labs(mut arguments: Parser) -> Result<()> {
     match arguments.next()? {
         None => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
-        Some(Arg::Long("record")) => edited_labs::record(&project),
+        Some(Arg::Long("record")) => labs::record(&project),
         Some(Arg::Long("check")) => report(|| {
             labs::warnings(&project)?.iter().for_each(|warning| eprintln!("warning: {warning}"));
             labs::check(&project).map(|(same, problems)| CheckResult::Counted(same, problems))

@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
 use notes::page::files_below;
 use sha2::{Digest, Sha256};
@@ -40,6 +40,12 @@ impl Sources {
             self.0.iter().map(|(folder, hash)| format!("{folder} {hash}\n")).collect();
         let path = record(project);
         fs::write(&path, HEADER.to_owned() + &lines).with_context(|| project.name_of(&path))
+    }
+
+    /// Records that the texts in the modules are still right. Refuses if the labs' own sources have changed.
+    pub(super) fn record_same_texts(&self, project: &Project) -> Result<()> {
+        ensure!(!self.labs_have_changed(project), "code/{LABS} has changed: run `cargo book labs`");
+        self.record(project)
     }
 
     /// Returns whether the labs' own sources differ from the record.
@@ -97,8 +103,8 @@ mod tests {
 
     use super::*;
 
-    /// Returns whether the check fails, and its warnings, if a file gets this text after a build.
-    fn after_edit(file: &str, text: &str) -> (bool, Vec<String>) {
+    /// Returns a notebook in which a file got this text after a build.
+    fn edited(file: &str, text: &str) -> Fixture {
         let sources = TEXTS.map(|(folder, _)| format!("code/{folder}/a.rs"));
         let others = ["code/live/lab/a.rs", "code/live/lab/Cargo.toml", "src/lab/generated/a.js"];
         let files =
@@ -107,6 +113,13 @@ mod tests {
         let project = fixture.project();
         Sources::read(project).unwrap().record(project).unwrap();
         fs::write(project.code().join(file), text).unwrap();
+        fixture
+    }
+
+    /// Returns whether the check fails after such an edit, and its warnings.
+    fn after_edit(file: &str, text: &str) -> (bool, Vec<String>) {
+        let fixture = edited(file, text);
+        let project = fixture.project();
         let now = Sources::read(project).unwrap();
         (now.labs_have_changed(project), now.warnings(project))
     }
@@ -117,6 +130,18 @@ mod tests {
         let warning =
             "code/zoo/src has changed, so the labs may show stale patches: run `cargo book labs`";
         assert_eq!(after_edit("zoo/src/a.rs", "fn b() {}"), (false, vec![warning.to_owned()]));
+    }
+
+    #[test]
+    fn a_refactoring_can_be_recorded_but_not_an_edit_of_the_labs() {
+        for (file, is_recorded) in [("src/scenarios/a.rs", true), ("live/lab/a.rs", false)] {
+            let fixture = edited(file, "fn b() {}");
+            let project = fixture.project();
+            let now = Sources::read(project).unwrap();
+            assert_eq!(now.record_same_texts(project).is_ok(), is_recorded, "{file}");
+            assert!(now.warnings(project).is_empty());
+            assert_eq!(now.labs_have_changed(project), !is_recorded, "{file}");
+        }
     }
 
     #[test]
