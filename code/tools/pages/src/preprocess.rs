@@ -2,7 +2,7 @@
 //!
 //! For the renderer `html` it adds the data of the Run buttons and the links to the bug zoo, removes solutions that the
 //! teacher hides, and moves embedded code to the left margin. For the renderer `test` it replaces each chapter by a test
-//! that runs its snippets ([`chapters`]).
+//! that runs its snippets (`chapters.rs`).
 
 use std::io::{self, Read as _, Write as _};
 

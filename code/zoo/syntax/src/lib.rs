@@ -1,6 +1,6 @@
 //! Finds the items of a Rust source, for the tools that cut or patch its text.
 //!
-//! [`parse`] returns byte ranges, so a tool can copy the text around them with its comments and layout. [`switch`] puts
+//! [`parse()`] returns byte ranges, so a tool can copy the text around them with its comments and layout. [`switch()`] puts
 //! many patches into one source, and lets the running program choose among them.
 
 mod parse;

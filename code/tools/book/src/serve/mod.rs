@@ -1,7 +1,7 @@
 //! `cargo book serve`: the notebook on this machine, with live reload and Run buttons.
 //!
 //! The server runs the code that its pages send. So it accepts code only from them: it listens on 127.0.0.1 only, and
-//! [`loopback::Guard`] rejects every page but its own. A program runs in a process of its own ([`sandbox`]) with limits
+//! [`loopback::Guard`] rejects every page but its own. A program runs in a process of its own (`sandbox.rs`) with limits
 //! on time, memory and output, and leaves no child behind.
 
 mod downloads;
