@@ -44,13 +44,17 @@ fn main() -> Result<(), String> {
     row("`cargo book cluster raft`, first time", clone.book(&["cluster", "raft"]))?;
     own_algorithms(&clone, &mut row)?;
     pages(&clone, &mut row)?;
+    let mut disk = None;
     if std::env::args().any(|argument| argument == "--tests") {
         row("then `cargo book test`", clone.book(&["test"]))?;
+        disk = Some(clone.gigabytes()?);
         clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
         row("one line changed → `cargo book test link`", clone.book(&["test", "link"]))?;
         clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
         row("one line changed → `cargo book test` again", clone.book(&["test"]))?;
     }
+    let name = "`code/target` after the first `cargo book test`";
+    rows.extend(disk.map(|disk| Figure::new(name, "GB", vec![disk])));
     Section::new(
         "A reader types these commands one after the other, in a fresh clone without any compiled crates. The \
          crates were downloaded before. If other programs run on the machine, the processor time says more than the \
@@ -197,6 +201,15 @@ impl Clone {
     /// Deletes everything that was compiled.
     fn forget(&self) -> Result<(), String> {
         fs::remove_dir_all(self.root().join("code/target")).map_err(|error| error.to_string())
+    }
+
+    /// Returns the disk space that the build results take.
+    fn gigabytes(&self) -> Result<f64, String> {
+        let du = Command::new("du").arg("-sk").arg(self.root().join("code/target")).output();
+        let printed = du.map_err(|error| format!("cannot start du: {error}"))?.stdout;
+        let printed = String::from_utf8_lossy(&printed);
+        let kibibytes = printed.split('\t').next().and_then(|size| size.parse::<f64>().ok());
+        kibibytes.map(|size| size * 1024.0 / 1e9).ok_or_else(|| format!("du printed {printed:?}"))
     }
 
     /// Returns the cost of a command. A broken guarantee does not count as a failure here.
