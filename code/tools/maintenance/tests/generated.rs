@@ -38,7 +38,8 @@ fn looks_generated(project: &Project, file: &str) -> bool {
 #[ignore = "needs git"]
 fn every_generated_file_is_marked_and_every_mark_has_a_file() {
     let (project, repository) = (Project::find().unwrap(), tempfile::tempdir().unwrap());
-    let init = Command::new("git").args(["init", "--quiet"]).arg(repository.path()).status();
+    let mut init = Command::new("git");
+    let init = init.env_remove("GIT_DIR").args(["init", "--quiet"]).arg(repository.path()).status();
     assert!(init.unwrap().success());
     let git = |arguments: &[&str], input: &str| git(&project, repository.path(), arguments, input);
     let files = |path: &str| git(&["ls-files", "-z", "--others", "--exclude-standard", path], "");
