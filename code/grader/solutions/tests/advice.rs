@@ -2,7 +2,7 @@
 //!
 //! `ONLY=part-of-name` selects mistakes, and `SHOW=1` prints their runs.
 
-use grader::{Effort, Explained, Finding, Here, Why, explain, judge, watched};
+use grader::{Effort, Explained, Finding, InProcess, Why, explain, judge, watched};
 use solutions::{SOLUTIONS, Solution};
 use templates::Template;
 
@@ -16,7 +16,7 @@ const QUICK: [&str; 2] = ["fifo-link/", "two-phase-commit/cooperative/"];
 fn advice(solution: &Solution) -> Option<Finding> {
     let template = Template::named(solution.template).expect("it has a template");
     let scenario = watched((solution.scenario)());
-    let mut here = Here { scenario: &scenario, threads: 1 };
+    let mut here = InProcess { scenario: &scenario, threads: 1 };
     let failure = judge(template, &scenario, Effort::Usual, &mut here, &mut |_, _, _| {});
     let failure = failure.expect("it can be graded")?;
     let Why::Broken(guarantee) = &failure.why else { return None };
@@ -26,7 +26,7 @@ fn advice(solution: &Solution) -> Option<Finding> {
         println!("{}\n{}\n{:?}", shown.explanation, shown.terminal, shown.finding);
     }
     assert!(shown.terminal.lines().count() <= SCREEN, "{}: too long", solution.name);
-    let broken = run.broken_for_good(&scenario).expect("it can be run");
+    let broken = run.permanently_broken(&scenario).expect("it can be run");
     assert!(broken.contains(&&**guarantee), "{}: the run that is shown must fail", solution.name);
     let promise = scenario.promises.iter().find(|it| it.name == guarantee);
     let is_liveness = promise.is_some_and(|it| it.kind == distsys::spec::Kind::Liveness);

@@ -1,6 +1,6 @@
 //! The grader accepts every correct solution, and rejects every mistake without `--thorough`. There is a test for each.
 
-use grader::{Effort, Failure, Grade, Here, Why, grade, watched};
+use grader::{Effort, Failure, Grade, InProcess, Why, grade, watched};
 use solutions::SOLUTIONS;
 use templates::Template;
 
@@ -13,7 +13,7 @@ fn check(name: &str) {
     // A correct solution goes through all runs, which takes long.
     let is_quick = solution.faulty.is_none() && std::env::var_os("DISTSYS_THOROUGH").is_none();
     let effort = if is_quick { Effort::Quick } else { Effort::Usual };
-    let mut here = Here { scenario: &scenario, threads: 1 };
+    let mut here = InProcess { scenario: &scenario, threads: 1 };
     let graded = grade(template, &scenario, effort, &mut here, &mut |_, _, _| {});
     let Grade { failure, situations } = graded.expect("it can be graded");
     if solution.faulty.is_some() {
