@@ -109,7 +109,8 @@ mod tests {
     fn the_list_of_commands_agrees_with_their_own_texts() {
         let (list, _examples) = USAGE.split_once("\nExamples:").unwrap();
         let mut listed: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for line in list.lines().filter(|line| line.starts_with("  ")) {
+        // A line that is indented further continues a description.
+        for line in list.lines().filter(|line| line.starts_with("  ") && !line.starts_with("   ")) {
             let command = line.split_whitespace().next().unwrap();
             listed.entry(command).or_default().extend(options(line));
         }
