@@ -46,7 +46,7 @@ fn main() -> Result<(), String> {
     pages(&clone, &mut row)?;
     let mut disk = None;
     if std::env::args().any(|argument| argument == "--tests") {
-        row("then `cargo book test`", clone.book(&["test"]))?;
+        row("then `cargo book test`", cost(&mut clone.cargo(&["book", "test"]), &[0]))?;
         disk = Some(clone.gigabytes()?);
         clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
         row("one line changed → `cargo book test link`", clone.book(&["test", "link"]))?;
