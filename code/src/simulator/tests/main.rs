@@ -5,6 +5,7 @@ mod adversity;
 mod agenda;
 mod draws;
 mod fates;
+mod forgeries;
 mod formats;
 mod golden;
 mod marks;
@@ -18,6 +19,7 @@ mod pauses;
 mod printed;
 mod runtime;
 mod searches;
+mod torn_writes;
 
 use contract::layer::{MILLIS, NodeId, Time};
 use simulator::trace::Loss;
