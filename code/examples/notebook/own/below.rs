@@ -40,7 +40,9 @@ pub(super) fn label(printed: &str) -> String {
 
 /// Returns whether a packet is an acknowledgement of the reliable link, and not one of the owner's algorithm.
 pub(super) fn is_quiet(packet: &str) -> bool {
-    packet.starts_with("Ack { incarnation: ")
+    distsys::sim::printed::satisfies(packet, |it| {
+        it.name() == "Ack" && it.field("incarnation").is_some()
+    })
 }
 
 /// Defines a function that builds a stack, and the layer on top of it that labels messages.

@@ -4,8 +4,10 @@ use std::fs;
 use std::path::Path;
 
 /// The folders below `code/` whose code reads traces.
-const READERS: [&str; 7] = [
+const READERS: [&str; 9] = [
     "examples",
+    "examples/notebook",
+    "examples/program",
     "grader/src",
     "live/lab/src",
     "src/figures",
