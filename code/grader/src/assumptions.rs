@@ -1,52 +1,27 @@
-//! What each guarantee assumes of a run. Safety needs far less than progress does.
+//! The runs in which a builder's algorithm must keep its guarantees.
 
 use crate::trials::Trials;
-use distsys::layer::{MILLIS, Time};
-use distsys::model::{Links, Model, Timing};
+use distsys::model::Links;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::fault::keeps_clocks;
-use distsys::sim::{EventId, FaultMenu, Rate, Script, Synchrony};
+use distsys::sim::{EventId, FaultMenu, Script};
 use distsys::spec::Kind;
 use templates::Template;
-
-/// The longest delay of a network in which an algorithm that relies on timeouts must make progress.
-const SLOWEST: Time = 100 * MILLIS;
-/// The greatest loss of such a network.
-const LOSSIEST: Rate = Rate::percent(20);
 
 /// Returns the reason why guarantees of this kind do not apply to the run, if they do not.
 pub fn excuse(scenario: &Scenario, run: &Run, kind: Kind) -> Result<Option<&'static str>, String> {
     let nodes = scenario.parameters(&run.parameters)?.nodes();
-    let (assumed, Model { links, nodes: failures, timing }) = (scenario.model, run.model(nodes));
-    let is_forged = !run.script.forged.is_empty() || !run.menu().forging.is_never();
-    // Up to any moment, a link that is cut for ever looks like one that is cut for a while.
-    let links = if kind == Kind::Safety && !is_forged { links.min(Links::FairLoss) } else { links };
-    let needs_time = kind == Kind::Liveness || assumed.timing == Timing::Synchronous;
-    Ok(if links > assumed.links {
-        Some("the links are worse than the algorithm assumes")
-    } else if failures > assumed.nodes {
-        Some("nodes fail in a way that the algorithm need not tolerate")
+    Ok(if let Some(assumption) = run.unmet_assumption(scenario, kind)? {
+        Some(assumption)
     } else if Trials::of(Template::of_scenario(scenario.name)?.name).trusts_clocks
         && !keeps_clocks(&run.plan(nodes))
     {
         Some("a clock is further off than its node assumes")
-    } else if needs_time && timing > assumed.timing && !is_timely(run, nodes, assumed.timing) {
-        Some("the network never becomes fast and reliable enough for timeouts to work")
     } else if kind == Kind::Liveness && run.script.calm {
         Some("the timers and random choices of this run are fixed, and progress needs fair ones")
     } else {
         None
     })
-}
-
-/// Whether a run that promises no bound on delays keeps one anyway, once its faults are over.
-fn is_timely(run: &Run, nodes: u32, assumed: Timing) -> bool {
-    let (network, mut bounded) = (run.menu().network, run.clone());
-    let last_fault = run.plan(nodes).iter().map(|(at, _)| *at).max();
-    let stable_from = last_fault.unwrap_or(0).max(run.faults.until);
-    bounded.faults.synchrony = Synchrony::PartiallySynchronous { bound: SLOWEST, stable_from };
-    let is_good = network.delay.longest() <= SLOWEST && network.loss <= LOSSIEST;
-    is_good && bounded.model(nodes).timing <= assumed
 }
 
 /// Returns the run with the same faults, but with timers and choices that are drawn from the seed.

@@ -155,6 +155,9 @@ fn leaderless(world: &dyn AnyWorld, over: bool) -> Option<Violation> {
 }
 
 impl AnyWorld for Watched {
+    fn plan_further(&mut self, at: Time, event: distsys::scenarios::Further) -> Result<(), String> {
+        self.world.plan_further(at, event)
+    }
     fn pending(&self) -> Vec<PendingEvent> {
         self.world.pending()
     }

@@ -47,6 +47,7 @@ macro_rules! parameter {
 }
 
 mod active_mutant;
+mod assumptions;
 #[cfg(feature = "auth")]
 pub mod authenticated;
 #[cfg(feature = "broadcast")]
@@ -115,7 +116,7 @@ pub use closures::Check;
 pub use old_names::*;
 pub use parameters::{Parameter, Parameters};
 pub use run::{Heal, Report, Run, VERSION, search, with_either_end};
-pub use world::{AnyWorld, Judge};
+pub use world::{AnyWorld, Further, Judge};
 use world::{Opened, erased};
 
 /// Name and description of a guarantee.

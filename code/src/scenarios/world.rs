@@ -9,7 +9,9 @@ use simulator::erased::{AnyValue, Erased};
 use simulator::fault::in_order;
 use simulator::hand::{Hand, Move, PendingEvent};
 use simulator::trace::{Text, Trace};
-use simulator::{EventId, Script, World};
+use simulator::{EventId, Fault, Script, World};
+use std::any::TypeId;
+use std::rc::Rc;
 
 /// Run that is controlled step by step, for any algorithm.
 pub trait AnyWorld {
@@ -51,6 +53,27 @@ pub trait AnyWorld {
     fn planned(&self) -> Time;
     /// Returns the number of indications so far.
     fn delivered(&self) -> u64;
+    /// Plans a further request or fault. Fails if it does not fit the nodes.
+    fn plan_further(&mut self, _at: Time, _event: Further) -> Result<(), String> {
+        Err("nothing can be added to this run".to_string())
+    }
+    /// Returns at most this many records from the end of the trace.
+    fn ending(&self, records: usize) -> Trace<Text> {
+        self.trace().excerpt(|index, _| index + records >= self.records())
+    }
+    /// Returns a copy that has forgotten the packets, timers and choices so far, if this world can be copied.
+    fn abridged(&self) -> Option<Box<dyn AnyWorld>> {
+        None
+    }
+}
+
+/// An event that is added to a run after it has begun.
+#[derive(Clone, Debug)]
+pub enum Further {
+    /// A request to this node.
+    Request(NodeId, AnyValue),
+    /// A fault.
+    Fault(Fault),
 }
 
 /// Function that checks selected guarantees of a trace, and returns each with its violation, if
@@ -90,7 +113,9 @@ pub(crate) fn erased<R: Value>(requests: Vec<(Time, NodeId, R)>) -> Workload<Era
 
 pub(crate) struct Opened {
     hand: Hand<Erased>,
-    judge: Judge,
+    judge: Rc<Judge>,
+    /// Type of the nodes' requests.
+    request: TypeId,
     part: ActiveMutant,
     requests: u32,
     planned: Time,
@@ -121,7 +146,8 @@ impl Opened {
         for (at, fault) in plan {
             world.fault_at(at, fault);
         }
-        Opened { hand: Hand::new(world), judge, part: scenario.mutant, requests, planned }
+        let (hand, judge, request) = (Hand::new(world), Rc::new(judge), scenario.request);
+        Opened { hand, judge, request, part: scenario.mutant, requests, planned }
     }
 }
 
@@ -202,5 +228,31 @@ impl AnyWorld for Opened {
     }
     fn delivered(&self) -> u64 {
         self.hand.world().delivered()
+    }
+    fn plan_further(&mut self, at: Time, event: Further) -> Result<(), String> {
+        let exists = |node: &NodeId| self.hand.world().nodes().any(|it| it == *node);
+        match event {
+            Further::Request(node, request) if exists(&node) && request.has_type(self.request) => {
+                self.hand.plan_further(|world| _ = world.request_at(at, node, request.clone()));
+                self.requests += 1;
+            }
+            Further::Fault(fault) if fault.nodes().iter().all(exists) => {
+                self.hand.plan_further(|world| world.fault_at(at, fault.clone()));
+            }
+            _ => return Err("this does not fit the nodes of the run".to_string()),
+        }
+        self.planned = self.planned.max(at);
+        Ok(())
+    }
+    fn ending(&self, records: usize) -> Trace<Text> {
+        let trace = self.hand.world().trace.as_ref().expect("an opened world is traced");
+        trace.excerpt(|index, _| index + records >= trace.records.len()).text()
+    }
+    fn abridged(&self) -> Option<Box<dyn AnyWorld>> {
+        Some(Box::new(Opened {
+            hand: self.hand.abridged(),
+            judge: Rc::clone(&self.judge),
+            ..*self
+        }))
     }
 }

@@ -84,6 +84,11 @@ impl<T> Agenda<T> {
         keys.into_iter().filter_map(|key| Some((key.due(), self.slots[key.slot()].as_ref()?)))
     }
 
+    /// Iterates over all items, in any order.
+    pub(crate) fn items_mut(&mut self) -> impl Iterator<Item = &mut T> {
+        self.slots.iter_mut().flatten()
+    }
+
     /// Removes the first item for which `wanted` holds. Returns it with the time at which it was
     /// due.
     pub fn take(&mut self, wanted: impl Fn(&T) -> bool) -> Option<(Time, T)> {

@@ -44,6 +44,10 @@ impl AnyValue {
     pub fn get<T: 'static>(&self) -> Option<&T> {
         self.0.any().downcast_ref()
     }
+    /// Returns whether this is the type of the value.
+    pub fn has_type(&self, id: std::any::TypeId) -> bool {
+        self.0.any().type_id() == id
+    }
     /// Returns the value as a `T`. Panics for other types, which does not happen because nodes only
     /// get values of their own types.
     fn take<T: Value>(self) -> T {

@@ -24,7 +24,7 @@ pub enum Move {
     Drop(EventId),
     /// Duplicate this packet. The copy arrives right after it.
     Duplicate(EventId),
-    /// Deliver this packet at the given time instead.
+    /// Deliver this packet, or let this timer expire, at the given time instead.
     Delay(EventId, Time),
     /// Apply a fault now.
     Fault(Fault),
@@ -97,6 +97,17 @@ impl<N: Node> Hand<N> {
         self.world.play(&action)?;
         self.moves.push(action);
         Ok(())
+    }
+    /// Plans further requests or faults. They are no moves, and [`step_back`](Hand::step_back) keeps them.
+    pub fn plan_further(&mut self, plan: impl Fn(&mut World<N>)) {
+        plan(&mut self.start);
+        plan(&mut self.world);
+    }
+    /// Returns a copy that begins here, and whose trace lacks the packets, timers and choices so far.
+    pub fn abridged(&self) -> Self {
+        let mut world = self.world.clone();
+        world.abridge();
+        Hand { start: world.clone(), world, moves: Vec::new(), most_records: self.most_records }
     }
     /// Undoes the last move. Returns false if there is none.
     pub fn step_back(&mut self) -> bool {
@@ -194,6 +205,11 @@ impl<N: Node> World<N> {
                 Ok(())
             }
             Move::Duplicate(id) => self.duplicate(id),
+            Move::Delay(id @ EventId::Timer { .. }, until) => {
+                let (_, timer) = self.pick(id)?;
+                self.agenda.enter((*until).max(self.now()), timer);
+                Ok(())
+            }
             Move::Delay(id, until) => {
                 let (_, packet) = self.pick_packet(id)?;
                 self.agenda.enter((*until).max(self.now()), packet.pending());
@@ -230,7 +246,7 @@ impl<N: Node> World<N> {
     fn pick_packet(&mut self, id: &EventId) -> Result<(Time, InFlight<N::Packet>), String> {
         if !matches!(id, EventId::Packet(_)) {
             return Err(format!(
-                "{id} is not a packet: only packets can be lost, doubled or delayed"
+                "{id} is not a packet: only packets can be lost or doubled, and only packets and timers delayed"
             ));
         }
         match self.pick(id)? {

@@ -29,6 +29,7 @@ mod effects;
 pub mod erased;
 mod error;
 pub mod event;
+mod excerpt;
 pub mod fault;
 pub mod forge;
 pub mod hand;

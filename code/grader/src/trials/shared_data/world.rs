@@ -117,6 +117,9 @@ impl AnyWorld for World {
         let delivered = self.world.delivered();
         if delivered > 0 && self.now() > self.planned() + LONGEST { u64::MAX } else { delivered }
     }
+    fn plan_further(&mut self, at: Time, event: distsys::scenarios::Further) -> Result<(), String> {
+        self.world.plan_further(at, event)
+    }
     fn pending(&self) -> Vec<PendingEvent> {
         self.world.pending()
     }
