@@ -6,7 +6,7 @@
 //! - [`svg()`] and [`figure()`] draw a run for a page, and [`terminal()`] draws it for a terminal.
 //! - [`history`] draws the operations of clients and the points at which they take effect.
 //! - [`cycle`] draws a cycle of dependencies.
-//! - [`logs`] draws the logs of several nodes side by side.
+//! - [`logs`] draws the logs of several nodes side by side, and [`board`] the states of other algorithms.
 //! - [`plot`] draws values as lines over an axis.
 //! - [`transcript()`] describes a run in words.
 //! - [`shiviz()`] writes a log for ShiViz.
@@ -28,6 +28,8 @@
 //! # Ok::<(), simulator::RunError>(())
 //! ```
 
+#[cfg(feature = "pages")]
+pub mod board;
 #[cfg(feature = "runs")]
 mod clock_label;
 #[cfg(feature = "histories")]

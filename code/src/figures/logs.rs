@@ -1,13 +1,15 @@
-//! Draws logs like the lectures: a row for each node and a box for each entry, with its term.
+//! Draws logs like the lectures: a row for each node and a box for each entry, in the colour of its term.
 //!
 //! The logs come from the observable facts about the nodes at one moment of a run.
 
+use super::board::canvas::{Canvas, GOOD};
 use super::drawing::{escape, identifier};
 use super::figure::framed;
 use super::label;
 use super::layout::measure::text_width;
 use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LOG, ROLE, TERM};
 use simulator::printed::Entry;
+use std::ops::Range;
 
 /// The log of a node, and other facts about the node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,17 +45,14 @@ impl Log {
         log
     }
 
-    /// Returns the texts to the left of the log, each with its class and position: the name with the role, and the
-    /// other facts below. This is narrow enough for a phone.
+    /// Returns the texts to the left of the log, each with its classes and position: the name with the role, and the
+    /// term below. This is narrow enough for a phone.
     fn state(&self) -> Vec<(&'static str, i32, i32, String)> {
         let beside = 2 * MARGIN + text_width(&self.name);
-        let role = self.role.clone().map(|role| ("run-time", beside, 12, role));
-        let term = self.term.map(|term| format!("term {term}"));
-        let committed = self.commit_length.map(|length| format!("{length} committed"));
-        let below = term.into_iter().chain(committed).zip([28, 44]);
-        let below = below.map(|(text, y)| ("run-time", MARGIN, y, text));
-        let name = ("run-name", MARGIN, 12, self.name.clone());
-        std::iter::once(name).chain(role).chain(below).collect()
+        let role = self.role.clone().map(|role| ("run-start run-time", beside, 15, role));
+        let term = self.term.map(|term| ("run-start run-time", MARGIN, 31, format!("term {term}")));
+        let name = ("run-start run-name", MARGIN, 15, self.name.clone());
+        std::iter::once(name).chain(role).chain(term).collect()
     }
 
     /// Describes the log in words, for readers who cannot see the picture.
@@ -75,69 +74,123 @@ fn split(entry: &str) -> (String, u64) {
 }
 
 const MARGIN: i32 = 8;
-const LEAST: i32 = 52;
-const HEIGHT: i32 = 44;
-const ROW: i32 = 66;
-const HEAD: i32 = 22;
+/// The least width of an entry, and its height.
+const LEAST: i32 = 40;
+const HEIGHT: i32 = 36;
+const ROW: i32 = 47;
+const HEAD: i32 = 20;
+/// The number of entries of each log that a lab shows, and the room for names and roles there.
+const LIVE: (usize, i32) = (7, 92);
+
+/// Returns the colour of a term. White text is legible on each of them.
+pub fn term_colour(term: u64) -> &'static str {
+    const COLOURS: [&str; 6] = ["#6b7413", "#2a6bd0", "#b8540e", "#7d52c7", "#0d7d85", "#bb2d78"];
+    COLOURS[(term % 6) as usize]
+}
 
 /// Returns the logs as a figure for a page. `id` must be unique on the page.
 pub fn figure(id: &str, caption: &str, logs: &[Log]) -> String {
-    framed(id, &picture(&identifier(id), caption, logs), caption)
-}
-
-fn picture(id: &str, title: &str, logs: &[Log]) -> String {
     let ends = logs.iter().flat_map(Log::state).map(|(_, x, _, text)| x + text_width(&text));
     let left = ends.max().unwrap_or(0) + MARGIN;
-    let messages = logs.iter().flat_map(|log| &log.entries).map(|(msg, _)| text_width(msg));
-    let width = LEAST.max(messages.max().unwrap_or(0) + 2 * MARGIN);
-    let longest = logs.iter().map(|log| log.entries.len()).max().unwrap_or(0) as i32;
-    let (right, bottom) =
-        (left + width * longest.max(1) + 2 * MARGIN, HEAD + ROW * logs.len() as i32 + MARGIN);
-    let told = logs.iter().map(Log::describe).collect::<Vec<_>>().join(". ");
-    let mut svg = format!(
-        "<svg class=\"run-svg\" width=\"{right}\" height=\"{bottom}\" viewBox=\"0 0 {right} {bottom}\" role=\"img\" \
-         aria-labelledby=\"{id}-title {id}-desc\">\n<title id=\"{id}-title\">{}</title>\n\
-         <desc id=\"{id}-desc\">{}.</desc>\n",
-        escape(title),
-        escape(&told)
+    let (canvas, (width, height)) = grid(logs, left, 0..longest(logs).max(1));
+    let name = identifier(id);
+    let svg = format!(
+        "<svg class=\"run-svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
+         aria-labelledby=\"{name}-title {name}-desc\">\n<title id=\"{name}-title\">{}</title>\n\
+         <desc id=\"{name}-desc\">{}</desc>\n{}</svg>\n",
+        escape(caption),
+        escape(&describe(logs)),
+        canvas.content()
     );
-    for index in 0..longest {
-        let x = left + width * index + width / 2;
-        svg += &format!("<text class=\"run-time\" x=\"{x}\" y=\"{}\">{index}</text>\n", HEAD - 8);
-    }
-    for (row, log) in (0..).zip(logs) {
-        svg += &drawn(log, left, HEAD + ROW * row, width);
-    }
-    svg + "</svg>\n"
+    framed(id, &svg, caption)
 }
 
-/// Draws one row: the name, the entries, and a line under the committed ones.
-fn drawn(log: &Log, left: i32, top: i32, width: i32) -> String {
-    let mut svg = String::new();
-    for (class, x, y, text) in log.state() {
-        let (y, text) = (top + y, escape(&text));
-        svg += &format!("<text class=\"run-start {class}\" x=\"{x}\" y=\"{y}\">{text}</text>\n");
+/// Returns the ends of the logs as an SVG element whose size does not depend on their length, for a lab.
+pub fn latest(logs: &[Log]) -> String {
+    let (columns, left) = LIVE;
+    let first = longest(logs).saturating_sub(columns);
+    let (canvas, size) = grid(logs, left, first..first + columns);
+    canvas.finish(size, &format!("The logs. {}", describe(logs)))
+}
+
+fn longest(logs: &[Log]) -> usize {
+    logs.iter().map(|log| log.entries.len()).max().unwrap_or(0)
+}
+
+fn describe(logs: &[Log]) -> String {
+    logs.iter().map(Log::describe).collect::<Vec<_>>().join(". ") + "."
+}
+
+/// Draws the entries with these indexes, and returns the size of the picture.
+fn grid(logs: &[Log], left: i32, indexes: Range<usize>) -> (Canvas, (i32, i32)) {
+    let mut canvas = Canvas::default();
+    let messages = logs.iter().flat_map(|log| &log.entries).map(|(msg, _)| text_width(msg));
+    let width = LEAST.max(messages.max().unwrap_or(0) + 12);
+    let edge = |index: usize| left + width * (index - indexes.start) as i32;
+    for index in indexes.clone() {
+        canvas.text((edge(index) + width / 2, HEAD - 6), "run-time", &index.to_string());
     }
-    for (index, (msg, term)) in log.entries.iter().enumerate() {
-        let x = left + width * index as i32;
-        svg += &format!(
-            "<rect class=\"run-note\" x=\"{x}\" y=\"{top}\" width=\"{width}\" height=\"{HEIGHT}\"/>\n\
-             <text x=\"{}\" y=\"{}\">{}</text>\n\
-             <text class=\"run-time\" x=\"{}\" y=\"{}\">{term}</text>\n",
+    for (log, top) in logs.iter().zip((HEAD..).step_by(ROW as usize)) {
+        for (classes, x, y, text) in log.state() {
+            canvas.text((x, top + y), classes, &text);
+        }
+        let committed = log.commit_length.unwrap_or(0) as usize;
+        for index in indexes.clone() {
+            draw_cell(
+                &mut canvas,
+                (edge(index), top),
+                width,
+                log.entries.get(index),
+                index < committed,
+            );
+        }
+        if committed > indexes.start {
+            draw_mark(&mut canvas, left, edge(committed.min(indexes.end)), top + HEIGHT + 3);
+        }
+    }
+    let (mut right, mut bottom) = (edge(indexes.end) + MARGIN, HEAD + ROW * logs.len() as i32);
+    if logs.iter().any(|log| log.commit_length.is_some()) {
+        draw_mark(&mut canvas, MARGIN, MARGIN + 20, bottom + 12);
+        let legend = "committed; the colour is the term";
+        canvas.text((MARGIN + 28, bottom + 13), "run-start run-time", legend);
+        (right, bottom) = (right.max(MARGIN + 28 + text_width(legend)), bottom + 20);
+    }
+    (canvas, (right, bottom))
+}
+
+/// Draws the place of an entry, and the entry if there is one: filled if it is committed, and pale otherwise.
+fn draw_cell(
+    canvas: &mut Canvas,
+    (x, y): (i32, i32),
+    width: i32,
+    entry: Option<&(String, u64)>,
+    is_committed: bool,
+) {
+    let rect = |style: &str| {
+        format!(
+            "<rect x=\"{}\" y=\"{y}\" width=\"{}\" height=\"{HEIGHT}\" rx=\"3\" style=\"{style}\"/>",
+            x + 1,
+            width - 2
+        )
+    };
+    let Some((message, term)) = entry else {
+        return canvas.raw(&rect("fill:var(--run-line);fill-opacity:.12"));
+    };
+    let colour = term_colour(*term);
+    let (opacity, ink) = if is_committed { ("1", "#fff") } else { (".22", "var(--run-ink)") };
+    canvas.raw(&rect(&format!(
+        "fill:{colour};fill-opacity:{opacity};stroke:{colour};stroke-width:1.5"
+    )));
+    for (text, below, size) in [(escape(message), 16, 13), (term.to_string(), 31, 12)] {
+        canvas.raw(&format!(
+            "<text x=\"{}\" y=\"{}\" style=\"fill:{ink};stroke:none;font-size:{size}px\">{text}</text>",
             x + width / 2,
-            top + 18,
-            escape(msg),
-            x + width / 2,
-            top + 36
-        );
+            y + below
+        ));
     }
-    if log.entries.is_empty() {
-        let y = top + HEIGHT / 2 + 5;
-        svg += &format!("<text class=\"run-start run-time\" x=\"{left}\" y=\"{y}\">empty</text>\n");
-    }
-    if let Some(length) = log.commit_length.filter(|&length| length > 0) {
-        let (end, y) = (left + width * length as i32, top + HEIGHT + 5);
-        svg += &format!("<path class=\"run-deliver\" d=\"M{left} {y}H{end}\"/>\n");
-    }
-    svg
+}
+
+/// Draws the commit mark: a line under the committed entries that turns up at their end.
+fn draw_mark(canvas: &mut Canvas, left: i32, right: i32, y: i32) {
+    canvas.path(&format!("M{} {y}H{right}v-9", left + 1), GOOD, 3);
 }

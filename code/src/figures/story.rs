@@ -64,14 +64,22 @@ pub enum End {
 impl<'a> Story<'a> {
     /// Reads a trace and removes everything that the style does not show.
     pub fn drawn(trace: &'a Trace<Text>, style: &Style) -> Self {
-        let mut story = Story::of(trace);
-        story.turns = standing::turns(trace, style);
+        let mut story = Story::unfolded(trace, style);
         if style.layers != Layers::All {
-            story.nested = Some(layers::focus(&mut story, style));
             repeats::fold(&mut story, style);
         }
         if !style.only.is_empty() {
             story.keep(&style.only);
+        }
+        story
+    }
+
+    /// Reads a trace and removes the layers that the style does not show, but keeps repeated packets.
+    pub fn unfolded(trace: &'a Trace<Text>, style: &Style) -> Self {
+        let mut story = Story::of(trace);
+        story.turns = standing::turns(trace, style);
+        if style.layers != Layers::All {
+            story.nested = Some(layers::focus(&mut story, style));
         }
         story
     }
