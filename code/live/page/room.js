@@ -2,21 +2,8 @@
 // Keeps the texts on the stage apart. A builder's packets have longer labels than those of the notebook, and none is faint.
 
 {
-    /** The room above the stage for the state of the top node, and the distance between lines, in SVG units. */
-    const [HEADROOM, LINE] = [62, 15];
-
     /** Returns whether two elements overlap on the screen. @param {DOMRect} a @param {DOMRect} b */
     const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-
-    /** Writes the state of the top node above it, where no packet travels. @param {SVGSVGElement} stage */
-    const raiseState = (stage) => {
-        const nodes = stage.querySelectorAll(".stage-node");
-        if (nodes.length < 3) return;
-        const { y, width, height } = stage.viewBox.baseVal;
-        if (y === 0) stage.setAttribute("viewBox", `0 ${-HEADROOM} ${width} ${height + HEADROOM}`);
-        const lines = nodes[0].querySelectorAll("text:not(.stage-name)");
-        lines.forEach((line, place) => line.setAttribute("y", String(-28 - LINE * (lines.length - 1 - place))));
-    };
 
     /** Moves each label to the first free place around its packet, and hides it while there is none. @param {SVGSVGElement} stage */
     const placeLabels = (stage) => {
@@ -37,9 +24,6 @@
     };
 
     new MutationObserver(() => {
-        for (const stage of /** @type {NodeListOf<SVGSVGElement>} */ (document.querySelectorAll(".stage > svg"))) {
-            raiseState(stage);
-            placeLabels(stage);
-        }
+        for (const stage of /** @type {NodeListOf<SVGSVGElement>} */ (document.querySelectorAll(".stage > svg"))) placeLabels(stage);
     }).observe(document.documentElement, { subtree: true, childList: true, attributeFilter: ["transform"] });
 }

@@ -1,6 +1,5 @@
 //! This program as the process that runs the nodes of a project.
 
-use distsys::scenarios::Scenario;
 use lab::Chapter;
 use loopback::{Engine, MARK};
 use std::env;
@@ -15,10 +14,10 @@ pub(crate) fn is_wanted() -> bool {
 }
 
 /// Answers questions until standard input ends.
-pub(crate) fn work(chapter: &Chapter, own: &Scenario) {
+pub(crate) fn work(chapter: &Chapter) {
     grader::limit_this_process();
     for question in shell::questions() {
-        println!("{MARK}{}", crate::view::adapted(lab::answer(chapter, &question), own));
+        println!("{MARK}{}", crate::view::adapted(lab::answer(chapter, &question)));
     }
 }
 

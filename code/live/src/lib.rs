@@ -23,7 +23,7 @@ pub fn run(own: fn() -> Scenario) -> ExitCode {
     shell::end_when_output_closes();
     let chapter = project::chapter(own);
     if engine::is_wanted() {
-        engine::work(&chapter, &project::graded(own));
+        engine::work(&chapter);
         return ExitCode::SUCCESS;
     }
     match options::read().and_then(|options| server::serve(chapter, &options)) {

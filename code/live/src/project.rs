@@ -1,6 +1,5 @@
 //! The lab of a project's own algorithm.
 
-use distsys::layer::SECONDS;
 use distsys::model::Nodes;
 use distsys::scenarios::{Guarantee, Parameter, Run, Scenario, scenarios};
 use distsys::sim::FaultMenu;
@@ -80,6 +79,11 @@ pub fn lab_of(own: &Scenario) -> Lab {
         parameters: Vec::leak(parameters),
         goals: &[],
         question: None,
+        // A builder's nodes meet faults at once, have packets of their own, and keep their whole trace.
+        opening: None,
+        style: Lab::PLAIN.style,
+        board: lab.board.filter(|board| !board.reads_packets),
+        forgets: false,
         ..lab
     }
 }
@@ -129,10 +133,7 @@ fn any(own: &Scenario) -> Lab {
     let menu = FaultMenu { synchrony, until, recovery, ..FaultMenu::default() };
     Lab {
         name: own.name,
-        caption: "",
         scenario: own.name,
-        rivals: &[],
-        seed: 1,
         parameters: Vec::leak(parameters.collect()),
         faults: &[
             ("crashes", &["0", "1", "2"]),
@@ -142,10 +143,8 @@ fn any(own: &Scenario) -> Lab {
         ],
         first: ["crashes", "loss"],
         menu: Box::leak(menu.to_string().into_boxed_str()),
-        until: 3 * SECONDS,
-        goals: &[],
-        question: None,
-        typed: false,
+        endless: true,
+        ..Lab::PLAIN
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::search::{Subject, message};
 use crate::figure::variable;
-use distsys::layer::{SECONDS, Time};
+use distsys::layer::Time;
 use distsys::scenarios::{Parameter, Run, Scenario};
 use distsys::sim::Script;
 use lab::{CHAPTERS, Chapter, Lab, State};
@@ -103,7 +103,6 @@ fn lab_of(
         name,
         caption,
         scenario: scenario.name,
-        rivals: &[],
         seed: first.seed,
         parameters: scenario.parameters.iter().map(control).collect::<Vec<_>>().leak(),
         faults: &[
@@ -114,9 +113,7 @@ fn lab_of(
         ],
         first: ["loss", "crashes"],
         menu: first.faults.to_string().leak(),
-        until: 3 * SECONDS,
-        goals: &[],
-        question: None,
-        typed: false,
+        endless: true,
+        ..Lab::PLAIN
     })
 }

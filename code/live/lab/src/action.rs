@@ -1,12 +1,13 @@
 //! The reader's actions in a lab. Each makes a new state.
 
+use crate::intervention::{Asked, Intervention};
 use crate::labs::Chapter;
 use crate::look::packet;
-use crate::play::opened;
+use crate::player::Player;
 use crate::state::{Hand, State};
 use distsys::draw::transcript;
 use distsys::node::{MILLIS, NodeId, Time};
-use distsys::scenarios::AnyWorld;
+use distsys::scenarios::{AnyWorld, Scenario};
 use distsys::service::Edit;
 use distsys::sim::hand::Move;
 use distsys::sim::{EventId, Fate, Fault, FaultMenu, PacketId, What};
@@ -22,6 +23,8 @@ const MOST_STEPS: usize = 60;
 pub enum Action {
     /// As when the page was opened.
     Reset,
+    /// The usual run of the lab, with its random faults and plain labels, for a drill.
+    Drill,
     /// Another seed.
     Seed(u64),
     /// Another value of a parameter.
@@ -50,6 +53,12 @@ pub enum Action {
     Moves(Vec<Move>),
     /// These faults strike at that time, besides what goes wrong in the run anyway.
     Strike(Time, Vec<Fault>),
+    /// A node gets this request at that time; in a run by hand, next.
+    Ask(Time, Asked),
+    /// The reader makes this move at that time, and the run goes on.
+    At(Time, Move),
+    /// The run is shown around this moment.
+    Reach(Time),
     /// The link between two nodes is cut, both ways, or works again.
     Link(NodeId, NodeId, bool),
     /// Everything else happens by itself.
@@ -69,28 +78,37 @@ impl State {
         let types = matches!(action, Action::Type(..) | Action::Connect(..));
         match action {
             Action::Reset => next = State::of(chapter.lab(&self.lab)?),
+            Action::Drill => (next.run, next.plain) = (chapter.lab(&self.lab)?.run(), true),
             Action::Move(action) => next.hand.get_or_insert_default().moves.push(action),
             Action::Moves(moves) => next.hand.get_or_insert_default().moves.extend(moves),
-            Action::Strike(at, faults) => next.strike(at, faults, chapter)?,
+            Action::Strike(at, faults) => {
+                let moves = faults.into_iter().map(|fault| Intervention::Move(Move::Fault(fault)));
+                next.intervene_all(at, moves.collect(), chapter)?;
+            }
+            Action::Ask(at, asked) => {
+                let asked = Asked { number: self.next_request(), ..asked };
+                next.intervene_all(at, vec![Intervention::Ask(asked)], chapter)?;
+            }
+            Action::At(at, action) => {
+                next.intervene_all(at, vec![Intervention::Move(action)], chapter)?
+            }
+            Action::Reach(now) => next.now = now,
             Action::Link(a, b, up) => {
                 let fault = if up { Fault::Heal } else { Fault::Cut };
                 let ways = [(a, b), (b, a)].map(|(a, b)| Move::Fault(fault(vec![a], vec![b])));
                 next.hand.get_or_insert_default().moves.extend(ways);
             }
             Action::Rest => next.hand.get_or_insert_default().rest = true,
-            Action::TakeOver(record) => {
-                let after = record.map_or(Ok(0), |record| self.events_until(record, chapter))?;
-                next.hand = Some(Hand { after, ..Hand::default() });
-            }
+            Action::TakeOver(record) => next.take_over(record, chapter)?,
             Action::LetGo => next.hand = None,
-            Action::Beside(other) => next.beside = other,
+            Action::Beside(other) => (next.beside, next.now) = (other, 0),
             Action::Scenario(name) => {
                 let lab = chapter.lab(&self.lab)?;
                 // After a run that a search found, readers type again.
                 if lab.typed && self.typed.is_none() {
                     next = State::of(lab);
                 }
-                next.hand = None;
+                (next.hand, next.now) = (None, 0);
                 next.run.subject = name;
             }
             Action::Type(node, edits) => next.typed.get_or_insert_default().edit(node, &edits),
@@ -121,25 +139,73 @@ impl State {
         if by_hand || types { next.settled(chapter) } else { Ok(next) }
     }
 
-    fn strike(&mut self, at: Time, faults: Vec<Fault>, chapter: &Chapter) -> Result<(), String> {
-        let scenario = chapter.scenario(&self.run.subject)?;
-        let mut plan = self.run.plan(scenario.parameters(&self.run.parameters)?.nodes());
-        plan.extend(faults.into_iter().map(|fault| (at, fault)));
-        self.run.script.faults = Some(plan);
+    /// Adds interventions at one moment. If the run is in the reader's hands, they follow the last move.
+    fn intervene_all(
+        &mut self,
+        at: Time,
+        all: Vec<Intervention>,
+        chapter: &Chapter,
+    ) -> Result<(), String> {
+        let before = self.clone();
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        for intervention in all {
+            match intervention {
+                Intervention::Move(action) if self.hand.is_some() => {
+                    self.move_by_hand(at, action, chapter)?
+                }
+                Intervention::Ask(_) if self.hand.is_some() => {
+                    let played = before.play_as(&scenario, chapter)?;
+                    let last_move = before.player_after_hand(&scenario, chapter)?.world.now();
+                    self.intervene(
+                        if self.is_by_hand() { played.now + 1 } else { at.max(last_move + 1) },
+                        intervention,
+                    );
+                }
+                intervention => self.intervene(at, intervention),
+            }
+        }
+        self.check(chapter)?;
+        // Heartbeats are all alike, and the reader has not seen those that are still to come.
+        let is_pinned = self.hand.is_none() && !chapter.lab(&self.lab)?.endless;
+        if is_pinned { self.pin(&before, None, chapter) } else { Ok(()) }
+    }
+
+    /// Adds a move to a run by hand. If the rest was left to happen by itself, the events before `at` come first.
+    fn move_by_hand(&mut self, at: Time, action: Move, chapter: &Chapter) -> Result<(), String> {
+        let mut between = 0;
+        if !self.is_by_hand() {
+            let mut player =
+                self.player_after_hand(&self.scenario(&self.run.subject, chapter)?, chapter)?;
+            let made = player.world.moves().len();
+            player.approach(at)?;
+            between = player.world.moves().len() - made;
+            self.now = at;
+        }
+        let moves = &mut self.hand.get_or_insert_default().moves;
+        moves.extend(std::iter::repeat_n(Move::Next, between).chain([action]));
         Ok(())
     }
 
+    fn player_after_hand(
+        &self,
+        scenario: &Scenario,
+        chapter: &Chapter,
+    ) -> Result<Player<'_>, String> {
+        let mut player = Player::new(self, scenario, chapter.lab(&self.lab)?)?;
+        self.hand.as_ref().map_or(Ok(()), |hand| player.by_hand(hand))?;
+        Ok(player)
+    }
+
     fn change_run(&mut self, action: Action) -> Result<(), String> {
+        (self.interventions, self.now) = (Vec::new(), 0);
         let run = &mut self.run;
+        run.script.fates.clear();
         // Text that was typed while an editor was cut off fits no other plan.
         if self.typed.is_none() {
             run.script.faults = None;
         }
         match action {
-            Action::Seed(seed) => {
-                run.seed = seed;
-                run.script.fates.clear();
-            }
+            Action::Seed(seed) => run.seed = seed,
             Action::Parameter(name, value) => drop(run.parameters.insert(name, value)),
             Action::Fault(name, value) => run.faults = with_knob(&run.faults, &name, &value)?,
             _ => {}
@@ -156,8 +222,7 @@ impl State {
     /// Returns the number of events until the next visible change. A timer that only restarts is not visible.
     fn steps(&self, chapter: &Chapter) -> Result<usize, String> {
         let scenario = self.scenario(&self.run.subject, chapter)?;
-        let mut world = opened(&self.run_of(&scenario), &scenario)?;
-        self.hand.as_ref().map_or(Ok(()), |hand| hand.play(&mut *world))?;
+        let mut world = self.player_after_hand(&scenario, chapter)?.world;
         let sentences = |world: &dyn AnyWorld| transcript(&world.trace(), &scenario.style).len();
         let before = sentences(&*world);
         for step in 1..MOST_STEPS {
@@ -195,18 +260,39 @@ impl State {
             [] => Fate::Lost,
             at => Fate::After(at.iter().map(in_flight).collect()),
         };
+        let before = self.clone();
         self.run.script.fates.insert(original, fate);
-        Ok(())
+        // A move with this packet would override its new fate.
+        self.interventions.retain(|(_, it)| !matches!(it, Intervention::Move(Move::Drop(moved) | Move::Delay(moved, _)) if *moved == id));
+        if self.hand.is_some() || self.typed.is_some() {
+            Ok(())
+        } else {
+            self.pin(&before, Some(original), chapter)
+        }
     }
 
-    /// How many events have to come so that the trace has this record.
-    fn events_until(&self, record: u64, chapter: &Chapter) -> Result<u32, String> {
-        let mut world = opened(&self.run, &self.scenario(&self.run.subject, chapter)?)?;
-        let mut events = 0;
-        while world.records() as u64 <= record && world.play(Move::Next).is_ok() {
-            events += 1;
+    /// Puts the run into the reader's hands after this record, or from the start. Their later interventions are dropped.
+    fn take_over(&mut self, record: Option<u64>, chapter: &Chapter) -> Result<(), String> {
+        let scenario = self.scenario(&self.run.subject, chapter)?;
+        let played = self.play_as(&scenario, chapter)?;
+        let records = &played.trace.records;
+        let record =
+            record.and_then(|record| Some((record as usize).min(records.len().checked_sub(1)?)));
+        let at = record.map_or(0, |record| records[record].at);
+        self.interventions.retain(|(time, _)| record.is_some() && *time <= at);
+        (self.hand, self.now) = (None, 0);
+        let mut after = 0;
+        if let Some(record) = record {
+            let mut player = Player::new(self, &scenario, chapter.lab(&self.lab)?)?;
+            player.approach(at)?;
+            // The trace that is shown may be abridged, so its records are counted from the last earlier time.
+            let earlier = if at == 0 { 0 } else { player.world.records() };
+            let wanted = earlier + record - records.partition_point(|it| it.at < at);
+            while player.world.records() <= wanted && player.world.play(Move::Next).is_ok() {}
+            after = player.world.moves().len() as u32;
         }
-        Ok(events)
+        self.hand = Some(Hand { after, ..Hand::default() });
+        Ok(())
     }
 }
 

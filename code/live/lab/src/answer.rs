@@ -22,6 +22,8 @@ enum Question {
     Predict { state: State, prefix: String },
     /// One event.
     Look { state: State, record: usize },
+    /// The board after this many records.
+    Board { state: State, records: usize },
     /// The run as a file.
     Save { state: State, form: String },
     /// A run that goes wrong.
@@ -106,6 +108,7 @@ fn answered(chapter: &Chapter, question: Question) -> Result<String, String> {
         }
         Question::Predict { state, prefix } => json(&state.prediction(&prefix, chapter)?),
         Question::Look { state, record } => json(&state.look(record, chapter)?),
+        Question::Board { state, records } => json(&state.board(records, chapter)?),
         Question::Save { state, form } => json(&state.saved(&form, chapter)?),
         Question::Hunt(hunt) => json(&(chapter.zoo()?.hunt)(chapter, &hunt)?),
         Question::Shrink { state } => json(&(chapter.zoo()?.shrink)(chapter, &state)?),

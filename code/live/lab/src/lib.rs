@@ -13,26 +13,37 @@ extern crate self as zoo;
 mod action;
 mod address;
 mod answer;
+mod assumptions;
+mod board;
+mod challenge;
 mod explore;
 mod exports;
 mod hunt;
+mod intervention;
 pub mod labs;
 mod look;
 #[cfg(not(feature = "zoo"))]
 mod no_zoo;
+mod pin;
 mod play;
+mod player;
 mod puzzle;
 mod saved;
 pub mod stage;
 mod state;
 mod typed;
+mod verdicts;
 pub mod view;
 
 pub use action::Action;
 pub use address::chapter_of;
 pub use answer::{answer, answer_simple};
+pub use assumptions::Assumptions;
+pub use board::Board;
+pub use challenge::{Outcome, Progress};
 pub use explore::{Explorer, Scene};
 pub use hunt::Zoo;
+pub use intervention::{Ask, Asked, Intervention, Offer};
 pub use labs::{CHAPTERS, Chapter, Lab};
 pub use look::Detail;
 #[cfg(not(feature = "zoo"))]

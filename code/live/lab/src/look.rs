@@ -1,13 +1,13 @@
-//! A single event: the state of its node before and after, and the events that could have led to it.
+//! A single event: the state of its node before and after, the events that could have led to it, and those that it could have led to.
 
 use crate::labs::Chapter;
-use crate::play::{Played, opened};
+use crate::play::Played;
+use crate::player::Player;
 use crate::state::State;
-use distsys::draw::logs::{self, Log};
 use distsys::draw::pair::pair;
-use distsys::draw::{Style, Text, Trace};
+use distsys::draw::{Text, Trace};
 use distsys::node::{NodeId, Time};
-use distsys::scenarios::{AnyWorld, Scenario};
+use distsys::scenarios::Scenario;
 use distsys::sim::hand::Move;
 use distsys::sim::{PacketId, What};
 use serde::Serialize;
@@ -22,8 +22,8 @@ pub struct Detail {
     pub lines: Vec<Line>,
     /// The records that happened before it: its causal past.
     pub past: Vec<usize>,
-    /// The logs of all nodes at that moment, side by side, where they have any: an SVG element.
-    pub logs: Option<String>,
+    /// The records that it happened before: its causal future.
+    pub future: Vec<usize>,
     /// The packet, if the event is about one.
     pub packet: Option<Way>,
 }
@@ -64,27 +64,31 @@ impl State {
         let Place { scenario, played, record, shown } = self.place(record, chapter)?;
         let (scenario, trace) = (&scenario, &played.trace);
         let node = trace.records.get(record).ok_or("there is no such record")?.node;
-        let events = self.count_events(scenario, |world| world.records() > record)?;
-        let mut world = opened(&self.run_of(scenario), scenario)?;
-        let before = match events {
-            0 => None,
-            events => {
-                self.walk(&mut *world, events - 1);
-                let before = world.state(node);
-                self.step(&mut *world, events - 1);
-                before
-            }
-        };
+        let (before, after) = self.around(
+            scenario,
+            chapter,
+            (record + played.skipped, trace.records[record].at),
+            node,
+        )?;
         let told = |state: Option<String>| match (&self.typed, state) {
             (Some(typed), Some(state)) => lines(Some(typed.debugged(&state))),
             (_, state) => lines(state),
         };
-        let lines = changes(&told(before), &told(world.state(node)));
-        let past = trace.past(record).into_iter().filter_map(|record| shown.get(record).copied());
-        let past = past.collect();
-        let logs = logs_after(trace, record, &scenario.style);
+        let lines = changes(&told(before), &told(after));
+        let in_picture = |record: usize| shown.get(record).copied();
+        // An event and its effects count as one.
+        let event_of = |index: usize| {
+            let record = &trace.records[index];
+            let is_effect = record.is_effect()
+                || matches!(record.what, What::Facts { .. } | What::Choose { .. });
+            record.cause.filter(|_| is_effect).map_or(index, |cause| cause as usize)
+        };
+        let (event, earlier) = (event_of(record), trace.past(event_of(record)));
+        let is_past = |&index: &usize| index == event || earlier.contains(&event_of(index));
+        let past = (0..trace.records.len()).filter(is_past).filter_map(in_picture).collect();
+        let future = future(trace, event).into_iter().filter_map(in_picture).collect();
         let packet = packet(&trace.records[record].what).map(|id| way(trace, id));
-        Ok(Detail { node: scenario.style.name(node), lines, past, logs, packet })
+        Ok(Detail { node: scenario.style.name(node), lines, past, future, packet })
     }
 
     /// Which run a record of the picture belongs to, and which record of that it is.
@@ -106,32 +110,62 @@ impl State {
         found.ok_or_else(|| "there is no such record".to_string())
     }
 
-    /// After how many events this holds.
-    fn count_events(
+    /// Returns the state of a node before and after the event with this record and time.
+    fn around(
         &self,
         scenario: &Scenario,
-        holds: impl Fn(&dyn AnyWorld) -> bool,
-    ) -> Result<usize, String> {
-        let mut world = opened(&self.run_of(scenario), scenario)?;
-        let mut events = 0;
-        while !holds(&*world) && self.step(&mut *world, events) {
-            events += 1;
+        chapter: &Chapter,
+        (record, at): (usize, Time),
+        node: NodeId,
+    ) -> Result<(Option<String>, Option<String>), String> {
+        let mut player = Player::new(self, scenario, chapter.lab(&self.lab)?)?;
+        if at < player.since {
+            return Ok((None, None));
         }
-        Ok(events)
+        let mut by_hand = [].iter();
+        if let Some(hand) = &self.hand {
+            let mut taken_over = Player::new(self, scenario, chapter.lab(&self.lab)?)?;
+            taken_over.until_taken_over(hand)?;
+            if taken_over.world.records() <= record {
+                (player, by_hand) = (taken_over, hand.moves.iter());
+            }
+        }
+        if by_hand.len() == 0 {
+            player.approach(at)?;
+        }
+        let (world, mut before) = (&mut player.world, None);
+        while world.records() <= record {
+            before = world.state(node);
+            if world.play(by_hand.next().cloned().unwrap_or(Move::Next)).is_err() {
+                break;
+            }
+        }
+        Ok((before, world.state(node)))
     }
+}
 
-    fn walk(&self, world: &mut dyn AnyWorld, events: usize) {
-        (0..events).all(|event| self.step(world, event));
+/// Returns the records that this one happened before.
+fn future(trace: &Trace<Text>, record: usize) -> Vec<usize> {
+    let mut has_heard = vec![false; trace.nodes as usize];
+    has_heard[trace.records[record].node.0 as usize] = true;
+    let mut future = vec![record];
+    for (index, later) in trace.records.iter().enumerate().skip(record + 1) {
+        let is_caused =
+            later.cause.is_some_and(|cause| future.binary_search(&(cause as usize)).is_ok());
+        let has_heard = &mut has_heard[later.node.0 as usize];
+        let is_in_future = match later.what {
+            // No node notices these.
+            What::Duplicate { .. } | What::Lose { .. } | What::Cut { .. } | What::Heal { .. } => {
+                is_caused
+            }
+            _ => {
+                *has_heard |= is_caused;
+                *has_heard
+            }
+        };
+        future.extend(is_in_future.then_some(index));
     }
-
-    /// Lets the event of that number happen, by itself or by hand; false if there is none.
-    fn step(&self, world: &mut dyn AnyWorld, event: usize) -> bool {
-        let by_hand = self.hand.as_ref().and_then(|hand| {
-            let own = event.checked_sub(hand.after as usize)?;
-            hand.moves.get(own).cloned()
-        });
-        world.play(by_hand.unwrap_or(Move::Next)).is_ok()
-    }
+    future.split_off(1)
 }
 
 /// The packet that a record is about.
@@ -150,38 +184,6 @@ fn way(trace: &Trace<Text>, id: PacketId) -> Way {
         sent: of_it().map(|record| record.at).next().unwrap_or(0),
         arrives: arrival.map(|it| it.at),
     }
-}
-
-/// The logs of all nodes just after this record, as a picture.
-fn logs_after(trace: &Trace<Text>, record: usize, style: &Style) -> Option<String> {
-    let mut logs: Vec<Log> =
-        NodeId::all(trace.nodes).map(|node| Log::of(&style.name(node), &[])).collect();
-    // The changes that an event causes are recorded after it.
-    let after = trace.records.iter().skip(record + 1).take_while(|it| !begins(&it.what)).count();
-    for it in trace.records.iter().take(record + 1 + after) {
-        if let (What::Facts { facts }, Some(log)) = (&it.what, logs.get_mut(it.node.0 as usize)) {
-            *log = Log::of(&style.name(it.node), facts);
-        }
-    }
-    let any = logs.iter().any(|log| !log.entries.is_empty());
-    any.then(|| logs::figure("lab-logs", "", &logs))
-}
-
-/// Whether an event begins with this record, so that earlier records belong to other events.
-fn begins(what: &What<Text>) -> bool {
-    let follows = matches!(
-        what,
-        What::Send { .. }
-            | What::Lose { .. }
-            | What::Duplicate { .. }
-            | What::Deliver { .. }
-            | What::Store { .. }
-            | What::SetTimer { .. }
-            | What::CancelTimer { .. }
-            | What::Choose { .. }
-            | What::Facts { .. }
-    );
-    !follows
 }
 
 /// The lines of what `{:#?}` wrote, with short values on one line.

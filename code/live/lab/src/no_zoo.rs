@@ -39,5 +39,5 @@ pub mod broken {
             })*
         };
     }
-    makers! { broadcasts commit detectors links quorum raft raft_logs registers shared_data transactions }
+    makers! { broadcasts commit detectors links logical quorum raft raft_logs registers shared_data transactions }
 }

@@ -1,29 +1,33 @@
-//! What happens in a state.
+//! What happens in a state: the part of the run that is shown, and the verdicts on all of it.
 
-use crate::labs::Chapter;
-use crate::state::{Hand, State};
-use distsys::node::Time;
-use distsys::scenarios::{AnyWorld, Guarantee, Run, Scenario};
-use distsys::sim::hand::{Move, PendingEvent};
-use distsys::sim::{Fault, Rate, Text, Trace};
+use crate::assumptions::Assumptions;
+use crate::labs::{Chapter, Lab};
+use crate::player::Player;
+use crate::stage::Scene;
+use crate::state::State;
+use distsys::node::{MILLIS, Time};
+use distsys::scenarios::{Guarantee, Run, Scenario};
+use distsys::sim::hand::PendingEvent;
+use distsys::sim::{Rate, Text, Trace, What};
 use distsys::spec::Violation;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
-
-/// A run that has more records than this is broken off, so that no address keeps a page busy. It bounds the events, too: each
-/// leaves a record, but for those that a paused node misses, and they come again.
-const MOST_RECORDS: usize = 8_000;
-/// The same for labs in which readers type: their text is part of the run, and must not be lost.
-const MOST_RECORDS_TYPED: usize = 200_000;
 
 thread_local! {
     /// The last runs that were played: a page asks several times about the same run.
     static LAST: RefCell<VecDeque<(State, Rc<Played>)>> = const { RefCell::new(VecDeque::new()) };
 }
 
-/// Number of runs to remember, because two can stand side by side.
-const REMEMBERED: usize = 2;
+/// Number of runs to remember: two side by side, and one without the reader's interventions.
+const REMEMBERED: usize = 3;
+
+/// The most records that are drawn from the moment shown on.
+const DRAWN: usize = 400;
+/// The most that are drawn to show where a guarantee is broken.
+const DRAWN_IF_BROKEN: usize = 500;
+/// The number of records that are drawn before the moment shown. Up to twice as many are drawn if that is all of them.
+const DRAWN_BEFORE: usize = 120;
 
 fn remember(state: State, played: &Rc<Played>) {
     LAST.with_borrow_mut(|last| {
@@ -35,28 +39,49 @@ fn remember(state: State, played: &Rc<Played>) {
 /// A state, played.
 #[derive(Clone, Debug)]
 pub struct Played {
-    /// The part of the trace that is shown.
+    /// The trace up to the end of the part that is shown; of a text that readers type, only that part.
     pub trace: Trace<Text>,
-    /// The whole trace; of a text that readers type, only the beginning.
-    pub whole: Trace<Text>,
+    /// The index in `trace` at which the picture begins.
+    pub first: usize,
+    /// The number of records of the run that come before `trace`.
+    pub skipped: usize,
     /// The final text at each node, if readers type a text.
     pub texts: Vec<String>,
-    /// How many records the whole run has.
+    /// Whether words that were typed concurrently are interleaved in that text.
+    pub(crate) is_interleaved: bool,
+    /// How many records the run holds in memory.
     pub records: usize,
-    /// How many events it took.
+    /// How many events were played for this state.
     pub events: usize,
     /// The guarantees, each with where it is broken.
     pub verdicts: Vec<(Guarantee, Option<Violation>)>,
+    /// For each of them, the time of the last record that shows it broken.
+    pub(crate) proven_at: Vec<Option<Time>>,
     /// Whether the run has ended, so that liveness was judged.
     pub over: bool,
+    /// Whether more happens by itself after the part that is shown.
+    pub goes_on: bool,
+    /// Whether that part ends because the nodes only retransmit from there on.
+    pub idles: bool,
     /// The possible next events, in a run by hand.
     pub pending: Vec<PendingEvent>,
-    /// Whether anything is guaranteed: the run stayed within the model of the algorithm.
-    pub promised: bool,
+    /// The assumptions of the guarantees that the run violates.
+    pub assumptions: Assumptions,
     /// Why the run could not be finished, if so.
     pub trouble: Option<String>,
     /// The time at the end.
     pub now: Time,
+    /// The time of the last planned request or fault, or of the reader's last intervention.
+    pub(crate) planned: Time,
+    /// The states of the nodes over time, once a board has asked for them.
+    pub(crate) scenes: OnceCell<Vec<Scene>>,
+}
+
+/// The numbers of records at the moment shown, and at the end of the time that a lab draws after it.
+#[derive(Clone, Copy)]
+struct Window {
+    anchor: usize,
+    end: usize,
 }
 
 impl State {
@@ -79,13 +104,13 @@ impl State {
         if let Some(played) = known {
             return Ok(played);
         }
-        let played = Rc::new(self.play_anew(scenario, chapter)?);
+        let played = Rc::new(self.play_anew(scenario, chapter.lab(&self.lab)?)?);
         remember(state, &played);
         Ok(played)
     }
 
     /// Returns the part of the state on which a run of this scenario depends.
-    fn played_as(&self, scenario: &str) -> State {
+    pub(crate) fn played_as(&self, scenario: &str) -> State {
         let mut state = State { beside: None, everything: false, ..self.clone() };
         state.run.subject = scenario.to_string();
         state
@@ -94,7 +119,8 @@ impl State {
     /// Returns the state at the time at which all typed text has arrived. Text that is typed next comes later.
     pub(crate) fn settled(mut self, chapter: &Chapter) -> Result<State, String> {
         let played = self.play_as(&self.scenario(&self.run.subject, chapter)?, chapter)?;
-        if let Some(trouble) = &played.trouble {
+        if let Some(trouble) = played.trouble.as_ref().filter(|_| !played.goes_on && !played.idles)
+        {
             return Err(trouble.clone());
         }
         if let (Some(typed), None) = (&mut self.typed, &self.hand) {
@@ -104,66 +130,111 @@ impl State {
         Ok(self)
     }
 
-    fn play_anew(&self, scenario: &Scenario, chapter: &Chapter) -> Result<Played, String> {
-        let lab = chapter.lab(&self.lab)?;
+    fn play_anew(&self, scenario: &Scenario, lab: &Lab) -> Result<Played, String> {
         let run = self.run_of(scenario);
-        let mut world = opened(&run, scenario)?;
-        if self.typed.is_some() {
-            world.limit(MOST_RECORDS_TYPED);
-        }
-        let by_hand = self.hand.as_ref().is_some_and(|hand| !hand.rest);
-        let (now, trouble) = match self.go_on(&run, &mut *world) {
-            Ok(now) => (now, None),
-            Err(trouble) => (world.now(), Some(trouble)),
+        let mut player = Player::new(self, scenario, lab)?;
+        let mut window = Window { anchor: usize::MAX, end: usize::MAX };
+        let ended = self.go_on(&run, lab, &mut player, &mut window);
+        let world = &*player.world;
+        let (records, events) = (world.records(), world.moves().len());
+        let now = ended.clone().unwrap_or(world.now());
+        let trouble = match records > player.most {
+            true => Some(format!(
+                "This run is too long for a page, and was broken off after {events} events."
+            )),
+            false => ended.err(),
         };
-        let ended = !by_hand && self.typed.is_none();
-        let apart = self.hand.as_ref().is_some_and(Hand::keeps_apart);
-        let over = trouble.is_none() && !apart && (ended || world.pending().is_empty());
+        let (by_hand, pending) = (self.is_by_hand(), world.pending());
+        let by_itself = !by_hand && self.typed.is_none();
+        let over = trouble.is_none() && (by_itself || pending.is_empty());
         let mut verdicts = world.verdicts(over);
-        let pending = if by_hand { world.pending() } else { Vec::new() };
-        let mut whole = match self.typed {
-            None => world.trace(),
-            Some(_) => world.beginning(DRAWN_IF_BROKEN),
+        let anchor = window.anchor.min(records);
+        let mut trace = match self.typed {
+            None => world.beginning(window.length(anchor, &verdicts)),
+            Some(_) => world.ending(DRAWN_BEFORE),
         };
+        let skipped = if self.typed.is_some() { records - trace.records.len() } else { 0 };
         if let Some(typed) = &self.typed {
-            typed.restore(&mut whole);
+            typed.restore(&mut trace);
             for violation in verdicts.iter_mut().filter_map(|(_, violation)| violation.as_mut()) {
                 violation.explanation = typed.debugged(&violation.explanation);
+                violation.records.retain_mut(|it| {
+                    it.checked_sub(skipped as u64).map(|place| *it = place).is_some()
+                });
             }
         }
+        let time = |record: usize| match trace.records.get(record) {
+            Some(record) => Some(record.at),
+            None => Some(world.beginning(record + 1).records.last()?.at),
+        };
+        let last_intervention = self.interventions.last().map_or(0, |(at, _)| *at);
+        let (texts, is_interleaved) =
+            if lab.typed { self.texts(world, trace.nodes) } else { Default::default() };
+        let planned = world.planned().max(last_intervention);
+        let proven_at = verdicts.iter().map(|(_, it)| time(proof(it.as_ref())?)).collect();
+        let may_idle = by_itself && !lab.endless && !pending.is_empty();
+        let idle =
+            may_idle.then(|| idle_from(&trace, planned, world.delivered(), &verdicts)).flatten();
+        trace.records.truncate(idle.unwrap_or(usize::MAX));
+        let (anchor, is_cut_short) =
+            (anchor.min(skipped + trace.records.len()), trace.records.len() < records);
         Ok(Played {
-            trace: shown(&whole, lab.until, by_hand, &verdicts),
-            texts: if lab.typed { self.texts(&*world, whole.nodes) } else { Vec::new() },
-            whole,
-            records: world.records(),
-            events: world.moves().len(),
+            first: first_drawn(&trace, anchor - skipped.min(anchor), player.since),
+            proven_at,
+            texts,
+            is_interleaved,
+            assumptions: Assumptions::of(self, &run, scenario, (now, player.since > 0))?,
+            idles: idle.is_some(),
+            goes_on: by_itself
+                && idle.is_none()
+                && (is_cut_short || trouble.is_none() && !pending.is_empty()),
+            pending: if by_hand { pending } else { Vec::new() },
+            planned,
+            scenes: OnceCell::new(),
+            trace,
+            skipped,
+            records,
+            events,
             verdicts,
             over,
-            pending,
-            promised: self.healed(run).stays_within(scenario)?,
             trouble,
             now,
         })
     }
 
     /// Plays the run as this state describes it, and returns the time afterwards, or the reason why this is impossible.
-    fn go_on(&self, run: &Run, world: &mut dyn AnyWorld) -> Result<Time, String> {
+    fn go_on(
+        &self,
+        run: &Run,
+        lab: &Lab,
+        player: &mut Player,
+        window: &mut Window,
+    ) -> Result<Time, String> {
         if let Some(hand) = &self.hand {
-            hand.play(world)?;
+            player.by_hand(hand)?;
             if !hand.rest {
-                return Ok(world.now());
+                return Ok(player.world.now());
             }
         }
-        let ended = match &self.typed {
-            Some(typed) => typed.settle(world),
-            None => run.finish(world).map(|()| world.now()),
-        };
-        let most = if self.typed.is_some() { MOST_RECORDS_TYPED } else { MOST_RECORDS };
-        if world.records() <= most {
-            return ended;
+        if let Some(typed) = &self.typed {
+            return typed.settle(&mut *player.world);
         }
-        let events = world.moves().len();
-        Err(format!("This run is too long for a page, and was broken off after {events} events."))
+        let now = self.now.max(player.world.now());
+        player.advance(now)?;
+        window.anchor = player.world.records();
+        // The window reaches the next event, however long the nodes wait for it.
+        let next = player.world.pending().first().map_or(0, |event| event.due);
+        player.advance((now + lab.until).max(next))?;
+        window.end = player.world.records();
+        if let Some((last, _)) = self.interventions.last() {
+            player.advance(last + run.patience())?;
+        }
+        run.finish(&mut *player.world).map(|()| player.world.now())
+    }
+
+    /// Whether nothing happens unless the reader lets it.
+    pub(crate) fn is_by_hand(&self) -> bool {
+        self.hand.as_ref().is_some_and(|hand| !hand.rest)
     }
 
     /// The run, of this scenario. Where a reader is the network from the start, it loses and doubles nothing by itself.
@@ -177,69 +248,49 @@ impl State {
     }
 }
 
-/// The world of a run, before anything has happened.
-pub(crate) fn opened(run: &Run, scenario: &Scenario) -> Result<Box<dyn AnyWorld>, String> {
-    let mut world = scenario.open(run)?;
-    world.limit(MOST_RECORDS);
-    Ok(world)
-}
-
-impl Hand {
-    /// Repeats the reader's moves. A move that is no longer possible ends this with an error.
-    pub(crate) fn play(&self, world: &mut dyn AnyWorld) -> Result<(), String> {
-        for _ in 0..self.after {
-            if world.play(Move::Next).is_err() || world.records() > MOST_RECORDS {
-                break;
-            }
-        }
-        self.moves.iter().try_for_each(|action| world.play(action.clone()))
-    }
-
-    /// Whether the reader has left a link cut or a node paused. Guarantees about the end of a run hold only after that
-    /// is over.
-    fn keeps_apart(&self) -> bool {
-        let mut apart = Vec::new();
-        for action in &self.moves {
-            let Move::Fault(fault) = action else { continue };
-            let ended = match fault {
-                Fault::Cut(..) | Fault::Pause(_) => {
-                    apart.push(fault.clone());
-                    continue;
-                }
-                Fault::Heal(from, to) => Fault::Cut(from.clone(), to.clone()),
-                Fault::Resume(node) | Fault::Crash(node) => Fault::Pause(*node),
-                _ => continue,
-            };
-            if let Some(place) = apart.iter().position(|begun| *begun == ended) {
-                apart.remove(place);
-            }
-        }
-        !apart.is_empty()
+impl Window {
+    /// Returns the number of records up to the end of the picture, which extends to a violation if that is near.
+    fn length(self, anchor: usize, verdicts: &[(Guarantee, Option<Violation>)]) -> usize {
+        let first_proof =
+            verdicts.iter().filter_map(|(_, violation)| proof(violation.as_ref())).min();
+        let needed = first_proof.map_or(0, |last| (last + 1).min(anchor + DRAWN_IF_BROKEN));
+        self.end.min(anchor + DRAWN).max(needed)
     }
 }
 
-/// The most records that are drawn of a run that was not played by hand.
-const DRAWN: usize = 400;
-/// The most that are drawn to show where a guarantee is broken.
-const DRAWN_IF_BROKEN: usize = 500;
-
-/// The beginning of the run, as far as the lab shows it; and on to where a guarantee is broken.
-fn shown(
-    whole: &Trace<Text>,
-    until: u64,
-    by_hand: bool,
+/// Returns the record from which on the nodes only retransmit, if the trace has all `deliveries` and reaches that far.
+fn idle_from(
+    trace: &Trace<Text>,
+    planned: Time,
+    deliveries: u64,
     verdicts: &[(Guarantee, Option<Violation>)],
-) -> Trace<Text> {
-    let most = if by_hand { 2 * DRAWN_IF_BROKEN } else { DRAWN_IF_BROKEN };
-    let records = whole.records.iter().take(most).cloned().collect();
-    let mut trace = Trace { version: whole.version, nodes: whole.nodes, records };
-    if by_hand {
-        return trace;
+) -> Option<usize> {
+    /// The time in which a reader sees that the nodes retransmit.
+    const TAIL: Time = 120 * MILLIS;
+    let records = &trace.records;
+    let delivered = records.iter().filter(|it| matches!(it.what, What::Deliver { .. })).count();
+    let is_news = |what: &What<Text>| {
+        matches!(what, What::Deliver { .. } | What::Store { .. } | What::Facts { .. })
+    };
+    let news = records.iter().rfind(|it| is_news(&it.what)).map_or(0, |it| it.at).max(planned);
+    let end = records.partition_point(|record| record.at <= news + TAIL);
+    let is_proven = verdicts.iter().all(|(_, violation)| proof(violation.as_ref()) < Some(end));
+    (delivered as u64 == deliveries && is_proven && records.last()?.at > news + 2 * TAIL)
+        .then_some(end)
+}
+
+/// Returns the last record that shows a violation.
+pub(crate) fn proof(violation: Option<&Violation>) -> Option<usize> {
+    violation?.records.iter().max().map(|&record| record as usize)
+}
+
+/// Returns the record with which the picture begins: the beginning of an event, and none before the time `since`.
+fn first_drawn(trace: &Trace<Text>, anchor: usize, since: Time) -> usize {
+    let complete = trace.records.partition_point(|record| record.at < since);
+    if complete == 0 && anchor <= 2 * DRAWN_BEFORE {
+        return 0;
     }
-    let in_time = trace.records.partition_point(|record| record.at <= until).min(DRAWN);
-    let proofs = verdicts.iter().filter_map(|(_, violation)| violation.as_ref());
-    let proof = proofs.filter_map(|violation| violation.records.iter().max()).min();
-    let needed = proof.map_or(0, |&last| last as usize + 1);
-    trace.records.truncate(in_time.max(needed));
-    trace
+    let first = anchor.saturating_sub(DRAWN_BEFORE).max(complete);
+    let at = trace.records.get(first).map_or(Time::MAX, |record| record.at);
+    trace.records.partition_point(|record| record.at < at)
 }

@@ -1,18 +1,24 @@
 //! The state of a lab. The whole lab is a function of it, and an address contains it.
 
+use crate::intervention::Intervention;
 use crate::labs::{Chapter, Lab};
 use crate::typed::Typed;
+use distsys::node::{SECONDS, Time};
 use distsys::scenarios::Run;
 use distsys::sim::hand::Move;
 use distsys::sim::knobs::{Knob, Value};
 use serde::{Deserialize, Serialize};
 
 /// The longest text of a state that is read, in bytes.
-const LONGEST: usize = 32_768;
+const LONGEST: usize = 131_072;
 /// The most faults of a kind that are drawn.
 const MOST_FAULTS: u32 = 20;
 /// The most moves of a run by hand.
 const MOST_MOVES: usize = 2_000;
+/// The most interventions.
+const MOST_INTERVENTIONS: usize = 500;
+/// The latest moment that is shown. At the usual speed, a reader has then watched for hours.
+const LATEST: Time = 3_600 * SECONDS;
 
 /// Everything that a lab shows depends on this.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,9 +37,22 @@ pub struct State {
     /// Whether the lower layers are drawn, too: acknowledgements, heartbeats and repeated packets.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub everything: bool,
+    /// Whether the diagram leaves out the timestamps that the lab adds to labels, which would give a drill away.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub plain: bool,
     /// The typed text, in labs where readers type the requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub typed: Option<Typed>,
+    /// What the reader has done to the running system, in order of time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub interventions: Vec<(Time, Intervention)>,
+    /// The moment around which the run is shown.
+    #[serde(default, skip_serializing_if = "is_start")]
+    pub now: Time,
+}
+
+fn is_start(time: &Time) -> bool {
+    *time == 0
 }
 
 /// A run in the hands of a reader.
@@ -54,12 +73,18 @@ pub struct Hand {
 impl State {
     /// How a lab is when its page is opened.
     pub fn of(lab: &Lab) -> Self {
+        let mut run = lab.run();
+        // A test reads all menus.
+        run.faults = lab.opening.and_then(|menu| menu.parse().ok()).unwrap_or(run.faults);
         State {
             lab: lab.name.to_string(),
-            run: lab.run(),
+            run,
+            interventions: Vec::new(),
+            now: 0,
             hand: None,
             beside: None,
             everything: false,
+            plain: false,
             typed: lab.typed(),
         }
     }
@@ -71,7 +96,14 @@ impl State {
         if text.len() > LONGEST {
             return Err(format!("it is longer than {LONGEST} characters"));
         }
-        let state: State = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let state: State = serde_json::from_str(text).map_err(|error| match error.is_data() {
+            // Without the position, which means nothing to a reader.
+            true => format!(
+                "it is changed: {}",
+                error.to_string().split(" at line ").next().unwrap_or_default()
+            ),
+            false => "it is cut off, or changed".to_string(),
+        })?;
         state.check(chapter)?;
         Ok(state)
     }
@@ -95,7 +127,29 @@ impl State {
         if moves > MOST_MOVES {
             return Err(format!("{moves} moves by hand are more than {MOST_MOVES}"));
         }
+        self.check_interventions(lab, scenario.parameters(&self.run.parameters)?.nodes())?;
         scenario.open(&self.run).map(drop)
+    }
+
+    fn check_interventions(&self, lab: &Lab, nodes: u32) -> Result<(), String> {
+        let times = || self.interventions.iter().map(|(at, _)| *at);
+        if self.interventions.len() > MOST_INTERVENTIONS
+            || times().chain([self.now]).any(|at| at > LATEST)
+        {
+            return Err("this run has become too long for a page: start again".to_string());
+        }
+        if !times().is_sorted() {
+            return Err("its interventions are not in order of time".to_string());
+        }
+        for (_, intervention) in &self.interventions {
+            intervention.events(lab, nodes)?;
+            if let Intervention::Move(Move::Fault(fault)) = intervention
+                && fault.nodes().iter().any(|node| node.0 >= nodes)
+            {
+                return Err("a fault names a node that does not exist".to_string());
+            }
+        }
+        Ok(())
     }
 
     /// Whether there are no more faults than a run of a lab can bear.

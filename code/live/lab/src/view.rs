@@ -1,22 +1,25 @@
 //! The view of a state, for a page.
 
-use crate::labs::{Chapter, Goal, Lab};
+use crate::challenge::Outcome;
+use crate::intervention::Offer;
+use crate::labs::{Chapter, Lab};
 use crate::play::Played;
-use crate::stage::Stage;
+use crate::stage::{Stage, timer_name};
 use crate::state::State;
+pub use crate::verdicts::Judged;
+use crate::verdicts::judged;
 use distsys::draw::pair::{Pair, pair};
-use distsys::draw::{Style, Text, Trace};
-use distsys::draw::{label, svg};
-use distsys::node::Time;
-use distsys::scenarios::{Guarantee, Scenario};
+use distsys::draw::{Style, Text, Trace, svg};
+use distsys::node::{NodeId, Time};
 use distsys::sim::hand::PendingEvent;
-use distsys::sim::{EventId, Record, What};
+use distsys::sim::{EventId, What};
 use serde::Serialize;
 use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Number of letters in a label. Beside a stage, a picture has less room than on a page; the run in words has the full
 /// text.
-const ROOM: usize = 20;
+const ROOM: usize = 24;
 
 /// A state, ready to be shown.
 #[derive(Clone, Debug, Serialize)]
@@ -37,11 +40,21 @@ pub struct View {
     pub nodes: Vec<Node>,
     /// The controls.
     pub controls: Vec<crate::labs::Control>,
-    /// The names of the goals that this state reaches.
-    pub reached: Vec<&'static str>,
+    /// The requests that a reader can make.
+    pub offers: Vec<Offer>,
+    /// The challenges that the run meets or nearly meets.
+    pub outcomes: Vec<Outcome>,
+    /// The time of each record up to the end of the picture.
+    pub times: Vec<Time>,
+    /// The node of each of these records.
+    pub owners: Vec<NodeId>,
+    /// The time at which the picture begins.
+    pub begins: Time,
+    /// Whether more happens by itself after the picture ends.
+    pub goes_on: bool,
     /// The text at each node, if readers type a text.
     pub texts: Option<Vec<String>>,
-    /// Further messages: that the picture ends before the run, or why the run ends.
+    /// Remarks on the end of the run.
     pub notes: Vec<String>,
 }
 
@@ -82,23 +95,6 @@ pub struct Prediction {
     pub picture: Picture,
 }
 
-/// The verdict on one guarantee.
-#[derive(Clone, Debug, Serialize)]
-pub struct Judged {
-    /// The name of the property in `spec`.
-    pub name: &'static str,
-    /// Its text.
-    pub says: &'static str,
-    /// `kept`, `broken`, or `open` as long as the run is not over.
-    pub verdict: &'static str,
-    /// The explanation, if it is broken.
-    pub why: Option<String>,
-    /// The records that show it.
-    pub records: Vec<usize>,
-    /// Whose guarantee it is, if two runs are shown: 0 or 1.
-    pub side: usize,
-}
-
 /// Something that can happen next.
 #[derive(Clone, Debug, Serialize)]
 pub struct Pending {
@@ -137,36 +133,62 @@ impl State {
             .map(|it| Ok::<_, String>((it, self.play_as(it, chapter)?)))
             .transpose()?;
         let nodes = match &self.typed {
-            None => nodes(&played.whole, &scenario.style),
-            Some(_) => nodes(&self.links(played.whole.nodes), &scenario.style),
+            None => nodes(&played.trace, &scenario.style),
+            Some(_) => nodes(&self.links(played.trace.nodes), &scenario.style),
         };
-        let mut verdicts = judged(&scenario, &played, 0, Some);
-        let (trace, style) = match &beside {
-            None => (Cow::Borrowed(&played.trace), scenario.style.clone()),
+        let names: Vec<String> = nodes.iter().map(|node| node.name.clone()).collect();
+        let mut style = scenario.style.clone();
+        let (trace, verdicts) = match &beside {
+            None => {
+                style.only = drawn(lab, &played);
+                (Cow::Borrowed(&played.trace), judged((lab, &scenario), &played, 0, Some))
+            }
             Some((other, beside)) => {
                 let Pair { trace, left, right } = pair(&played.trace, &beside.trace);
-                let place = |places: &[usize], record: usize| places.get(record).copied();
-                verdicts = judged(&scenario, &played, 0, |record| place(&left, record));
-                verdicts.extend(judged(other, beside, 1, |record| place(&right, record)));
-                let names = (0..2).flat_map(|_| nodes.iter().map(|node| node.name.clone()));
-                (Cow::Owned(trace), Style { names: names.collect(), ..scenario.style.clone() })
+                let mut verdicts = judged((lab, &scenario), &played, 0, |it| left.get(it).copied());
+                verdicts.extend(judged((lab, other), beside, 1, |it| right.get(it).copied()));
+                style.only = drawn(lab, &played).into_iter().map(|it| left[it]).collect();
+                style.only.extend(drawn(lab, beside).into_iter().map(|it| right[it]));
+                style.names = [names.clone(), names.clone()].concat();
+                (Cow::Owned(trace), verdicts)
             }
         };
-        let style = Style { goes_on: !played.over, width: style.width.min(ROOM), ..style };
+        if style.only.len() == trace.records.len() {
+            style.only.clear();
+        }
+        let goes_on = played.goes_on || beside.as_ref().is_some_and(|(_, it)| it.goes_on);
+        let style = Style {
+            goes_on: goes_on || played.idles || !played.over,
+            width: style.width.min(ROOM),
+            ..style
+        };
         let both = [Some((&played, &scenario)), beside.as_ref().map(|(it, played)| (played, *it))];
-        let stages = both.into_iter().flatten();
         Ok(View {
             state: self.clone(),
             address: self.address(),
-            stages: stages.map(|(it, of)| Stage::of(&it.trace, &of.style)).collect(),
+            stages: both
+                .into_iter()
+                .flatten()
+                .map(|(it, of)| Stage::of(&it.trace, &of.style))
+                .collect(),
             picture: Picture::of(prefix, &trace, &style),
             verdicts,
             pending: played.pending.iter().map(|event| pending(event, &trace, &style)).collect(),
-            nodes,
             controls: lab.controls(&scenario, &self.run),
-            reached: reached(lab, self, &played),
+            offers: lab.offers(&names),
+            nodes,
+            outcomes: self.outcomes(chapter, &scenario, &played)?,
+            times: trace.records.iter().map(|record| record.at).collect(),
+            owners: trace.records.iter().map(|record| record.node).collect(),
+            begins: played
+                .trace
+                .records
+                .get(played.first)
+                .filter(|_| played.first > 0)
+                .map_or(0, |it| it.at),
+            goes_on,
             texts: lab.typed.then_some(played.texts.clone()),
-            notes: notes(&played, &scenario),
+            notes: notes(&played),
         })
     }
 
@@ -178,74 +200,48 @@ impl State {
     ) -> Result<Option<Prediction>, String> {
         let Some(question) = chapter.lab(&self.lab)?.question else { return Ok(None) };
         let scenario = self.scenario(&self.run.subject, chapter)?;
-        let played = self.play_as(&scenario, chapter)?;
+        let played = State { now: 0, ..self.clone() }.play_as(&scenario, chapter)?;
         let answer = (question.answer)(&played);
         let mut choices = (question.choices)(&played);
         choices.sort();
         choices.dedup();
         let mut trace = played.trace.clone();
         (question.hide)(&mut trace);
-        let style = Style { goes_on: !played.over, ..scenario.style.clone() };
+        let style = Style { goes_on: played.goes_on || !played.over, ..scenario.style.clone() };
         let picture = Picture::of(prefix, &trace, &style);
         Ok((!answer.is_empty()).then_some(Prediction { choices, answer, picture }))
     }
 }
 
-fn reached(lab: &Lab, state: &State, played: &Played) -> Vec<&'static str> {
-    let goals = lab.goals.iter().filter(|goal| (goal.reached)(state, played));
-    goals.map(|Goal { name, .. }| *name).collect()
+fn notes(played: &Played) -> Vec<String> {
+    let idles = "From here on, the nodes only retransmit what has not been acknowledged.";
+    let notes = [(played.idles, idles), (played.is_interleaved, INTERLEAVED)];
+    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string());
+    notes.chain(played.trouble.clone()).collect()
 }
 
-fn judged(
-    scenario: &Scenario,
-    played: &Played,
-    side: usize,
-    place: impl Fn(usize) -> Option<usize>,
-) -> Vec<Judged> {
-    let judged = played.verdicts.iter().map(|(guarantee, violation)| {
-        let records = violation.iter().flat_map(|violation| &violation.records);
-        let why = violation.as_ref().map(|violation| violation.explanation.clone());
-        let empty = why.is_none().then(|| asks_nothing(guarantee, &played.whole, &scenario.style));
-        Judged {
-            name: guarantee.name,
-            says: guarantee.says,
-            verdict: match (&why, &empty) {
-                (Some(_), _) => "broken",
-                (None, Some(Some(_))) => "open",
-                _ => "kept",
-            },
-            why: why.or(empty.flatten()),
-            records: records.filter_map(|&record| place(record as usize)).collect(),
-            side,
-        }
-    });
-    let is_open =
-        |it: &&Guarantee| played.verdicts.iter().all(|(guarantee, _)| guarantee.name != it.name);
-    let open = scenario.promises.iter().filter(is_open).map(|guarantee| Judged {
-        name: guarantee.name,
-        says: guarantee.says,
-        verdict: "open",
-        why: Some("to be judged at the end, when no node is cut off or paused".to_string()),
-        records: Vec::new(),
-        side,
-    });
-    judged.chain(open).collect()
-}
+const INTERLEAVED: &str = "The words that were typed at the same place are interleaved. Convergence does not rule that \
+    out: it only promises that all editors show the same text.";
 
-/// Why a guarantee asks for nothing in this run, if so: some hold only if nodes are up, as the end of their names says.
-fn asks_nothing(guarantee: &Guarantee, trace: &Trace<Text>, style: &Style) -> Option<String> {
-    match guarantee.name.rsplit("::").next()?.rsplit('_').next()? {
-        "recovery" => {
-            let down = nodes(trace, style).into_iter().find(|node| node.is == "down")?;
-            Some(format!("guaranteed only once {} is up again", down.name))
-        }
-        "crash" => {
-            let crash = |record: &&Record<Text>| matches!(record.what, What::Crash { .. });
-            let crashed = trace.records.iter().find(crash)?.node;
-            Some(format!("not guaranteed, because {} crashed", style.name(crashed)))
-        }
-        _ => None,
+/// Returns the records that the picture draws. Of those before its beginning, these are the ones that still shape a
+/// lifeline: each node's last role, and the faults that last.
+pub(crate) fn drawn(lab: &Lab, played: &Played) -> BTreeSet<usize> {
+    let records = &played.trace.records;
+    let mut lasting = BTreeMap::new();
+    for (index, record) in records[..played.first].iter().enumerate() {
+        // A node has one role, one state of its own, and one for each link.
+        let (role, own) = ((record.node, -2), (record.node, -1));
+        match record.what {
+            What::Facts { .. } => lasting.insert(role, index),
+            What::Crash { .. } | What::Pause => lasting.insert(own, index),
+            What::Recover | What::Resume => lasting.remove(&own),
+            What::Cut { to } => lasting.insert((record.node, i64::from(to.0)), index),
+            What::Heal { to } => lasting.remove(&(record.node, i64::from(to.0))),
+            _ => None,
+        };
     }
+    let all = lasting.into_values().chain(played.first..records.len());
+    all.filter(|&index| !(lab.hides)(&records[index].what)).collect()
 }
 
 fn pending(event: &PendingEvent, trace: &Trace<Text>, style: &Style) -> Pending {
@@ -254,7 +250,8 @@ fn pending(event: &PendingEvent, trace: &Trace<Text>, style: &Style) -> Pending 
     let says = match (&event.id, event.node) {
         (EventId::Packet(id), _) => format!("{} → {}: {what}", name(id.from), name(id.to)),
         (EventId::Timer { node, timer, .. }, _) => {
-            format!("{}: timer {} runs out", name(*node), label(timer))
+            let timer = timer_name(timer, style).unwrap_or_else(|| "next timer".to_string());
+            format!("{}: the {timer} expires", name(*node))
         }
         (EventId::Request(_), Some(node)) => format!("{} is asked: {what}", name(node)),
         (_, Some(node)) => format!("{}: {what}", name(node)),
@@ -274,8 +271,8 @@ fn pending(event: &PendingEvent, trace: &Trace<Text>, style: &Style) -> Pending 
 }
 
 /// Returns the state of each node at the end of the trace.
-fn nodes(trace: &Trace<Text>, style: &Style) -> Vec<Node> {
-    let all = distsys::node::NodeId::all(trace.nodes);
+pub(crate) fn nodes(trace: &Trace<Text>, style: &Style) -> Vec<Node> {
+    let all = NodeId::all(trace.nodes);
     let mut nodes: Vec<_> =
         all.map(|node| Node { name: style.name(node), is: "up", cut: Vec::new() }).collect();
     for record in &trace.records {
@@ -295,20 +292,4 @@ fn nodes(trace: &Trace<Text>, style: &Style) -> Vec<Node> {
         }
     }
     nodes
-}
-
-fn notes(played: &Played, scenario: &Scenario) -> Vec<String> {
-    let mut notes = Vec::new();
-    let drawn = played.trace.records.len();
-    if drawn < played.records {
-        notes.push("The run goes on after the end of the picture; it is judged as a whole.".into());
-    }
-    if !played.promised {
-        notes.push(format!(
-            "More goes wrong here than {} is made for: nothing was guaranteed.",
-            scenario.title
-        ));
-    }
-    notes.extend(played.trouble.clone());
-    notes
 }

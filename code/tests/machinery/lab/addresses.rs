@@ -1,6 +1,8 @@
 //! Addresses are untrusted input: each one opens a lab or gives a message.
 
 use super::{after, labs, opened};
+use distsys::node::NodeId;
+use distsys::sim::Fault;
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use lab::{Action, State, answer, chapter_of};
 use tests::effort;
@@ -24,13 +26,15 @@ fn nonsense_is_refused_with_a_reason() {
         |address: &str| State::from_address(address, chapter).expect_err("it is nonsense");
     assert_eq!(refused("fifo-link"), "it names no lab");
     assert_eq!(refused(&whole.replace('e', "%")), "it is cut off, or changed");
-    assert!(!refused(&whole[..whole.len() - 4]).is_empty());
+    for end in whole.len() - 40..whole.len() - 1 {
+        assert_eq!(refused(&whole[..end]), "it is cut off, or changed");
+    }
     let error = |text: &str| State::read(text, chapter).expect_err("it is nonsense");
     let text = serde_json::to_string(&state).expect("plain data");
     assert!(error(&text.replace("\"version\":1", "\"version\":9")).contains("version 9"));
     assert!(error(&text.replace("\"nodes\":2", "\"nodes\":26")).contains("has room for"));
     assert!(error(&text.replace("\"lab\"", "\"<img>\"")).contains("unknown field"));
-    assert!(error(&" ".repeat(40_000)).contains("longer than"));
+    assert!(error(&" ".repeat(140_000)).contains("longer than"));
 }
 
 /// Returns the text with some random changes, such as pieces of real addresses.
@@ -94,12 +98,13 @@ fn whatever_an_address_holds_the_page_is_answered() {
         let states = [
             first.clone(),
             after(chapter, first.clone(), &[Action::TakeOver(Some(6)), Action::Rest]),
-            after(chapter, first, &[Action::Beside(Some(lab.scenario.to_string()))]),
+            after(chapter, first.clone(), &[Action::Beside(Some(lab.scenario.to_string()))]),
+            after(chapter, first, &[Action::Strike(5_000_000, vec![Fault::Pause(NodeId(0))])]),
         ];
         let texts = states.map(|state| serde_json::to_string(&state).expect("plain data"));
         for number in 0..tries {
             let mut draws = draws(number, Purpose::Swarm, place as u64, 0);
-            let text = changed(&texts[number as usize % 3], &mut draws);
+            let text = changed(&texts[number as usize % 4], &mut draws);
             if let Ok(state) = State::read(&text, chapter) {
                 // A run that ends in an error is shown with a message.
                 drop(state.view("x", chapter));

@@ -1,165 +1,209 @@
-//! Each challenge can be met, but not by doing nothing.
+//! Each challenge is met by the idea in its hint, and not by luck. A near miss is explained.
 
-use super::{after, labs, opened};
-use distsys::layer::Fact;
-use distsys::node::NodeId;
+use super::labs;
+use super::reader::Reader;
+use distsys::node::names::{A, B, C, D};
+use distsys::node::{MILLIS, NodeId};
 use distsys::service::Edit;
-use distsys::sim::hand::Move;
-use distsys::sim::{EventId, Fault, Text, What};
-use lab::{Action, Chapter, State};
+use distsys::sim::Fault::{Crash, Pause, Recover, Step};
+use lab::Action;
 use std::collections::BTreeSet;
 
-fn reached(chapter: &Chapter, state: &State) -> Vec<&'static str> {
-    state.view("x", chapter).expect("it can be shown").reached
+const BROADCAST: &str = "Broadcast a message";
+const WRITE: &str = "Write a value";
+
+fn types(reader: &Reader, node: NodeId, value: char) -> Reader {
+    reader.does(Action::Type(node, vec![Edit::Insert { index: 0, value }]))
 }
 
-fn fault(name: &str, value: &str) -> Action {
-    Action::Fault(name.into(), value.into())
+/// Returns for each goal a run that meets it, and one that nearly does, with a word of the explanation.
+fn attempts() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    [of_links(), of_clocks(), of_broadcasts(), of_replicas(), of_cases()]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
-fn set(name: &str, value: u64) -> Action {
-    Action::Parameter(name.into(), value)
-}
-
-/// Number of seeds that a reader may have to try after all other settings follow the hint.
-const PATIENCE: u64 = 12;
-
-/// Returns a state with these settings in which one of the first seeds reaches the goal.
-fn by_seeds(lab: &str, goal: &str, settings: &[Action]) -> State {
-    let (chapter, state) = opened(lab);
-    let state = after(chapter, state, settings);
-    let mut tried = (1..=PATIENCE).map(|seed| after(chapter, state.clone(), &[Action::Seed(seed)]));
-    let found = tried.find(|state| reached(chapter, state).contains(&goal));
-    found.unwrap_or_else(|| panic!("{goal} is not reached with {PATIENCE} seeds"))
-}
-
-/// Returns a lab and a state in it that reaches the goal, for each goal.
-fn solutions() -> Vec<(&'static str, &'static str, State)> {
-    let controls = |lab, goal, settings: &[Action]| (lab, goal, by_seeds(lab, goal, settings));
+fn of_links() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    let [fifo, link, detector, generals] =
+        ["fifo-link", "reliable-link", "failure-detector", "two-generals"].map(Reader::of);
+    let longer = generals.does(Action::Parameter("messages".into(), 5));
     vec![
-        controls("fifo-link", "fifo-in-order", &[fault("loss", "0%"), fault("delay", "10ms")]),
-        ("fifo-link", "fifo-last-first", last_first()),
-        controls("reliable-link", "link-twice", &[fault("duplicate", "30%")]),
-        controls("failure-detector", "detector-wrong", &[fault("pauses", "2")]),
-        controls("causal-broadcast", "causal-held-back", &[set("messages", 2), set("apart", 2)]),
-        controls("lamport-total-order", "total-not-by-time", &[set("apart", 15)]),
-        controls("reliable-broadcast", "reliable-survives", &[fault("crashes", "1")]),
-        controls("quorum", "quorum-one-down", &[fault("crashes", "1")]),
-        controls("raft", "raft-second-term", &[fault("crashes", "1"), fault("aimed", "100%")]),
-        ("raft", "raft-two-leaders", two_leaders()),
-        controls(
-            "two-phase-commit",
-            "commit-aborts",
-            &[set("transactions", 2), set("contended", 1)],
+        ("fifo-held-back", fifo.drops(A, B, "bravo"), fifo.drops(A, B, "charlie"), "overtook"),
+        ("fifo-last-first", fifo.drops(A, B, "alfa"), fifo.drops(A, B, "bravo"), "Only one"),
+        ("link-twice", link.drops(B, A, "3"), link.duplicates(A, B, "alfa"), "copy"),
+        (
+            "detector-wrong",
+            detector.strikes(500, Pause(A)),
+            detector.strikes(500, Crash(A)),
+            "is right",
         ),
-        ("two-phase-commit", "commit-in-doubt", in_doubt()),
-        controls("map-crdt", "map-split", &[fault("partitions", "1")]),
-        ("text", "text-apart", apart()),
-        controls(
-            "commit-wait",
-            "wait-wrong-clock",
-            &[fault("clock-offset", "50ms"), fault("clock-uncertainty", "5ms")],
+        (
+            "generals-alone",
+            generals.drops(A, B, "got message 2"),
+            generals.drops(B, A, "agreed"),
+            "Neither",
+        ),
+        (
+            "generals-more-messages",
+            longer.drops(A, B, "got message 4"),
+            longer.drops(A, B, "got message 2"),
+            "Neither",
         ),
     ]
 }
 
-/// The first leader is cut off, and does not learn that there is another.
-fn two_leaders() -> State {
-    let (chapter, state) = opened("raft");
-    let mut state = after(chapter, state, &[Action::TakeOver(None)]);
-    let leader = |state: &State| {
-        let trace = state.play(chapter).expect("it can be played").trace;
-        let leads = |what: &What<Text>| matches!(what, What::Facts { facts } if facts.iter().any(Fact::is_leader));
-        trace.records.into_iter().find(|record| leads(&record.what)).map(|record| record.node)
+fn of_clocks() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    let lamport = Reader::of("lamport-clock");
+    let busy = (30..39).fold(lamport.clone(), |it, at| it.asks(at, A, "Take a local step"));
+    let send = |it: &Reader| it.asks(40, A, "Send a message to B");
+    let chain = |lab, at| send(&Reader::of(lab)).asks(at, B, "Send a message to C");
+    vec![
+        ("lamport-jump", send(&busy), send(&lamport), "not far enough"),
+        (
+            "vector-through-another",
+            chain("vector-clock", 60),
+            chain("vector-clock", 42),
+            "concurrent",
+        ),
+        (
+            "before-through-another",
+            chain("happens-before", 60),
+            chain("happens-before", 42),
+            "concurrent",
+        ),
+    ]
+}
+
+fn of_broadcasts() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    let [causal, total, eager] =
+        ["causal-broadcast", "lamport-total-order", "reliable-broadcast"].map(Reader::of);
+    let race = |first, second| {
+        total.asks(200, first, BROADCAST).asks(200, first, BROADCAST).asks(201, second, BROADCAST)
     };
-    while leader(&state).is_none() {
-        state = after(chapter, state, &[Action::Move(Move::Next)]);
-    }
-    let leader = leader(&state).expect("somebody leads");
-    let others = NodeId::all(3).filter(|&node| node != leader);
-    let cuts: Vec<_> = others.map(|node| Action::Link(leader, node, false)).collect();
-    after(chapter, after(chapter, state, &cuts), &[Action::Rest])
+    vec![
+        (
+            "causal-held-back",
+            causal.drops(A, C, "a1").drops(B, C, "a1"),
+            causal.drops(B, A, "b1"),
+            "two ways",
+        ),
+        (
+            "total-not-by-time",
+            race(B, A),
+            total.asks(200, B, BROADCAST).asks(400, A, BROADCAST),
+            "real time",
+        ),
+        (
+            "reliable-survives",
+            eager.drops(A, C, "a1").strikes(2, Crash(A)),
+            eager.strikes(2, Crash(A)),
+            "in flight",
+        ),
+    ]
 }
 
-/// The coordinator crashes after all participants have voted.
-fn in_doubt() -> State {
-    let (chapter, state) = opened("two-phase-commit");
-    let mut state = after(chapter, state, &[Action::TakeOver(None)]);
-    let votes = |state: &State| {
-        let trace = state.play(chapter).expect("it can be played").trace;
-        let is_vote = |what: &What<Text>| matches!(what, What::Send { packet, .. } if packet.contains("Vote"));
-        trace.records.iter().filter(|record| is_vote(&record.what)).count()
-    };
-    while votes(&state) < 2 {
-        state = after(chapter, state, &[Action::Move(Move::Next)]);
-    }
-    after(chapter, state, &[Action::Move(Move::Fault(Fault::Crash(NodeId(1))))])
+fn of_replicas() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    let [quorum, raft, commit] = ["quorum", "raft", "two-phase-commit"].map(Reader::of);
+    let missed = quorum.strikes(200, Crash(C)).asks(210, A, WRITE);
+    let stale = missed.strikes(300, Recover(C)).strikes(301, Crash(A)).asks(310, C, "Read");
+    let isolated = raft.connects(1_000, C, false);
+    let conflict = isolated.asks(1_010, C, BROADCAST).asks(3_000, A, BROADCAST);
+    let no_majority = raft.strikes(1_000, Crash(C)).strikes(1_001, Crash(A));
+    vec![
+        ("quorum-one-down", missed, quorum.asks(210, A, WRITE), "All replicas"),
+        ("quorum-stale-answer", stale, quorum.asks(210, A, "Read"), "same value"),
+        ("raft-second-term", raft.strikes(1_000, Crash(C)), no_majority, "No majority"),
+        ("raft-two-leaders", isolated, raft.strikes(1_000, Crash(C)), "had crashed"),
+        ("raft-overwritten", conflict.connects(4_000, C, true), conflict, "conflict"),
+        ("commit-in-doubt", commit.strikes(52, Crash(B)), commit.strikes(5, Crash(B)), "Too early"),
+        ("commit-aborts", commit.drops(D, B, "yes"), commit.drops(B, D, "prepare"), "not every"),
+    ]
 }
 
-/// Both nodes type while one of them is cut off.
-fn apart() -> State {
-    let (chapter, state) = opened("text");
-    let types = |node, value| Action::Type(NodeId(node), vec![Edit::Insert { index: 0, value }]);
-    let actions = [
-        Action::Connect(NodeId(1), false),
-        types(0, 'a'),
-        types(1, 'b'),
-        Action::Connect(NodeId(1), true),
-    ];
-    after(chapter, state, &actions)
-}
-
-/// Three requests, after which the last packet arrives first.
-fn last_first() -> State {
-    let (chapter, state) = opened("fifo-link");
-    let mut state = after(chapter, state, &[Action::TakeOver(None)]);
-    for request in 0..3 {
-        state = after(chapter, state, &[Action::Move(Move::Take(EventId::Request(request)))]);
-    }
-    after(chapter, state, &[Action::Move(Move::Take("A>B#3".parse().expect("a packet")))])
+fn of_cases() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+    let one = Reader::of("map-crdt").connects(500, A, false).asks(510, A, "Set the title");
+    let typed = types(&Reader::of("text").does(Action::Connect(B, false)), A, 'a');
+    let spanner = Reader::of("commit-wait");
+    let writes = |it: &Reader| it.asks(510, A, WRITE).asks(560, B, WRITE);
+    vec![
+        (
+            "map-split",
+            one.asks(520, B, "Set the title").connects(600, A, true),
+            one.connects(600, A, true),
+            "no conflict",
+        ),
+        (
+            "text-apart",
+            types(&typed, B, 'b').does(Action::Connect(B, true)),
+            typed.does(Action::Connect(B, true)),
+            "Only one",
+        ),
+        (
+            "wait-wrong-clock",
+            writes(&spanner.strikes(500, Step(A, 200 * MILLIS as i64))),
+            writes(&spanner),
+            "within its uncertainty",
+        ),
+    ]
 }
 
 #[test]
-fn each_goal_can_be_reached_and_is_not_at_first() {
-    let mut known = BTreeSet::new();
-    for (lab, goal, state) in solutions() {
-        let (chapter, first) = opened(lab);
-        assert!(!reached(chapter, &first).contains(&goal), "{goal} is reached by doing nothing");
-        assert!(reached(chapter, &state).contains(&goal), "{goal} is not reached so");
+fn each_challenge_is_met_by_its_idea_and_a_near_miss_is_explained() {
+    let (mut known, mut wrong) = (BTreeSet::new(), Vec::new());
+    for (goal, solution, miss, word) in attempts() {
         known.insert(goal);
+        if solution.met(goal).is_none() {
+            wrong.push(format!("{goal} is not met: {:?}", solution.outcome(goal)));
+        }
+        if !miss.outcome(goal).and_then(|it| it.near).is_some_and(|why| why.contains(word)) {
+            wrong.push(format!("the miss of {goal} is {:?}", miss.outcome(goal)));
+        }
+        let verdicts = [solution, miss].map(|it| it.view().verdicts).concat();
+        let broken =
+            verdicts.iter().filter(|it| it.verdict == "broken" && it.name != "generals::agreement");
+        wrong.extend(broken.map(|it| format!("{goal} breaks {it:?}")));
     }
+    assert_eq!(wrong, [""; 0]);
     let goals: BTreeSet<_> = labs().flat_map(|(_, lab)| lab.goals).map(|goal| goal.name).collect();
     assert_eq!(known, goals, "each goal has a solution");
 }
 
 #[test]
-fn a_goal_is_reached_as_soon_as_it_can_be_seen() {
-    let (chapter, state) = opened("reliable-link");
-    let id = |id: &str| id.parse::<EventId>().expect("an event");
-    let moves = [Move::Take(EventId::Request(0)), Move::Take(id("A>B#1")), Move::Drop(id("B>A#1"))];
-    let actions: Vec<_> =
-        [Action::TakeOver(None)].into_iter().chain(moves.map(Action::Move)).collect();
-    let mut state = after(chapter, state, &actions);
-    assert!(reached(chapter, &state).is_empty());
-    while reached(chapter, &state).is_empty() {
-        state = after(chapter, state, &[Action::Move(Move::Next)]);
+fn no_menu_and_no_seed_meets_a_challenge_that_needs_an_idea() {
+    for (_, lab) in labs() {
+        let first = Reader::of(lab.name);
+        assert!(first.view().outcomes.is_empty(), "{} opens with an outcome", lab.name);
+        let worst = lab
+            .faults
+            .iter()
+            .map(|(name, values)| Action::Fault(name.to_string(), values[1].to_string()));
+        let faulty = worst.fold(first, |it, action| it.does(action));
+        for seed in 1..4 {
+            let reader = faulty.does(Action::Seed(seed));
+            for goal in lab.goals.iter().filter(|goal| !goal.by_settings) {
+                assert_eq!(reader.met(goal.name), None, "{} with seed {seed}", goal.name);
+            }
+        }
     }
-    assert!(!state.play(chapter).expect("it can be played").over);
 }
 
 #[test]
-fn a_crash_when_all_is_done_reaches_nothing() {
-    for lab in ["reliable-broadcast", "quorum"] {
-        let (chapter, state) = opened(lab);
-        let mut state = after(chapter, state, &[Action::TakeOver(None)]);
-        while !state.play(chapter).expect("it can be played").pending.is_empty() {
-            state = after(chapter, state, &[Action::Move(Move::Next)]);
-        }
-        state = after(
-            chapter,
-            state,
-            &[Action::Move(Move::Fault(Fault::Crash(NodeId(0)))), Action::Rest],
-        );
-        assert!(reached(chapter, &state).is_empty(), "{lab}");
-    }
+fn a_crashed_leader_meets_the_challenge_only_with_the_election_that_follows() {
+    let crashed = Reader::of("raft").strikes(3_000, Crash(C));
+    let outcome = crashed.outcome("raft-second-term").expect("it is met");
+    assert!(outcome.at > 3_300 * MILLIS, "{outcome:?}");
+    assert!(crashed.met("raft-second-term").is_some_and(|says| says.contains("term 2")));
+}
+
+#[test]
+fn a_timeout_shorter_than_the_period_is_a_wrong_suspicion() {
+    let hasty = Reader::of("failure-detector").does(Action::Parameter("timeout".into(), 900));
+    assert!(hasty.met("detector-wrong").is_some_and(|says| says.contains("suspect")));
+}
+
+#[test]
+fn a_broken_variant_meets_no_challenge() {
+    let solved = Reader::of("fifo-link").drops(A, B, "alfa");
+    assert!(solved.does(Action::Scenario("fifo-on-arrival".into())).view().outcomes.is_empty());
 }

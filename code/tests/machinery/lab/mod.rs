@@ -5,6 +5,8 @@ mod goals;
 mod hands;
 mod known;
 mod pages;
+mod reader;
+mod running;
 mod texts;
 
 use distsys::node::NodeId;
@@ -59,7 +61,11 @@ fn the_first_run_of_every_lab_keeps_all_guarantees() {
     for (chapter, lab) in labs() {
         let played = State::of(lab).play(chapter).expect("it can be played");
         let over = played.over || lab.typed;
-        assert!(played.promised && over && played.trouble.is_none(), "{}", lab.name);
+        assert!(
+            played.assumptions.liveness.is_none() && over && played.trouble.is_none(),
+            "{}",
+            lab.name
+        );
         assert!(played.verdicts.iter().all(|(_, broken)| broken.is_none()), "{}", lab.name);
         assert!(played.trace.records.len() > 10, "{}", lab.name);
     }
@@ -147,15 +153,6 @@ fn an_event_is_shown_with_what_could_have_led_to_it() {
         detail.lines.iter().any(|line| line.is == "new"),
         "the receiver counts what it delivered"
     );
-}
-
-#[test]
-fn the_logs_beside_a_delivery_have_what_it_commits() {
-    let (chapter, state) = opened("raft");
-    let trace = state.play(chapter).expect("it can be played").trace;
-    let delivery = trace.records.iter().position(|it| matches!(it.what, What::Deliver { .. }));
-    let detail = state.look(delivery.expect("a1 is delivered"), chapter).expect("it is there");
-    assert!(detail.logs.expect("Raft has logs").contains("1 committed"));
 }
 
 #[test]

@@ -11,6 +11,7 @@ use tests::golden;
 fn the_picture_on_a_page_is_the_first_run_of_its_lab() {
     for (chapter, lab) in labs() {
         assert!(lab.menu.parse::<FaultMenu>().is_ok(), "{}: {}", lab.name, lab.menu);
+        assert!(lab.opening.is_none_or(|menu| menu.parse::<FaultMenu>().is_ok()), "{}", lab.name);
         let page = lab.page(chapter).expect("it can be drawn");
         assert!(!page.contains("\n\n"), "a blank line would end it in Markdown");
         golden::check(&format!("lab-{}.html", lab.name), &page);
@@ -34,7 +35,8 @@ fn every_lab_can_be_broken_and_only_where_there_is_a_zoo() {
     for (chapter, lab) in labs() {
         let question = format!(r#"{{"Open":{{"lab":"{}","prefix":"x"}}}}"#, lab.name);
         let has_mutants = |chapter| !lab::answer(chapter, &question).contains("\"twins\":[]");
-        assert!(has_mutants(chapter), "{}", lab.name);
+        // The generals need no bug to fail.
+        assert_eq!(has_mutants(chapter), lab.name != "two-generals", "{}", lab.name);
         assert!(!has_mutants(&chapter.without_zoo()), "{}", lab.name);
     }
 }

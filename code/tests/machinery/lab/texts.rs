@@ -95,3 +95,19 @@ fn an_older_address_with_typed_text_opens_the_same_run() {
     let state = State::read(old, chapter).expect("it is still understood");
     assert_eq!(texts(chapter, &state), ["hi!", "hi!"]);
 }
+
+#[test]
+fn the_diagram_follows_a_long_text_and_interleaving_is_named() {
+    let (chapter, state) = opened("text");
+    let long = after(chapter, state.clone(), &[types(0, 2, &"x".repeat(80)), types(1, 82, "Z")]);
+    let view = long.view("x", chapter).expect("it can be shown");
+    assert!(view.picture.words.iter().any(|(_, says)| says.contains("insert Z")));
+    let (apart, together) = (Action::Connect(NodeId(1), false), Action::Connect(NodeId(1), true));
+    for (place, is_interleaved) in [(2, true), (0, false)] {
+        let actions =
+            [apart.clone(), types(0, 2, "Alice"), types(1, place, "Robert"), together.clone()];
+        let view =
+            after(chapter, state.clone(), &actions).view("x", chapter).expect("it can be shown");
+        assert_eq!(view.notes.concat().contains("interleaved"), is_interleaved, "{:?}", view.texts);
+    }
+}

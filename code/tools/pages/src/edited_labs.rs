@@ -19,7 +19,11 @@ const HEADER: &str = "# Made by `cargo book labs`: the lab, a file of code/src/a
 
 /// Each lab, the scenario that it plays, and the modules of its layers, from the top. The `mod.rs` beside a module
 /// counts, too. The algorithms that a reader can put beside a lab's own do not.
-const LABS: [(&str, Option<&str>, &str); 17] = [
+const LABS: [(&str, Option<&str>, &str); 21] = [
+    ("two-generals", None, "generals/two generals/strategy"),
+    ("happens-before", Some("vector-clock"), "clock/vector clock/logical"),
+    ("lamport-clock", Some("lamport-clock"), "clock/lamport clock/logical"),
+    ("vector-clock", Some("vector-clock"), "clock/vector clock/logical"),
     ("reliable-link", Some("reliable-link"), "link/retransmit"),
     ("fifo-link", Some("fifo-link"), "link/fifo link/retransmit"),
     ("failure-detector", Some("failure-detector"), "detector/heartbeat link/direct"),

@@ -13,7 +13,7 @@ pub(crate) const GOSSIP: Explorer = Explorer {
     sliders: &[
         Slider { name: "round", unit: "", least: 0, most: 15, step: 1, start: 3 },
         Slider { name: "nodes", unit: "", least: 10, most: 100, step: 10, start: 100 },
-        Slider { name: "each tells", unit: "others", least: 1, most: 6, step: 1, start: 2 },
+        Slider { name: "fan-out", unit: "", least: 1, most: 6, step: 1, start: 2 },
         Slider { name: "lost", unit: "%", least: 0, most: 90, step: 10, start: 0 },
         Slider { name: "seed", unit: "", least: 1, most: 50, step: 1, start: 1 },
     ],
@@ -58,17 +58,23 @@ fn show(values: &[i64]) -> Scene {
     let new = heard.iter().filter(|heard| heard.round as i64 == round && round > 0).count();
     let rings = if new > 0 { format!(", {new} just now (the rings)") } else { String::new() };
     let rounds = if round == 1 { "round" } else { "rounds" };
+    let have = if know == 1 { "has" } else { "have" };
     let all = heard.len();
     let last = heard.iter().map(|heard| heard.round).max().unwrap_or(0);
     let never = if all < nodes as usize {
-        format!("; {} never will", nodes as usize - all)
+        format!(", and {} will never hear it", nodes as usize - all)
     } else {
         String::new()
+    };
+    let end = match last {
+        0 => "Every packet of the first node is lost".to_string(),
+        last if last as i64 > round => format!("It spreads until round {last}"),
+        last => format!("It stopped spreading in round {last}"),
     };
     Scene {
         svg: svg + "</svg>",
         says: format!(
-            "After {round} {rounds} {know} of {nodes} nodes have heard it{rings}. It goes on until round {last}{never}."
+            "After {round} {rounds}, {know} of {nodes} nodes {have} heard it{rings}. {end}{never}."
         ),
     }
 }

@@ -1,9 +1,10 @@
 //! Quorums: how many replicas have to answer a read and a write.
 
 use super::clocks::nothing;
-use super::{Explorer, Scene, Slider, opening};
+use super::{Explorer, Scene, Slider};
+use distsys::draw::board::{QuorumSet, overlap};
+use distsys::node::NodeId;
 use distsys::quorum::availability::is_up;
-use std::fmt::Write as _;
 
 /// Quorums of any size.
 pub(crate) const QUORUMS: Explorer = Explorer {
@@ -29,30 +30,14 @@ pub(crate) const QUORUMS: Explorer = Explorer {
 fn show(values: &[i64]) -> Scene {
     let &[n, writes, reads, down] = values else { return nothing() };
     let (writes, reads) = (writes.min(n), reads.min(n));
-    let mut svg =
-        opening(n * 62 + 90, 150, "A write and a read that meet in as few replicas as can be");
-    for (y, name, from, to) in [(48, "write", 0, writes), (118, "read", n - reads, n)] {
-        let class = if name == "write" { "plot-0" } else { "plot-2" };
-        let _ = writeln!(
-            svg,
-            "<text class=\"run-start run-time\" x=\"8\" y=\"{}\">{name}</text>",
-            y + 4
-        );
-        let (left, right) = (78 + from * 62, 78 + to * 62 - 18);
-        let _ = writeln!(
-            svg,
-            "<g class=\"{class}\"><path d=\"M{left} {y}H{right}\" stroke-width=\"5\"/></g>"
-        );
-    }
-    for replica in 0..n {
-        let both = replica < writes && replica >= n - reads;
-        let class = if both { "run-deliver-dot" } else { "run-back" };
-        let _ = writeln!(
-            svg,
-            "<circle class=\"{class}\" cx=\"{}\" cy=\"83\" r=\"15\"/>",
-            100 + replica * 62
-        );
-    }
+    let replicas: Vec<_> =
+        NodeId::all(n as u32).map(|node| (node.to_string(), String::new())).collect();
+    let set = |title: &str, from: i64, to: i64| QuorumSet {
+        title: title.to_string(),
+        members: (from as usize..to as usize).collect(),
+    };
+    let svg =
+        overlap(&replicas, &set("a write quorum", 0, writes), &set("a read quorum", n - reads, n));
     let shared = writes + reads - n;
     let meet = match shared {
         ..=0 => "A read may miss the last write: the two need not meet in any replica.".to_string(),
@@ -73,5 +58,5 @@ fn show(values: &[i64]) -> Scene {
             "{meet} Writes go on while at least {writes} of {n} replicas are up ({write} of the time), reads while {reads} are ({read})."
         )
     };
-    Scene { svg: svg + "</svg>", says }
+    Scene { svg, says }
 }

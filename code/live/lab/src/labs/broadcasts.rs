@@ -1,13 +1,20 @@
 //! Chapter 4: broadcasts.
 
 use super::observe::{
-    asked, asked_at, breaks, delivered, delivered_at, holds_back, outlived, without_deliveries,
+    any, buffers, delivered, down, down_since, message, records, without_deliveries,
 };
-use super::{Chapter, Goal, Lab, Question, Zoo, all};
+use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
+use crate::challenge::Progress;
 use crate::explore::GOSSIP;
+use crate::play::Played;
+use crate::state::State;
 use distsys::broadcast::{Causal, Eager, LamportOrder};
-use distsys::node::{NodeId, SECONDS};
+use distsys::draw::label::{label_by, short};
+use distsys::draw::{Layers, Style, Text};
+use distsys::node::SECONDS;
 use distsys::scenarios::broadcasts;
+use distsys::sim::What;
+use distsys::sim::printed::{Form, Printed, satisfies};
 
 /// The labs of chapter 4.
 pub const BROADCASTS: Chapter = Chapter {
@@ -28,7 +35,7 @@ pub const BROADCASTS: Chapter = Chapter {
 
 const CAUSAL: Lab = Lab {
     name: "causal-broadcast",
-    caption: "A causal broadcast: a node delivers a message only after all messages that may have led to it.",
+    caption: "Each message carries a vector of its dependencies, and waits until they have been delivered.",
     scenario: "causal-broadcast",
     rivals: &["fifo-broadcast", "eager-reliable-broadcast"],
     seed: 2,
@@ -42,15 +49,23 @@ const CAUSAL: Lab = Lab {
     first: ["messages", "apart"],
     menu: "none",
     until: 2 * SECONDS,
+    asks: asks::BROADCASTS,
+    board: Some(boards::VECTORS),
+    style: |style| Style {
+        label: |text| label_by(text, &with_vector),
+        layers: Layers::Packets,
+        ..style
+    },
     goals: &[Goal {
         name: "causal-held-back",
-        says: "Make the broadcast hold back a message.",
-        hint: "Some message has to overtake one that its sender had delivered before. That is likelier if more messages follow each other quickly; or drag an arrow to a later time.",
-        learnt: "A message waits until everything is there that its sender had delivered when it was sent, and no longer.",
-        reached: |_, played| holds_back(played),
+        says: "Make a node buffer a message until its dependency arrives.",
+        hint: "b1 depends on a1. Keep a1 away from C for a while, and remember that B passes a1 on, too.",
+        learnt: "A message waits until the node has delivered everything that its vector counts, and no longer.",
+        by_settings: false,
+        progress: held_back,
     }],
     question: Some(ORDER),
-    typed: false,
+    ..Lab::PLAIN
 };
 
 const ORDER: Question = Question {
@@ -62,7 +77,7 @@ const ORDER: Question = Question {
 
 const TOTAL: Lab = Lab {
     name: "lamport-total-order",
-    caption: "A total order broadcast by Lamport timestamps: all nodes deliver in one order.",
+    caption: "Each message carries a Lamport timestamp, written after the @, and all nodes deliver in the order of these.",
     scenario: "lamport-total-order",
     rivals: &["leader-total-order", "causal-broadcast"],
     parameters: &[
@@ -72,25 +87,26 @@ const TOTAL: Lab = Lab {
         ("apart", &[2, 15, 40], 2),
     ],
     first: ["apart", "messages"],
+    board: Some(boards::BUFFERS),
+    style: |style| Style {
+        label: |text| label_by(text, &with_timestamp),
+        layers: Layers::Packets,
+        ..style
+    },
     goals: &[Goal {
         name: "total-not-by-time",
-        says: "Let B deliver a message before one that had been broadcast earlier.",
-        hint: "The timestamps count events, not milliseconds. Whoever has heard of nothing yet begins with 1, however late it is: let the nodes begin further apart, and try some seeds.",
-        learnt: "All nodes have the same order, but it need not be that of time. Two broadcasts that know nothing of each other may go either way.",
-        reached: |_, played| {
-            let asked = asked(played);
-            let places = delivered(played)
-                .into_iter()
-                .filter_map(|word| asked.iter().position(|request| *request == word));
-            !places.is_sorted()
-        },
+        says: "Make the nodes deliver a message before one that was broadcast earlier.",
+        hint: "Timestamps count events, not milliseconds, and a tie goes to A. Broadcast at B, and then at A before the news arrives.",
+        learnt: "All nodes agree on one order, but it need not be that of real time. Concurrent broadcasts may go either way.",
+        by_settings: false,
+        progress: out_of_time,
     }],
     ..CAUSAL
 };
 
 const RELIABLE: Lab = Lab {
     name: "reliable-broadcast",
-    caption: "Eager reliable broadcast: a node that receives a message for the first time sends it to all others.",
+    caption: "A node that receives a message for the first time sends it to all others.",
     scenario: "eager-reliable-broadcast",
     rivals: &["direct-broadcast", "causal-broadcast"],
     seed: 1,
@@ -103,20 +119,102 @@ const RELIABLE: Lab = Lab {
     first: ["crashes", "loss"],
     // A crash comes while the messages are in flight.
     menu: "until=40ms",
+    board: Some(boards::BUFFERS),
+    style: |style| style,
     goals: &[Goal {
         name: "reliable-survives",
-        says: "Crash the sender of a message before all have it, and let the others deliver it all the same.",
-        hint: "Be the network: let the message arrive at one node, crash the sender, drop what it had sent to the other, and let the rest happen.",
-        learnt: "One correct node that has the message is enough: it passes it on. With direct broadcast, the others would wait for ever.",
-        reached: |_, played| {
-            let kept = played.over && !breaks(played, "reliable_broadcast::agreement");
-            let sender = outlived(played).filter(|&node| asked_at(played, node));
-            let all_others = |down| {
-                let mut others = NodeId::all(played.whole.nodes).filter(|&node| node != down);
-                others.all(|node| !delivered_at(played, node).is_empty())
-            };
-            kept && sender.is_some_and(all_others)
-        },
+        says: "Crash the sender so that only one node hears from it. Does the other node still deliver?",
+        hint: "Packets in flight still arrive after a crash. Pause, drop one of them, and then crash A.",
+        learnt: "One correct node that has the message is enough, because it passes the message on. With direct broadcast, the other would wait for ever.",
+        by_settings: false,
+        progress: survives,
     }],
     ..CAUSAL
 };
+
+/// Labels a packet of causal broadcast: `b1 ⟨1,0,0⟩`.
+fn with_vector(value: &Printed) -> Option<String> {
+    let pair = value.first(&|it| {
+        it.name().is_empty() && it.part(0).is_some_and(|it| it.form() == Form::Quoted)
+    })?;
+    let vector = pair.part(1)?.first(&|it| it.form() == Form::List)?;
+    let entries: Vec<_> = vector.parts().iter().map(Printed::text).collect();
+    Some(format!("{} ⟨{}⟩", short(pair.part(0)?), entries.join(",")))
+}
+
+/// Labels a packet of total order broadcast: `b1 @2`, or `ack @3`.
+fn with_timestamp(value: &Printed) -> Option<String> {
+    let stamped =
+        value.first(&|it| matches!(it.name(), "Message" | "Ack") && it.form() == Form::Tuple)?;
+    Some(format!(
+        "{} @{}",
+        stamped.part(1).map_or("ack".to_string(), short),
+        stamped.part(0)?.text()
+    ))
+}
+
+fn held_back(state: &State, played: &Played) -> Progress {
+    let why = "Every node had each message's dependencies in time. A message can reach a node by two ways, because the others pass it on.";
+    Progress::of(buffers(played, 1), &[(state.is_directed(), why)])
+}
+
+/// Finds the delivery of a message while one that was broadcast earlier is still undelivered at that node.
+fn out_of_time(state: &State, played: &Played) -> Progress {
+    let (mut asked, mut done, mut met) = (Vec::new(), Vec::new(), None);
+    for (index, record) in records(played) {
+        match &record.what {
+            What::Request { request, .. } => asked.extend(message(request)),
+            What::Deliver { indication } => {
+                let Some(delivered) = message(indication) else { continue };
+                let mut earlier = asked.iter().take_while(|it| **it != delivered);
+                let overtakes = earlier.any(|it| !done.contains(&(record.node, it.clone())));
+                met = met.or(overtakes.then_some(index));
+                done.push((record.node, delivered));
+            }
+            _ => {}
+        }
+    }
+    let why = "The order is still that of real time: each later message got a greater timestamp, or lost the tie.";
+    Progress::of(met, &[(state.is_directed(), why)])
+}
+
+/// Finds the delivery of a message whose crashed sender never reaches that node.
+fn survives(_: &State, played: &Played) -> Progress {
+    let asked = records(played).filter_map(|(_, record)| match &record.what {
+        What::Request { request, .. } => Some((record.node, message(request)?)),
+        _ => None,
+    });
+    let orphans: Vec<_> =
+        asked.filter(|(node, _)| down_since(played, *node, usize::MAX).is_some()).collect();
+    let deliveries = orphans.iter().flat_map(|(sender, word)| {
+        records(played).filter_map(move |(index, record)| {
+            let What::Deliver { indication } = &record.what else { return None };
+            let is_direct = |what: &What<Text>| {
+                matches!(what, What::Receive { id, packet } if (id.from, id.to) == (*sender, record.node) && has(packet, word))
+            };
+            let is_orphan = record.node != *sender && message(indication).as_ref() == Some(word);
+            is_orphan.then(|| (index, any(played, is_direct)))
+        })
+    });
+    let deliveries: Vec<_> = deliveries.collect();
+    Progress::of(
+        deliveries.iter().find(|(_, is_direct)| !is_direct).map(|(index, _)| *index),
+        &[
+            (
+                !deliveries.is_empty(),
+                "Both nodes heard from the sender itself: packets that were in flight at the crash still arrive.",
+            ),
+            (
+                !orphans.is_empty(),
+                "No correct node has the message, so none has to deliver it. Let one packet through.",
+            ),
+            (down(played) > 0, "That node was not the sender of a message."),
+        ],
+    )
+}
+
+fn has(packet: &str, word: &str) -> bool {
+    satisfies(packet, |packet| {
+        packet.first(&|it| it.string().is_some_and(|it| it == word)).is_some()
+    })
+}

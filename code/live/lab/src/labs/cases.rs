@@ -1,12 +1,14 @@
 //! Section 8.1: shared maps and texts.
 
-use super::observe::happened;
-use super::spanner::COMMIT_WAIT;
-use super::{Chapter, Goal, Lab, Zoo, all};
+use super::observe::{any, indications, records};
+use super::{Chapter, Goal, Lab, Zoo, all, asks};
+use crate::challenge::Progress;
+use crate::play::Played;
+use crate::state::State;
 use distsys::crdt::{OperationMap, Text};
+use distsys::node::SECONDS;
 use distsys::scenarios::shared_data;
 use distsys::sim::What;
-use distsys::sim::trace::Loss;
 use distsys::transform::ServerOrder;
 
 /// The labs of section 8.1.
@@ -29,7 +31,7 @@ pub const CASES: Chapter = Chapter {
 
 const TEXT: Lab = Lab {
     name: "text",
-    caption: "A shared text as a CRDT: all users type at once, and see the same text in the end.",
+    caption: "Type in either editor: each character gets a position that never changes.",
     scenario: "text",
     rivals: &["sequence"],
     parameters: &[("nodes", &[2, 3], 2)],
@@ -39,21 +41,19 @@ const TEXT: Lab = Lab {
     goals: &[Goal {
         name: "text-apart",
         says: "Disconnect an editor, type in both, and connect it again.",
-        hint: "Clear the box \u{201c}connected\u{201d} of one of them first.",
-        learnt: "Each went on typing alone. When they heard of each other, both came to the same text, and nothing was lost.",
-        reached: |state, played| {
-            let all = &played.texts;
-            let healed = state.run.script.faults.as_ref().is_some_and(|faults| faults.len() >= 4);
-            healed && all.iter().all(|text| *text == all[0] && text.len() >= 2)
-        },
+        hint: "Clear the box \u{201c}connected\u{201d} of one editor first.",
+        learnt: "Each editor accepted edits on its own. Once they were connected again, both converged to the same text, with every character in it.",
+        by_settings: false,
+        progress: apart,
     }],
     typed: true,
-    ..COMMIT_WAIT
+    until: 2 * SECONDS,
+    ..Lab::PLAIN
 };
 
 const TRANSFORMATION: Lab = Lab {
     name: "transformation",
-    caption: "A shared text by operational transformation: all edits are put in one order, and each is adjusted to the edits before it.",
+    caption: "Type in either editor: all edits are put in one order, and each is adjusted to the edits before it.",
     scenario: "transformation",
     rivals: &[],
     goals: &[],
@@ -62,7 +62,7 @@ const TRANSFORMATION: Lab = Lab {
 
 const MAP: Lab = Lab {
     name: "map-crdt",
-    caption: "A replicated map that converges: of two values that are set at the same time, the one with the later timestamp stays.",
+    caption: "Each replica accepts writes at once, and of two concurrent values the one with the greater timestamp wins.",
     scenario: "operation-map",
     rivals: &["state-map", "multi-value-map"],
     parameters: &[("nodes", &[2, 3], 2), ("changes", &[1, 2, 4], 2), ("plan", &[0, 1, 2, 3], 0)],
@@ -73,15 +73,54 @@ const MAP: Lab = Lab {
     ],
     first: ["partitions", "changes"],
     menu: "until=1s",
+    asks: asks::MAPS,
     goals: &[Goal {
         name: "map-split",
-        says: "Let the replicas change the map while a partition keeps them apart, and agree in the end.",
-        hint: "Turn on a partition and try some seeds; or be the network, and cut the links first.",
-        learnt: "Each replica went on by itself, and all came to the same map once they heard of each other: that is strong eventual consistency.",
-        reached: |_, played| {
-            let apart = happened(played, |it| matches!(it, What::Lose { why: Loss::Cut, .. }));
-            apart && played.over && played.verdicts.iter().all(|(_, broken)| broken.is_none())
-        },
+        says: "Set the title at both replicas while their link is cut, and then heal it. Which title stays?",
+        hint: "Select the link to cut it. Then select each node in turn.",
+        learnt: "Both replicas accepted a write, and both converged to the one with the greater timestamp. The other write is silently lost.",
+        by_settings: false,
+        progress: split,
     }],
-    ..COMMIT_WAIT
+    until: 2 * SECONDS,
+    ..Lab::PLAIN
 };
+
+fn apart(state: &State, played: &Played) -> Progress {
+    let faults = state.run.script.faults.as_deref().unwrap_or_default();
+    let typists = state.typed.as_ref().map_or(0, |typed| typed.typists_apart(faults).len());
+    let is_together = played.over && played.texts.iter().all(|text| *text == played.texts[0]);
+    let last = indications(played).last().map(|(record, ..)| record);
+    let why = "Only one editor was changed while they were apart, so there was nothing to merge.";
+    Progress::of(last.filter(|_| typists > 1 && is_together), &[(typists == 1 && is_together, why)])
+}
+
+/// Finds the first change of a replica after a heal, if two replicas were asked for writes during the cut.
+fn split(_: &State, played: &Played) -> Progress {
+    let (mut is_cut, mut writers, mut met) = (false, Vec::new(), None);
+    for (index, record) in records(played) {
+        match &record.what {
+            What::Cut { .. } | What::Heal { .. } => {
+                is_cut = matches!(record.what, What::Cut { .. })
+            }
+            What::Request { .. } if is_cut && !writers.contains(&record.node) => {
+                writers.push(record.node)
+            }
+            What::Deliver { .. } if !is_cut && writers.len() > 1 => met = met.or(Some(index)),
+            _ => {}
+        }
+    }
+    Progress::of(
+        met,
+        &[
+            (
+                is_cut && writers.len() > 1,
+                "The replicas now disagree, and both still accept writes. Heal the link.",
+            ),
+            (
+                !is_cut && any(played, |what| matches!(what, What::Heal { .. })),
+                "Fewer than two replicas were changed during the cut, so there was no conflict.",
+            ),
+        ],
+    )
+}

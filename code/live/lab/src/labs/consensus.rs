@@ -1,10 +1,15 @@
 //! Chapter 6: Raft.
 
-use super::observe::{everybody, last_term, two_leaders, until_a_vote, winner};
-use super::{Chapter, Goal, Lab, Question, Zoo, all};
+use super::observe::{any, down, everybody, scenes, until_a_vote, winner};
+use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
+use crate::challenge::Progress;
+use crate::play::Played;
+use crate::stage::Scene;
+use crate::state::State;
 use distsys::node::SECONDS;
 use distsys::raft::course::Raft;
 use distsys::scenarios::raft;
+use distsys::sim::What;
 
 /// The labs of chapter 6.
 pub const CONSENSUS: Chapter = Chapter {
@@ -22,12 +27,12 @@ pub const CONSENSUS: Chapter = Chapter {
 
 const RAFT: Lab = Lab {
     name: "raft",
-    caption: "Raft: a leader is elected, and replicates its log.",
+    caption: "The node whose election timer expires first asks for votes, and as the leader it replicates its log.",
     scenario: "raft",
     rivals: &[],
     seed: 1,
     parameters: &[
-        ("nodes", &[3, 4, 5], 3),
+        ("nodes", &[3, 4, 5, 7], 3),
         ("messages", &[1, 2, 4], 1),
         ("senders", &[1, 2, 3], 1),
     ],
@@ -38,23 +43,37 @@ const RAFT: Lab = Lab {
         ("delay", &["1ms..20ms", "10ms", "heavy:10ms"]),
         ("aimed", &["0%", "100%"]),
     ],
-    first: ["crashes", "partitions"],
+    first: ["nodes", "loss"],
     menu: "timing=partial:100ms@2s until=2s",
     until: 3 * SECONDS,
+    endless: true,
+    forgets: true,
+    asks: asks::BROADCASTS,
+    board: Some(boards::LOGS),
     goals: &[
         Goal {
             name: "raft-second-term",
-            says: "Let there be a second leader.",
-            hint: "Something has to go wrong with the first: a crash, a cut link, or votes that are split.",
-            learnt: "A new leader means a new term. Whoever hears of a higher term steps down.",
-            reached: |_, played| last_term(played) >= 2,
+            says: "Get a different node elected as the leader.",
+            hint: "Select the leader. The followers stand for election when its heartbeats stop.",
+            learnt: "A new leader means a new term. It needs the votes of a majority, so one node of three may be down.",
+            by_settings: false,
+            progress: second_leader,
         },
         Goal {
             name: "raft-two-leaders",
-            says: "Let two nodes believe at the same time that they lead. Can it be in the same term?",
-            hint: "The first leader must not hear that there is another: cut its links, or pause it.",
-            learnt: "Two leaders at once are possible, but never in one term: each needs the votes of a majority, nobody votes twice in a term, and two majorities share a node.",
-            reached: |_, played| two_leaders(played),
+            says: "Make two nodes believe at the same time that they are the leader.",
+            hint: "The old leader must stay up, and must not hear of the new term. Recover any crashed node first.",
+            learnt: "Two leaders at once are possible, but never in one term. The old one cannot reach a majority, so it commits nothing.",
+            by_settings: false,
+            progress: two_leaders,
+        },
+        Goal {
+            name: "raft-overwritten",
+            says: "Make a node lose an entry of its log.",
+            hint: "A leader that is cut off still appends what it is asked to broadcast. Give the new leader a message too, and then reconnect the old one.",
+            learnt: "The new leader overwrote an entry that was never committed. No node had delivered it, so no guarantee is broken.",
+            by_settings: false,
+            progress: overwritten,
         },
     ],
     question: Some(Question {
@@ -63,5 +82,82 @@ const RAFT: Lab = Lab {
         choices: everybody,
         hide: until_a_vote,
     }),
-    typed: false,
+    ..Lab::PLAIN
 };
+
+fn leads(scene: &Scene) -> bool {
+    scene.role.as_deref() == Some("leader")
+}
+
+/// Returns the record in which another node than the first leader is elected.
+fn successor(scenes: &[Scene]) -> Option<usize> {
+    let first = scenes.iter().find(|scene| leads(scene))?;
+    scenes.iter().find(|scene| leads(scene) && scene.node != first.node).map(|scene| scene.record)
+}
+
+const NO_MAJORITY: &str =
+    "No majority is up, so no candidate can win. Select a crashed node to recover it.";
+
+fn has_no_majority(played: &Played) -> bool {
+    2 * down(played) >= played.trace.nodes
+}
+
+fn second_leader(_: &State, played: &Played) -> Progress {
+    let is_struck =
+        any(played, |what| matches!(what, What::Crash { .. } | What::Cut { .. } | What::Pause));
+    let scenes = scenes(played);
+    Progress::of(
+        successor(&scenes),
+        &[
+            (has_no_majority(played), NO_MAJORITY),
+            (
+                is_struck && scenes.iter().any(leads),
+                "No other node has won an election. A leader stays as long as a majority hears its heartbeats.",
+            ),
+        ],
+    )
+}
+
+fn two_leaders(_: &State, played: &Played) -> Progress {
+    let (scenes, mut leaders) = (scenes(played), Vec::new());
+    let both = scenes.iter().find(|scene| {
+        leaders.retain(|leader| *leader != scene.node);
+        leaders.extend(leads(scene).then_some(scene.node));
+        leaders.len() > 1
+    });
+    Progress::of(
+        both.map(|scene| scene.record),
+        &[
+            (has_no_majority(played), NO_MAJORITY),
+            (
+                successor(&scenes).is_some(),
+                "So far, the old leader had crashed or stepped down before the new one was elected.",
+            ),
+        ],
+    )
+}
+
+fn overwritten(_: &State, played: &Played) -> Progress {
+    let scenes = scenes(played);
+    let mut logs: Vec<&[String]> = vec![&[]; played.trace.nodes as usize];
+    let lost = scenes.iter().filter(|scene| scene.committed.is_some()).find(|scene| {
+        !scene.has.starts_with(std::mem::replace(&mut logs[scene.node as usize], &scene.has))
+    });
+    let differ = logs
+        .iter()
+        .any(|log| logs.iter().any(|other| !log.starts_with(other) && !other.starts_with(log)));
+    let is_ahead = scenes.iter().any(|scene| {
+        let is_alone = logs.iter().filter(|log| log.len() >= scene.has.len()).count() == 1;
+        leads(scene) && is_alone
+    });
+    Progress::of(
+        lost.map(|scene| scene.record),
+        &[
+            (differ, "Two logs now conflict. Let the old leader hear from the new one."),
+            (
+                is_ahead,
+                "One node has an entry that no other has. It is only removed when another leader appends an entry at the same index.",
+            ),
+        ],
+    )
+}

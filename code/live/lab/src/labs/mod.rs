@@ -2,9 +2,13 @@
 //!
 //! A lab is data, so every ability works in all of them.
 
+mod asks;
+mod boards;
 mod broadcasts;
 mod cases;
 mod consensus;
+mod events;
+mod generals;
 mod models;
 mod observe;
 mod replicas;
@@ -12,21 +16,26 @@ mod replication;
 mod spanner;
 mod time;
 
+use crate::board::Board;
 use crate::explore::Explorer;
 use crate::hunt::Zoo;
+use crate::intervention::Ask;
 use crate::play::Played;
 use crate::puzzle::Judge;
 use crate::state::State;
 use crate::typed::Typed;
-use distsys::draw::{Text, Trace, figure};
-use distsys::node::Time;
+use distsys::draw::figure::framed;
+use distsys::draw::{Style, Text, Trace, figure};
+use distsys::node::{SECONDS, Time};
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::FaultMenu;
+use distsys::sim::{FaultMenu, What};
 use serde::Serialize;
 
+pub use crate::challenge::Goal;
 pub use broadcasts::BROADCASTS;
 pub use cases::CASES;
 pub use consensus::CONSENSUS;
+pub use events::EVENTS;
 pub use models::MODELS;
 pub use replicas::{REGISTER, REPLICAS};
 pub use replication::REPLICATION;
@@ -38,7 +47,7 @@ pub(crate) const LOADER: &str = include_str!("loader.html");
 
 /// All chapters that have labs.
 pub const CHAPTERS: &[Chapter] =
-    &[MODELS, TIME, BROADCASTS, REPLICATION, CONSENSUS, REPLICAS, REGISTER, CASES, SPANNER];
+    &[MODELS, TIME, EVENTS, BROADCASTS, REPLICATION, CONSENSUS, REPLICAS, REGISTER, CASES, SPANNER];
 
 /// The labs of a chapter, which share a file.
 #[derive(Clone, Copy)]
@@ -64,7 +73,7 @@ pub struct Chapter {
 pub struct Lab {
     /// Its name, in pages and addresses.
     pub name: &'static str,
-    /// Text below the picture, until there is another message.
+    /// The sentence with which it begins.
     pub caption: &'static str,
     /// The algorithm.
     pub scenario: &'static str,
@@ -78,32 +87,32 @@ pub struct Lab {
     pub faults: &'static [(&'static str, &'static [&'static str])],
     /// The two of all these that matter most: a page shows them first.
     pub first: [&'static str; 2],
-    /// What goes wrong in the run that is shown first, as a menu in one line.
+    /// What goes wrong in its usual run, as a menu in one line.
     pub menu: &'static str,
-    /// Of a run that goes on and on, this much is drawn.
+    /// The menu with which a page opens it instead, so that the faults are left to the reader.
+    pub opening: Option<&'static str>,
+    /// This much time is drawn after the moment shown.
     pub until: Time,
+    /// Whether the nodes never come to rest. Otherwise a run ends when they only retransmit.
+    pub endless: bool,
+    /// Whether old packets and timers may be forgotten, because no guarantee is about them.
+    pub forgets: bool,
+    /// The requests that a reader can make.
+    pub asks: &'static [Ask],
+    /// Whether a reader can set clocks wrong.
+    pub has_clocks: bool,
+    /// The picture of the algorithm's state.
+    pub board: Option<Board>,
+    /// Adapts the style of its scenarios.
+    pub style: fn(Style) -> Style,
+    /// Whether a record is left out of the diagram.
+    pub hides: fn(&What<Text>) -> bool,
     /// Whether readers type the requests, as in a shared text.
     pub typed: bool,
     /// The challenges.
     pub goals: &'static [Goal],
     /// The question of *Predict*.
     pub question: Option<Question>,
-}
-
-/// Something to bring about.
-#[derive(Clone, Copy, Serialize)]
-pub struct Goal {
-    /// Its name, under which the browser remembers that it was reached.
-    pub name: &'static str,
-    /// The task.
-    pub says: &'static str,
-    /// How one could begin.
-    pub hint: &'static str,
-    /// The lesson, shown when the challenge is met.
-    pub learnt: &'static str,
-    /// Whether it is reached.
-    #[serde(skip)]
-    pub reached: fn(&State, &Played) -> bool,
 }
 
 /// Something to predict before a run is shown.
@@ -143,6 +152,9 @@ pub(crate) struct About {
     scenario: &'static str,
     caption: &'static str,
     goals: &'static [Goal],
+    has_board: bool,
+    has_clocks: bool,
+    can_compare: bool,
     rivals: Vec<(&'static str, &'static str)>,
     asks: Option<&'static str>,
     #[serde(rename = "twins")]
@@ -207,12 +219,37 @@ impl Chapter {
 }
 
 impl Lab {
+    /// A lab without controls, challenges or a board, for others to begin with.
+    pub const PLAIN: Lab = Lab {
+        name: "",
+        caption: "",
+        scenario: "",
+        rivals: &[],
+        seed: 1,
+        parameters: &[],
+        faults: &[],
+        first: ["", ""],
+        menu: "none",
+        opening: None,
+        until: 3 * SECONDS,
+        endless: false,
+        forgets: false,
+        asks: &[],
+        has_clocks: false,
+        board: None,
+        style: |style| style,
+        hides: |_| false,
+        typed: false,
+        goals: &[],
+        question: None,
+    };
+
     /// Returns the initial typed text.
     pub(crate) fn typed(&self) -> Option<Typed> {
         self.typed.then(Typed::greeting)
     }
 
-    /// The run that is shown first.
+    /// Its usual run.
     pub fn run(&self) -> Run {
         Run {
             version: distsys::sim::trace::VERSION,
@@ -280,17 +317,29 @@ impl Lab {
             scenario: self.scenario,
             caption: self.caption,
             goals: self.goals,
+            has_board: self.board.is_some(),
+            has_clocks: self.has_clocks,
+            // A small module cannot tell whether there are mutants. Only the generals have none.
+            can_compare: !self.rivals.is_empty()
+                || chapter.name != "own" && self.name != generals::TWO_GENERALS.name,
             rivals: rivals.collect(),
             asks: self.question.map(|question| question.asks),
             mutants: mutants.map(|(mutant, _)| Patch::of(mutant)).collect(),
         })
     }
 
-    /// Returns the text that a page includes: the picture of the first run, which the live lab replaces.
+    /// Returns the text that a page includes: the diagram of the first run and the board at its end, which the live lab
+    /// replaces.
     pub fn page(&self, chapter: &Chapter) -> Result<String, String> {
-        let (scenario, played) = (chapter.scenario(self.scenario)?, State::of(self).play(chapter)?);
+        let state = State::of(self);
+        let (scenario, played) = (state.scenario(self.scenario, chapter)?, state.play(chapter)?);
         let id = format!("lab-{}", self.name);
-        let picture = figure(&format!("{id}-static"), self.caption, &played.trace, &scenario.style);
+        let style = Style { only: crate::view::drawn(self, &played), ..scenario.style };
+        let mut picture = figure(&format!("{id}-static"), self.caption, &played.trace, &style);
+        let board = state.board(usize::MAX, chapter)?.concat();
+        if !board.is_empty() {
+            picture += &framed(&format!("{id}-board"), &board, "The nodes at the end of this run.");
+        }
         Ok(format!(
             "<div class=\"lab run\" id=\"{id}\" data-lab=\"{}\" data-chapter=\"{}\">\n{picture}</div>\n{LOADER}",
             self.name, chapter.name

@@ -1,13 +1,18 @@
 //! Chapter 2: links and failure detectors.
 
-use super::observe::{delivered, indicates, times, without_deliveries};
-use super::{Chapter, Goal, Lab, Question, Zoo, all};
+use super::observe::{
+    any, buffers, delivered, down_since, indications, records, without_deliveries,
+};
+use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
+use crate::challenge::Progress;
 use crate::play::Played;
-use distsys::node::{MILLIS, SECONDS};
+use crate::state::State;
+use distsys::draw::{Layers, Style};
+use distsys::node::{MILLIS, NodeId, SECONDS};
 use distsys::scenarios;
-use distsys::sim::printed::mentions;
-use distsys::sim::{PacketId, What, marks};
-use std::collections::BTreeSet;
+use distsys::sim::What;
+use distsys::sim::printed::Printed;
+use std::collections::BTreeMap;
 
 /// The labs of chapter 2.
 pub const MODELS: Chapter = Chapter {
@@ -25,7 +30,7 @@ pub const MODELS: Chapter = Chapter {
 
 const FIFO_LINK: Lab = Lab {
     name: "fifo-link",
-    caption: "A FIFO link over a reliable link, on a network that loses packets.",
+    caption: "A numbers its messages, and B delivers them in that order.",
     scenario: "fifo-link",
     rivals: &["reliable-link"],
     seed: 4,
@@ -38,27 +43,29 @@ const FIFO_LINK: Lab = Lab {
     first: ["loss", "delay"],
     menu: "loss=20%",
     until: 2 * SECONDS,
+    opening: Some("delay=10ms"),
+    asks: asks::LINKS,
+    board: Some(boards::BUFFERS),
     goals: &[
         Goal {
-            name: "fifo-in-order",
-            says: "Let at least three messages arrive in their order, so that none is buffered.",
-            hint: "Packets that all take equally long cannot overtake each other. But one that is lost is sent again later.",
-            learnt: "On a network that loses nothing and keeps the order, a FIFO link costs no more than its numbers.",
-            reached: |_, played| {
-                let calm = times(played, marks::OVERTAKEN) + times(played, marks::LOST) == 0;
-                played.over && calm && delivered(played).len() >= 3
-            },
+            name: "fifo-held-back",
+            says: "Make B receive a message that it may not deliver yet.",
+            hint: "Pause while the packets are in flight. Select the first one, and drop or delay it.",
+            learnt: "B buffers a message until all earlier ones have been delivered. The link below retransmits, so they arrive in the end.",
+            by_settings: false,
+            progress: |state, played| held_back(state, played, 1),
         },
         Goal {
             name: "fifo-last-first",
-            says: "Be the network, and let the third message arrive before the other two. What does B deliver?",
-            hint: "Let A be asked three times; then deliver the packet that was sent last.",
-            learnt: "B received the third message first and delivered nothing: it holds it back until the other two are there.",
-            reached: |state, played| state.hand.is_some() && last_came_first(played),
+            says: "Make B buffer two messages at once.",
+            hint: "Both must overtake the same earlier message. Select A to send more messages.",
+            learnt: "One missing message holds up all that follow it. This is called head-of-line blocking.",
+            by_settings: false,
+            progress: |state, played| held_back(state, played, 2),
         },
     ],
     question: Some(ORDER),
-    typed: false,
+    ..Lab::PLAIN
 };
 
 const ORDER: Question = Question {
@@ -70,32 +77,26 @@ const ORDER: Question = Question {
 
 const RELIABLE_LINK: Lab = Lab {
     name: "reliable-link",
-    caption: "A reliable link on a network that loses packets: a message is sent again until it is acknowledged.",
+    caption: "A sends each message again and again, until B has acknowledged it.",
     scenario: "reliable-link",
     rivals: &["fifo-link"],
     seed: 10,
     first: ["loss", "duplicate"],
+    style: |style| Style { layers: Layers::All, ..style },
     goals: &[Goal {
         name: "link-twice",
-        says: "Let a message arrive twice. How often is it delivered?",
-        hint: "The network can duplicate a packet; but a lost acknowledgement has the same effect.",
-        learnt: "Once. Each message has a number, and B remembers which it has seen.",
-        reached: |_, played| {
-            let mut seen = BTreeSet::new();
-            played.whole.records.iter().any(|record| match &record.what {
-                What::Receive { id, packet } if mentions(packet, "Data") => {
-                    !seen.insert((id.from, id.to, packet))
-                }
-                _ => false,
-            })
-        },
+        says: "Make B receive the same message twice, without duplicating a packet.",
+        hint: "A cannot tell whether its message was lost, or something else.",
+        learnt: "A lost or late acknowledgement makes A retransmit. B recognises the number of the message, and delivers it only once.",
+        by_settings: false,
+        progress: twice,
     }],
     ..FIFO_LINK
 };
 
 const DETECTOR: Lab = Lab {
     name: "failure-detector",
-    caption: "A failure detector: a node that is silent for too long is suspected.",
+    caption: "Each node sends a heartbeat every second, and suspects a node that is silent for too long.",
     scenario: "failure-detector",
     rivals: &[],
     seed: 1,
@@ -108,23 +109,82 @@ const DETECTOR: Lab = Lab {
     first: ["pauses", "timeout"],
     menu: "timing=partial:200ms@4s crashes=1 until=3s",
     until: 6 * SECONDS + 100 * MILLIS,
+    opening: Some("timing=partial:200ms@4s until=3s"),
+    endless: true,
+    forgets: true,
     goals: &[Goal {
         name: "detector-wrong",
-        says: "Let a node be suspected although it is up.",
-        hint: "Silence is all that a detector notices. What else than a crash makes a node silent for a while?",
-        learnt: "To whoever waits, a late message and a crashed sender look the same. When the heartbeat came after all, the suspicion was taken back.",
-        reached: |_, played| indicates(played, "Restore"),
+        says: "Make a node suspect another one that has not crashed.",
+        hint: "A detector notices only silence. Select a node or a link: what else makes a node silent for a while?",
+        learnt: "A late heartbeat and a crashed sender look the same. If a heartbeat arrives after all, the detector withdraws its suspicion and waits longer from then on.",
+        by_settings: true,
+        progress: wrong_suspicion,
     }],
-    question: None,
-    typed: false,
+    ..Lab::PLAIN
 };
 
-/// Whether the third packet from A arrived before all others.
-fn last_came_first(played: &Played) -> bool {
-    let from_a = |packet: &PacketId| packet.from.0 == 0;
-    let arrived = played.whole.records.iter().find_map(|record| match &record.what {
-        What::Receive { id, .. } if from_a(id) => Some(id.ordinal),
-        _ => None,
+fn held_back(state: &State, played: &Played, messages: usize) -> Progress {
+    Progress::of(
+        buffers(played, messages),
+        &[
+            (
+                buffers(played, 1).is_some(),
+                "Only one message was buffered at a time. A message waits only for earlier ones.",
+            ),
+            (
+                state.is_directed(),
+                "No message overtook an earlier one, so B had nothing to buffer.",
+            ),
+        ],
+    )
+}
+
+fn twice(_: &State, played: &Played) -> Progress {
+    let (mut first, mut met, mut is_copied) = (BTreeMap::new(), None, false);
+    for (index, record) in records(played) {
+        let What::Receive { id, packet } = &record.what else { continue };
+        let Some(message) =
+            Printed::parse(packet).ok().and_then(|it| Some(it.find_field("msg")?.text()))
+        else {
+            continue;
+        };
+        is_copied |= id.copy > 0;
+        let ordinal = *first.entry((id.from, id.to, message)).or_insert(id.ordinal);
+        met = met.or((ordinal != id.ordinal).then_some(index));
+    }
+    Progress::of(
+        met,
+        &[
+            (
+                is_copied,
+                "That was a copy by the network. Can you make A itself send a message that B already has?",
+            ),
+            (
+                any(played, |what| matches!(what, What::Lose { .. })),
+                "No message reached B twice. A retransmits only what it has no acknowledgement for.",
+            ),
+        ],
+    )
+}
+
+fn wrong_suspicion(_: &State, played: &Played) -> Progress {
+    let suspicions = indications(played).filter_map(|(record, _, indication)| {
+        let suspect: NodeId = indication.inside("Suspect")?.text().parse().ok()?;
+        Some((record, down_since(played, suspect, record).is_none()))
     });
-    arrived == Some(3)
+    let suspicions: Vec<_> = suspicions.collect();
+    let wrong = suspicions.iter().find(|(_, is_wrong)| *is_wrong).map(|(record, _)| *record);
+    Progress::of(
+        wrong,
+        &[
+            (
+                !suspicions.is_empty(),
+                "That suspicion is right, because the node has crashed. How can a node be up and yet silent?",
+            ),
+            (
+                any(played, |what| matches!(what, What::Lose { .. } | What::Resume)),
+                "The next heartbeat arrived before the timeout expired. The silence must last longer.",
+            ),
+        ],
+    )
 }

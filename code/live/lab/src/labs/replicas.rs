@@ -1,13 +1,17 @@
 //! Chapter 7: two-phase commit, and replicas that converge.
 
-use super::observe::{happened, indicates};
-use super::{Chapter, Goal, Lab, Zoo, all};
+use super::observe::{down_since, records};
+use super::{Chapter, Goal, Lab, Zoo, all, asks, boards};
+use crate::challenge::Progress;
+use crate::play::Played;
 use crate::puzzle::judge;
+use crate::state::State;
 use distsys::commit::TwoPhaseCommit;
-use distsys::node::SECONDS;
+use distsys::node::names::B;
+use distsys::node::{NodeId, SECONDS};
 use distsys::scenarios::commit;
 use distsys::sim::What;
-use distsys::sim::printed::mentions;
+use distsys::sim::printed::Printed;
 
 /// The labs of chapter 7.
 pub const REPLICAS: Chapter = Chapter {
@@ -33,7 +37,7 @@ pub const REGISTER: Chapter = Chapter {
 
 const TWO_PHASE: Lab = Lab {
     name: "two-phase-commit",
-    caption: "Two-phase commit: first all participants vote, then the coordinator decides.",
+    caption: "First all participants vote, then the coordinator decides.",
     scenario: "two-phase-commit",
     rivals: &["fault-tolerant-commit"],
     seed: 1,
@@ -51,30 +55,80 @@ const TWO_PHASE: Lab = Lab {
     // A crash comes while the transactions are in flight.
     menu: "recovery until=200ms",
     until: 2 * SECONDS,
+    asks: asks::COMMITS,
+    board: Some(boards::VOTES),
     goals: &[
         Goal {
-            name: "commit-aborts",
-            says: "Let a transaction be aborted.",
-            hint: "One participant that says no is enough, and it does so if another transaction holds what this one needs. Let there be two transactions, set \u{201c}contended\u{201d} to 1, and try some seeds.",
-            learnt: "A transaction commits only if all say yes. Whoever says nothing counts as a no.",
-            reached: |_, played| indicates(played, "Abort"),
+            name: "commit-in-doubt",
+            says: "Leave a participant in doubt, with its lock, for as long as you like.",
+            hint: "Crash the coordinator after a participant was asked to prepare, but before the decision is sent.",
+            learnt: "The participant has promised to commit if it is told to, so it may neither abort nor commit on its own. It waits until the coordinator recovers.",
+            by_settings: false,
+            progress: in_doubt,
         },
         Goal {
-            name: "commit-in-doubt",
-            says: "Crash the coordinator when the participants have voted and nobody knows the decision yet. What can they do?",
-            hint: "Be the network: deliver the votes but one, then crash the coordinator.",
-            learnt: "Nothing but wait. They guaranteed to commit if asked to, and only the coordinator knows whether they will be.",
-            reached: |state, played| {
-                let decided = indicates(played, "Commit") || indicates(played, "Abort");
-                let voted = happened(
-                    played,
-                    |it| matches!(it, What::Send { packet, .. } if mentions(packet, "Vote")),
-                );
-                let crashed = happened(played, |it| matches!(it, What::Crash { .. }));
-                state.hand.is_some() && voted && !decided && crashed
-            },
+            name: "commit-aborts",
+            says: "Make a transaction abort although every participant votes yes.",
+            hint: "The coordinator can only count the votes that reach it. Select the client to start another transaction.",
+            learnt: "A transaction commits only if the coordinator receives a yes from all. A vote that does not arrive in time counts as a no.",
+            by_settings: false,
+            progress: aborts,
         },
     ],
-    question: None,
-    typed: false,
+    ..Lab::PLAIN
 };
+
+/// Returns the writes to stable storage with this name: the record, the node, the transaction, and the rest.
+fn stored<'a>(played: &'a Played, name: &str) -> Vec<(usize, NodeId, &'a str, &'a str)> {
+    let mut found = Vec::new();
+    for (index, record) in records(played) {
+        let What::Store { changes } = &record.what else { continue };
+        for change in changes.iter().filter_map(|change| Printed::parse(change).ok()) {
+            if let ([tx, rest], true) = (change.parts(), change.name() == name) {
+                found.push((index, record.node, tx.text(), rest.text()));
+            }
+        }
+    }
+    found
+}
+
+fn in_doubt(_: &State, played: &Played) -> Progress {
+    let (ready, ended) = (stored(played, "Ready"), stored(played, "Ended"));
+    let crash = down_since(played, B, usize::MAX);
+    let is_final =
+        played.pending.iter().all(|event| !matches!(event.id, distsys::sim::EventId::Packet(_)));
+    let doubt =
+        ready.iter().find(|(_, node, tx, _)| !ended.iter().any(|it| (it.1, it.2) == (*node, *tx)));
+    let met = crash.zip(doubt).filter(|_| is_final).map(|(crash, doubt)| crash.max(doubt.0));
+    Progress::of(
+        met,
+        &[
+            (
+                crash.is_some() && ready.is_empty(),
+                "Too early: no participant had been asked to prepare, so none has promised anything.",
+            ),
+            (
+                crash.is_some(),
+                "Too late: the decision was already on its way, and every participant has learnt it.",
+            ),
+            (
+                doubt.is_some(),
+                "A participant is in doubt, but the coordinator keeps repeating its decision. What would stop it?",
+            ),
+        ],
+    )
+}
+
+fn aborts(_: &State, played: &Played) -> Progress {
+    let (ready, decided) = (stored(played, "Ready"), stored(played, "Decided"));
+    let mut aborted = decided.iter().filter(|(.., outcome)| *outcome == "Abort").peekable();
+    let is_aborted = aborted.peek().is_some();
+    let participants = played.trace.nodes as usize - 2;
+    let met = aborted.find(|(record, _, tx, _)| {
+        ready.iter().filter(|it| it.0 < *record && it.2 == *tx).count() == participants
+    });
+    Progress::of(
+        met.map(|it| it.0),
+        &[(is_aborted, "The transaction aborted, but not every participant had voted yes.")],
+    )
+}

@@ -1,11 +1,16 @@
 //! Chapter 5: quorums and registers.
 
-use super::observe::{breaks, outlived};
-use super::{Chapter, Goal, Lab, Zoo, all};
+use super::observe::{asked_by_reader, down, down_since, indications, records};
+use super::{Chapter, Goal, Lab, Zoo, all, asks, boards};
+use crate::challenge::Progress;
 use crate::explore::QUORUMS;
-use distsys::node::SECONDS;
+use crate::play::Played;
+use crate::state::State;
+use distsys::node::{NodeId, SECONDS};
 use distsys::quorum::Quorum;
 use distsys::scenarios::{quorums, registers};
+use distsys::sim::What;
+use distsys::sim::printed::Printed;
 
 /// The labs of chapter 5.
 pub const REPLICATION: Chapter = Chapter {
@@ -23,7 +28,7 @@ pub const REPLICATION: Chapter = Chapter {
 
 const QUORUM: Lab = Lab {
     name: "quorum",
-    caption: "Quorum reads and writes: two of three replicas have to answer.",
+    caption: "A write and a read each wait for a majority of the replicas, so they always share one.",
     scenario: "quorum",
     rivals: &["read-repair", "abd"],
     seed: 1,
@@ -37,16 +42,72 @@ const QUORUM: Lab = Lab {
     // A crash comes while there is something to do.
     menu: "until=100ms",
     until: 2 * SECONDS,
-    goals: &[Goal {
-        name: "quorum-one-down",
-        says: "Crash a replica while the others still have something to do. Can they end it?",
-        hint: "Be the network, crash a node after the first few events, and let the rest happen. Two of three answers are enough.",
-        learnt: "Yes. A majority is up, so each operation finds a quorum, and any two quorums share a replica.",
-        reached: |_, played| {
-            let ended = played.over && !breaks(played, "quorums::read_after_write");
-            ended && outlived(played).is_some()
+    asks: asks::REGISTERS,
+    board: Some(boards::QUORUMS),
+    goals: &[
+        Goal {
+            name: "quorum-one-down",
+            says: "Crash a replica, and then write a value. Does the write finish?",
+            hint: "Select a node to crash it. Then select another one to write.",
+            learnt: "It does. Two of three replicas are a quorum, and the client does not wait for the third.",
+            by_settings: false,
+            progress: one_down,
         },
-    }],
-    question: None,
-    typed: false,
+        Goal {
+            name: "quorum-stale-answer",
+            says: "Make a stale replica answer a read of your own. What does the read return?",
+            hint: "Let a replica miss a write. Then recover it, and read. To be sure that its answer counts, crash a different replica first.",
+            learnt: "The newest value. The read quorum shares a replica with the write quorum, and the client takes the answer with the greatest timestamp.",
+            by_settings: false,
+            progress: stale_answer,
+        },
+    ],
+    ..Lab::PLAIN
 };
+
+/// Returns the results of the reader's own operations, each with its record, its node and its operation.
+fn results(played: &Played) -> impl Iterator<Item = (usize, NodeId, &str, bool)> {
+    indications(played).filter_map(|(record, node, result)| {
+        let op = result
+            .field("op")
+            .filter(|op| op.field("client").and_then(Printed::number) > Some(1_000_u32))?;
+        Some((record, node, op.text(), result.find("Got").is_none()))
+    })
+}
+
+fn one_down(state: &State, played: &Played) -> Progress {
+    let is_one_down = |record| {
+        NodeId::all(played.trace.nodes).any(|node| down_since(played, node, record).is_some())
+    };
+    let met = results(played).find(|&(record, .., is_write)| is_write && is_one_down(record));
+    let has_written = asked_by_reader(state).any(|asked| asked.ask == 0);
+    Progress::of(
+        met.map(|it| it.0),
+        &[
+            (
+                2 * down(played) >= played.trace.nodes,
+                "No majority is up, so no operation can finish. Recover a replica.",
+            ),
+            (has_written && down(played) == 0, "All replicas were up. Crash one first."),
+        ],
+    )
+}
+
+fn stale_answer(_: &State, played: &Played) -> Progress {
+    let mut reads = results(played).filter(|(.., is_write)| !is_write).peekable();
+    let has_read = reads.peek().is_some();
+    let met = reads.find(|&(end, client, op, _)| {
+        let stamps = records(played).take(end).filter_map(|(_, record)| match &record.what {
+            What::Receive { packet, .. } if record.node == client => {
+                let answer = Printed::parse(packet).ok().filter(|it| it.name() == "Answer")?;
+                (answer.part(0)?.text() == op).then_some(answer.find_field("stamp")?.text())
+            }
+            _ => None,
+        });
+        stamps.clone().min() != stamps.max()
+    });
+    Progress::of(
+        met.map(|it| it.0),
+        &[(has_read, "The replicas that answered first all had the same value.")],
+    )
+}

@@ -1,7 +1,8 @@
 //! Section 8.2: Spanner's commit wait.
 
-use super::observe::breaks;
-use super::{Chapter, Goal, Lab, Zoo, all};
+use super::observe::{asked_by_reader, violation};
+use super::{Chapter, Goal, Lab, Zoo, all, asks};
+use crate::challenge::Progress;
 use distsys::node::SECONDS;
 use distsys::scenarios;
 
@@ -16,13 +17,13 @@ pub const SPANNER: Chapter = Chapter {
     zoo: Some(Zoo::of(&[(zoo::topic("transactions"), zoo::broken::transactions)])),
 };
 
-pub(super) const COMMIT_WAIT: Lab = Lab {
+const COMMIT_WAIT: Lab = Lab {
     name: "commit-wait",
-    caption: "Spanner's commit wait: a transaction ends only when its timestamp is past at every node.",
+    caption: "A transaction ends only when its timestamp is certain to be in the past at every node.",
     scenario: "commit-wait",
     rivals: &[],
     seed: 1,
-    parameters: &[("operations", &[1, 2, 3], 2)],
+    parameters: &[("operations", &[1, 2, 3], 1)],
     faults: &[
         ("clock-uncertainty", &["0ns", "5ms", "20ms", "50ms"]),
         ("clock-offset", &["0ns", "5ms", "20ms", "50ms"]),
@@ -31,13 +32,26 @@ pub(super) const COMMIT_WAIT: Lab = Lab {
     first: ["clock-uncertainty", "clock-offset"],
     menu: "clock-uncertainty=20ms clock-offset=5ms",
     until: 2 * SECONDS,
+    asks: asks::TRANSACTIONS,
+    has_clocks: true,
     goals: &[Goal {
         name: "wait-wrong-clock",
-        says: "Let a transaction have a smaller timestamp than one that had ended before it began.",
-        hint: "Commit wait relies on one thing: that a clock is never further off than its node believes.",
-        learnt: "The nodes believed their clocks to be better than they were, so they waited too briefly. Nothing was guaranteed for such clocks.",
-        reached: |_, played| breaks(played, "transactions::external_consistency"),
+        says: "Give a transaction a smaller timestamp than one that ended before it began.",
+        hint: "Commit wait trusts the clocks. Select a node, set its clock ahead, and write there. When that write has ended, write at another node.",
+        learnt: "The first node believed its clock to be better than it was, so it did not wait long enough. Spanner guarantees nothing for such a clock.",
+        by_settings: false,
+        progress: |state, played| {
+            let why = match played.assumptions.safety {
+                Some(_) => {
+                    "The order still holds. The transaction at the fast clock must end before the other begins."
+                }
+                None => {
+                    "Every clock is within its uncertainty, and then commit wait always keeps the order."
+                }
+            };
+            let met = violation(played, "transactions::external_consistency");
+            Progress::of(met, &[(asked_by_reader(state).count() > 1, why)])
+        },
     }],
-    question: None,
-    typed: false,
+    ..Lab::PLAIN
 };

@@ -5,8 +5,9 @@
 
 use super::{Edited, Typed};
 use distsys::draw::{Text, Trace};
+use distsys::node::Time;
 use distsys::service::Edit;
-use distsys::sim::What;
+use distsys::sim::{Fault, What};
 
 /// The first stand-in, and how many there are: ideographs, which `{:?}` writes as they are.
 const FIRST: u32 = 0x4E00;
@@ -32,6 +33,23 @@ impl Typed {
             Edit::Insert { value, .. } => Some(value),
             Edit::Delete { .. } => None,
         }
+    }
+
+    /// Whether a text has, side by side, a letter of one node between two that another typed in a row. All three must
+    /// have been typed between the same two of these cuts and heals.
+    pub(super) fn is_interleaved(&self, text: &str, faults: &[(Time, Fault)]) -> bool {
+        let origin = |letter: char| {
+            let number = u32::from(letter).checked_sub(FIRST)?;
+            let (at, node, _) = self.edits.get(number as usize)?;
+            let phase = faults.iter().filter(|(time, _)| time <= at).count();
+            matches!(faults.get(phase.checked_sub(1)?)?.1, Fault::Cut(..))
+                .then_some((phase, *node, number))
+        };
+        let origins: Vec<_> = text.chars().map(origin).collect();
+        origins.windows(3).any(|letters| match letters {
+            [Some(a), Some(b), Some(c)] => a.0 == b.0 && a.1 != b.1 && *c == (a.0, a.1, a.2 + 1),
+            _ => false,
+        })
     }
 
     /// A text of the run as readers typed it.

@@ -7,13 +7,13 @@ use crate::labs::Chapter;
 use crate::state::State;
 use distsys::draw::Layers;
 use distsys::node::{MILLIS, NodeId, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Property, Run, Scenario};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Property, Scenario};
 use distsys::service::{Edit, SharedText, Shows};
 use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{EventId, Fault, Record, Text, Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An edit: when, where and what.
 type Edited = (Time, NodeId, Edit);
@@ -66,6 +66,18 @@ impl Typed {
         Ok(())
     }
 
+    /// Returns the nodes that have typed while some editor was disconnected, given the cuts and heals of the run.
+    pub(crate) fn typists_apart(&self, faults: &[(Time, Fault)]) -> BTreeSet<NodeId> {
+        let is_apart = |at: Time| {
+            let earlier = faults.iter().filter(|(time, _)| *time <= at);
+            earlier
+                .map(|(_, fault)| if matches!(fault, Fault::Cut(..)) { 1 } else { -1 })
+                .sum::<i32>()
+                > 0
+        };
+        self.edits.iter().filter(|(at, ..)| is_apart(*at)).map(|(_, node, _)| *node).collect()
+    }
+
     /// Plays the edits until all packets in flight have arrived, and returns the time afterwards.
     pub(crate) fn settle(&self, world: &mut dyn AnyWorld) -> Result<Time, String> {
         let mut now = self.now;
@@ -82,6 +94,9 @@ impl State {
     /// Returns the scenario with this name in this state, with the typed edits as requests if there are any.
     pub fn scenario(&self, name: &str, chapter: &Chapter) -> Result<Scenario, String> {
         let mut scenario = chapter.scenario(name)?;
+        if !self.plain {
+            scenario.style = (chapter.lab(&self.lab)?.style)(scenario.style);
+        }
         if self.everything {
             scenario.style.layers = Layers::All;
         }
@@ -125,21 +140,8 @@ impl State {
         trace
     }
 
-    /// The run, had every link that is cut now been healed: as long as readers type, they may still do so.
-    pub(crate) fn healed(&self, mut run: Run) -> Run {
-        if let (Some(typed), Some(faults)) = (&self.typed, &mut run.script.faults) {
-            let cuts = faults.iter().filter_map(|(_, fault)| match fault {
-                Fault::Cut(from, to) => Some((typed.now, Fault::Heal(from.clone(), to.clone()))),
-                _ => None,
-            });
-            let heals: Vec<_> = cuts.collect();
-            faults.extend(heals);
-        }
-        run
-    }
-
-    /// Returns the final text at each node.
-    pub(crate) fn texts(&self, world: &dyn AnyWorld, nodes: u32) -> Vec<String> {
+    /// Returns the final text at each node, and whether words that were typed concurrently are interleaved in it.
+    pub(crate) fn texts(&self, world: &dyn AnyWorld, nodes: u32) -> (Vec<String>, bool) {
         let guarantee = Guarantee { name: "shown", says: "", kind: Kind::Safety };
         // Only a property can see the texts.
         let judge = Judge::of::<SharedText>(vec![Property { promise: guarantee, check: shown }]);
@@ -148,7 +150,10 @@ impl State {
         let texts: BTreeMap<u32, String> = told.unwrap_or_default();
         let text = |node| texts.get(&node).map_or("", String::as_str);
         let plain = |text| self.typed.as_ref().map_or(String::from(text), |it| it.plain(text));
-        (0..nodes).map(|node| plain(text(node))).collect()
+        let faults = self.run.script.faults.as_deref().unwrap_or_default();
+        let is_interleaved =
+            self.typed.as_ref().is_some_and(|it| it.is_interleaved(text(0), faults));
+        ((0..nodes).map(|node| plain(text(node))).collect(), is_interleaved)
     }
 }
 

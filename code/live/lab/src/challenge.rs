@@ -1,0 +1,127 @@
+//! Challenges: something to bring about, and the event that does.
+
+use crate::labs::Chapter;
+use crate::play::Played;
+use crate::state::State;
+use distsys::node::{MILLIS, Time};
+use distsys::scenarios::Scenario;
+use distsys::sim::What;
+use serde::Serialize;
+
+/// Something to bring about.
+#[derive(Clone, Copy, Serialize)]
+pub struct Goal {
+    /// Its name, under which the browser remembers that it was reached.
+    pub name: &'static str,
+    /// The task.
+    pub says: &'static str,
+    /// How one could begin.
+    pub hint: &'static str,
+    /// The lesson, shown when the challenge is met.
+    pub learnt: &'static str,
+    /// Whether a choice of settings is enough. Otherwise the reader must act on nodes, links or packets.
+    #[serde(skip)]
+    pub by_settings: bool,
+    /// Says how far a run has come.
+    #[serde(skip)]
+    pub progress: fn(&State, &Played) -> Progress,
+}
+
+/// How far a run has come towards a goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Progress {
+    /// The event with this record meets it.
+    Met(usize),
+    /// It is missed, for this reason.
+    Near(&'static str),
+    /// The run has nothing to do with it.
+    Far,
+}
+
+impl Progress {
+    /// Returns the record that meets the goal, or else the first reason that applies.
+    pub(crate) fn of(record: Option<usize>, reasons: &[(bool, &'static str)]) -> Self {
+        let near = reasons.iter().find(|(applies, _)| *applies).map(|(_, why)| Progress::Near(why));
+        record.map(Progress::Met).or(near).unwrap_or(Progress::Far)
+    }
+}
+
+/// A challenge that a run meets or nearly meets.
+#[derive(Clone, Debug, Serialize)]
+pub struct Outcome {
+    /// The name of the goal.
+    pub name: &'static str,
+    /// The time from which the reader can see it.
+    pub at: Time,
+    /// The record that meets it.
+    pub record: Option<usize>,
+    /// Why it is not met.
+    pub near: Option<&'static str>,
+}
+
+const LUCK: &str =
+    "That happens with these settings anyway. Choose Start again, and bring it about yourself.";
+
+impl State {
+    /// Returns the challenges that this run meets or nearly meets. Only the correct algorithm counts.
+    pub(crate) fn outcomes(
+        &self,
+        chapter: &Chapter,
+        scenario: &Scenario,
+        played: &Played,
+    ) -> Result<Vec<Outcome>, String> {
+        let lab = chapter.lab(&self.lab)?;
+        let mut outcomes = Vec::new();
+        for goal in
+            lab.goals.iter().filter(|_| scenario.name == lab.scenario && self.beside.is_none())
+        {
+            let mut progress = (goal.progress)(self, played);
+            if matches!(progress, Progress::Met(_)) && !goal.by_settings && !lab.typed {
+                let alone = self.undirected();
+                if matches!(
+                    (goal.progress)(&alone, &*alone.play_as(scenario, chapter)?),
+                    Progress::Met(_)
+                ) {
+                    progress = Progress::Near(LUCK);
+                }
+            }
+            let name = goal.name;
+            outcomes.extend(match progress {
+                Progress::Met(record) => {
+                    let at = played.trace.records[record].at;
+                    Some(Outcome { name, at, record: Some(record), near: None })
+                }
+                // A reader who is the network has not finished yet.
+                Progress::Near(why) if played.pending.is_empty() && self.is_changed(chapter) => {
+                    Some(Outcome {
+                        name,
+                        at: self.settles(played, lab.until),
+                        record: None,
+                        near: Some(why),
+                    })
+                }
+                _ => None,
+            });
+        }
+        Ok(outcomes)
+    }
+
+    fn is_changed(&self, chapter: &Chapter) -> bool {
+        let first = |lab| State { now: self.now, everything: self.everything, ..State::of(lab) };
+        chapter.lab(&self.lab).is_ok_and(|lab| *self != first(lab))
+    }
+
+    /// Returns the time by which the consequences of the reader's last intervention have been shown.
+    fn settles(&self, played: &Played, longest: Time) -> Time {
+        let records = &played.trace.records;
+        let end = records.last().map_or(0, |record| record.at);
+        let is_news = |what: &What<_>| {
+            matches!(what, What::Deliver { .. } | What::Facts { .. } | What::Store { .. })
+        };
+        let news =
+            records.iter().rfind(|record| is_news(&record.what)).map_or(0, |record| record.at);
+        let settled =
+            news.clamp(played.planned + 30 * MILLIS, played.planned + 30 * MILLIS + longest / 2);
+        if played.goes_on { settled } else { settled.min(end) }
+    }
+}
