@@ -24,7 +24,6 @@ class LabEditors {
         const typing = [...this.typing];
         this.typing.clear();
         typing.forEach((node) => this.typed(node));
-        if (typing.length > 0) this.lab.picture.showEnd();
         // If a long text takes long to play, more letters are sent at once, so that typing is never delayed.
         if (typing.length > 0) this.free = performance.now() + 30 + 2 * (performance.now() - began);
     }

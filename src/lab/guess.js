@@ -37,7 +37,7 @@ class LabGuess {
         const right = this.guess.join() === answer.join();
         const pick = (/** @type {string} */ choice) => () => {
             this.guess.push(choice);
-            lab.show(view);
+            lab.refresh();
         };
         const left = choices.filter((choice) => !this.guess.includes(choice));
         const said = right ? "That is right." : `Not quite: it was ${answer.join(", ")}.`;
@@ -47,7 +47,7 @@ class LabGuess {
                 ...(done ? [] : left.map((choice) => button(choice, pick(choice), { "data-key": choice })))),
             make("p", { role: "status" }, this.guess.length > 0 && `You said: ${this.guess.join(", ")}. `, done && said),
             make("div", { class: "lab-row" },
-                button("Start again", () => { this.guess = []; lab.show(view); }, { "data-key": "again" }),
+                button("Guess again", () => { this.guess = []; lab.refresh(); }, { "data-key": "guess" }),
                 another),
         ];
     }

@@ -2,79 +2,160 @@
 // Actions on a run: a reader who selects a packet, a node or a link gets buttons that act on it at the moment shown.
 
 /** @typedef {{ node: number } | { link: [number, number] } | { packet: number }} Thing */
+/** @typedef {[string, () => void]} Offer the text of a button, and what it does */
 
 class LabHands {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
         this.row = make("div", { class: "lab-row lab-hands", role: "group", "aria-label": "What can happen to it" });
+        /** The selection on the stage. @type {Thing | null} */
+        this.thing = null;
+        this.eventRow = make("div", { class: "lab-row", role: "group", "aria-label": "The selected event" });
+        /** @type {Offer[]} */
+        this.offers = [];
     }
 
-    /** @param {Thing} thing */
+    /** @param {Thing | null} thing */
     choose(thing) {
         const { lab } = this;
-        lab.time.pause();
-        if ("packet" in thing) {
-            const pending = lab.view.pending.find((event) => event.record === thing.packet);
-            if (pending) this.offer(labPending(lab.view, pending), this.fates(pending));
-            else lab.choose(thing.packet);
-            return;
+        this.thing = thing;
+        if (thing) {
+            lab.begin();
+            lab.time.pause();
         }
-        const names = lab.view.nodes.map(({ name }) => name);
-        if ("node" in thing) this.offer(`Node ${names[thing.node]}`, this.faults(thing.node));
-        else this.offer(`Link ${names[thing.link[0]]}–${names[thing.link[1]]}`, this.cuts(thing.link));
+        this.show();
+        // Keyboard users continue with the buttons.
+        if (thing && document.activeElement?.closest(".stage, .lab-pending")) this.row.querySelector("button")?.focus({ preventScroll: true });
     }
 
-    /** @param {string} name @param {Node[]} choices */
-    offer(name, choices) {
-        this.row.dataset.of = name;
-        fill(this.row, make("strong", {}, name), ...choices);
-        const first = this.row.querySelector("button");
-        // Keeps the focus for keyboard users.
-        if (document.activeElement?.closest(".stage")) first?.focus();
+    /** Shows what can be done with the selection at the moment shown. */
+    show() {
+        const [name, offers] = this.ofThing() ?? this.ofNothing();
+        const hadFocus = this.row.contains(document.activeElement);
+        this.offers = offers;
+        this.lab.actors[0].select(this.thing);
+        refill(this.row, [name, offers.map(([says]) => says)], () => [
+            make(this.thing ? "strong" : "span", {}, name),
+            ...offers.map(([says], place) => button(says, () => this.offers[place][1](), { "data-key": `offer-${place}` })),
+        ]);
+        if (hadFocus && !this.row.contains(document.activeElement)) this.lab.keepFocus();
     }
 
-    /** Removes the buttons. If one had the focus, the focus returns to the selected item, or else to the play button. */
-    clear() {
-        const { activeElement } = document;
-        const name = this.row.contains(activeElement) && this.row.dataset.of;
-        fill(this.row);
-        if (!name) return;
-        const thing = this.lab.stages.querySelector(`[aria-label="${CSS.escape(name)}"]`);
-        (thing instanceof SVGElement ? thing : this.lab.time.player).focus({ preventScroll: true });
+    /** Lists the packets in flight, which are hard to hit while they move. @returns {[string, Offer[]]} */
+    ofNothing() {
+        const { actors, time, view } = this.lab;
+        if (actors.length > 1) return ["", []];
+        const trips = time.plays() || view.pending.length > 0 ? [] : [...actors[0].flying.keys()].filter(({ lost }) => !lost);
+        const offers = trips.slice(0, 6).map((trip) => /** @type {Offer} */ ([labTrip(view, trip), () => this.choose({ packet: trip.record })]));
+        return [offers.length > 0 ? "Select a node, a link or a packet:" : "Select a node, a link or a packet to act on it.", offers];
     }
 
-    /** Returns the buttons for a packet in flight. @param {Pending} pending */
-    fates({ id, due }) {
-        const move = (/** @type {string} */ text, /** @type {unknown} */ move) => button(text, () => this.lab.do({ Move: move }));
-        return [move("Deliver", { Take: id }), move("Drop", { Drop: id }), move("Double", { Duplicate: id }), move("20 ms later", { Delay: [id, due + 20e6] })];
+    /** @returns {[string, Offer[]] | undefined} */
+    ofThing() {
+        const { thing, lab: { view, actors } } = this;
+        if (!thing) return undefined;
+        const names = view.nodes.map(({ name }) => name);
+        if ("node" in thing && thing.node < names.length) return [names[thing.node], this.ofNode(thing.node)];
+        if ("link" in thing && thing.link[1] < names.length) return [`Link ${names[thing.link[0]]}–${names[thing.link[1]]}`, this.ofLink(thing.link)];
+        const packet = "packet" in thing ? thing.packet : undefined;
+        const pending = view.pending.find(({ record }) => record === packet);
+        if (pending) return [labPending(view, pending), this.ofPending(pending)];
+        const trip = [...actors[0].flying.keys()].find(({ record }) => record === packet);
+        if (trip) return [labTrip(view, trip), this.ofTrip(trip)];
+        this.thing = null;
+        return undefined;
     }
 
-    /** @param {number} node */
-    faults(node) {
-        const is = this.lab.actors?.[0].stateOf(node);
-        if (is === "down") return [this.strike("Bring it back", { Recover: node })];
-        if (is === "paused") return [this.strike("Let it go on", { Resume: node })];
-        const others = this.lab.view.nodes.map((_, other) => other).filter((other) => other !== node);
+    /** Shows what can be done with an event of the diagram, or with none. @param {number | null} record @param {Detail | null} detail */
+    showEvent(record, detail) {
+        const hadFocus = this.eventRow.contains(document.activeElement);
+        const [name, offers] = record !== null && detail ? this.ofEvent(record, detail) : ["", []];
+        refill(this.eventRow, undefined, () => [name && make("strong", {}, name), ...offers.map(([says, act]) => button(says, act, { "data-key": says }))]);
+        if (hadFocus) this.lab.keepFocus();
+    }
+
+    /** Offers to change the fate of a packet, as dragging its arrow does. @param {number} record @param {Detail} detail @returns {[string, Offer[]]} */
+    ofEvent(record, { packet }) {
+        const { lab } = this;
+        /** @type {Offer} */
+        const causes = ["Show its past and future", () => lab.inspect(record, true)];
+        if (!packet) return ["This event", [causes]];
+        const { sent, arrives } = packet;
+        const edit = (/** @type {string} */ says, /** @type {unknown} */ action) => /** @type {Offer} */ ([says, () => lab.do(action, "on")]);
+        const arrive = (/** @type {string} */ says, /** @type {number} */ at) => edit(says, { Arrive: [record, Math.max(sent, at)] });
+        const changes = arrives === null ? [arrive("Let it arrive", sent + 10e6)]
+            : [arrive("10 ms earlier", arrives - 10e6), arrive("10 ms later", arrives + 10e6), edit("Drop", { Lose: record })];
+        return ["This packet", [...changes, edit("Duplicate", { Double: record }), causes]];
+    }
+
+    /** Returns the buttons for a packet in "Be the network". @param {Pending} pending @returns {Offer[]} */
+    ofPending({ id, due }) {
+        const move = (/** @type {string} */ says, /** @type {unknown} */ Move) => /** @type {Offer} */ ([says, () => {
+            this.thing = null;
+            this.lab.do({ Move }, "end");
+        }]);
+        return [move("Deliver", { Take: id }), move("Drop", { Drop: id }), move("Duplicate", { Duplicate: id }), move("Delay by 30 ms", { Delay: [id, due + 30e6] })];
+    }
+
+    /** Returns the buttons for a packet in flight. @param {Trip} trip @returns {Offer[]} */
+    ofTrip({ id, record, leaves, ends, lost }) {
+        const { lab } = this;
+        if (lost) return [["Let it arrive", () => lab.do({ Arrive: [record, leaves + 10e6] }, "on")]];
+        const move = (/** @type {string} */ says, /** @type {(at: number) => unknown} */ move) => /** @type {Offer} */ ([says, () => {
+            const at = lab.time.now + 1;
+            this.thing = null;
+            lab.do({ At: [at, move(at)] }, at);
+        }]);
+        return [
+            move("Drop", () => ({ Drop: id })),
+            move("Delay by 30 ms", (at) => ({ Delay: [id, (ends ?? at) + 30e6] })),
+            move("Deliver now", (at) => ({ Delay: [id, at] })),
+            move("Duplicate", () => ({ Duplicate: id })),
+        ];
+    }
+
+    /** @param {number} node @returns {Offer[]} */
+    ofNode(node) {
+        const { actors: [stage], view, about } = this.lab;
+        const others = view.nodes.map((_, other) => other).filter((other) => other !== node);
+        const ways = (/** @type {string} */ fault, /** @type {number[]} */ peers) => (peers.length > 0 ? [{ [fault]: [[node], peers] }, { [fault]: [peers, [node]] }] : []);
+        const [cut, whole] = [true, false].map((isCut) => others.filter((other) => stage.isCut([node, other]) === isCut));
         // With only one other node, isolating this node is the same as cutting its link.
         const apart = others.length < 2 ? []
-            : others.every((other) => this.lab.actors?.[0].isCut([node, other])) ? [this.strike("Connect it again", { Heal: [[node], others] }, { Heal: [others, [node]] })]
-            : [this.strike("Cut it off", { Cut: [[node], others] }, { Cut: [others, [node]] })];
-        return [this.strike("Crash it", { Crash: node }), this.strike("Pause it", { Pause: node }), ...apart];
+            : [whole.length === 0 ? this.strike("Reconnect it", ...ways("Heal", cut)) : this.strike("Cut it off", ...ways("Cut", whole))];
+        if (stage.stateOf(node) === "down") return [this.strike("Recover it", { Recover: node }), ...apart];
+        if (stage.stateOf(node) === "paused") return [this.strike("Resume it", { Resume: node }), ...apart];
+        const asks = view.offers.filter(({ asked }) => asked.node === node).map(({ says, asked }) => this.timed(says, (at) => ({ Ask: [at, asked] })));
+        const timers = stage.running(node).slice(0, 2).map(({ id, says }) => this.timed(`Expire its ${says}`,
+            (at) => (view.pending.length > 0 ? { Move: { Take: id } } : { At: [at, { Delay: [id, at] }] })));
+        const clocks = about.has_clocks ? [this.strike("Set its clock 200 ms ahead", { Step: [node, 200e6] })] : [];
+        return [this.strike("Crash it", { Crash: node }), this.strike("Pause it", { Pause: node }), ...apart, ...asks, ...timers, ...clocks];
     }
 
-    /** @param {[number, number]} ends */
-    cuts([a, b]) {
+    /** @param {[number, number]} ends @returns {Offer[]} */
+    ofLink([a, b]) {
         const both = (/** @type {string} */ fault) => [{ [fault]: [[a], [b]] }, { [fault]: [[b], [a]] }];
-        return [this.lab.actors?.[0].isCut([a, b]) ? this.strike("Heal it", ...both("Heal")) : this.strike("Cut the link", ...both("Cut"))];
+        return [this.lab.actors[0].isCut([a, b]) ? this.strike("Heal the link", ...both("Heal")) : this.strike("Cut the link", ...both("Cut"))];
     }
 
-    /** Creates a button that injects faults: at once in "Be the network", otherwise at the time shown. @param {string} text @param {...unknown} faults */
-    strike(text, ...faults) {
-        const { lab } = this;
-        const byHand = lab.mode === "hand" && !lab.view.state.hand?.rest;
-        const time = lab.time.now();
-        const action = byHand ? { Moves: faults.map((Fault) => ({ Fault })) } : { Strike: [time, faults] };
-        return button(byHand ? text : `${text} at ${milliseconds(time)}`, () => lab.do(action));
+    /** @param {string} says @param {...unknown} faults */
+    strike(says, ...faults) {
+        return this.timed(says, (at) => ({ Strike: [at, faults] }));
     }
+
+    /** Offers an action in the next millisecond. @param {string} says @param {(at: number) => unknown} action @returns {Offer} */
+    timed(says, action) {
+        const { lab } = this;
+        return [says, () => {
+            // A few nanoseconds more keep it apart from every event that an earlier intervention has caused.
+            const at = (Math.floor(lab.time.now / 1e6) + 1) * 1e6 + 1 + (lab.view.state.interventions?.length ?? 0);
+            lab.do(action(at), at);
+        }];
+    }
+}
+
+/** Names a packet by its link and its content. @param {View} view @param {Trip} trip */
+function labTrip({ nodes }, { from, to, says }) {
+    return `${nodes[from].name} → ${nodes[to].name}: ${says}`;
 }

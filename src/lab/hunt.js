@@ -85,10 +85,8 @@ class LabHunt {
     /** @param {State} state */
     showRun(state) {
         const { lab } = this;
-        const { state: before } = lab.view;
-        if (!lab.go(state)) return false;
-        lab.undone.push(before);
-        lab.undoer.disabled = false;
+        if (!lab.change({ Show: { state, prefix: lab.prefix } })) return false;
+        lab.showPoint();
         return true;
     }
 

@@ -2,12 +2,17 @@
 // A lab: shows a state of the engine, and asks for the next one when a reader does something.
 
 /** @typedef {"play" | "hand" | "break" | "compare" | "predict"} Mode */
+/**
+ * Where the cursor goes after an action: it plays "on" from where it is, or from a given time; it plays from the "start";
+ * it stands at the "end"; or it does not change ("keep").
+ * @typedef {"on" | "start" | "end" | "keep" | number} Cursor
+ */
 
 /** The modes of a lab, in the order of their buttons. @type {[Mode, string][]} */
 const LAB_MODES = [
-    ["play", "Watch"],
-    ["hand", "Be the network"],
+    ["play", "Explore"],
     ["break", "Break it"],
+    ["hand", "Be the network"],
     ["compare", "Compare"],
     ["predict", "Predict"],
 ];
@@ -28,55 +33,68 @@ class Lab {
         this.about = opened.lab;
         /** @type {View} */
         this.view = opened.view;
-        /** @type {State[]} */
+        /** The earlier states, each with the moment that was shown. @type {[State, number][]} */
         this.undone = [];
         /** @type {Mode} */
         this.mode = this.modeOf(this.view.state);
+        /** Whether the reader has done anything. Until then, the lab offers little. */
+        this.hasBegun = false;
+        /** The stage, and that of the compared run. @type {LabStage[]} */
+        this.actors = [];
+        /** The number of records for which the panels were last drawn, and the events that are marked. */
+        this.drawn = { records: -1, proof: "" };
         this.picture = new LabPicture({
-            choose: (record) => this.choose(record),
-            arrive: (record, at) => this.do({ Arrive: [record, at] }),
+            choose: (record) => this.inspect(record, true),
+            arrive: (record, at) => this.do({ Arrive: [record, at] }, "on"),
             take: (packet) => this.hands.choose({ packet }),
             strike: (thing, at) => {
-                if (this.mode !== "hand") this.time.reach(at);
+                if (this.view.pending.length === 0) this.time.stand(Math.round(Math.min(at, this.time.end())));
                 this.hands.choose(thing);
             },
         });
-        this.title = make("small");
-        this.question = make("strong");
+        this.title = make("small", { class: "lab-broken" });
         this.modes = make("div", { class: "lab-modes", role: "group", "aria-label": "What to do" });
-        this.status = make("p", { class: "lab-status", role: "status" });
         this.message = make("p", { class: "lab-message", role: "alert" });
         this.stages = make("div", { class: "lab-stages" });
-        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Takes back what you did last (Ctrl+Z)" });
+        this.board = make("div", { class: "lab-board" });
+        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Takes back what you did last (Ctrl+Z)", disabled: true });
         this.hands = new LabHands(this);
         this.panels = new LabPanels(this);
         this.time = new LabTime(this);
         this.editors = new LabEditors(this);
+        this.verdicts = new LabVerdicts(this);
+        const isShared = address !== null && !opened.trouble;
+        this.challenges = new LabChallenges(this, isShared);
         this.build(root);
         this.show(this.view);
-        if (opened.trouble) {
-            this.say(`The address holds no state that this lab can show (${opened.trouble}). This is how it usually begins.`);
-        }
+        this.time.stand(this.view.texts ? this.time.end() : 0);
+        // The picture of an owner's own run may be there to show a violation.
+        if (isShared || (root.dataset.program && this.view.verdicts.some(({ verdict }) => verdict === "broken"))) this.showPoint();
+        if (opened.trouble) this.say(`This link cannot be opened: ${opened.trouble}. The lab starts as usual.`);
     }
 
     /** @param {HTMLElement} root */
     build(root) {
-        const { tools, layers, rest, verdicts, detail, goals, share } = this.panels;
-        this.more = make("details", { class: "lab-more" }, make("summary", {}, "More"),
-            this.modes, rest, layers, goals, verdicts, detail, share);
-        this.undoer.disabled = true;
-        this.time.bar.append(this.undoer);
+        const { challenges, verdicts, panels: { tools, layers, rest, detail, share } } = this;
+        const again = button("Start again", () => this.startAgain(), { "data-key": "again" });
+        this.time.bar.append(make("span", { class: "lab-row lab-later" }, this.undoer, again));
         fill(
             root,
-            make("div", { class: "lab-head" }, make("p", {}, this.question, this.title), this.panels.hint),
+            make("div", { class: "lab-head" }, make("p", {}, challenges.label, challenges.task, this.title), challenges.hint),
             this.message,
             this.view.texts && this.editors.box,
-            make("div", { class: "lab-views" }, this.stages, make("figure", { class: "run" }, this.picture.box, this.picture.further)),
+            this.stages,
+            this.board,
             this.time.bar,
             this.hands.row,
+            challenges.outcome,
+            verdicts.status,
+            make("div", { class: "lab-foot" }, this.modes, share),
             tools,
-            this.status,
-            this.more,
+            make("figure", { class: "run lab-diagram" }, this.picture.box, this.picture.further),
+            this.hands.eventRow,
+            make("details", { class: "lab-more lab-later" }, make("summary", {}, "More settings, challenges and guarantees"),
+                rest, layers, challenges.list, verdicts.list, detail),
         );
         root.classList.add("lab-live");
         root.addEventListener("keydown", (event) => {
@@ -87,27 +105,80 @@ class Lab {
         });
     }
 
+    /** Offers the first challenge and the other controls. */
+    begin() {
+        if (this.hasBegun) return;
+        this.hasBegun = true;
+        this.root.classList.add("lab-begun");
+        this.challenges.show();
+    }
+
     /**
      * Applies an action in the engine and shows the result.
-     * @param {unknown} action
+     * @param {unknown} action @param {Cursor} [cursor]
      */
-    do(action) {
+    do(action, cursor = "start") {
         this.editors.flush();
-        const { state } = this.view;
         const keys = this.root.contains(document.activeElement);
-        const done = this.ask({ Do: { state, action, prefix: this.prefix } });
-        if (done) this.undone.push(state);
-        this.undoer.disabled = this.undone.length === 0;
+        const { state } = this.view;
+        const done = this.change({ Do: { state, action, prefix: this.prefix } });
+        if (done) this.resume(cursor);
         if (keys) this.keepFocus();
         return done;
     }
 
+    /** Shows the answer to a question, so that it can be undone and shared. @param {unknown} question */
+    change(question) {
+        const before = /** @type {[State, number]} */ ([this.view.state, this.time.now]);
+        if (!this.ask(question)) return false;
+        this.undone = [...this.undone.slice(-99), before];
+        this.undoer.disabled = false;
+        this.begin();
+        this.link();
+        return true;
+    }
+
+    /** Moves the cursor after an action, and lets the system run until the consequence is on the screen. @param {Cursor} cursor */
+    resume(cursor) {
+        const { time, view: { state, pending } } = this;
+        if (cursor === "end" || state.typed || pending.length > 0 || this.mode === "predict") {
+            time.pause();
+            return time.stand(time.end());
+        }
+        const { isMet } = this.challenges;
+        time.reach(cursor === "start" ? 0 : typeof cursor === "number" ? cursor : time.now);
+        if (cursor !== "keep" && !time.isOver() && this.challenges.isMet === isMet) time.play(typeof cursor === "number" ? LAB_HOLD : 0);
+    }
+
+    /** Stands at what a run is shown for: its first violation, the moment at which it was shared, or its end. */
+    showPoint() {
+        const { verdicts, state, outcomes, pending } = this.view;
+        const violations = verdicts.flatMap(({ verdict, at }) => (at !== null && (verdict === "broken" || verdict === "excused") ? [at] : []));
+        const met = outcomes.findLast(({ record }) => record !== null)?.at;
+        this.time.pause();
+        this.begin();
+        if (pending.length > 0 || state.typed) return this.time.stand(this.time.end());
+        this.time.reach(violations.length > 0 ? Math.min(...violations) : met ?? state.now ?? this.time.end());
+    }
+
+    startAgain() {
+        this.mode = "play";
+        this.hands.thing = null;
+        this.time.pause();
+        this.time.now = 0;
+        this.do("Reset", "keep");
+    }
+
     undo() {
         this.editors.flush();
-        const state = this.undone.pop();
-        if (!state) return;
+        const [state, now] = this.undone.pop() ?? [];
+        if (!state || now === undefined) return;
         this.mode = this.mode === "predict" ? "predict" : this.modeOf(state);
-        this.go(state);
+        this.time.pause();
+        this.ask({ Show: { state, prefix: this.prefix } });
+        this.time.now = now;
+        this.resume("keep");
+        this.link();
         this.undoer.disabled = this.undone.length === 0;
         this.keepFocus();
     }
@@ -115,21 +186,23 @@ class Lab {
     /** Keeps the keyboard focus in the lab when the pressed button is removed or disabled. */
     keepFocus() {
         const { activeElement } = document;
-        if (!this.root.contains(activeElement) || activeElement?.matches(":disabled")) this.time.player.focus({ preventScroll: true });
+        if (this.root.contains(activeElement) && !activeElement?.matches(":disabled")) return;
+        const next = this.root.querySelector(".lab-pending button") ?? this.hands.row.querySelector("button") ?? this.time.player;
+        if (next instanceof HTMLElement) next.focus({ preventScroll: true });
     }
 
-    /** Shows another state. @param {State} state */
-    go(state) {
-        return this.ask({ Show: { state, prefix: this.prefix } });
+    /** Fetches the part of the run around this time. @param {number} time */
+    reach(time) {
+        const { state } = this.view;
+        // Records have other numbers there.
+        if (this.hands.thing && "packet" in this.hands.thing) this.hands.thing = null;
+        if (!this.ask({ Do: { state, action: { Reach: Math.round(time) }, prefix: this.prefix } })) this.time.pause();
     }
 
     /** @param {unknown} question */
     ask(question) {
         try {
             this.show(this.engine.ask(question));
-            // Browsers refuse more than a few new addresses a second.
-            clearTimeout(this.linked);
-            this.linked = setTimeout(() => history.replaceState(history.state, "", this.address()), 200);
             return true;
         } catch (error) {
             this.say(error instanceof Error ? error.message : String(error));
@@ -137,62 +210,108 @@ class Lab {
         }
     }
 
+    /** Puts the state into the page's address. Browsers refuse more than a few new addresses a second. */
+    link() {
+        clearTimeout(this.linked);
+        this.linked = setTimeout(() => history.replaceState(history.state, "", this.address()), 200);
+    }
+
     /** Returns the page's address with the lab's current state. */
     address() {
         return `${location.href.split("#")[0]}#lab=${this.view.address}`;
     }
 
-    /** @param {View} view */
+    /** Shows a run. The caller then moves the cursor. @param {View} view */
     show(view) {
         this.view = view;
+        this.drawn = { records: -1, proof: "" };
+        this.hands.showEvent(null, null);
         this.say("");
         this.cover(null);
         this.picture.show(view);
         this.showStages(view);
-        this.time.show(view);
         this.editors.show(view);
         this.panels.show(view);
-        // In "Be the network", the next events are at the end of the picture.
-        if (view.pending.length > 0) this.picture.showEnd();
         this.showModes();
         this.showTitle();
-        const broken = labVain(view) ? [] : view.verdicts.filter(({ verdict }) => verdict === "broken");
-        if (!this.root.classList.contains("lab-covered")) this.picture.prove(broken.flatMap(({ records }) => records), broken[0]?.why ?? undefined);
-        fill(this.status, labJudged(view), " ", view.notes.join(" "));
-        this.status.classList.toggle("lab-broken", broken.length > 0);
     }
 
-    /** Finds the event that solved a challenge, and highlights it. @param {string} goal */
-    async light(goal) {
-        const { view } = this;
-        const record = await labMoment(this, goal);
-        // The reader may have changed the run meanwhile, or the picture may end before the event.
-        if (record === undefined || this.view !== view || this.root.matches(".lab-covered, .lab-two")) return;
-        if (view.pending.length === 0) this.time.choose(record);
-        this.picture.prove([record], "This solves the challenge.", true);
+    /** Shows the moment of the cursor in all views. */
+    showMoment() {
+        const { time, actors, drawn } = this;
+        const { now, shown } = time;
+        // Compared runs share one numbering of records, so only the time identifies the moment.
+        actors.forEach((stage) => stage.at(now, actors.length === 1 ? shown : Infinity, time.still.matches));
+        const isCovered = this.root.classList.contains("lab-covered");
+        this.picture.curtain(time.isOver() || isCovered ? Infinity : now);
+        this.challenges.show();
+        this.verdicts.show();
+        this.hands.show();
+        if (drawn.records !== shown && !this.board.hidden) this.showBoard(shown);
+        drawn.records = shown;
+        const [violation, met] = [this.verdicts.violation(), this.challenges.record()];
+        const proof = JSON.stringify(isCovered ? [] : [violation?.name, met]);
+        if (proof === drawn.proof || isCovered) return;
+        drawn.proof = proof;
+        if (met !== undefined) this.picture.prove([met], "This meets the challenge.", true);
+        else this.picture.prove(violation?.records ?? [], violation?.why ?? undefined);
+        actors[0].light(met === undefined ? undefined : this.view.owners[met]);
     }
 
-    /** Shows the run on a stage, and the compared run, if any, on a second stage. @param {View} view */
-    showStages({ stages, nodes, state, picture }) {
-        const titles = stages.length > 1 ? [state.run.subject, state.beside ?? ""].map((name) => this.nameOf(name)) : [""];
-        const cuts = stages.length > 1 ? [] : labCuts(picture, nodes.map(({ name }) => name));
-        // The reader cannot act on runs that are being compared.
-        const choose = (/** @type {Thing} */ thing) => stages.length === 1 && this.hands.choose(thing);
-        /** @type {LabStage[]} */
-        this.actors = stages.map((stage, side) => new LabStage(stage, nodes, titles[side], choose, cuts));
-        fill(this.stages, ...this.actors.map(({ element }) => element));
-        this.picture.title(titles);
-        this.root.classList.toggle("lab-two", stages.length > 1);
+    /** Draws the state of the algorithm. @param {number} records */
+    showBoard(records) {
+        try {
+            /** @type {string[]} */
+            const pictures = this.engine.ask({ Board: { state: this.view.state, records } });
+            refill(this.board, pictures, () => pictures.map(labSvg));
+        } catch (error) {
+            this.say(String(error));
+        }
     }
 
     /**
-     * Shows a moment on the stage.
-     * @param {number} time @param {number} [record] the record that comes next @param {boolean} [still] whether animation is off
+     * Shows the details of an event, or of none.
+     * @param {number | null} record @param {boolean} causes whether its causal past and future are lit
      */
-    stageAt(time, record, still) {
-        // Compared runs share one numbering of records, so only the time identifies the moment.
-        const next = this.actors?.length === 1 ? record : undefined;
-        this.actors?.forEach((stage) => stage.at(time, next, still));
+    inspect(record, causes) {
+        const { time, view, hands } = this;
+        clearTimeout(time.later);
+        try {
+            /** @type {Detail | null} */
+            const detail = record === null ? null : this.engine.ask({ Look: { state: view.state, record } });
+            if (record !== null && causes) {
+                this.begin();
+                time.pause();
+                hands.thing = null;
+                if (record >= time.shown) time.stand(view.times[record]);
+                const says = view.picture.words.find(([index]) => index === record)?.[1];
+                fill(time.told, says && `${says}. `, make("span", { class: "lab-key-past" }, "Its past"), ", ",
+                    make("span", { class: "lab-key-future" }, "its future"), "; the pale events are concurrent with it.");
+            }
+            hands.showEvent(record, detail);
+            this.picture.mark(record, causes && detail ? detail : undefined);
+            this.panels.look(detail);
+            hands.show();
+        } catch (error) {
+            this.say(String(error));
+        }
+    }
+
+    /** Shows the run on a stage, and the compared run, if any, on a second stage. @param {View} view */
+    showStages({ stages, nodes, state }) {
+        const titles = stages.length > 1 ? [state.run.subject, state.beside ?? ""].map((name) => this.nameOf(name)) : [""];
+        const focused = this.stages.contains(document.activeElement) && document.activeElement?.getAttribute("aria-label");
+        // The reader cannot act on runs that are being compared.
+        const choose = (/** @type {Thing} */ thing) => stages.length === 1 && this.hands.choose(thing);
+        this.board.hidden = !this.about.has_board || stages.length > 1;
+        this.actors = stages.map((stage, side) => new LabStage(stage, nodes, titles[side], choose, !this.board.hidden));
+        fill(this.stages, ...this.actors.map(({ element }) => element));
+        const again = focused && this.stages.querySelector(`[aria-label="${CSS.escape(focused)}"]`);
+        if (again instanceof SVGElement) again.focus({ preventScroll: true });
+        this.picture.title(titles);
+        this.root.classList.toggle("lab-two", stages.length > 1);
+        this.root.classList.toggle("lab-boarded", !this.board.hidden);
+        this.root.classList.toggle("lab-typed", state.typed !== undefined);
     }
 
     /** Returns the display name of an algorithm or mutant. @param {string} name */
@@ -208,20 +327,18 @@ class Lab {
         if (picture) this.picture.show({ ...this.view, picture });
     }
 
-    /** Shows the algorithm's name and, for a mutant, its bug. */
+    /** Names the bug of a mutant. */
     showTitle() {
-        const { title, subject, twins } = this.about;
+        const { subject, twins } = this.about;
         const own = this.view.state.run.subject;
-        const mutant = twins.find(({ name }) => name === own);
-        refill(this.title, own, () => [this.question.textContent ? title : "", own !== subject && make("span", { class: "lab-broken" }, ` with a bug: ${mutant?.bug ?? own}`)]);
+        refill(this.title, own, () => [own !== subject && `With a bug: ${twins.find(({ name }) => name === own)?.bug ?? own}`]);
     }
 
     showModes() {
-        refill(this.modes, this.mode, () =>
-            LAB_MODES.filter(([mode]) => mode !== "predict" || this.about.asks).map(([mode, name]) =>
-                button(name, () => this.enter(mode), { "aria-pressed": mode === this.mode, "data-key": mode }),
-            ),
-        );
+        const { asks, can_compare: canCompare } = this.about;
+        const offered = LAB_MODES.filter(([mode]) => (mode !== "predict" || asks) && (mode !== "compare" || canCompare));
+        refill(this.modes, this.mode, () => offered.map(([mode, name]) => button(name, () => this.enter(mode),
+            { class: `lab-button${mode === "break" ? "" : " lab-later"}`, "aria-pressed": mode === this.mode, "data-key": mode })));
     }
 
     /** Returns the mode for a state that was loaded from an address. @param {State} state @returns {Mode} */
@@ -234,15 +351,16 @@ class Lab {
     /** Loads the mutants, which are in a separate module because most readers do not need them. */
     async loadZoo() {
         if ("search" in this.engine) return;
-        this.say("The broken algorithms are being loaded …");
+        this.say("Loading the broken variants …");
         this.engine = await labEngine(`${this.root.dataset.chapter}-zoo`);
-        this.about = this.engine.ask({ Open: { lab: this.name, address: null, prefix: this.prefix } }).lab;
+        this.about = { ...this.engine.ask({ Open: { lab: this.name, address: null, prefix: this.prefix } }).lab, goals: this.about.goals };
         this.say("");
     }
 
     /** @param {Mode} mode */
     async enter(mode) {
         this.wanted = mode;
+        this.time.pause();
         if ((mode === "break" || mode === "compare") && this.about.twins.length === 0) {
             try {
                 await this.loadZoo();
@@ -255,51 +373,31 @@ class Lab {
         const { rivals, twins, subject } = this.about;
         const { hand, beside, run } = this.view.state;
         const broken = run.subject !== subject;
+        const shown = this.time.now > 0 ? this.time.shown - 1 : null;
         this.mode = mode;
+        this.hands.thing = null;
+        this.begin();
         const actions = [];
         if (beside && mode !== "compare") actions.push({ Beside: null });
         if (!beside && mode === "compare") actions.push({ Beside: rivals[0]?.[0] ?? twins[0].name });
         if (mode === "break" && !broken && twins.length > 0) actions.push({ Scenario: twins[0].name });
         else if (mode !== "break" && mode !== "hand" && broken) actions.push({ Scenario: subject });
         else if (mode !== "hand" && hand) actions.push("LetGo");
-        if (mode === "hand" && !hand) actions.push({ TakeOver: this.time.chosen });
-        if (actions.length === 0) this.show(this.view);
+        if (mode === "hand" && (!hand || hand.rest)) actions.push({ TakeOver: beside || hand ? null : shown });
+        if (actions.length === 0) this.refresh();
         actions.forEach((action) => this.do(action));
         // The button may be far below the picture that it changes.
-        if (this.picture.box.getBoundingClientRect().top < 0) this.root.scrollIntoView({ behavior: "instant" });
+        if (this.root.getBoundingClientRect().top < -200) this.root.scrollIntoView({ behavior: "instant" });
+    }
+
+    /** Draws the same run again, for another mode. */
+    refresh() {
+        this.show(this.view);
+        this.resume("keep");
     }
 
     /** Shows a message to the reader. @param {string} text */
     say(text) {
         fill(this.message, text);
     }
-
-    /** @param {number | null} record */
-    choose(record) {
-        this.time.choose(record);
-    }
-}
-
-/** Extracts the cuts and heals of links from the run's transcript. @param {Picture} picture @param {string[]} names @returns {Cut[]} */
-function labCuts({ words, times }, names) {
-    return words.flatMap(([record, says], place) => {
-        const [, from, to, how] = /: the link from (.+) to (.+) is (cut|healed)$/.exec(says) ?? [];
-        return how ? [{ record, at: times[place], from: names.indexOf(from), to: names.indexOf(to), cut: how === "cut" }] : [];
-    });
-}
-
-/** Returns whether the run has so many faults that no guarantee applies. @param {View} view */
-function labVain({ notes }) {
-    return notes.some((note) => note.endsWith("nothing was guaranteed."));
-}
-
-/** Summarises the verdicts on the guarantees in one line. @param {View} view */
-function labJudged(view) {
-    const { verdicts } = view;
-    const [broken, open] = ["broken", "open"].map((wanted) => verdicts.filter(({ verdict }) => verdict === wanted));
-    const says = broken.map(({ says }) => says).join("; ");
-    if (labVain(view)) return says && `This does not hold here: ${says}.`;
-    if (says) return `✗ Broken: ${says}.`;
-    if (open.length === 0) return "✓ Every guarantee holds.";
-    return `Nothing is broken so far. Still open: ${open[0].says} (${open[0].why}).`;
 }

@@ -6,7 +6,7 @@
     /** The scripts that each kind of box needs. @type {[string, string[]][]} */
     const kinds = [
         ["chapter", ["dom", "unpack", "engine"]],
-        ["lab", ["picture", "stage", "hands", "steps", "hunt", "guess", "editors", "panels", "lab"]],
+        ["lab", ["picture", "stage", "hands", "steps", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "lab"]],
         ["program", ["program"]],
         ["explorer", ["explorer"]],
         ["puzzle", ["puzzle"]],
@@ -43,14 +43,6 @@
         for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
     };
 
-    /** Resizes the views so that the lab is as tall as the picture that it replaces. @param {HTMLElement} box @param {number} height */
-    const fit = (box, height) => {
-        box.style.minHeight = "0";
-        const picture = (box.querySelector("figure.run .run-box")?.clientHeight ?? 0) + height - box.offsetHeight;
-        if (picture > 220) box.style.setProperty("--lab-picture", `clamp(22rem, 100vh - 26.2rem, ${Math.min(picture, 560)}px)`);
-        box.style.minHeight = `${height}px`;
-    };
-
     /** Scrolls instantly. Scrolling up takes two steps, because the menu bar only moves into place on the second. @param {number} by */
     const go = (by) => {
         scrollBy({ top: by < 0 ? by + 1 : by, behavior: "instant" });
@@ -74,13 +66,10 @@
             const { top, bottom } = box.getBoundingClientRect();
             // If the picture fills the window, the lab must stay in view, even if it is much shorter.
             const within = top <= -1 && bottom > innerHeight;
-            const height = within ? 0 : Math.min(box.offsetHeight, Math.max(0, innerHeight - top));
-            if (box.dataset.lab) box.style.minHeight = `${height}px`;
             const [before, scrolled] = [end(), scrollY];
             if (box.dataset.explorer) new LabExplorer(box, engine);
             else if (box.dataset.puzzle) new LabPuzzle(box, engine);
             else new Lab(box, engine, own);
-            if (box.dataset.lab && !within && (bottom < innerHeight || box.scrollHeight < height + 3)) fit(box, height);
             // Leaves room for the bar at the top of the page, and does not move the text that is being read below the lab.
             box.style.scrollMarginTop = "6.5rem";
             if (own) box.scrollIntoView();
@@ -90,6 +79,7 @@
             else if (before < 100) go(end() - before);
         } catch (error) {
             // The static picture stays in place.
+            box.classList.add("lab-still");
             console.warn("a lab cannot be started", error);
         }
     };

@@ -49,6 +49,9 @@ class LabPicture {
             this.offer();
         });
         new ResizeObserver(([{ contentRect: { width, height } }]) => Object.assign(this.seen, { width, height })).observe(this.box);
+        /** The veil over the events that have not happened yet, and its height in the picture. */
+        this.veil = draw("rect", { class: "lab-curtain", x: -2, width: 9999, height: 99999 });
+        this.veiled = -1;
         /** The description of each record. @type {Map<number, string>} */
         this.words = new Map();
     }
@@ -86,6 +89,8 @@ class LabPicture {
         const letters = Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
         drawn.setAttribute("style", `width: min(${width}px, max(100%, ${(phone ? 0.49 : 0.66) * width}px)); --lab-text: ${letters}px`);
         fill(this.box, this.namesOf(drawn), drawn);
+        drawn.append(this.veil);
+        this.veiled = -1;
         this.drawn = drawn;
         // The drag handles, the rest of the picture and the scroll button wait until the visible part has been painted.
         requestAnimationFrame(() => requestAnimationFrame(() => {
@@ -128,6 +133,25 @@ class LabPicture {
         }
     }
 
+    /** Veils what happens after this time, and keeps the edge in view. @param {number} time */
+    curtain(time) {
+        const { heights, drawn, box, seen } = this;
+        const next = heights.findIndex(([, at]) => at > time);
+        const [above, before] = heights[(next < 0 ? heights.length : next) - 1] ?? [24, 0];
+        const [below, after] = heights[next] ?? [above, Infinity];
+        const y = Math.round(time === Infinity ? Number(drawn?.getAttribute("height")) + 9
+            : above + 12 + (Math.max(0, below - above - 24) * (time - before)) / (after - before));
+        if (y === this.veiled) return;
+        this.veiled = y;
+        this.veil.setAttribute("y", String(y));
+        if (box.closest(".lab-covered") || seen.height === Infinity) return;
+        const edge = y * Math.min(1, seen.width / Number(drawn?.getAttribute("width")));
+        if (edge > seen.top + 30 && edge < seen.top + 0.8 * seen.height) return;
+        const top = Math.max(0, edge - 0.8 * seen.height);
+        if (top > seen.top + 0.1 * seen.height) this.finish();
+        if (top !== seen.top) box.scrollTop = top;
+    }
+
     /** Lets the wheel scroll the page again, and not the picture. */
     leave() {
         this.box.classList.remove("lab-entered");
@@ -158,7 +182,7 @@ class LabPicture {
         this.far = [];
         const late = labSvg(`<svg>${far.map(([, part]) => part).join("")}</svg>`);
         this.prepare(late);
-        const [parts, all] = [[...late.children], [...drawn.children].filter((part) => !part.matches(".lab-band, .lab-invites"))];
+        const [parts, all] = [[...late.children], [...drawn.children].filter((part) => !part.matches(".lab-band, .lab-invites, .lab-curtain"))];
         /** Adjacent parts, which are inserted together. @type {Element[]} */
         let row = [];
         far.forEach(([place], number) => {
@@ -200,13 +224,16 @@ class LabPicture {
         const ways = [...drawn.querySelectorAll("g:has(> .lab-grip)")].map((arrow) => {
             const start = /^M(-?[\d.]+) (-?[\d.]+)/.exec(arrow.querySelector(".run-way")?.getAttribute("d") ?? "") ?? [];
             const tip = ["cx", "cy"].map((name) => Number(arrow.querySelector(".lab-grip")?.getAttribute(name)));
-            return [Number(start[1]), Number(start[2]), ...tip];
+            return [Number(start[1]), Number(start[2]), ...tip, Number(arrow.getAttribute("data-index"))];
         });
         const texts = [...drawn.querySelectorAll("text")].map(labRoom);
         const free = ways.find(([from, , x, y]) => from < x && ways.every(([left, top]) => left !== x || top < y || top > y + 40)
             && texts.every(([left, right, top, bottom]) => right < x - 90 || left > x - 8 || bottom < y + 4 || top > y + 24));
         if (!free) return;
-        drawn.append(draw("text", { class: "lab-invites", x: free[2] - 12, y: free[3] + 18, style: "text-anchor: end" }, "↕ drag me"));
+        const [, , x, y, record] = free;
+        const words = draw("text", { class: "lab-invites", x: x - 12, y: y + 18, style: "text-anchor: end" }, "↕ drag me");
+        this.draggable(/** @type {SVGGraphicsElement} */ (words), record, x, y);
+        this.veil.before(words);
     }
 
     /** Creates a header with the nodes' names, which stays visible when the picture scrolls. @param {Element} drawn */
@@ -236,12 +263,6 @@ class LabPicture {
         part.append(title);
     }
 
-    /** Shows the end of a long run. */
-    showEnd() {
-        this.finish();
-        this.box.scrollTop = this.box.scrollHeight;
-    }
-
     /** Makes an arrow easier to hit. @param {Element} arrow */
     widen(arrow) {
         const way = arrow.querySelector(".run-way");
@@ -256,24 +277,31 @@ class LabPicture {
      * @param {Element} arrow @param {number} record @param {number} x @param {number} y
      */
     grip(arrow, record, x, y) {
+        const grip = /** @type {SVGGraphicsElement} */ (draw("circle", { class: "lab-grip", cx: x, cy: y, r: 11 }));
+        this.draggable(grip, record, x, y);
+        arrow.append(grip);
+    }
+
+    /**
+     * Lets a part of the picture move the arrowhead at this place.
+     * @param {SVGGraphicsElement} grip @param {number} record @param {number} x @param {number} y
+     */
+    draggable(grip, record, x, y) {
         const namespace = "http://www.w3.org/2000/svg";
-        const grip = document.createElementNS(namespace, "circle");
-        for (const [name, value] of Object.entries({ class: "lab-grip", cx: x, cy: y, r: 11 })) {
-            grip.setAttribute(name, String(value));
-        }
         const line = document.createElementNS(namespace, "path");
         line.setAttribute("class", "lab-later-line");
         const time = document.createElementNS(namespace, "text");
         time.setAttribute("class", "run-time");
-        let at = -1;
+        let [at, held] = [-1, 0];
         grip.addEventListener("pointerdown", (event) => {
+            held = this.heightOf(event, grip) - y;
             grip.setPointerCapture(event.pointerId);
             grip.ownerSVGElement?.append(line, time);
             event.preventDefault();
         });
         grip.addEventListener("pointermove", (event) => {
             if (!grip.hasPointerCapture(event.pointerId)) return;
-            const height = this.heightOf(event, grip);
+            const height = this.heightOf(event, grip) - held;
             if (Math.abs(height - y) < 4) return;
             at = this.timeAt(height);
             line.setAttribute("d", `M0 ${height}H${grip.ownerSVGElement?.viewBox.baseVal.width ?? 0}`);
@@ -288,7 +316,6 @@ class LabPicture {
             labDragged(true);
             this.hands.arrive(record, Math.round(at));
         });
-        arrow.append(grip);
     }
 
     /** Returns the pointer's y coordinate in the picture. @param {MouseEvent} event @param {SVGGraphicsElement} inside */
@@ -325,24 +352,24 @@ class LabPicture {
     }
 
     /**
-     * Highlights an event and its past: the causal past if given, otherwise all earlier events.
-     * @param {number | null} chosen @param {number[]} [past]
+     * Highlights an event and, if they are given, its causal past and future.
+     * @param {number | null} chosen @param {{ past: number[], future: number[] }} [causes]
      */
-    mark(chosen, past) {
+    mark(chosen, causes) {
         if (chosen !== null) this.finish();
         else if (!this.marked) return;
         this.marked = chosen !== null;
-        this.box.classList.toggle("lab-past", this.marked);
-        const known = past && new Set(past);
-        const before = (/** @type {number} */ record) =>
-            chosen === null || record === chosen || (known ? known.has(record) : record < chosen);
+        this.box.classList.toggle("lab-past", causes !== undefined);
+        const [past, future] = [new Set(causes?.past), new Set(causes?.future)];
         for (const part of this.box.querySelectorAll("[data-index]")) {
-            const record = Number(part.getAttribute("data-index"));
-            const end = part.getAttribute("data-end");
-            const shown = before(record) && (!known || end === null || before(Number(end)));
-            part.classList.toggle("lab-aside", !shown);
-            const chooses = chosen !== null && (record === chosen || Number(end ?? -1) === chosen);
-            part.classList.toggle("lab-chosen", chooses);
+            const [record, end] = [Number(part.getAttribute("data-index")), this.lastOf(part)];
+            const isChosen = record === chosen || end === chosen;
+            // An arrow is in the past if it ends there, and in the future if it begins there.
+            const [isPast, isFuture] = [past.has(end), future.has(record)];
+            part.classList.toggle("lab-chosen", isChosen);
+            part.classList.toggle("lab-before", isPast && !isChosen);
+            part.classList.toggle("lab-after", isFuture && !isChosen);
+            part.classList.toggle("lab-aside", causes !== undefined && !isPast && !isFuture);
         }
         if (chosen !== null) this.reveal(this.box.querySelector(".lab-chosen"));
     }
@@ -386,6 +413,7 @@ class LabPicture {
         note.style.top = `${above - box.top + this.box.scrollTop}px`;
         this.box.append(note);
         this.reveal(last);
+        this.box.scrollTop += Math.max(0, note.getBoundingClientRect().bottom + 4 - this.box.getBoundingClientRect().bottom);
     }
 
     /** Returns the last record that a part of the picture stands for. @param {Element} part */

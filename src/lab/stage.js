@@ -21,15 +21,17 @@ class LabStage {
     /**
      * @param {Stage} stage @param {View["nodes"]} nodes @param {string} title
      * @param {(thing: Thing) => void} choose
-     * @param {Cut[]} [cuts]
+     * @param {boolean} [isTerse] whether a board shows the details of the nodes
      */
-    constructor(stage, nodes, title, choose, cuts = []) {
-        this.cuts = cuts;
+    constructor(stage, nodes, title, choose, isTerse = false) {
+        this.cuts = stage.cuts;
+        this.isTerse = isTerse;
+        this.time = 0;
         // Packets of a node to itself are not drawn.
         this.stage = { ...stage, trips: stage.trips.filter(({ from, to }) => from !== to) };
         this.choose = choose;
         this.names = nodes.map(({ name }) => name);
-        this.height = nodes.length === 2 ? 180 : 310;
+        this.height = nodes.length === 2 ? 180 : 300;
         this.places = nodes.map((_, node) => this.placeOf(node));
         /** @type {Map<Trip, Element>} */
         this.flying = new Map();
@@ -39,10 +41,12 @@ class LabStage {
         /** The selectable circle of each node. The node's state is shown below it. */
         this.circles = nodes.map(() => draw("circle", { r: LAB_STAGE.node }));
         this.texts = nodes.map(() => draw("g"));
+        /** The arc of each node, which shows how much is left of its next timer. */
+        this.arcs = nodes.map(() => draw("circle", { class: "stage-timer", r: LAB_STAGE.node + 6, pathLength: 100, transform: "rotate(-90)", "stroke-dasharray": "0 100" }));
         this.nodes = nodes.map(({ name }, node) => {
-            const letter = draw("text", { class: "stage-name", y: 5, "aria-hidden": "true" }, String.fromCharCode(65 + node));
-            const button = this.handle(draw("g", {}, this.circles[node], letter), `Node ${name}`, { node });
-            return draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` }, button, this.texts[node]);
+            const letter = draw("text", { class: "stage-name", y: 5, "aria-hidden": "true" }, name.length === 1 ? name : labInitial(name, this.names));
+            const button = this.handle(draw("g", {}, this.circles[node]), `Node ${name}`, { node });
+            return draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` }, this.arcs[node], button, letter, this.texts[node]);
         });
         this.element = make("figure", { class: "stage", "aria-label": title },
             title && make("figcaption", {}, title),
@@ -54,7 +58,10 @@ class LabStage {
     placeOf(node) {
         const many = this.names.length;
         const angle = (2 * Math.PI * node) / many - (many === 2 ? Math.PI : Math.PI / 2);
-        return [LAB_STAGE.width / 2 + 135 * Math.cos(angle), this.height / 2 - 24 + (many === 2 ? 0 : 92 * Math.sin(angle))].map(Math.round);
+        if (many === 2) return [LAB_STAGE.width / 2 + 135 * Math.cos(angle), this.height / 2 - 24].map(Math.round);
+        // The top and the bottom leave room for three lines of text.
+        const lowest = Math.cos((Math.PI * (many % 2)) / many);
+        return [LAB_STAGE.width / 2 + 132 * Math.cos(angle), 76 + (146 * (1 + Math.sin(angle))) / (1 + lowest)].map(Math.round);
     }
 
     links() {
@@ -70,7 +77,7 @@ class LabStage {
 
     /** Lets readers choose a part of the picture, by pointer or key. @param {Element} part @param {string} name @param {Thing} thing */
     handle(part, name, thing) {
-        for (const [attribute, value] of Object.entries({ tabindex: "0", role: "button", "aria-label": name })) part.setAttribute(attribute, value);
+        for (const [attribute, value] of Object.entries({ tabindex: "0", role: "button", "aria-label": name, "data-thing": JSON.stringify(thing) })) part.setAttribute(attribute, value);
         part.addEventListener("click", () => this.choose(thing));
         part.addEventListener("keydown", (event) => {
             if (!["Enter", " "].includes(/** @type {KeyboardEvent} */ (event).key)) return;
@@ -91,6 +98,33 @@ class LabStage {
         return this.states?.[node]?.is;
     }
 
+    /** Returns the timers of a node that run at the moment shown, with the earliest first. @param {number} node */
+    running(node) {
+        const runs = (/** @type {Timer} */ timer) => timer.node === node && timer.set <= this.time && this.time < (timer.ends ?? Infinity);
+        return this.stage.timers.filter(runs).sort((a, b) => a.due - b.due);
+    }
+
+    /** Returns the milliseconds that a simulated nanosecond takes to play: more while there are packets to follow. @param {number} time */
+    pace(time) {
+        const flying = this.stage.trips.filter(({ leaves, ends, lost }) => leaves <= time && time < (lost ? leaves + LAB_WAY : (ends ?? Infinity)));
+        return (flying.some(({ quiet }) => !quiet) ? 110 : flying.length > 0 ? 28 : 2.5) / 1e6;
+    }
+
+    /** Marks the reader's selection. @param {Thing | null} thing */
+    select(thing) {
+        const wanted = JSON.stringify(thing);
+        if (this.selected?.getAttribute("data-thing") === wanted || (!thing && !this.selected)) return;
+        this.selected?.classList.remove("stage-selected");
+        /** @type {Element | undefined} */
+        this.selected = [...this.element.querySelectorAll("[data-thing]")].find((part) => part.getAttribute("data-thing") === wanted);
+        this.selected?.classList.add("stage-selected");
+    }
+
+    /** Lights up the node at which a challenge is met. @param {number} [lit] */
+    light(lit) {
+        this.nodes.forEach((element, node) => element.classList.toggle("stage-lit", node === lit));
+    }
+
     /**
      * Shows a moment of the run.
      * @param {number} time
@@ -98,7 +132,14 @@ class LabStage {
      * @param {boolean} [still] whether animation is off, so that packets rest where they can be read
      */
     at(time, record = Infinity, still = false) {
-        const known = this.stage.scenes.filter((scene) => scene.at <= time && scene.record < record);
+        this.time = time;
+        const known = this.stage.scenes.filter((scene, place) => place < this.nodes.length || (scene.at <= time && scene.record < record));
+        this.arcs.forEach((arc, node) => {
+            const [{ set, due } = { set: -1, due: 0 }] = this.running(node);
+            const left = Math.max(0, (100 * (due - time)) / (due - set));
+            const dashes = `${still ? 20 * Math.ceil(left / 20) : left.toFixed(1)} 100`;
+            if (arc.getAttribute("stroke-dasharray") !== dashes) arc.setAttribute("stroke-dasharray", dashes);
+        });
         this.states = this.nodes.map((_, node) => known.findLast((scene) => scene.node === node));
         this.states.forEach((scene) => scene && this.showNode(scene));
         if (this.cuts.length > 0) {
@@ -138,9 +179,9 @@ class LabStage {
         const [from, to] = [this.places[trip.from], this.places[trip.to]];
         const { lost, stops = 0.5 } = trip;
         const past = (time - trip.leaves) / Math.max(1, lost ? LAB_WAY : (trip.ends ?? Infinity) - trip.leaves);
-        const gone = lost && (still || past >= stops);
+        const gone = lost && (still || past >= stops || (trip.ends !== null && trip.ends > trip.leaves && time >= trip.ends));
         element.classList.toggle("stage-lost", gone);
-        const whole = gone || trip.ends === null ? stops : still ? 0.2 + 0.7 * past : past;
+        const whole = gone || trip.ends === null ? stops : still ? 0.3 + 0.2 * Math.floor(3 * past) : past;
         // The two directions run side by side, and a packet starts at the edge of its node.
         const [x, y] = [to[0] - from[0], to[1] - from[1]];
         const length = Math.hypot(x, y);
@@ -150,25 +191,32 @@ class LabStage {
     }
 
     /** @param {Scene} scene */
-    showNode({ node, is, role, term, has, committed, waits, doubts = [] }) {
-        this.circles[node].setAttribute("class", `stage-${role ?? (doubts.length > 0 ? "doubt" : "plain")} stage-${is}`);
+    showNode({ node, is, role, term, colour, has, committed, waits, doubts = [] }) {
         refill(this.texts[node], [is, role, term, has, committed, waits, doubts], () => {
+            this.circles[node].setAttribute("class", `stage-${role ?? (doubts.length > 0 ? "doubt" : "plain")} stage-${is}`);
+            this.nodes[node].setAttribute("style", colour ? `--stage-term: ${colour}` : "");
             // Message names share one line, in order; sentences get a line each.
-            const told = has.some((word) => word.includes(" ")) ? has.slice(-3) : [has.join(" ")];
+            const told = has.some((word) => word.includes(" ")) ? has.slice(-2) : [has.join(" ")];
+            const details = committed === null ? told : [`log: ${has.join(" ") || "empty"}`, has.length > 0 && `${committed} committed`];
+            const waiting = doubts.length > 0 ? "in doubt" : waits.length > 0 && committed === null && `buffers ${waits.join(" ")}`;
             const lines = [
+                this.names[node].length > 1 && this.names[node],
                 [role, term !== null && `term ${term}`].filter(Boolean).join(", "),
                 is !== "up" && is,
-                ...(committed === null ? told : [`log: ${has.join(" ") || "empty"}`, has.length > 0 && `${committed} committed`]),
-            ];
-            const text = lines.flatMap((line) => line || []).map((line, place) => draw("text", { y: 36 + 15 * place }, labShort(line)));
-            return [
-                this.names[node].length > 1 && draw("text", { y: -27 }, this.names[node]),
-                ...text,
-                doubts.length > 0 && draw("text", { class: "stage-waits", y: 36 + 15 * text.length }, "waits for the decision"),
-                waits.length > 0 && draw("text", { class: "stage-waits", y: 36 + 15 * text.length }, labShort(`waits: ${waits.join(" ")}`)),
-            ];
+                ...(this.isTerse ? [] : details),
+            ].flatMap((line) => line || []).slice(0, waiting ? 2 : 3);
+            const all = [...lines, ...(waiting ? [waiting] : [])];
+            // Nodes in the upper half have their text above them, where no packet travels.
+            const top = this.names.length > 2 && this.places[node][1] < 140 ? -20 - 15 * all.length : 42;
+            return all.map((line, place) => draw("text", { class: place < lines.length ? "" : "stage-waits", y: top + 15 * place }, labShort(line)));
         });
     }
+}
+
+/** Returns the text in the circle of a node with a long name: its number, or enough letters to tell it from the others. @param {string} name @param {string[]} names */
+function labInitial(name, names) {
+    const isUnique = names.filter((other) => other[0].toUpperCase() === name[0].toUpperCase()).length === 1;
+    return /\d+$/.exec(name)?.[0] ?? name[0].toUpperCase() + (isUnique ? "" : name[1]);
 }
 
 /** Describes the state of a node in sentences. @param {string} name @param {Scene} scene */
@@ -188,5 +236,5 @@ function labState(name, { is, role, term, has, committed, waits, doubts = [] }) 
 
 /** @param {string} text */
 function labShort(text) {
-    return text.length > 24 ? `${text.slice(0, 23)}…` : text;
+    return text.length > 19 ? `${text.slice(0, 18)}…` : text;
 }

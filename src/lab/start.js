@@ -74,6 +74,7 @@ class LabStart {
         if (this.frame !== undefined) cancelAnimationFrame(this.frame);
         this.show(fates);
         this.time = 0;
+        this.player.textContent = "↻ Restart";
         let before = performance.now();
         const move = (/** @type {number} */ now) => {
             const [run, time] = [this.run, this.time];

@@ -1,120 +1,174 @@
 // @ts-check
 // The time bar of a lab: one cursor for all views of a run. It steps, is dragged, or plays.
 
+/** The milliseconds for which a lab stands still after an intervention, so that the reader can add another. */
+const LAB_HOLD = 800;
+
 class LabTime {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        /** The selected record. @type {number | null} */
-        this.chosen = null;
-        /** @type {[number, string][]} */
-        this.words = [];
-        /** @type {number[]} */
-        this.times = [];
+        /** The simulated time that is shown, and the number of records up to the cursor. */
+        this.now = 0;
+        this.shown = 0;
+        /** A factor on the usual speed. */
+        this.speed = 1;
+        this.still = matchMedia("(prefers-reduced-motion: reduce)");
+        /** @type {number | undefined} */
+        this.frame = undefined;
         this.slider = make("input", {
             type: "range",
             min: "0",
             "aria-label": "Event",
             input: () => this.go(this.slider.valueAsNumber),
         });
-        this.told = make("output", { class: "lab-told" });
-        const step = (/** @type {string} */ text, /** @type {string} */ name, /** @type {() => number} */ to) =>
-            button(text, () => this.go(to()), { "aria-label": name, title: name });
-        this.player = button("▶ Play", () => (this.frame === undefined ? this.play() : this.pause()), { class: "lab-button lab-play" });
-        this.bar = make(
-            "div",
-            { class: "lab-time", role: "group", "aria-label": "Time" },
-            this.player,
-            step("◂", "One event back", () => this.slider.valueAsNumber - 1),
-            step("▸", "One event on", () => this.slider.valueAsNumber + 1),
-            this.slider,
-            this.told,
-        );
+        this.told = make("output", { class: "lab-told", "aria-live": "off" });
+        const step = (/** @type {string} */ text, /** @type {string} */ name, /** @type {number} */ by) =>
+            button(text, () => this.step(by), { "aria-label": name, title: name });
+        this.player = button("▶ Play", () => (this.plays() ? this.pause() : this.playOrReplay()), { class: "lab-button lab-play" });
+        this.bar = make("div", { class: "lab-time", role: "group", "aria-label": "Time" },
+            this.player, step("◂", "One event back", -1), step("▸", "One event on", 1), this.slider, this.told);
+        // A system that never rests should not run where nobody watches.
+        new IntersectionObserver(([{ isIntersecting }]) => isIntersecting || this.pause()).observe(lab.root);
     }
 
-    /** @param {View} view */
-    show(view) {
-        ({ words: this.words, times: this.times } = view.picture);
-        this.slider.max = String(this.words.length);
-        this.go(this.words.length);
+    plays() {
+        return this.frame !== undefined;
     }
 
-    /** Selects the event at a slider position. The last position shows the whole run. @param {number} place */
-    go(place) {
-        this.pause();
-        this.stand(place);
-        // Finding the past of an event takes longer than a step of the slider.
-        clearTimeout(this.later);
-        this.later = setTimeout(() => this.lab.panels.look(this.chosen), this.chosen === null ? 0 : 80);
+    /** Returns the time of the last record in the picture. */
+    end() {
+        return this.lab.view.times.at(-1) ?? 0;
     }
 
-    /** Moves to the last event at or before `time`. @param {number} time */
+    /** Returns whether the whole run has been shown. */
+    isOver() {
+        const { goes_on: goesOn, times } = this.lab.view;
+        return !goesOn && this.shown >= times.length;
+    }
+
+    /** Shows a moment in all views. @param {number} time @param {number} [bound] no record from this one on is shown */
+    stand(time, bound = Infinity) {
+        const { lab, slider } = this;
+        const { times, picture: { words } } = lab.view;
+        this.now = time;
+        this.shown = Math.min(bound, labCount(times, time));
+        const place = words.findLastIndex(([record]) => record < this.shown) + 1;
+        const says = words[place - 1]?.[1] ?? "Nothing has happened yet.";
+        if (slider.max !== String(words.length)) slider.max = String(words.length);
+        if (slider.valueAsNumber !== place) slider.value = String(place);
+        if (this.told.textContent !== says) {
+            fill(this.told, says);
+            slider.setAttribute("aria-valuetext", says);
+        }
+        lab.showMoment();
+        this.label();
+    }
+
+    label() {
+        const says = this.plays() ? "❚❚ Pause" : this.isOver() && this.lab.view.times.length > 0 ? "↻ Replay" : "▶ Play";
+        if (this.player.textContent !== says) fill(this.player, says);
+    }
+
+    /** Shows a moment, which may be outside the picture. @param {number} time */
     reach(time) {
+        const { lab } = this;
+        if (time < lab.view.begins || (time > this.end() && lab.view.goes_on)) lab.reach(time);
+        this.stand(lab.view.goes_on ? time : Math.min(time, this.end()));
+    }
+
+    /** Stands at a slider position, which is a number of sentences, and shows the details of the last one. @param {number} place */
+    go(place) {
+        const { lab } = this;
+        const { words, times } = lab.view.picture;
+        this.pause();
+        lab.begin();
+        lab.hands.choose(null);
+        this.stand(Math.max(times[place - 1] ?? 0, lab.view.begins), words[place]?.[0]);
+        // The details of an event take longer than a step of the slider.
+        clearTimeout(this.later);
+        this.later = setTimeout(() => lab.inspect(words[place - 1]?.[0] ?? null, false), 80);
+    }
+
+    /** Moves by one sentence, into the next or the previous part of a long run if need be. @param {number} by */
+    step(by) {
+        const { lab, slider, now, shown } = this;
+        const { begins, goes_on: goesOn, picture: { times } } = lab.view;
+        const place = slider.valueAsNumber + by;
+        if (place > times.length && goesOn) {
+            lab.reach(this.end());
+            this.stand(now);
+        } else if (by < 0 && begins > 0 && (times[place - 1] ?? 0) < begins) {
+            lab.reach(begins - 1);
+            this.stand(now);
+        } else if (place < 0 || place > times.length) {
+            return this.stand(now, shown);
+        }
+        this.go(Math.min(slider.valueAsNumber + by, lab.view.picture.times.length));
+    }
+
+    playOrReplay() {
+        if (this.isOver()) this.reach(0);
+        this.lab.hands.choose(null);
+        this.play();
+    }
+
+    /** Lets the system run. @param {number} [hold] milliseconds before it moves */
+    play(hold = 0) {
+        const { lab } = this;
         this.pause();
         clearTimeout(this.later);
-        this.stand(this.times.findLastIndex((at) => at <= time));
-    }
-
-    /** Returns the time that is shown; at the end, that of the last event. */
-    now() {
-        return this.times[Math.min(this.slider.valueAsNumber, this.times.length - 1)] ?? 0;
-    }
-
-    /** Shows the event at a slider position in all views. @param {number} place */
-    stand(place) {
-        this.lab.hands.clear();
-        const { words, slider, lab } = this;
-        const here = Math.max(0, Math.min(words.length, place));
-        slider.value = String(here);
-        this.chosen = words[here]?.[0] ?? null;
-        const goesOn = lab.view.notes.some((note) => note.startsWith("The run goes on"));
-        const end = lab.view.pending.length > 0 ? "What comes next is up to you."
-            : goesOn ? "Here the picture ends. The run goes on."
-            : "The end of the run. Drag the head of an arrow up or down, and its message arrives at another time.";
-        const says = words[here]?.[1] ?? end;
-        fill(this.told, says);
-        slider.setAttribute("aria-valuetext", says);
-        lab.picture.mark(this.chosen);
-        lab.stageAt(this.times[here] ?? Infinity, words[here + 1]?.[0], true);
-    }
-
-    play() {
-        // A run that has played to its end starts again.
-        if (this.slider.valueAsNumber >= this.words.length - 1) this.stand(0);
-        fill(this.player, "❚❚ Pause");
-        const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
-        let began = performance.now();
-        const move = (/** @type {number} */ now) => {
-            const place = this.slider.valueAsNumber;
-            if (place >= this.words.length) return this.pause();
-            const [from, to] = [this.times[place], this.times[place + 1] ?? this.times[place]];
-            const part = (now - began) / labPace(to - from);
-            if (part >= 1) {
-                this.stand(place + 1);
-                began = now;
-            } else if (!still) {
-                this.lab.stageAt(from + (to - from) * Math.max(0, part), this.words[place + 1]?.[0]);
-            }
+        lab.begin();
+        lab.inspect(null, false);
+        let before = performance.now() + hold;
+        const move = (/** @type {number} */ clock) => {
             this.frame = requestAnimationFrame(move);
+            // The step is capped, so that a hidden window resumes where it stopped.
+            const passed = Math.min(100, clock - before);
+            if (passed <= 0) return;
+            before = clock;
+            this.advance(passed * this.speed);
         };
         this.frame = requestAnimationFrame(move);
+        this.label();
+    }
+
+    /** Moves on by this many milliseconds of the reader's time. @param {number} passed */
+    advance(passed) {
+        const { lab } = this;
+        // The next part is fetched early, so that the packets in flight have their arrivals.
+        const { begins, goes_on: goesOn, state } = lab.view;
+        const isLate = this.now >= this.end() || (this.now > (begins + 2 * this.end()) / 3 && this.now > (state.now ?? 0) + 20e6);
+        if (goesOn && isLate) lab.reach(this.now);
+        const { times } = lab.view;
+        let [time, left] = [this.now, passed];
+        for (let next = labCount(times, time); left > 0 && next < times.length; next = labCount(times, time)) {
+            const gap = times[next] - (times[next - 1] ?? 0);
+            const pace = Math.min(lab.actors[0].pace(time), 1800 / gap);
+            const reached = Math.min(times[next], lab.challenges.next(time), Math.ceil(time + left / pace));
+            left = reached === times[next] && reached < lab.challenges.next(time) ? left - (reached - time) * pace : 0;
+            time = reached;
+        }
+        this.stand(time);
+        if (time >= this.end() && (!lab.view.goes_on || isLate)) this.pause();
     }
 
     pause() {
         if (this.frame === undefined) return;
         cancelAnimationFrame(this.frame);
         this.frame = undefined;
-        fill(this.player, "▶ Play");
-    }
-
-    /** @param {number | null} record */
-    choose(record) {
-        const place = this.words.findIndex(([index]) => index === record);
-        this.go(place < 0 ? this.words.length : place);
+        this.label();
+        this.lab.hands.show();
     }
 }
 
-/** Returns the playback time of a simulated interval, in milliseconds. Long quiet intervals are shortened. @param {number} nanoseconds */
-function labPace(nanoseconds) {
-    return Math.min(900, 120 + nanoseconds / 1e6 * 45);
+/** Returns how many of these sorted times are not later than `time`. @param {number[]} times @param {number} time */
+function labCount(times, time) {
+    let [few, many] = [0, times.length];
+    while (few < many) {
+        const middle = (few + many) >> 1;
+        if (times[middle] <= time) few = middle + 1;
+        else many = middle;
+    }
+    return few;
 }

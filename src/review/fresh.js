@@ -32,6 +32,7 @@ class FreshRun {
         this.engine = engine;
         /** @type {View} */
         this.view = engine.ask({ Open: { lab, address: null, prefix: "review" } }).view;
+        this.do("Drill");
         for (const parameter of Object.entries(parameters)) this.do({ Parameter: parameter });
         this.do({ Seed: seed });
     }
@@ -267,7 +268,7 @@ function freshLogs(engine, seed) {
     }
     if (moments.length === 0) return null;
     const moment = moments[seed % moments.length];
-    const terms = new Set((run.look(moment.record).logs ?? "").match(/of term \d+/g));
+    const terms = new Set(String(engine.ask({ Board: { state: run.view.state, records: moment.record + 1 } })).match(/of term \d+/g));
     return terms.size === 1 ? { run, names, ...moment } : null;
 }
 

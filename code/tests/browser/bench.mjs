@@ -12,6 +12,8 @@ import { gzipSync } from "node:zlib";
 import { launch } from "./chromium.mjs";
 
 const LABS = [
+    ["ch02-models/2.1-two-generals", "two-generals"],
+    ["ch04-broadcast/4.1-logical-time", "vector-clock"],
     ["ch02-models/2.3-nodes-and-networks", "reliable-link"],
     ["ch02-models/2.4-fault-tolerance", "failure-detector"],
     ["ch02-models/2.4-fifo-links", "fifo-link"],
@@ -69,6 +71,9 @@ for (const [path, name] of LABS) {
             const next = /** @type {HTMLElement} */ (root.querySelector("[aria-label='Next seed']"));
             const start = performance.now();
             next.click();
+            // The run that the click starts is not part of its answer.
+            const player = root.querySelector(".lab-play");
+            if (player.textContent.includes("Pause")) player.click();
             // The next frame but one shows it.
             await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
             times.push(performance.now() - start);
@@ -100,7 +105,7 @@ async function animate(page, worked) {
             return { record, from, to, leaves, ends: leaves + 10e6, lost: false, says: "a1", quiet: false };
         });
         // A class of the page's own scripts.
-        const stage = new LabStage({ trips, scenes: [] }, nodes, "", () => {});
+        const stage = new LabStage({ trips, scenes: [], timers: [], cuts: [] }, nodes, "", () => {});
         document.querySelector("#lab-raft .lab-stages")?.replaceChildren(stage.element);
         const start = performance.now();
         for (let frame = 0; frame < 200; frame += 1) {

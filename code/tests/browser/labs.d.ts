@@ -1,4 +1,4 @@
-// Types of the messages between a lab and its engine, as code/live/lab/src/view.rs, look.rs and labs/mod.rs define them.
+// Types of the messages between a lab and its engine, as code/live/lab/src/view.rs and the files beside it define them.
 
 /** All that a lab shows depends on it. Only the engine knows what is in it. */
 interface State {
@@ -8,6 +8,8 @@ interface State {
     beside?: string;
     typed?: unknown;
     everything?: boolean;
+    interventions?: unknown[];
+    now?: number;
 }
 
 interface View {
@@ -21,7 +23,14 @@ interface View {
     pending: Pending[];
     nodes: { name: string; is: "up" | "down" | "paused"; cut: string[] }[];
     controls: Control[];
-    reached: string[];
+    offers: { says: string; asked: { node: number } }[];
+    outcomes: { name: string; at: number; record: number | null; near: string | null }[];
+    /** The time and the node of each record. */
+    times: number[];
+    owners: number[];
+    /** The time at which the picture begins. */
+    begins: number;
+    goes_on: boolean;
     notes: string[];
     texts: string[] | null;
 }
@@ -36,10 +45,29 @@ interface Picture {
     times: number[];
 }
 
-/** A run as code/live/lab/src/stage.rs tells it. Times are in nanoseconds. */
+/** A run as code/live/lab/src/stage tells it. Times are in nanoseconds. */
 interface Stage {
     trips: Trip[];
     scenes: Scene[];
+    timers: Timer[];
+    cuts: Cut[];
+}
+
+/** One setting of a timer. */
+interface Timer {
+    id: string;
+    says: string;
+    node: number;
+    set: number;
+    due: number;
+    ends: number | null;
+}
+
+interface Goal {
+    name: string;
+    says: string;
+    hint: string;
+    learnt: string;
 }
 
 /** That a link is cut or healed, one way. */
@@ -53,6 +81,7 @@ interface Cut {
 
 /** The way of a packet. */
 interface Trip {
+    id: string;
     record: number;
     from: number;
     to: number;
@@ -73,6 +102,7 @@ interface Scene {
     is: "up" | "down" | "paused";
     role: string | null;
     term: number | null;
+    colour?: string;
     has: string[];
     committed: number | null;
     waits: string[];
@@ -89,7 +119,8 @@ interface Prediction {
 interface Verdict {
     name: string;
     says: string;
-    verdict: "kept" | "broken" | "open";
+    verdict: "kept" | "broken" | "excused" | "open";
+    at: number | null;
     why: string | null;
     records: number[];
     side: number;
@@ -117,7 +148,10 @@ interface About {
     title: string;
     subject: string;
     caption: string;
-    goals: { name: string; says: string; hint: string; learnt: string }[];
+    goals: Goal[];
+    has_board: boolean;
+    has_clocks: boolean;
+    can_compare: boolean;
     rivals: [string, string][];
     asks: string | null;
     twins: { name: string; bug: string; file: string; old: string; new: string }[];
@@ -127,7 +161,7 @@ interface Detail {
     node: string;
     lines: { text: string; is: "same" | "gone" | "new" }[];
     past: number[];
-    logs: string | null;
+    future: number[];
     packet: { sent: number; arrives: number | null } | null;
 }
 

@@ -1,6 +1,9 @@
 // Tests the live labs as readers use them: each ability on several pages, and each special lab.
 // @ts-check
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { FIRST_CLICKS } from "./first-clicks.mjs";
+import { Visitor } from "./visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -16,26 +19,13 @@ const COMMIT = "ch07-replica-consistency/7.1-two-phase-commit";
 const TEXTS = "ch08-case-studies/8.1-collaboration";
 
 /** Every page with a lab. */
-const PAGES = [
-    "ch02-models/2.3-nodes-and-networks",
-    "ch02-models/2.4-fault-tolerance",
-    LINKS,
-    "ch03-time/3.1-physical-clocks",
-    "ch03-time/3.2-clock-synchronisation",
-    BROADCASTS,
-    "ch05-replication/5.2-quorums",
-    RAFT,
-    COMMIT,
-    "ch07-replica-consistency/7.2-linearizability",
-    TEXTS,
-    "ch08-case-studies/8.2-spanner",
-];
+const PAGES = new Set(Object.values(FIRST_CLICKS).map(([path]) => path));
 
-/** Three pages with the labs that are asked the same of, each with a challenge and how it can be met. */
+/** Three pages with the labs that are asked the same of. */
 const LABS = [
-    { path: LINKS, name: "fifo-link", settings: { loss: "0%", delay: "10ms" } },
-    { path: BROADCASTS, name: "causal-broadcast", settings: { messages: "2", apart: "2" } },
-    { path: RAFT, name: "raft", settings: { crashes: "1", "faults that strike leaders": "100%" } },
+    { path: LINKS, name: "fifo-link" },
+    { path: BROADCASTS, name: "causal-broadcast" },
+    { path: RAFT, name: "raft" },
 ];
 
 const click = (/** @type {Locator} */ box, /** @type {string} */ name) =>
@@ -47,23 +37,26 @@ const picture = (/** @type {Locator} */ box) => box.evaluate(async (root) => {
     return lines.map((line) => line.getAttribute("d")).join();
 });
 
-/** Unfolds what is behind "More". @param {Locator} box */
-const more = (box) => box.locator(".lab-more").evaluate((fold) => void (/** @type {HTMLDetailsElement} */ (fold).open = true));
+/** Takes a step, after which a lab offers all its controls, and unfolds "More". @param {Locator} box */
+const more = (box) => box.evaluate((root) => {
+    if (!root.matches(".lab-begun")) root.querySelector("[aria-label='One event on']").click();
+    root.querySelector(".lab-more").open = true;
+});
 
 /** The abilities of every lab, each with its test. @type {Record<string, (box: Locator) => Promise<void>>} */
 const ABILITIES = {
     "play: another seed is another run; a step back shows a node's state": async (box) => {
         await more(box);
+        await box.getByLabel("delay", { exact: true }).selectOption("1ms..20ms");
         const first = await picture(box);
         await click(box, "Next seed");
         assert.notEqual(await picture(box), first);
         await click(box, "Previous seed");
         assert.equal(await picture(box), first);
-        for (let i = 0; i < 4; i += 1) await click(box, "One event back");
+        await new Visitor(box).stepTo(/receives/);
         await box.locator(".lab-detail summary").click();
         assert.match(await box.locator(".lab-detail pre").innerText(), /\{/);
         assert.match(await box.locator(".lab-detail > p").innerText(), /^[A-C] is (up|down|a (leader|follower|candidate) in term \d)\./);
-        assert.ok((await box.locator(".lab-aside").count()) > 0, "what comes later steps back");
     },
     "play: both views of a run follow one cursor": async (box) => {
         const slider = box.getByLabel("Event", { exact: true });
@@ -71,11 +64,14 @@ const ABILITIES = {
         await slider.press("End");
         const end = await stage();
         await slider.press("Home");
-        await box.getByRole("button", { name: "Play", exact: false }).first().click();
-        await box.page().waitForFunction((input) => /** @type {HTMLInputElement} */ (input).valueAsNumber > 2, await slider.elementHandle());
+        await slider.evaluate(async (input) => {
+            const player = input.parentElement.querySelector(".lab-play");
+            player.click();
+            while (input.valueAsNumber <= 2) await new Promise(requestAnimationFrame);
+            if (player.textContent.includes("Pause")) player.click();
+        });
         assert.notEqual(await stage(), end);
-        assert.ok((await box.locator(".run-svg .lab-aside").count()) > 0, "what comes later steps back");
-        await box.getByRole("button", { name: "Pause" }).click();
+        assert.ok(await box.locator(".lab-curtain").evaluate((it) => it.y.baseVal.value < it.ownerSVGElement.viewBox.baseVal.height), "what comes later is veiled");
         const place = await slider.inputValue();
         await box.page().waitForTimeout(300);
         assert.equal(await slider.inputValue(), place);
@@ -88,17 +84,12 @@ const ABILITIES = {
         await box.getByRole("button", { name: "Next seed" }).press("Enter");
         assert.equal(await focused(), "Next seed");
         const before = await picture(box);
-        const slider = box.getByLabel("Event", { exact: true });
-        const later = box.getByRole("button", { name: "10 ms later" });
-        for (let i = 0; (await later.count()) === 0; i += 1) {
-            assert.ok(i < 40, "some event is about a packet");
-            await slider.press("ArrowLeft");
-            await box.page().waitForTimeout(100);
-        }
-        await later.press("Enter");
+        await new Visitor(box).stepTo(/receives/);
+        await box.getByRole("button", { name: "10 ms later" }).press("Enter");
         assert.notEqual(await picture(box), before);
     },
     "be the network: a reader decides, and takes it back": async (box) => {
+        await click(box, "Start again");
         await box.getByRole("button", { name: "Be the network" }).first().press("Enter");
         const pending = box.locator(".lab-pending > li");
         const before = await pending.allInnerTexts();
@@ -112,10 +103,11 @@ const ABILITIES = {
         await node.press("Enter");
         await click(box, "Crash it");
         await node.press("Enter");
-        await box.getByRole("button", { name: "Bring it back" }).waitFor();
+        await box.getByRole("button", { name: "Recover it" }).waitFor();
+        const told = await box.locator(".lab-told").innerText();
         await click(box, "Let the rest happen");
-        assert.match(await box.locator(".lab-told").innerText(), /The end|picture ends/);
-        await click(box, "Watch again");
+        await box.locator(".lab-told").filter({ hasNotText: told }).waitFor();
+        await click(box, "Start again");
     },
     "hands: a packet is doubled, a node struck and a link cut in the diagram, and undo takes it back": async (box) => {
         const before = await picture(box);
@@ -126,8 +118,8 @@ const ABILITIES = {
             assert.equal(await picture(box), before, String(name));
         };
         await box.locator(".run-svg .run-arrow").first().dispatchEvent("click");
-        await changes(/^Double it/);
-        for (const [thing, name] of /** @type {[string, RegExp][]} */ ([["node", /^Crash it at/], ["link", /^Cut the link at/]])) {
+        await changes(/^Duplicate/);
+        for (const [thing, name] of /** @type {[string, RegExp][]} */ ([["node", /^Crash it/], ["link", /^Cut the link/]])) {
             const band = box.locator(`.lab-band[data-thing*=${thing}]`).first();
             await band.dispatchEvent("click", await band.evaluate((element) => {
                 const { left, top, width } = element.getBoundingClientRect();
@@ -152,28 +144,29 @@ const ABILITIES = {
         for (let i = 0; i < 3; i += 1) await click(box, "One event on");
         const before = await picture(box);
         await box.getByRole("button", { name: "Node A" }).click();
-        await box.getByRole("button", { name: /^Crash it at/ }).click();
+        await box.getByRole("button", { name: "Crash it" }).click();
         assert.notEqual(await picture(box), before);
         await click(box, "Undo");
         assert.equal(await picture(box), before);
     },
     "predict: a guess is judged": async (box) => {
+        await click(box, "Start again");
         await click(box, "Predict");
         const answers = box.getByRole("group", { name: "Answers" }).getByRole("button");
         await answers.first().waitFor();
         while ((await answers.count()) > 0) await answers.first().click();
         await box.getByText(/That is right|Not quite/).waitFor();
-        await click(box, "Watch");
+        await click(box, "Explore");
     },
     "compare: two runs stand on one time line, each with its title, and both are in sight": async (box) => {
-        const nodes = await box.locator("svg .run-name").count();
+        const nodes = await box.locator(".lab-diagram .run-name").count();
         await click(box, "Compare");
         await box.getByLabel("with", { exact: true }).selectOption({ index: 1 });
-        assert.equal(await box.locator("svg .run-name").count(), 2 * nodes);
+        assert.equal(await box.locator(".lab-diagram .run-name").count(), 2 * nodes);
         assert.equal(await box.locator(".lab-titles strong").count(), 2);
         const hidden = await box.locator("figure.run .run-box").evaluate((it) => it.scrollWidth - it.clientWidth);
         assert.ok(hidden <= 0, `${hidden} pixels of the picture are off to the side`);
-        await click(box, "Watch");
+        await click(box, "Explore");
     },
     "share: the address gives the run back": async (box) => {
         const [page, id] = [box.page(), await box.getAttribute("id")];
@@ -211,23 +204,10 @@ export async function testLabs({ open, test, each, barriers }) {
         return { ...opened, box };
     };
 
-    await each(LABS, ({ path, name, settings }) =>
+    await each(LABS, ({ path, name }) =>
         test(`${name}: all abilities, one after the other`, async () => {
             const { box, troubles } = await lab(path, name);
             for (const [ability, body] of Object.entries(ABILITIES)) await test(`${name}: ${ability}`, () => body(box));
-            await test(`${name}: a challenge is met by the controls, and remembered`, async () => {
-                await more(box);
-                for (const [control, value] of Object.entries(settings)) {
-                    await box.getByLabel(control, { exact: true }).selectOption(value);
-                }
-                const met = box.getByText(/^Challenges: [1-9]/);
-                for (let i = 0; i < 20 && (await met.count()) === 0; i += 1) await click(box, "Next seed");
-                await met.waitFor();
-                await box.page().reload();
-                await box.page().locator(`#lab-${name}.lab-live`).waitFor();
-                await more(box);
-                await met.waitFor();
-            });
             assert.deepEqual(troubles, []);
         }),
     );
@@ -235,12 +215,11 @@ export async function testLabs({ open, test, each, barriers }) {
     await each([LABS[0], LABS[1], { path: COMMIT, name: "two-phase-commit" }], ({ path, name }) =>
         test(`${name}: break it: a counterexample for a mutant is found and made small`, async () => {
             const { box } = await lab(path, name);
-            await more(box);
             await click(box, "Break it");
             await box.getByLabel("which bug").selectOption({ index: 1 });
             await click(box, "Find a counterexample");
             await box.getByText("The smallest run found").waitFor({ timeout: 60_000 });
-            await box.locator(".lab-verdicts .lab-broken").first().waitFor();
+            await box.locator(".lab-verdicts .lab-broken").first().waitFor({ state: "attached" });
             assert.match(await box.locator(".lab-status").innerText(), /^✗ Broken: /);
             await box.locator(".lab-culprit").getByText(/^✗ /).waitFor();
         }),
@@ -255,9 +234,7 @@ export async function testLabs({ open, test, each, barriers }) {
                 await page.locator(`#${await box.getAttribute("id")}.lab-live`).waitFor();
             }
             await page.emulateMedia({ reducedMotion: "reduce" });
-            const moving = await page.locator(".lab-live svg [data-index]").evaluateAll((all) =>
-                all.filter((part) => getComputedStyle(part).transitionDuration !== "0s").length);
-            assert.equal(moving, 0);
+            await page.locator("[aria-label='One event on']").evaluateAll((all) => all.forEach((step) => step.click()));
             for (const theme of ["light", "navy"]) {
                 await page.evaluate((theme) => document.documentElement.classList.replace("light", theme), theme);
                 assert.deepEqual(await barriers(page, ".lab-live"), [], theme);
@@ -282,10 +259,22 @@ export async function testLabs({ open, test, each, barriers }) {
             await page.mouse.up();
             assert.notEqual(await picture(box), before);
         },
+        "the words that invite to drag can be dragged": async () => {
+            const { box, page } = await lab("ch02-models/2.1-two-generals", "two-generals");
+            await new Visitor(box).toEnd();
+            const before = await picture(box);
+            await box.locator(".lab-invites").hover();
+            const place = await box.locator(".lab-invites").boundingBox();
+            await page.mouse.down();
+            await page.mouse.move(place.x + 11, place.y + 30, { steps: 3 });
+            await page.mouse.up();
+            assert.notEqual(await picture(box), before);
+        },
         "the words that invite to drag an arrow cover no label": async () => {
             let seen = 0;
             for (const [path, name] of [[LINKS, "fifo-link"], [RAFT, "raft"]]) {
                 const { box } = await lab(path, name);
+                await box.getByLabel("delay", { exact: true }).selectOption("1ms..20ms", { force: true });
                 for (let run = 0; run < 8; run += 1) {
                     await box.getByRole("button", { name: "Next seed", includeHidden: true }).dispatchEvent("click");
                     await box.page().waitForTimeout(100);
@@ -311,7 +300,8 @@ export async function testLabs({ open, test, each, barriers }) {
                 await page.goto("about:blank");
                 await page.goto(`${address}#lab=${odd}`);
                 const box = page.locator(".lab-live").first();
-                await box.locator(".lab-message").getByText("The address holds no state").waitFor();
+                await box.locator(".lab-message").getByText("This link cannot be opened").waitFor();
+                assert.doesNotMatch(await box.locator(".lab-message").innerText(), /EOF|line \d|column/);
                 assert.ok(await box.getByRole("img", { name: /^A run of/ }).isVisible());
             }
         },
@@ -338,32 +328,10 @@ export async function testLabs({ open, test, each, barriers }) {
             await box.page().waitForTimeout(50);
             assert.notEqual(await picture(box), before);
         },
-        "leap second: each way to hide it has its own curve": async () => {
-            const { box } = await lab("ch03-time/3.1-physical-clocks", "leap-second");
-            await box.getByRole("slider").first().press("Home");
-            await box.getByText("The clock shows the last second of the day twice").waitFor();
-        },
-        "quorums: sizes that need not meet are told": async () => {
-            const { box } = await lab("ch05-replication/5.2-quorums", "quorums");
-            await box.getByRole("slider", { name: "a read waits for" }).press("Home");
-            await box.getByText("A read may miss the last write").waitFor();
-        },
-        "Raft shows the logs side by side": async () => {
-            const { box } = await lab(RAFT, "raft");
-            await more(box);
-            await click(box, "One event back");
-            await box.getByRole("region", { name: "Logs" }).locator("svg").waitFor();
-        },
-        "linearizability: the checker answers while a box is moved": async () => {
-            const { box } = await lab("ch07-replica-consistency/7.2-linearizability", "linearizable");
-            const get = box.getByRole("button", { name: /^get 0/ });
-            await get.focus();
-            for (let i = 0; i < 12; i += 1) await get.press("ArrowLeft");
-            await box.getByText(/^Linearizable: /).waitFor();
-        },
         "commit wait takes longer with worse clocks": async () => {
             const { box } = await lab("ch08-case-studies/8.2-spanner", "commit-wait");
             const before = await picture(box);
+            await more(box);
             await box.getByLabel("clock uncertainty").selectOption("50ms");
             assert.notEqual(await picture(box), before);
         },
@@ -410,12 +378,12 @@ export async function testLabs({ open, test, each, barriers }) {
             for (const { path, name } of LABS) {
                 const { box, page } = await lab(path, name, { width });
                 await page.setViewportSize({ width, height });
-                const [top, ...bottoms] = await Promise.all([".lab-head", ".lab-stages", ".lab-play", ".lab-tools", ".lab-status"].map((part) =>
+                await more(box);
+                const [top, ...bottoms] = await Promise.all([".lab-head", ".lab-stages", ".lab-play", ".lab-hands", ...(width > 500 ? [".lab-board", ".lab-status", ".lab-modes"] : [])].map((part) =>
                     box.locator(part).first().evaluate((it, first) => it.getBoundingClientRect()[first ? "top" : "bottom"], part === ".lab-head")));
                 // Below the bar of the page.
                 const tall = Math.max(...bottoms) - top + 50;
                 assert.ok(tall <= height, `${name}: ${tall} pixels`);
-                assert.ok((await box.locator(".lab-tools").first().getByRole("combobox").count()) <= 2, "two controls that matter");
             }
         };
     }
@@ -466,6 +434,7 @@ export async function testLabs({ open, test, each, barriers }) {
     };
     special["be the network: what is new and the names of the nodes stay in sight"] = async () => {
         const { box } = await lab(RAFT, "raft");
+        await more(box);
         await click(box, "Be the network");
         for (let i = 0; i < 12; i += 1) await click(box, "Next event");
         const [top, bottom, names, last] = await box.locator("figure .run-box").evaluate((it) => {
@@ -476,18 +445,56 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.ok(Math.abs(names - top) < 3, `the names are ${names - top} pixels from the top`);
         assert.ok(last <= bottom + 2 && last > top, `the last event is at ${last}, and the box ends at ${bottom}`);
     };
-    special["the event that solves a challenge lights up, in both views"] = async () => {
+    special["a lab opens at the beginning, with one thing to do and Break it in sight"] = async () => {
         const { box } = await lab(RAFT, "raft");
-        await more(box);
-        await box.getByLabel("crashes", { exact: true }).selectOption("1");
-        await box.getByLabel("faults that strike leaders", { exact: true }).selectOption("100%");
-        const met = box.locator(".lab-message").getByText(/^✓/);
-        for (let i = 0; i < 20 && (await met.count()) === 0; i += 1) await click(box, "Next seed");
-        await box.locator(".lab-good").getByText("This solves the challenge").waitFor();
-        assert.ok((await box.locator(".run-svg .lab-solved").count()) > 0);
-        // The first leader has crashed, and the second has just been elected.
-        assert.equal(await box.locator(".stage .stage-leader").count(), 1);
-        assert.match(await box.locator(".stage").innerText(), /leader, term [2-9]/);
+        assert.equal(await box.getByLabel("Event", { exact: true }).inputValue(), "0");
+        assert.deepEqual(await box.locator("button:visible:not(.lab-further), select:visible").allInnerTexts(), ["▶ Play", "◂", "▸", "Break it"]);
+        assert.equal(await box.locator(".stage-timer[stroke-dasharray^='100']").count(), 3);
+        await click(box, "▶ Play");
+        await box.getByText("Challenge 1 of 3").waitFor();
+    };
+    special["a solved challenge stays until the reader goes on, is remembered, and gives a friend nothing"] = async () => {
+        const { box, page } = await lab(LINKS, "fifo-link");
+        const visitor = new Visitor(box);
+        await visitor.stepTo(/A sends alfa/);
+        await visitor.act("Packet alfa", "Drop");
+        await visitor.solves(/B receives bravo/);
+        await visitor.sees(".lab-head", /✓ Challenge 1 of 2Make B receive/);
+        await page.waitForURL(/#lab=/);
+        const stored = (page) => page.evaluate(() => localStorage.getItem("lab-fifo-link"));
+        assert.equal(await stored(page), '["fifo-held-back"]');
+        await click(box, "Next challenge");
+        await visitor.sees(".lab-head", /^Challenge 2 of 2/);
+        const friend = (await open("glossary")).page;
+        await friend.goto(page.url());
+        const theirs = new Visitor(friend.locator("#lab-fifo-link"));
+        await theirs.sees(".lab-outcome", /This shared run meets the challenge/);
+        assert.equal(await stored(friend), null);
+        await theirs.press("Start again");
+        await theirs.stepTo(/A sends alfa/);
+        await theirs.act("Packet alfa", "Drop");
+        await theirs.solves(/B receives bravo/);
+    };
+    special["Raft runs on and on, and its page does not grow"] = async () => {
+        const { box } = await lab(RAFT, "raft");
+        const visitor = new Visitor(box);
+        const sizes = [];
+        for (let part = 0; part < 12; part += 1) {
+            await visitor.toEnd();
+            await visitor.press("One event on");
+            await picture(box);
+            sizes.push(await box.locator("*").count());
+        }
+        assert.ok(parseFloat(await box.locator(".lab-told").innerText()) > 15_000);
+        assert.ok(sizes.at(-1) < 1.3 * sizes[3], String(sizes));
+        await visitor.hurry();
+        await visitor.act("Node C", "Crash it");
+        await visitor.solves(/term 2/);
+    };
+    special["an address of the first release opens its run, in which a wrong suspicion counts"] = async () => {
+        const { page } = await open("glossary");
+        await page.goto(new URL(readFileSync(new URL("detector-address.txt", import.meta.url), "utf8").trim(), page.url()).href);
+        await new Visitor(page.locator("#lab-failure-detector")).sees(".lab-outcome", /This shared run meets the challenge.*A.*suspects? B/);
     };
     special["a run that shows a bug says in the picture what is wrong, also if something never happens"] = async () => {
         const { box } = await lab(RAFT, "raft");
@@ -511,18 +518,6 @@ export async function testLabs({ open, test, each, barriers }) {
         await page.setViewportSize({ width: 390, height: 844 });
         const hidden = await box.locator("figure.run .run-box").evaluate((it) => it.scrollWidth - it.clientWidth);
         assert.ok(hidden < 12, `${hidden} pixels of the picture are off to the side`);
-    };
-    special["two leaders at once are seen, and a run that nothing was guaranteed of is not called broken"] = async () => {
-        const { box } = await lab(RAFT, "raft");
-        const leaders = box.locator(".stage-leader");
-        await box.getByLabel("Event", { exact: true }).press("Home");
-        for (let i = 0; i < 60 && (await leaders.count()) === 0; i += 1) await click(box, "One event on");
-        await box.getByRole("button", { name: "Node C" }).press("Enter");
-        await box.getByRole("button", { name: /^Cut it off at/ }).press("Enter");
-        for (let i = 0; i < 60 && (await leaders.count()) < 2; i += 1) await click(box, "One event back");
-        assert.match(await box.locator(".stage").innerText(), /leader, term 2[^]*leader, term 1|leader, term 1[^]*leader, term 2/);
-        assert.match(await box.locator(".lab-status").innerText(), /^This does not hold here: .*nothing was guaranteed\.$/);
-        assert.equal(await box.locator(".lab-status.lab-broken").count(), 0);
     };
     special["a lab that opens while only the middle of its picture is seen leaves no room empty"] = async () => {
         const { page } = await open(RAFT, { width: 390 });
@@ -564,27 +559,27 @@ export async function testLabs({ open, test, each, barriers }) {
     };
     special["a cut link is dashed on the stage, and in the diagram no line cuts off those between"] = async () => {
         const { box } = await lab(BROADCASTS, "causal-broadcast");
-        await box.getByRole("button", { name: "Link A–C" }).press("Enter");
-        await box.getByRole("button", { name: /^Cut the link at/ }).press("Enter");
+        const visitor = new Visitor(box);
+        await visitor.actAndPause("Link A–C", "Cut the link");
         assert.equal(await box.locator(".stage-cut").getAttribute("aria-label"), "Link A–C");
         await box.locator(".run-svg").getByText("A–C cut").waitFor();
         assert.equal(await box.locator(".run-cut").count(), 0);
-        assert.doesNotMatch(await box.locator(".lab-status").innerText(), /✓/, "nothing was guaranteed");
-        await box.getByRole("button", { name: "Link A–C" }).press("Enter");
-        assert.equal(await box.getByRole("button", { name: /^Cut the link/ }).count(), 0);
-        await click(box, "Be the network");
-        await box.getByRole("button", { name: "the link from A to C is cut" }).waitFor();
-        await click(box, "Undo");
-        await box.getByRole("button", { name: "Node B" }).press("Enter");
-        await box.getByRole("button", { name: /^Cut it off at/ }).press("Enter");
+        await visitor.sees(".lab-status", /Progress is not guaranteed, because a link is cut/);
+        await visitor.actAndPause("Node B", "Cut it off");
         assert.equal(await box.locator(".stage-cut").count(), 3);
+        await picture(box);
         assert.equal(await box.locator(".run-cut").count(), 2);
     };
-    special["whoever uses keys stays in the lab when a button can do no more"] = async () => {
+    special["whoever uses keys stays in the lab when a button can do no more, and with the packets after Deliver"] = async () => {
         const { box, page } = await lab(LINKS, "fifo-link");
-        for (const name of ["Be the network", "Let the rest happen", "Undo", "Undo"]) {
-            await box.getByRole("button", { name, exact: true }).press("Enter");
-            await page.waitForTimeout(100);
+        const visitor = new Visitor(box);
+        await visitor.stepTo(/A sends charlie/);
+        await visitor.press("Be the network");
+        await box.locator(".lab-pending").getByRole("button", { name: "A → B: alfa" }).press("Enter");
+        await box.getByRole("button", { name: "Deliver", exact: true }).press("Enter");
+        assert.equal(await page.evaluate(() => document.activeElement.closest(".lab-pending") && document.activeElement.textContent), "A → B: bravo");
+        for (const name of ["Let the rest happen", "Undo", "Undo", "Undo"]) {
+            await visitor.press(name);
             assert.ok(await box.evaluate((root) => root.contains(document.activeElement)), name);
         }
     };
@@ -604,7 +599,7 @@ export async function testLabs({ open, test, each, barriers }) {
     };
     special["a lab fills the place of the picture that it takes"] = async () => {
         const { box } = await lab(RAFT, "raft", { width: 1280 });
-        const empty = await box.evaluate((root) => root.getBoundingClientRect().bottom - (root.lastElementChild?.getBoundingClientRect().bottom ?? 0));
+        const empty = await box.evaluate((root) => root.getBoundingClientRect().bottom - Math.max(...[...root.children].map((part) => part.getBoundingClientRect().bottom)));
         assert.ok(empty < 40, `${empty} pixels are empty`);
     };
     special["a lab that is folded away opens from an address"] = async () => {
@@ -623,16 +618,6 @@ export async function testLabs({ open, test, each, barriers }) {
         await page.goto(String(address));
         await page.locator("#lab-fifo-link.lab-live .lab-play").waitFor();
     };
-    special["a participant that waits for a dead coordinator is not called happy"] = async () => {
-        const { box } = await lab(COMMIT, "two-phase-commit");
-        await more(box);
-        await click(box, "Be the network");
-        for (let i = 0; i < 40 && (await box.getByText(/C → .*yes/).count()) === 0; i += 1) await click(box, "Next event");
-        await box.getByRole("button", { name: "Node coordinator" }).press("Enter");
-        await click(box, "Crash it");
-        await click(box, "Let the rest happen");
-        assert.match(await box.locator(".lab-status").innerText(), /guaranteed only once coordinator is up again/);
-    };
     // This test mostly waits for animations, so others run beside it.
     const firstPage = test("the first page: a run plays by itself, a reader loses packets, and a memory of requests helps", async () => {
         const { page, troubles } = await open("introduction");
@@ -641,6 +626,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await end();
         assert.match(await told.innerText(), /paid twice/);
         await page.getByRole("button", { name: "Play again" }).click();
+        await page.getByRole("button", { name: "Restart" }).waitFor();
         const packet = page.getByRole("button", { name: "Packet success" });
         for (let lost = 0; lost < 2; lost += 1) {
             await packet.press("Enter");

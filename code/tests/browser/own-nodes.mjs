@@ -85,8 +85,11 @@ async function test(name, body, how = { viewport: { width: 1280, height: 900 } }
     await context.close();
 }
 
-/** Unfolds what is behind "More". @param {Page} page */
-const more = (page) => page.locator(".lab-more").evaluate((fold) => void (/** @type {HTMLDetailsElement} */ (fold).open = true));
+/** Takes a step and goes back, after which the lab offers all its controls, and unfolds "More". @param {Page} page */
+const more = (page) => page.locator(".lab-live").evaluate((root) => {
+    if (!root.matches(".lab-begun")) for (const step of ["on", "back"]) root.querySelector(`[aria-label='One event ${step}']`).click();
+    root.querySelector(".lab-more").open = true;
+});
 
 /** @param {Locator} box @param {string} name */
 const click = (box, name) => box.getByRole("button", { name, exact: true }).first().click();
@@ -99,7 +102,7 @@ await test("your nodes: the page draws the nodes of the project, and shows their
         assert.ok(await box.locator(view).first().isVisible(), view);
         assert.ok((await box.locator(view).first().locator("text", { hasText: /^[A-C]$/ }).count()) >= 2, `${view} names the nodes`);
     }
-    await click(box, "One event back");
+    await click(box, "One event on");
     await box.locator(".lab-detail summary").click();
     assert.match(await box.locator(".lab-detail pre").innerText(), /Unbuffered \{\s*sent: \d/);
 });
@@ -118,7 +121,7 @@ await test("your nodes: a reader drops, doubles and delivers packets, and crashe
         await click(box, "Next event");
     }
     const before = await pending.allInnerTexts();
-    for (const [action, change] of /** @type {[string, number][]} */ ([["Double", 1], ["Drop", -1]])) {
+    for (const [action, change] of /** @type {[string, number][]} */ ([["Duplicate", 1], ["Drop", -1]])) {
         await act("alfa", action);
         assert.equal(await packet("alfa").count(), 1 + change, action);
         await click(box, "Undo");
@@ -127,7 +130,7 @@ await test("your nodes: a reader drops, doubles and delivers packets, and crashe
     await box.getByRole("button", { name: "Node B" }).click();
     await click(box, "Crash it");
     await box.getByRole("button", { name: "Node B" }).click();
-    await box.getByRole("button", { name: "Bring it back" }).waitFor();
+    await box.getByRole("button", { name: "Recover it" }).waitFor();
     await click(box, "Undo");
     // The second message overtakes the first, and this link does not buffer it.
     await act("bravo", "Deliver");

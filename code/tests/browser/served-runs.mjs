@@ -59,6 +59,7 @@ const live = (page) => page.locator("[data-program].lab-live").first().waitFor({
 await test("the lab runs the example, and its address keeps a change", `${url}write.html`, async (box, page) => {
     await live(page);
     assert.match(await box.locator("figure.run").innerText(), /Marker/);
+    await box.getByRole("button", { name: "One event on" }).click();
     const crashes = box.getByLabel(/crashes/).first();
     await crashes.selectOption("2");
     await page.waitForURL(/#lab=run-/);
@@ -69,7 +70,6 @@ await test("the lab runs the example, and its address keeps a change", `${url}wr
 
 await test("the lab searches the example's own code", `${url}write.html`, async (box, page) => {
     await live(page);
-    await box.getByText("More", { exact: true }).click();
     await box.getByRole("button", { name: "Break it" }).click();
     await box.getByRole("button", { name: "Find a counterexample" }).click();
     await box.getByText(/No guarantee was broken/).waitFor({ timeout: PATIENCE });

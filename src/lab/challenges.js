@@ -1,0 +1,142 @@
+// The challenges of a lab, one at a time: the task, a hint, and what the run on the screen has to do with it.
+/* global make, refill, button */
+/* exported LabChallenges */
+
+class LabChallenges {
+    /** @param {Lab} lab @param {boolean} isShared whether the lab was opened from an address */
+    constructor(lab, isShared) {
+        this.lab = lab;
+        /** The challenges that this browser has met. */
+        this.known = new Set(labReached(lab.about.name));
+        /** Those that a run from an address meets. They may be someone else's work, so they earn nothing. */
+        this.borrowed = new Set(isShared ? lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name) : []);
+        /** The challenge that is shown. @type {Goal | undefined} */
+        this.goal = this.open();
+        /** Whether the reader has seen it met. It stays on the screen until they ask for the next one. */
+        this.isMet = false;
+        this.label = make("small", { class: "lab-count" });
+        this.task = make("strong");
+        this.hint = make("details", { class: "lab-hint" });
+        this.outcome = make("div", { class: "lab-outcome", role: "status" });
+        this.list = make("details", { class: "lab-goals" });
+    }
+
+    /** Returns the first challenge that is not met yet. */
+    open() {
+        return this.lab.about.goals.find(({ name }) => !this.known.has(name));
+    }
+
+    /** Returns the challenge, if the reader has come to it and the lab shows the correct algorithm. */
+    current() {
+        const { lab } = this;
+        return (lab.hasBegun || lab.view.texts) && (lab.mode === "play" || lab.mode === "hand") ? this.goal : undefined;
+    }
+
+    /** Returns how the run does at that challenge. */
+    result() {
+        const goal = this.current();
+        return this.lab.view.outcomes.find(({ name }) => name === goal?.name);
+    }
+
+    /** Returns the time after `time` at which the challenge will be met, which playback must not skip. @param {number} time */
+    next(time) {
+        const result = this.result();
+        return result && result.record !== null && !this.isMet && result.at > time ? result.at : Infinity;
+    }
+
+    /** Returns the record that meets the challenge, once it is shown. */
+    record() {
+        const record = this.result()?.record ?? Infinity;
+        return record < this.lab.time.shown ? record : undefined;
+    }
+
+    /** Shows the challenge as it stands at the moment shown. */
+    show() {
+        const { lab } = this;
+        const [goal, result, record] = [this.current(), this.result(), this.record()];
+        if (goal && !lab.view.outcomes.some((it) => it.name === goal.name && it.record !== null)) this.borrowed.delete(goal.name);
+        const isBorrowed = goal !== undefined && this.borrowed.has(goal.name);
+        if (goal && record !== undefined && !this.isMet && !isBorrowed) this.meet(goal);
+        const { goals, caption, title } = lab.about;
+        const isMet = goal !== undefined && this.isMet;
+        refill(this.label, [goal, isMet], () => [goal ? `${isMet ? "✓ " : ""}Challenge ${goals.indexOf(goal) + 1} of ${goals.length}` : caption && title]);
+        refill(this.task, goal ?? null, () => [goal?.says ?? caption]);
+        this.hint.hidden = !goal || isMet;
+        refill(this.hint, goal ?? null, () => (goal ? [make("summary", {}, "Hint"), make("p", {}, goal.hint)] : []));
+        const near = result && lab.time.now >= result.at ? result.near : null;
+        const event = record === undefined ? undefined : lab.view.picture.words.findLast(([index]) => index <= record)?.[1];
+        if (isMet) this.event ??= event;
+        this.outcome.classList.toggle("lab-met", isMet || (isBorrowed && record !== undefined));
+        refill(this.outcome, [goal, isMet, isBorrowed && event, !isMet && near], () => {
+            if (goal && isMet) return [make("p", {}, make("strong", {}, "✓ Solved. "), goal.learnt, make("small", {}, this.event)), this.onward()];
+            if (isBorrowed && event) return [make("p", {}, "This shared run meets the challenge. Choose Start again to try it yourself.", make("small", {}, event))];
+            return [near && make("p", {}, make("strong", {}, "Not yet. "), near)];
+        });
+        this.showList();
+    }
+
+    /** @param {Goal} goal */
+    meet({ name }) {
+        this.isMet = true;
+        this.known.add(name);
+        labRemember(this.lab.about.name, [...new Set([...labReached(this.lab.about.name), name])]);
+        this.lab.time.pause();
+    }
+
+    onward() {
+        const next = this.open();
+        return button(next ? "Next challenge" : "Done", () => this.pick(next), { "data-key": "onward" });
+    }
+
+    /** @param {Goal | undefined} goal */
+    pick(goal) {
+        this.goal = goal;
+        this.isMet = false;
+        /** The sentence about the event that met the challenge. @type {string | undefined} */
+        this.event = undefined;
+        this.lab.showMoment();
+        this.lab.keepFocus();
+    }
+
+    showList() {
+        const { goals } = this.lab.about;
+        const item = (/** @type {Goal} */ goal) => {
+            const isKnown = this.known.has(goal.name);
+            return make("li", { class: isKnown ? "lab-reached" : "" },
+                make("span", { "aria-hidden": "true" }, isKnown ? "✓ " : "○ "), goal.says, " ",
+                button(isKnown ? "Try again" : "Try it", () => this.retry(goal)),
+                isKnown && make("p", {}, goal.learnt));
+        };
+        this.list.hidden = goals.length === 0;
+        refill(this.list, [...this.known], () => [
+            make("summary", {}, `Challenges: ${goals.filter(({ name }) => this.known.has(name)).length} of ${goals.length}`),
+            make("ul", {}, ...goals.map(item)),
+        ]);
+    }
+
+    /** @param {Goal} goal */
+    retry(goal) {
+        this.lab.startAgain();
+        this.pick(goal);
+        this.lab.root.scrollIntoView({ behavior: "instant" });
+    }
+}
+
+/** Returns the challenges that this browser has stored as met. @param {string} lab @returns {string[]} */
+function labReached(lab) {
+    try {
+        const names = JSON.parse(localStorage.getItem(`lab-${lab}`) ?? "[]");
+        return Array.isArray(names) ? names.map(String) : [];
+    } catch {
+        return [];
+    }
+}
+
+/** @param {string} lab @param {string[]} names */
+function labRemember(lab, names) {
+    try {
+        localStorage.setItem(`lab-${lab}`, JSON.stringify(names));
+    } catch {
+        // Without browser storage, the challenges are not saved.
+    }
+}
