@@ -10,6 +10,7 @@ use shell::{File, list_files};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     roots: Vec<PathBuf>,
+    ignored: Vec<PathBuf>,
     files: Vec<File>,
 }
 
@@ -22,12 +23,20 @@ impl Snapshot {
         let mut files = Vec::new();
         roots.iter().for_each(|root| list_files(root, &mut files));
         files.sort();
-        Self { roots, files }
+        Self { roots, ignored: Vec::new(), files }
+    }
+
+    /// Leaves a file out of this snapshot, and out of those that follow from it.
+    #[must_use]
+    pub fn without(mut self, file: PathBuf) -> Self {
+        self.files.retain(|(path, ..)| *path != file);
+        self.ignored.push(file);
+        self
     }
 
     /// Scans the same paths again.
     pub fn again(&self) -> Self {
-        Self::of(self.roots.clone())
+        self.ignored.iter().cloned().fold(Self::of(self.roots.clone()), Self::without)
     }
 
     /// Waits until the files differ from this snapshot, and returns their new state.

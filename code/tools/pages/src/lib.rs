@@ -13,6 +13,7 @@ pub mod generated;
 pub mod glossary;
 pub mod outline;
 pub mod preprocess;
+pub mod previews;
 pub mod runs;
 pub mod settings;
 pub mod solutions;

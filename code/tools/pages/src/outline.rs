@@ -29,6 +29,11 @@ impl Outline {
         })
     }
 
+    /// Returns the page with this path below `src/`.
+    pub(crate) fn page(&self, page: &str) -> Option<&Page> {
+        self.pages.iter().find(|it| it.below_src() == page)
+    }
+
     /// Prints a warning for each question or exercise of a page below `src/` that has to be left out.
     pub(crate) fn warn_about(&self, project: &Project, page: &str) -> Result<()> {
         let Ok(source) = Page::read(project, &project.src().join(page)) else { return Ok(()) };
@@ -67,7 +72,7 @@ impl Outline {
 
     /// Returns the warning about a table that was edited by hand, with its line in the page's file.
     fn edited(&self, page: &str, table: &str) -> Problem {
-        let source = self.pages.iter().find(|it| it.below_src() == page);
+        let source = self.page(page);
         let blocks = source.map(|source| generated::blocks(&source.text)).unwrap_or_default();
         let line = blocks.iter().find(|block| block.name == table).map(|block| block.line);
         Problem { file: format!("src/{page}"), line, what: generated::EDITED.into() }

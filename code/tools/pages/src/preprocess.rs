@@ -22,6 +22,7 @@ use crate::dedent::dedented;
 use crate::diagrams;
 use crate::edited_labs;
 use crate::outline::Outline;
+use crate::previews;
 use crate::runs;
 use crate::settings::Settings;
 use crate::solutions;
@@ -91,9 +92,10 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
     }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
     let outline = Outline::read(project, !settings.hides_solutions)?;
-    let mut any_has_buttons = false;
+    let (mut any_has_buttons, mut rendered) = (false, Vec::new());
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
+        rendered.extend(text_of(&chapter["path"]).zip(outline.page(&page)));
         if !is_wanted(&page, keys) {
             chapter["content"] = json!("");
             return Ok(());
@@ -116,6 +118,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         chapter["content"] = json!(content);
         Ok(())
     })?;
+    previews::write(project, &rendered, settings.address.as_deref())?;
     let all = keys[ONLY].is_null();
     // Even without buttons, the bundles of an earlier build must go: they may be those of solutions.
     if any_has_buttons || all {

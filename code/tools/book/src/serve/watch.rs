@@ -123,6 +123,7 @@ fn edited(root: &Path, before: &Snapshot, now: &Snapshot) -> Option<Vec<String>>
 /// Scans the files of the notes and of the code.
 pub(super) fn look(root: &Path) -> Snapshot {
     Snapshot::of(["book.toml", "src", "code"].map(|name| root.join(name)).into())
+        .without(root.join(pages::previews::TEMPLATE))
 }
 
 /// Returns whether a file of the code has changed.
@@ -161,7 +162,9 @@ mod tests {
         for made in ["code/target/x", "code/tests/browser/node_modules/x", "src/.swap", "x"] {
             folder.write(made, "");
         }
-        assert!(look(root) == empty);
+        fs::create_dir_all(root.join(pages::previews::TEMPLATE).parent().unwrap()).unwrap();
+        folder.write(pages::previews::TEMPLATE, "");
+        assert!(look(root) == empty && empty.again() == empty);
         folder.write("src/page.md", "");
         let with_page = look(root);
         assert!(with_page != empty && !code_has_changed(root, &empty, &with_page));

@@ -1,0 +1,151 @@
+//! Link previews: the Open Graph tags of each page, with its title, its first paragraph and a picture.
+//!
+//! The tags belong in the head of a page, which a preprocessor cannot change. But mdBook reads its theme after the
+//! preprocessors have run, so this step writes the theme's template for the head.
+
+use std::fmt::Write as _;
+use std::fs;
+
+use anyhow::{Context as _, Result};
+use figures::drawing::escape;
+use front::project::Project;
+use notes::page::{Page, parser};
+use pulldown_cmark::{Event, Tag, TagEnd};
+use serde_json::json;
+
+use crate::cards;
+
+/// The template, from the root of the notebook. Git ignores it.
+pub const TEMPLATE: &str = "code/tools/book/theme/head.hbs";
+/// The picture of all previews, below `src/`.
+const PICTURE: &str = "preview.png";
+/// The length of the longest description, in characters.
+const LONGEST: usize = 200;
+
+/// A page with the path under which mdBook renders it.
+pub(crate) type Rendered<'a> = (String, &'a Page);
+
+/// Writes the template for these pages, in the order of the book. `address` is that of the site, if it is known.
+pub(crate) fn write(
+    project: &Project,
+    pages: &[Rendered<'_>],
+    address: Option<&str>,
+) -> Result<()> {
+    let (path, text) = (project.root().join(TEMPLATE), template(pages, address));
+    let has_theme = path.parent().is_some_and(std::path::Path::is_dir);
+    if !has_theme || fs::read_to_string(&path).is_ok_and(|old| old == text) {
+        return Ok(());
+    }
+    fs::write(&path, text).context(TEMPLATE)
+}
+
+fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String {
+    let mut text = tag("type", "website") + &tag("site_name", "{{ book_title }}");
+    // A preview is made on another site, so only whole addresses are of use.
+    if let Some(address) = address {
+        text += &tag("image", &literal(&format!("{address}/{PICTURE}")));
+        text += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
+    }
+    for (index, (path, page)) in pages.iter().enumerate() {
+        let is_page = format!("(eq path {})", json!(path));
+        // mdBook renders the first page a second time, as index.html.
+        let condition = match index {
+            0 => format!("(or {is_page} (eq path \"index.md\"))"),
+            _ => is_page,
+        };
+        let (title, paragraph) = opening(&page.text);
+        let or = |text: Option<String>, other: &str| text.map_or(other.into(), |it| literal(&it));
+        let mut tags = tag("title", &or(title, "{{ chapter_title }}"));
+        tags += &tag("description", &or(paragraph.map(|it| shortened(&it)), "{{ description }}"));
+        if let Some(address) = address {
+            let file = cards::address(page.below_src()).replace(' ', "%20");
+            tags += &tag("url", &literal(&format!("{address}/{file}")));
+        }
+        let _ = write!(text, "{{{{#if {condition}}}}}\n{tags}{{{{/if}}}}\n");
+    }
+    text
+}
+
+fn tag(property: &str, content: &str) -> String {
+    format!("<meta property=\"og:{property}\" content=\"{content}\">\n")
+}
+
+/// Escapes a text for an attribute, and for Handlebars.
+fn literal(text: &str) -> String {
+    escape(text).replace('{', "&#123;")
+}
+
+/// Returns the first heading and the first paragraph of a page, as plain text. Nothing after the start of a fold is
+/// read, because a fold may hold a solution.
+fn opening(markdown: &str) -> (Option<String>, Option<String>) {
+    let (mut title, mut text) = (None, String::new());
+    for event in parser(markdown) {
+        let words = || text.split_whitespace().collect::<Vec<_>>().join(" ");
+        match event {
+            Event::Html(html) | Event::InlineHtml(html)
+                if html.to_lowercase().contains("<details") =>
+            {
+                break;
+            }
+            Event::Start(Tag::Heading { .. } | Tag::Paragraph) => text.clear(),
+            Event::Text(part) | Event::Code(part) => text += &part,
+            Event::SoftBreak | Event::HardBreak => text.push(' '),
+            Event::End(TagEnd::Heading(_)) if title.is_none() => title = Some(words()),
+            // Directives such as `{{#include}}` are not expanded here.
+            Event::End(TagEnd::Paragraph) if !text.trim().is_empty() && !text.contains("{{") => {
+                return (title, Some(words()));
+            }
+            _ => {}
+        }
+    }
+    (title, None)
+}
+
+/// Cuts a long text after a sentence, or else after a word.
+fn shortened(text: &str) -> String {
+    let Some((end, _)) = text.char_indices().nth(LONGEST) else { return text.to_owned() };
+    let start = &text[..end];
+    match [". ", "? "].iter().filter_map(|stop| start.rfind(stop)).max() {
+        Some(stop) if stop > end / 3 => start[..=stop].to_owned(),
+        _ => format!("{} …", start.rsplit_once(' ').map_or(start, |(words, _)| words)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_is_described_by_its_first_paragraph_but_never_by_a_fold() {
+        let page =
+            "# A `b`\n\n{{#include x}}\n\nA <dfn title=\"T.\">node</dfn>\n*fails*.\n\nMore.\n";
+        assert_eq!(opening(page), (Some("A b".into()), Some("A node fails.".into())));
+        let folded = "# A\n\n<details class=\"solution\">\n\nSecret.\n\n</details>\n";
+        assert_eq!(opening(folded), (Some("A".into()), None));
+    }
+
+    #[test]
+    fn a_long_description_ends_after_a_sentence_or_a_word() {
+        let sentence = format!("{}end.", "wörd ".repeat(25));
+        assert_eq!(shortened(&format!("{sentence} {sentence}")), sentence);
+        assert_eq!(shortened(&"wörd ".repeat(50)), format!("{}…", "wörd ".repeat(40)));
+    }
+
+    #[test]
+    fn only_a_site_with_an_address_has_a_picture_and_no_text_is_a_template() {
+        let text = "# \"{{a}}\"\n".to_owned();
+        let page = Page { name: "src/my a.md".into(), path: "".into(), text };
+        let pages = [("my a.md".to_owned(), &page)];
+        let published = template(&pages, Some("https://example.org/notes"));
+        for wanted in [
+            tag("image", "https://example.org/notes/preview.png"),
+            tag("url", "https://example.org/notes/my%20a.html"),
+            tag("title", "&quot;&#123;&#123;a}}&quot;"),
+            tag("description", "{{ description }}"),
+        ] {
+            assert!(published.contains(&wanted), "{wanted} is not in {published}");
+        }
+        let local = template(&pages, None);
+        assert!(!local.contains("og:image") && !local.contains("og:url"), "{local}");
+    }
+}
