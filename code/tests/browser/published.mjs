@@ -144,12 +144,11 @@ function check(text, fails) {
 
 /** Presses Run and waits for what is shown. @param {import("playwright-core").Locator} snippet */
 async function press(snippet) {
-    await snippet.hover();
     await snippet.locator(".play-button").click();
     const result = snippet.locator(".result:not([aria-busy=true])");
     await result.waitFor({ timeout: 300_000 });
     const note = result.locator(".note");
     const recorded = (await note.count()) > 0;
-    const text = await result.evaluate((box) => box.firstChild?.textContent ?? "");
+    const text = await result.evaluate((box) => box.lastChild?.textContent ?? "");
     return { text: text.trim(), recorded };
 }

@@ -90,7 +90,7 @@
         show(box, text);
     }
 
-    /** Shows an output, with an optional note below it. @param {Element} box @param {string} text @param {string} [note] */
+    /** Shows an output, with an optional note above it. @param {Element} box @param {string} text @param {string} [note] */
     function show(box, text, note) {
         box.classList.toggle("result-no-output", !text.trim());
         box.textContent = text.trim() ? text : "No output";
@@ -98,7 +98,7 @@
             const line = document.createElement("span");
             line.className = "note";
             line.textContent = note;
-            box.append(line);
+            box.prepend(line);
         }
         // A long output scrolls within its box, by keyboard too.
         if (box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth) box.setAttribute("tabindex", "0");
