@@ -13,6 +13,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
+import { testDesign } from "./design.mjs";
 import { testLabs } from "./labs.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
@@ -93,8 +94,6 @@ async function run(page, code) {
     }
     const result = snippet.locator(".result:not([aria-busy=true])");
     for (;;) {
-        // The buttons of a snippet show when it is pointed at.
-        await snippet.hover();
         await snippet.locator(".play-button").click();
         await result.waitFor({ timeout: 150_000 });
         const text = (await result.innerText()).trim();
@@ -268,6 +267,7 @@ await test("the Anki deck is offered, and is there", async () => {
 });
 
 await testFirstClicks({ open, test, each });
+await testDesign({ root: ROOT, open, test, each, barriers });
 await testLabs({ open, test, each, barriers });
 await testReview({ open, test, each, barriers });
 

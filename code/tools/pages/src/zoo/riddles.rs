@@ -17,7 +17,7 @@ const INTRODUCTION: &str = "
 <div class=\"riddles\">
 
 Each riddle is about a mutant: an algorithm of this notebook with one mistake in it. The picture shows a run in which the mutant breaks a
-guarantee, or the part of the run that matters. Red words show where this happens. What is wrong in the code? Make a guess, and then unfold the
+guarantee, or the part of the run that matters. <span class=\"word-fault\">Red words</span> show where this happens. What is wrong in the code? Make a guess, and then unfold the
 answer. In the answer, − marks the lines of the notebook, and + the lines of the mutant.
 
 If you click on a picture, it opens on a page of its own, and explains everything that you point at.
@@ -120,8 +120,9 @@ impl Zoo {
         let Picture { description, width, height } = picture;
         let name = mutant.name;
         let mut text = format!(
-            "\n### Mutant {number} {{#{name}}}\n\n\
-             <p><strong>{scenario}</strong><br>Guaranteed: {guarantee}.<br>Here: {outcome}</p>\n\
+            "\n### Riddle {number} {{#{name}}}\n\n\
+             <p><strong>{scenario}</strong><br><span class=\"word-delivery\">Guaranteed:</span> {guarantee}.<br>\
+             <span class=\"word-fault\">Here:</span> {outcome}</p>\n\
              <figure class=\"run\"><div class=\"run-box\"><a href=\"{address}\">\
              <img src=\"{address}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" alt=\"{description}\">\
              </a></div></figure>\n\n\
