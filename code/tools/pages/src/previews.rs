@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn only_a_site_with_an_address_has_a_picture_and_no_text_is_a_template() {
-        let text = "# \"{{a}}\"\n".to_owned();
+        let text = "# `\"{{a}}\"`\n".to_owned();
         let page = Page { name: "src/my a.md".into(), path: "".into(), text };
         let pages = [("my a.md".to_owned(), &page)];
         let published = template(&pages, Some("https://example.org/notes"));
