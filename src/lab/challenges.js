@@ -65,10 +65,9 @@ class LabChallenges {
         refill(this.hint, goal ?? null, () => (goal ? [make("summary", {}, "Hint"), make("p", {}, goal.hint)] : []));
         const near = result && lab.time.now >= result.at ? result.near : null;
         const event = record === undefined ? undefined : lab.view.picture.words.findLast(([index]) => index <= record)?.[1];
-        if (isMet) this.event ??= event;
         this.outcome.classList.toggle("lab-met", isMet || (isBorrowed && record !== undefined));
-        refill(this.outcome, [goal, isMet, isBorrowed && event, !isMet && near], () => {
-            if (goal && isMet) return [make("p", {}, make("strong", {}, "✓ Solved. "), goal.learnt, make("small", {}, this.event)), this.onward()];
+        refill(this.outcome, [goal, isMet, event, !isMet && near], () => {
+            if (goal && isMet) return [make("p", {}, make("strong", {}, "✓ Solved. "), event && goal.learnt, event && make("small", {}, event)), this.onward()];
             if (isBorrowed && event) return [make("p", {}, "This shared run meets the challenge. Choose Start again to try it yourself.", make("small", {}, event))];
             return [near && make("p", {}, make("strong", {}, "Not yet. "), near)];
         });
@@ -92,8 +91,6 @@ class LabChallenges {
     pick(goal) {
         this.goal = goal;
         this.isMet = false;
-        /** The sentence about the event that met the challenge. @type {string | undefined} */
-        this.event = undefined;
         this.lab.showMoment();
         this.lab.keepFocus();
     }

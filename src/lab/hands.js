@@ -56,7 +56,10 @@ class LabHands {
         const { thing, lab: { view, actors } } = this;
         if (!thing) return undefined;
         const names = view.nodes.map(({ name }) => name);
-        if ("node" in thing && thing.node < names.length) return [names[thing.node], this.ofNode(thing.node)];
+        if ("node" in thing && thing.node < names.length) {
+            const offers = this.ofNode(thing.node);
+            return [`${names[thing.node]}${offers.length > 0 ? "" : " stays down: this algorithm assumes that no node recovers."}`, offers];
+        }
         if ("link" in thing && thing.link[1] < names.length) return [`Link ${names[thing.link[0]]}–${names[thing.link[1]]}`, this.ofLink(thing.link)];
         const packet = "packet" in thing ? thing.packet : undefined;
         const pending = view.pending.find(({ record }) => record === packet);
@@ -124,7 +127,7 @@ class LabHands {
         // With only one other node, isolating this node is the same as cutting its link.
         const apart = others.length < 2 ? []
             : [whole.length === 0 ? this.strike("Reconnect it", ...ways("Heal", cut)) : this.strike("Cut it off", ...ways("Cut", whole))];
-        if (stage.stateOf(node) === "down") return [this.strike("Recover it", { Recover: node }), ...apart];
+        if (stage.stateOf(node) === "down") return about.recovers ? [this.strike("Recover it", { Recover: node }), ...apart] : [];
         if (stage.stateOf(node) === "paused") return [this.strike("Resume it", { Resume: node }), ...apart];
         const asks = view.offers.filter(({ asked }) => asked.node === node).map(({ says, asked }) => this.timed(says, (at) => ({ Ask: [at, asked] })));
         const timers = stage.running(node).slice(0, 2).map(({ id, says }) => this.timed(`Expire its ${says}`,

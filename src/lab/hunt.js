@@ -27,7 +27,8 @@ class LabHunt {
             this.lab.do({ Scenario: name });
         });
         pick.querySelector("select")?.setAttribute("data-key", "twin");
-        this.told = make("span", { class: "lab-news", role: "status" }, this.news);
+        const invitation = mutant ? "This bug shows only in some runs. Provoke it yourself, or ask for a counterexample." : "";
+        this.told = make("span", { class: "lab-news", role: "status" }, this.news || invitation);
         return [
             // A builder's own code has no broken variants.
             twins.length > 0 ? pick : "",

@@ -162,11 +162,12 @@ class Lab {
     }
 
     startAgain() {
+        const keepsSettings = this.view.state.run.subject === this.about.subject && this.challenges.borrowed.size === 0;
         this.mode = "play";
         this.hands.thing = null;
         this.time.pause();
         this.time.now = 0;
-        this.do("Reset", "keep");
+        this.do(keepsSettings ? "Restart" : "Reset", "keep");
     }
 
     undo() {

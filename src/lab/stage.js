@@ -154,7 +154,14 @@ class LabStage {
             element.remove();
             this.flying.delete(trip);
         }
-        for (const trip of now) this.showTrip(trip, time, still);
+        /** The labels so far. A packet close to another with the same label shows none. @type {[string, number, number][]} */
+        const labels = [];
+        for (const trip of now) {
+            const [x, y] = this.showTrip(trip, time, still);
+            const isTwin = labels.some(([says, left, top]) => says === trip.says && Math.abs(left - x) < 7 * says.length && Math.abs(top - y) < 14);
+            this.flying.get(trip)?.classList.toggle("stage-twin", isTwin);
+            if (!isTwin && !trip.quiet) labels.push([trip.says, x, y]);
+        }
     }
 
     /** Lines up packets without an arrival time along their links. @param {Trip[]} open */
@@ -165,7 +172,7 @@ class LabStage {
         }
     }
 
-    /** @param {Trip} trip @param {number} time @param {boolean} still */
+    /** Draws a packet, and returns its position. @param {Trip} trip @param {number} time @param {boolean} still */
     showTrip(trip, time, still) {
         let element = this.flying.get(trip);
         if (!element) {
@@ -187,7 +194,9 @@ class LabStage {
         const length = Math.hypot(x, y);
         const along = (LAB_STAGE.node + whole * (length - 2 * LAB_STAGE.node)) / length;
         const aside = 7 / length;
-        element.setAttribute("transform", `translate(${from[0] + x * along + y * aside} ${from[1] + y * along - x * aside})`);
+        const place = [from[0] + x * along + y * aside, from[1] + y * along - x * aside];
+        element.setAttribute("transform", `translate(${place})`);
+        return place;
     }
 
     /** @param {Scene} scene */

@@ -54,7 +54,9 @@ class LabTime {
         this.now = time;
         this.shown = Math.min(bound, labCount(times, time));
         const place = words.findLastIndex(([record]) => record < this.shown) + 1;
-        const says = words[place - 1]?.[1] ?? "Nothing has happened yet.";
+        const last = words[place - 1]?.[1] ?? "Nothing has happened yet.";
+        // The sentence about a repetition has no time, and means nothing alone.
+        const says = place > 1 && !/^\d/.test(last) ? `${words[place - 2][1]}; ${last}` : last;
         if (slider.max !== String(words.length)) slider.max = String(words.length);
         if (slider.valueAsNumber !== place) slider.value = String(place);
         if (this.told.textContent !== says) {

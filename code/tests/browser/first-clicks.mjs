@@ -205,7 +205,7 @@ export const FIRST_CLICKS = {
     "two-phase-commit": ["ch07-replica-consistency/7.1-two-phase-commit", plays(/(committed[^]*){3}/), async (it) => {
         await it.stepTo(/D sends "yes/);
         await it.act("Node coordinator", "Crash it");
-        await it.solves(/coordinator crashes/);
+        await it.solves(/C.*ready/);
         await it.seesOnBoard(/D: yes, not received, in doubt, a locked/);
         await it.sees(".lab-status", /only once coordinator is up again/);
     }, async (it) => {
@@ -220,7 +220,7 @@ export const FIRST_CLICKS = {
         await it.toEnd();
         await it.act("Link A–B", "Cut the link");
         for (const node of ["A", "B"]) await it.act(`Node ${node}`, "Set the title");
-        await it.misses(/The replicas now disagree/);
+        await it.misses(/Both replicas have accepted/);
         await it.act("Link A–B", "Heal the link");
         await it.solves(/title: m\d/);
     }],

@@ -152,6 +152,8 @@ interface About {
     has_board: boolean;
     has_clocks: boolean;
     can_compare: boolean;
+    /** Whether the algorithm is made for nodes that recover. */
+    recovers: boolean;
     rivals: [string, string][];
     asks: string | null;
     twins: { name: string; bug: string; file: string; old: string; new: string }[];

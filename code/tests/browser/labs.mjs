@@ -103,7 +103,7 @@ const ABILITIES = {
         await node.press("Enter");
         await click(box, "Crash it");
         await node.press("Enter");
-        await box.getByRole("button", { name: "Recover it" }).waitFor();
+        await box.locator(".lab-hands").getByText(/^Recover it|^B stays down/).waitFor();
         const told = await box.locator(".lab-told").innerText();
         await click(box, "Let the rest happen");
         await box.locator(".lab-told").filter({ hasNotText: told }).waitFor();

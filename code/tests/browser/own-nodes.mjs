@@ -130,7 +130,7 @@ await test("your nodes: a reader drops, doubles and delivers packets, and crashe
     await box.getByRole("button", { name: "Node B" }).click();
     await click(box, "Crash it");
     await box.getByRole("button", { name: "Node B" }).click();
-    await box.getByRole("button", { name: "Recover it" }).waitFor();
+    await box.getByText("B stays down").waitFor();
     await click(box, "Undo");
     // The second message overtakes the first, and this link does not buffer it.
     await act("bravo", "Deliver");

@@ -23,6 +23,8 @@ const MOST_STEPS: usize = 60;
 pub enum Action {
     /// As when the page was opened.
     Reset,
+    /// The same, but with the parameters as they are now.
+    Restart,
     /// The usual run of the lab, with its random faults and plain labels, for a drill.
     Drill,
     /// Another seed.
@@ -78,6 +80,10 @@ impl State {
         let types = matches!(action, Action::Type(..) | Action::Connect(..));
         match action {
             Action::Reset => next = State::of(chapter.lab(&self.lab)?),
+            Action::Restart => {
+                next = State::of(chapter.lab(&self.lab)?);
+                next.run.parameters.clone_from(&self.run.parameters);
+            }
             Action::Drill => (next.run, next.plain) = (chapter.lab(&self.lab)?.run(), true),
             Action::Move(action) => next.hand.get_or_insert_default().moves.push(action),
             Action::Moves(moves) => next.hand.get_or_insert_default().moves.extend(moves),

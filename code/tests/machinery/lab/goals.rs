@@ -29,7 +29,7 @@ fn of_links() -> Vec<(&'static str, Reader, Reader, &'static str)> {
         ["fifo-link", "reliable-link", "failure-detector", "two-generals"].map(Reader::of);
     let longer = generals.does(Action::Parameter("messages".into(), 5));
     vec![
-        ("fifo-held-back", fifo.drops(A, B, "bravo"), fifo.drops(A, B, "charlie"), "overtook"),
+        ("fifo-held-back", fifo.drops(A, B, "bravo"), fifo.drops(A, B, "charlie"), "overtaken"),
         ("fifo-last-first", fifo.drops(A, B, "alfa"), fifo.drops(A, B, "bravo"), "Only one"),
         ("link-twice", link.drops(B, A, "3"), link.duplicates(A, B, "alfa"), "copy"),
         (
@@ -59,7 +59,7 @@ fn of_clocks() -> Vec<(&'static str, Reader, Reader, &'static str)> {
     let send = |it: &Reader| it.asks(40, A, "Send a message to B");
     let chain = |lab, at| send(&Reader::of(lab)).asks(at, B, "Send a message to C");
     vec![
-        ("lamport-jump", send(&busy), send(&lamport), "not far enough"),
+        ("lamport-jump", send(&busy), send(&lamport), "far enough"),
         (
             "vector-through-another",
             chain("vector-clock", 60),
@@ -111,7 +111,7 @@ fn of_replicas() -> Vec<(&'static str, Reader, Reader, &'static str)> {
     let conflict = isolated.asks(1_010, C, BROADCAST).asks(3_000, A, BROADCAST);
     let no_majority = raft.strikes(1_000, Crash(C)).strikes(1_001, Crash(A));
     vec![
-        ("quorum-one-down", missed, quorum.asks(210, A, WRITE), "All replicas"),
+        ("quorum-one-down", missed, quorum.asks(210, A, WRITE), "Crash one first"),
         ("quorum-stale-answer", stale, quorum.asks(210, A, "Read"), "same value"),
         ("raft-second-term", raft.strikes(1_000, Crash(C)), no_majority, "No majority"),
         ("raft-two-leaders", isolated, raft.strikes(1_000, Crash(C)), "had crashed"),
@@ -206,4 +206,22 @@ fn a_timeout_shorter_than_the_period_is_a_wrong_suspicion() {
 fn a_broken_variant_meets_no_challenge() {
     let solved = Reader::of("fifo-link").drops(A, B, "alfa");
     assert!(solved.does(Action::Scenario("fifo-on-arrival".into())).view().outcomes.is_empty());
+}
+
+#[test]
+fn other_ways_than_the_hint_count_too_and_no_reason_contradicts_the_run() {
+    let in_doubt = Reader::of("two-phase-commit").strikes(45, Crash(B));
+    assert!(
+        in_doubt.strikes(100, Recover(B)).met("commit-aborts").is_some(),
+        "a vote after the decision is a vote"
+    );
+    assert!(Reader::of("two-phase-commit").connects(45, B, false).met("commit-in-doubt").is_some());
+    assert!(Reader::of("quorum").strikes(0, Crash(C)).met("quorum-one-down").is_some());
+    let lonely = Reader::of("raft").connects(1_000, C, false).asks(1_010, C, BROADCAST);
+    assert!(
+        lonely.connects(3_000, C, true).met("raft-overwritten").is_some(),
+        "the same message in another term"
+    );
+    let ill = Reader::of("two-generals").strikes(41, Crash(B)).outcome("generals-alone");
+    assert!(ill.and_then(|it| it.near).is_some_and(|why| why.contains("stopped a general")));
 }

@@ -94,6 +94,9 @@ fn quorums(moment: &Moment) -> Vec<String> {
             }
         }
     }
+    for scene in moment.nodes.iter().filter(|scene| scene.is == "down") {
+        values[scene.node as usize] = "down".to_string();
+    }
     let replicas: Vec<_> =
         (0..).zip(values).map(|(node, value)| (moment.style.name(NodeId(node)), value)).collect();
     vec![board::overlap(&replicas, &quorum(moment, true), &quorum(moment, false))]

@@ -154,7 +154,7 @@ fn with_timestamp(value: &Printed) -> Option<String> {
 }
 
 fn held_back(state: &State, played: &Played) -> Progress {
-    let why = "Every node had each message's dependencies in time. A message can reach a node by two ways, because the others pass it on.";
+    let why = "No message has arrived before its dependencies. Remember that a message can reach a node by two ways, because the others pass it on.";
     Progress::of(buffers(played, 1), &[(state.is_directed(), why)])
 }
 
@@ -174,7 +174,7 @@ fn out_of_time(state: &State, played: &Played) -> Progress {
             _ => {}
         }
     }
-    let why = "The order is still that of real time: each later message got a greater timestamp, or lost the tie.";
+    let why = "So far, messages are delivered in the order of real time. The later message needs the smaller timestamp, or must win a tie.";
     Progress::of(met, &[(state.is_directed(), why)])
 }
 
@@ -202,11 +202,11 @@ fn survives(_: &State, played: &Played) -> Progress {
         &[
             (
                 !deliveries.is_empty(),
-                "Both nodes heard from the sender itself: packets that were in flight at the crash still arrive.",
+                "Every node that delivered has heard from the sender itself. Packets that were in flight at the crash still arrive.",
             ),
             (
                 !orphans.is_empty(),
-                "No correct node has the message, so none has to deliver it. Let one packet through.",
+                "No other node has delivered the message, so none has to. Let one packet through.",
             ),
             (down(played) > 0, "That node was not the sender of a message."),
         ],

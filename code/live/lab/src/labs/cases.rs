@@ -115,7 +115,7 @@ fn split(_: &State, played: &Played) -> Progress {
         &[
             (
                 is_cut && writers.len() > 1,
-                "The replicas now disagree, and both still accept writes. Heal the link.",
+                "Both replicas have accepted a write that the other has not seen. Heal the link.",
             ),
             (
                 !is_cut && any(played, |what| matches!(what, What::Heal { .. })),

@@ -1,11 +1,12 @@
 //! Chapter 6: Raft.
 
-use super::observe::{any, down, everybody, scenes, until_a_vote, winner};
+use super::observe::{down, everybody, records, scenes, until_a_vote, winner};
 use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
 use crate::challenge::Progress;
 use crate::play::Played;
 use crate::stage::Scene;
 use crate::state::State;
+use distsys::draw::logs::Log;
 use distsys::node::SECONDS;
 use distsys::raft::course::Raft;
 use distsys::scenarios::raft;
@@ -53,8 +54,8 @@ const RAFT: Lab = Lab {
     goals: &[
         Goal {
             name: "raft-second-term",
-            says: "Get a different node elected as the leader.",
-            hint: "Select the leader. The followers stand for election when its heartbeats stop.",
+            says: "Wait for a leader, and then get a different node elected.",
+            hint: "Once there is a leader, select it. The followers stand for election when its heartbeats stop.",
             learnt: "A new leader means a new term. It needs the votes of a majority, so one node of three may be down.",
             by_settings: false,
             progress: second_leader,
@@ -71,7 +72,7 @@ const RAFT: Lab = Lab {
             name: "raft-overwritten",
             says: "Make a node lose an entry of its log.",
             hint: "A leader that is cut off still appends what it is asked to broadcast. Give the new leader a message too, and then reconnect the old one.",
-            learnt: "The new leader overwrote an entry that was never committed. No node had delivered it, so no guarantee is broken.",
+            learnt: "The new leader overwrote an entry that was never committed. No node had delivered it, so no guarantee is broken. Its sender forwards the message again, so it returns in a later term.",
             by_settings: false,
             progress: overwritten,
         },
@@ -102,9 +103,8 @@ fn has_no_majority(played: &Played) -> bool {
     2 * down(played) >= played.trace.nodes
 }
 
-fn second_leader(_: &State, played: &Played) -> Progress {
-    let is_struck =
-        any(played, |what| matches!(what, What::Crash { .. } | What::Cut { .. } | What::Pause));
+fn second_leader(state: &State, played: &Played) -> Progress {
+    let is_struck = state.moves(0).next().is_some();
     let scenes = scenes(played);
     Progress::of(
         successor(&scenes),
@@ -112,7 +112,7 @@ fn second_leader(_: &State, played: &Played) -> Progress {
             (has_no_majority(played), NO_MAJORITY),
             (
                 is_struck && scenes.iter().any(leads),
-                "No other node has won an election. A leader stays as long as a majority hears its heartbeats.",
+                "Only one node has been the leader so far. It stays for as long as the others hear its heartbeats.",
             ),
         ],
     )
@@ -138,24 +138,23 @@ fn two_leaders(_: &State, played: &Played) -> Progress {
 }
 
 fn overwritten(_: &State, played: &Played) -> Progress {
-    let scenes = scenes(played);
-    let mut logs: Vec<&[String]> = vec![&[]; played.trace.nodes as usize];
-    let lost = scenes.iter().filter(|scene| scene.committed.is_some()).find(|scene| {
-        !scene.has.starts_with(std::mem::replace(&mut logs[scene.node as usize], &scene.has))
-    });
+    let (mut logs, mut lost) = (vec![Vec::new(); played.trace.nodes as usize], None);
+    for (index, record) in records(played) {
+        let What::Facts { facts } = &record.what else { continue };
+        let (log, entries) = (&mut logs[record.node.0 as usize], Log::of("", facts).entries);
+        lost = lost.or((!entries.starts_with(log)).then_some(index));
+        *log = entries;
+    }
+    let holders = |log: &Vec<_>| logs.iter().filter(|other| other.starts_with(log)).count();
     let differ = logs
         .iter()
         .any(|log| logs.iter().any(|other| !log.starts_with(other) && !other.starts_with(log)));
-    let is_ahead = scenes.iter().any(|scene| {
-        let is_alone = logs.iter().filter(|log| log.len() >= scene.has.len()).count() == 1;
-        leads(scene) && is_alone
-    });
     Progress::of(
-        lost.map(|scene| scene.record),
+        lost,
         &[
             (differ, "Two logs now conflict. Let the old leader hear from the new one."),
             (
-                is_ahead,
+                logs.iter().any(|log| holders(log) == 1),
                 "One node has an entry that no other has. It is only removed when another leader appends an entry at the same index.",
             ),
         ],

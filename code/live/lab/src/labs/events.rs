@@ -1,6 +1,6 @@
 //! Sections 3.3 and 4.1: happens-before and logical clocks. The two generals of section 2.1 share their module.
 
-use super::observe::{any, asked_by_reader, indications};
+use super::observe::{asked_by_reader, indications};
 use super::{Chapter, Goal, Lab, Zoo, all, asks, generals};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -124,7 +124,7 @@ fn jump(state: &State, played: &Played) -> Progress {
         met,
         &[(
             sent && longest < 4,
-            "The receiver was not far enough behind. A clock jumps to one more than the sender's count.",
+            "No receiver was far enough behind. A clock jumps to one more than the count in the message.",
         )],
     )
 }
@@ -148,12 +148,11 @@ fn through_another(state: &State, played: &Played) -> Progress {
             .or((node == C && from(&event, B) && passed_on.contains(&message)).then_some(record));
     }
     let sent = |from, to| asked_by_reader(state).any(|it| (it.node, it.peer) == (from, to));
-    let is_lost = any(played, |what| matches!(what, What::Lose { .. }));
     Progress::of(
         met,
         &[
             (
-                sent(A, B) && sent(B, C) && !is_lost,
+                heard && sent(B, C) && passed_on.is_empty(),
                 "B sent its message before A's had arrived, so the two are concurrent. Let B send again now.",
             ),
             (sent(A, C), "That was a message from A to C. Can the news take another way?"),

@@ -1,6 +1,6 @@
 //! Section 2.1: the two generals.
 
-use super::observe::{any, violation};
+use super::observe::{any, indications, violation};
 use super::{Goal, Lab};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -16,7 +16,7 @@ use distsys::spec::{Kind, Violation, generals};
 
 const AGREEMENT: Guarantee = Guarantee {
     name: "generals::agreement",
-    says: "both armies attack, or neither does",
+    says: "no general attacks while the other stays in camp",
     kind: Kind::Safety,
 };
 
@@ -56,10 +56,27 @@ pub(super) const TWO_GENERALS: Lab = Lab {
 };
 
 fn alone(played: &Played, counts: bool) -> Progress {
-    let is_lost = any(played, |what| matches!(what, What::Lose { .. }));
-    let why = "Neither army attacks: the exchange broke off, and both generals noticed. Try a later messenger.";
+    let staying =
+        indications(played).filter(|(.., decision)| decision.find("Retreat").is_some()).count();
+    let is_struck = any(played, |what| matches!(what, What::Crash { .. } | What::Pause));
     let met = violation(played, AGREEMENT.name);
-    Progress::of(met.filter(|_| counts), &[(is_lost && met.is_none(), why)])
+    Progress::of(
+        met.filter(|_| counts),
+        &[
+            (
+                met.is_some(),
+                "One army attacks alone, but the generals exchange fewer than five messages.",
+            ),
+            (
+                is_struck,
+                "That stopped a general. The problem arises even if both stay well: capture a messenger instead.",
+            ),
+            (
+                staying == 2,
+                "Neither army attacks: the exchange broke off, and both generals noticed. Try a later messenger.",
+            ),
+        ],
+    )
 }
 
 const PARAMETERS: &[Parameter] = &[

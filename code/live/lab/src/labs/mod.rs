@@ -155,6 +155,7 @@ pub(crate) struct About {
     has_board: bool,
     has_clocks: bool,
     can_compare: bool,
+    recovers: bool,
     rivals: Vec<(&'static str, &'static str)>,
     asks: Option<&'static str>,
     #[serde(rename = "twins")]
@@ -311,9 +312,11 @@ impl Lab {
         let rivals =
             self.rivals.iter().filter_map(|&name| Some((name, chapter.scenario(name).ok()?.title)));
         let mutants = chapter.mutants().filter(|(mutant, _)| mutant.scenario == self.scenario);
+        let scenario = chapter.scenario(self.scenario)?;
         Ok(About {
             name: self.name,
-            title: chapter.scenario(self.scenario)?.title,
+            title: scenario.title,
+            recovers: scenario.model.nodes != distsys::model::Nodes::CrashStop,
             scenario: self.scenario,
             caption: self.caption,
             goals: self.goals,

@@ -133,7 +133,7 @@ fn held_back(state: &State, played: &Played, messages: usize) -> Progress {
             ),
             (
                 state.is_directed(),
-                "No message overtook an earlier one, so B had nothing to buffer.",
+                "No message has overtaken an earlier one, so there was nothing to buffer.",
             ),
         ],
     )
@@ -183,7 +183,7 @@ fn wrong_suspicion(_: &State, played: &Played) -> Progress {
             ),
             (
                 any(played, |what| matches!(what, What::Lose { .. } | What::Resume)),
-                "The next heartbeat arrived before the timeout expired. The silence must last longer.",
+                "No timeout has expired yet. The silence must last longer.",
             ),
         ],
     )

@@ -62,7 +62,7 @@ const TWO_PHASE: Lab = Lab {
             name: "commit-in-doubt",
             says: "Leave a participant in doubt, with its lock, for as long as you like.",
             hint: "Crash the coordinator after a participant was asked to prepare, but before the decision is sent.",
-            learnt: "The participant has promised to commit if it is told to, so it may neither abort nor commit on its own. It waits until the coordinator recovers.",
+            learnt: "The participant has promised to commit if it is told to, so it may neither abort nor commit on its own. It waits until it hears from the coordinator.",
             by_settings: false,
             progress: in_doubt,
         },
@@ -94,26 +94,33 @@ fn stored<'a>(played: &'a Played, name: &str) -> Vec<(usize, NodeId, &'a str, &'
 
 fn in_doubt(_: &State, played: &Played) -> Progress {
     let (ready, ended) = (stored(played, "Ready"), stored(played, "Ended"));
-    let crash = down_since(played, B, usize::MAX);
-    let is_final =
-        played.pending.iter().all(|event| !matches!(event.id, distsys::sim::EventId::Packet(_)));
-    let doubt =
-        ready.iter().find(|(_, node, tx, _)| !ended.iter().any(|it| (it.1, it.2) == (*node, *tx)));
-    let met = crash.zip(doubt).filter(|_| is_final).map(|(crash, doubt)| crash.max(doubt.0));
+    let is_down = down_since(played, B, usize::MAX).is_some();
+    let is_fault =
+        |what: &What<_>| matches!(what, What::Crash { .. } | What::Cut { .. } | What::Pause);
+    let last_fault =
+        records(played).rfind(|(_, record)| is_fault(&record.what)).map(|(index, _)| index);
+    let is_final = !played.goes_on
+        && played.pending.iter().all(|event| !matches!(event.id, distsys::sim::EventId::Packet(_)));
+    let is_silent = is_down || played.assumptions.liveness.is_some();
+    let waits = |node: NodeId, tx: &str| {
+        down_since(played, node, usize::MAX).is_none()
+            && !ended.iter().any(|it| (it.1, it.2) == (node, tx))
+    };
+    let doubt = ready.iter().rfind(|(_, node, tx, _)| waits(*node, tx));
+    let met = last_fault
+        .zip(doubt)
+        .filter(|_| is_final && is_silent)
+        .map(|(fault, doubt)| fault.max(doubt.0));
     Progress::of(
         met,
         &[
             (
-                crash.is_some() && ready.is_empty(),
-                "Too early: no participant had been asked to prepare, so none has promised anything.",
+                last_fault.is_some() && ready.is_empty(),
+                "Too early: no participant has been asked to prepare, so none has promised anything.",
             ),
             (
-                crash.is_some(),
-                "Too late: the decision was already on its way, and every participant has learnt it.",
-            ),
-            (
-                doubt.is_some(),
-                "A participant is in doubt, but the coordinator keeps repeating its decision. What would stop it?",
+                last_fault.is_some() && doubt.is_none(),
+                "Too late, or the wrong node: every participant that is up and has voted yes knows the decision.",
             ),
         ],
     )
@@ -123,12 +130,13 @@ fn aborts(_: &State, played: &Played) -> Progress {
     let (ready, decided) = (stored(played, "Ready"), stored(played, "Decided"));
     let mut aborted = decided.iter().filter(|(.., outcome)| *outcome == "Abort").peekable();
     let is_aborted = aborted.peek().is_some();
-    let participants = played.trace.nodes as usize - 2;
-    let met = aborted.find(|(record, _, tx, _)| {
-        ready.iter().filter(|it| it.0 < *record && it.2 == *tx).count() == participants
+    let met = aborted.find_map(|(record, _, tx, _)| {
+        let votes = ready.iter().filter(|it| it.2 == *tx).map(|it| it.0);
+        (votes.clone().count() == played.trace.nodes as usize - 2)
+            .then(|| votes.fold(*record, usize::max))
     });
     Progress::of(
-        met.map(|it| it.0),
-        &[(is_aborted, "The transaction aborted, but not every participant had voted yes.")],
+        met,
+        &[(is_aborted, "The transaction aborted, but not every participant voted yes.")],
     )
 }

@@ -79,7 +79,8 @@ fn one_down(state: &State, played: &Played) -> Progress {
     let is_one_down = |record| {
         NodeId::all(played.trace.nodes).any(|node| down_since(played, node, record).is_some())
     };
-    let met = results(played).find(|&(record, .., is_write)| is_write && is_one_down(record));
+    let met = indications(played)
+        .find(|(record, _, result)| result.find("Done").is_some() && is_one_down(*record));
     let has_written = asked_by_reader(state).any(|asked| asked.ask == 0);
     Progress::of(
         met.map(|it| it.0),
@@ -88,7 +89,11 @@ fn one_down(state: &State, played: &Played) -> Progress {
                 2 * down(played) >= played.trace.nodes,
                 "No majority is up, so no operation can finish. Recover a replica.",
             ),
-            (has_written && down(played) == 0, "All replicas were up. Crash one first."),
+            (
+                down(played) > 0,
+                "No write has finished since the crash. Select a node that is up, and write a value.",
+            ),
+            (has_written, "No write has finished while a replica was down. Crash one first."),
         ],
     )
 }
@@ -108,6 +113,6 @@ fn stale_answer(_: &State, played: &Played) -> Progress {
     });
     Progress::of(
         met.map(|it| it.0),
-        &[(has_read, "The replicas that answered first all had the same value.")],
+        &[(has_read, "The replicas that answered your read first all had the same value.")],
     )
 }

@@ -43,7 +43,7 @@ const COMMIT_WAIT: Lab = Lab {
         progress: |state, played| {
             let why = match played.assumptions.safety {
                 Some(_) => {
-                    "The order still holds. The transaction at the fast clock must end before the other begins."
+                    "The order still holds. A write at the node with the fast clock must end before one at another node begins."
                 }
                 None => {
                     "Every clock is within its uncertainty, and then commit wait always keeps the order."
