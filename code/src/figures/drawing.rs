@@ -6,9 +6,10 @@ pub const CSS: &str = include_str!("svg/looks.css");
 /// Colours of standalone pictures.
 pub(crate) const COLOURS: &str = include_str!("svg/colours.css");
 
-/// Returns the width of a text at 13 pixels in the widest of the common sans-serif fonts, rounded up.
+/// Returns the width of a text at 13 pixels in the widest of the common sans-serif fonts, rounded up. For several
+/// lines, it is that of the widest.
 pub fn text_width(text: &str) -> i32 {
-    (text.chars().map(tenths).sum::<i32>() + 9) / 10
+    text.lines().map(|line| (line.chars().map(tenths).sum::<i32>() + 9) / 10).max().unwrap_or(0)
 }
 
 /// Returns the width of a character in tenths of a pixel, as measured in Open Sans, DejaVu Sans and Liberation Sans.

@@ -1,15 +1,23 @@
-//! Figures for the notebook: a picture that scrolls, a caption, and a folded transcript.
+//! Figures for the notebook: a picture that fits the page, a caption, and a folded transcript.
 
 use super::drawing::{COLOURS, CSS, escape, identifier};
+use super::layout::Look;
+use super::layout::fit::{PHONE, fitted};
+use super::layout::measure::Point;
 use super::plot::CSS as LINES;
-use super::svg::inline;
-use super::transcript::transcript;
+use super::story::Story;
+use super::svg::{Medium, draw};
+use super::transcript::{Narrator, transcript};
 use super::{Style, Text, Trace};
+use simulator::trace::What;
 
 #[cfg(feature = "histories")]
 use super::history::CSS as BARS;
 #[cfg(not(feature = "histories"))]
 const BARS: &str = "";
+
+/// Number of characters of a label that a figure shows if there is room.
+const LABEL: usize = 48;
 
 /// Returns the HTML of a figure. `id` must be unique on the page and on the page that contains all pages.
 ///
@@ -23,13 +31,51 @@ pub fn figure(id: &str, caption: &str, trace: &Trace<Text>, style: &Style) -> St
     html += &format!(
         "<div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">\n"
     );
-    html += &inline(&id, trace, &style);
+    html += &picture(&id, trace, &style, Medium::Page);
     html += &format!("</div>\n<figcaption>{caption}</figcaption>\n");
     html += "<details>\n<summary>The same run in words</summary>\n<ol>\n";
     for sentence in transcript(trace, &style) {
         html += &format!("<li data-index=\"{}\">{}</li>\n", sentence.index, escape(&sentence.text));
     }
     html + "</ol>\n</details>\n</figure>\n"
+}
+
+/// Returns the style with the last indication of each of these labels marked as a violation.
+pub fn marking(trace: &Trace<Text>, style: &Style, labels: &[&str]) -> Style {
+    let last = |label: &&str| {
+        let has_label = |what: &What<Text>| matches!(what, What::Deliver { indication } if (style.label)(indication) == *label);
+        trace.records.iter().rposition(|record| has_label(&record.what))
+    };
+    Style { marked: labels.iter().filter_map(last).collect(), ..style.clone() }
+}
+
+/// Returns the picture of a [`figure`] as an SVG file.
+pub fn file(trace: &Trace<Text>, style: &Style) -> String {
+    picture("run", trace, style, Medium::File)
+}
+
+/// Draws a run as narrow as a page needs it. Marked records get a ring and a red label.
+fn picture(id: &str, trace: &Trace<Text>, style: &Style, medium: Medium) -> String {
+    let story = Story::drawn(trace, style);
+    // Labels can be broken into lines, so they are cut short only if the picture would get too wide.
+    let longer = Style { width: style.width.max(LABEL), ..style.clone() };
+    let layout = Some(fitted(&story, &longer)).filter(|layout| layout.width <= PHONE);
+    let mut layout = layout.unwrap_or_else(|| fitted(&story, style));
+    let is_marked = |index: Option<usize>| index.is_some_and(|it| style.marked.contains(&it));
+    for label in layout.labels.iter_mut().filter(|label| is_marked(label.index)) {
+        label.look = Look::Fault;
+    }
+    let ends = layout.arrows.iter().flat_map(|it| [(Some(it.index), it.from), (it.end, it.to)]);
+    let events = layout.marks.iter().map(|mark| (Some(mark.index), mark.at)).chain(ends);
+    let ring = |(_, Point { x, y })| {
+        format!("<circle class=\"run-violation\" cx=\"{x}\" cy=\"{y}\" r=\"12\"/>\n")
+    };
+    let rings: String = events.filter(|(index, _)| is_marked(*index)).map(ring).collect();
+    draw(id, &Narrator::of(&story, style), &layout, medium).replacen(
+        "</svg>",
+        &(rings + "</svg>"),
+        1,
+    )
 }
 
 /// Puts another picture into the same kind of figure. `svg` must not contain blank lines.

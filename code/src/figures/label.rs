@@ -6,8 +6,8 @@ use simulator::printed::{Form, Printed};
 ///
 /// Removes the names of fields, quotes, housekeeping fields and the wrappers of composed layers, and writes `Some(x)`
 /// as `x`. The message in a struct comes last, after a colon. An incarnation after the first is shown as the number of
-/// the node's life. Requests and indications of the services become verbs. The output of a hand-written `Debug`
-/// stays as it is.
+/// the node's life. Requests and indications of the services become verbs, and a variant such as `CalledOff(1)` becomes
+/// the words `called off 1`. The output of a hand-written `Debug` stays as it is.
 ///
 /// ```
 /// use figures::label;
@@ -102,10 +102,16 @@ impl Shortener<'_> {
         self.0(value).unwrap_or_else(|| match (value.form(), transparent(value)) {
             (_, Some(inner)) => self.show(inner),
             (Form::Word, _) if value.name() == "None" => "–".to_string(),
-            (Form::Word | Form::Other, _) => one_line(value.text()),
+            (Form::Word, _) => plain(value.name()),
+            (Form::Other, _) => one_line(value.text()),
             (Form::Quoted, _) => value.string().map_or(one_line(value.text()), |it| printable(&it)),
             (Form::List, _) => format!("[{}]", self.join(value)),
-            (Form::Tuple, _) => format!("{}({})", value.name(), self.join(value)),
+            (Form::Tuple, _) => match (value.name(), self.join(value)) {
+                ("", parts) => format!("({parts})"),
+                ("Resend" | "Flush", to) => format!("{} to {to}", words(value.name())),
+                ("Silence", of) => format!("silence of {of}"),
+                (name, parts) => format!("{} {parts}", words(name)).trim_end().to_string(),
+            },
             (Form::Braces, _) => self.verb(value).unwrap_or_else(|| self.fields(value)),
         })
     }
@@ -132,10 +138,10 @@ impl Shortener<'_> {
     /// Formats the values in a struct, a set or a map, without their names or keys.
     fn fields(&self, value: &Printed) -> String {
         // Leave out `Named`, because the name itself follows.
-        let mut words = vec![if value.name() == "Named" { "" } else { value.name() }.to_string()];
-        let plain = |field: &&Printed| field.key() != "msg" && !is_housekeeping(value, field);
-        words.extend(value.parts().iter().filter(plain).map(|field| self.show(field)));
-        words.retain(|word| !word.is_empty());
+        let mut words = vec![plain(if value.name() == "Named" { "" } else { value.name() })];
+        let is_shown = |field: &&Printed| field.key() != "msg" && !is_housekeeping(value, field);
+        words.extend(value.parts().iter().filter(is_shown).map(|field| self.show(field)));
+        words.retain(|word| !word.is_empty() && word != "()");
         let head = words.join(" ") + &life(value).unwrap_or_default();
         match value.field("msg").map(|msg| self.top(msg)) {
             Some(msg) if head.is_empty() => msg,
@@ -143,6 +149,22 @@ impl Shortener<'_> {
             None => head,
         }
     }
+}
+
+/// Writes the name of a type or a variant as words: `CalledOff` as `called off`. `A` and `T1` stay as they are.
+pub fn words(name: &str) -> String {
+    let mut words = String::new();
+    for (at, c) in name.char_indices() {
+        let begins = c.is_ascii_uppercase() && name[at + 1..].starts_with(char::is_lowercase);
+        words.extend((begins && at > 0).then_some(' '));
+        words.push(if begins { c.to_ascii_lowercase() } else { c });
+    }
+    words
+}
+
+/// Returns a name of several words as [`words`], and any other as it is.
+fn plain(name: &str) -> String {
+    Some(words(name)).filter(|words| words.contains(' ')).unwrap_or_else(|| name.to_string())
 }
 
 /// Returns the content of a wrapper that is left out: an option, a wrapper of composed layers, or a list with one entry

@@ -19,7 +19,7 @@ pub enum Layers {
     /// The top layer. Packets are labelled with the application's message, as in `a1`.
     #[default]
     Messages,
-    /// The top layer, including the data that it adds to the message, as in `Message(3, a1)`.
+    /// The top layer, including the data that it adds to the message, as in `message 3, a1`.
     Packets,
     /// All layers, as on the network, with repeated packets.
     All,

@@ -7,6 +7,7 @@
 //! - [`history`] draws the operations of clients and the points at which they take effect.
 //! - [`cycle`] draws a cycle of dependencies.
 //! - [`logs`] draws the logs of several nodes side by side, and [`board`] the states of other algorithms.
+//! - [`tree`] draws a Merkle tree, and [`waiting`] the operations during a partition.
 //! - [`plot`] draws values as lines over an axis.
 //! - [`transcript()`] describes a run in words.
 //! - [`shiviz()`] writes a log for ShiViz.
@@ -79,6 +80,10 @@ pub mod svg;
 pub mod terminal;
 #[cfg(feature = "runs")]
 pub mod transcript;
+#[cfg(feature = "pages")]
+pub mod tree;
+#[cfg(feature = "pages")]
+pub mod waiting;
 
 #[cfg(feature = "runs")]
 pub use clock_label::clock_label;

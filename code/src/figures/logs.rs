@@ -61,7 +61,9 @@ impl Log {
         let entries = entries.collect::<Vec<_>>().join(", ");
         let committed = self.commit_length.map_or(String::new(), |n| format!("; {n} committed"));
         let entries = if entries.is_empty() { "nothing".to_string() } else { entries };
-        format!("{}: {entries}{committed}", self.name)
+        let term = self.term.map(|term| format!("term {term}"));
+        let who = [Some(self.name.clone()), self.role.clone(), term].into_iter().flatten();
+        format!("{}: {entries}{committed}", who.collect::<Vec<_>>().join(", "))
     }
 }
 
@@ -90,9 +92,8 @@ pub fn term_colour(term: u64) -> &'static str {
 
 /// Returns the logs as a figure for a page. `id` must be unique on the page.
 pub fn figure(id: &str, caption: &str, logs: &[Log]) -> String {
-    let ends = logs.iter().flat_map(Log::state).map(|(_, x, _, text)| x + text_width(&text));
-    let left = ends.max().unwrap_or(0) + MARGIN;
-    let (canvas, (width, height)) = grid(logs, left, 0..longest(logs).max(1));
+    let (canvas, (width, height)) = grid(logs, room_for_states(logs), 0..longest(logs).max(1));
+    let (canvas, (width, height)) = with_legend(logs, canvas, (width, height));
     let name = identifier(id);
     let svg = format!(
         "<svg class=\"run-svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
@@ -105,11 +106,52 @@ pub fn figure(id: &str, caption: &str, logs: &[Log]) -> String {
     framed(id, &svg, caption)
 }
 
+/// The logs at one moment of a run, for [`steps`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Step {
+    /// What has happened since the step before.
+    pub says: String,
+    /// The logs after it.
+    pub logs: Vec<Log>,
+    /// The places that show a violation: the number of a log, and the index of an entry or `None` for role and term.
+    pub marked: Vec<(usize, Option<usize>)>,
+}
+
+/// Returns a figure that shows a run as a numbered sequence of states. `id` must be unique on the page.
+pub fn steps(id: &str, caption: &str, steps: &[Step]) -> String {
+    let all: Vec<Log> = steps.iter().flat_map(|step| step.logs.clone()).collect();
+    let (left, columns) = (room_for_states(&all), longest(&all).max(1));
+    let mut html =
+        format!("<figure class=\"run\" id=\"{}\">\n<ol class=\"run-steps\">\n", identifier(id));
+    for Step { says, logs, marked } in steps {
+        let (mut canvas, (width, height)) = grid(logs, left, 0..columns);
+        let cell = (width - MARGIN - left) / columns as i32;
+        for &(row, index) in marked {
+            let (x, wide) =
+                index.map_or((2, left - 4), |it| (left + cell * it as i32 - 2, cell + 4));
+            let (y, high) = (HEAD + ROW * row as i32 - 3, HEIGHT + 6);
+            canvas.raw(&format!(
+                "<rect class=\"run-violation\" x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{high}\" rx=\"6\"/>"
+            ));
+        }
+        let svg = canvas.finish((width, height), &describe(logs));
+        html +=
+            &format!("<li><p>{}</p>\n<div class=\"run-box\">\n{svg}</div></li>\n", escape(says));
+    }
+    html + &format!("</ol>\n<figcaption>{}</figcaption>\n</figure>\n", escape(caption))
+}
+
+fn room_for_states(logs: &[Log]) -> i32 {
+    let ends = logs.iter().flat_map(Log::state).map(|(_, x, _, text)| x + text_width(&text));
+    ends.max().unwrap_or(0) + MARGIN
+}
+
 /// Returns the ends of the logs as an SVG element whose size does not depend on their length, for a lab.
 pub fn latest(logs: &[Log]) -> String {
     let (columns, left) = LIVE;
     let first = longest(logs).saturating_sub(columns);
     let (canvas, size) = grid(logs, left, first..first + columns);
+    let (canvas, size) = with_legend(logs, canvas, size);
     canvas.finish(size, &format!("The logs. {}", describe(logs)))
 }
 
@@ -148,7 +190,15 @@ fn grid(logs: &[Log], left: i32, indexes: Range<usize>) -> (Canvas, (i32, i32)) 
             draw_mark(&mut canvas, left, edge(committed.min(indexes.end)), top + HEIGHT + 3);
         }
     }
-    let (mut right, mut bottom) = (edge(indexes.end) + MARGIN, HEAD + ROW * logs.len() as i32);
+    (canvas, (edge(indexes.end) + MARGIN, HEAD + ROW * logs.len() as i32))
+}
+
+/// Explains the commit mark below a grid of this size, and returns the new size.
+fn with_legend(
+    logs: &[Log],
+    mut canvas: Canvas,
+    (mut right, mut bottom): (i32, i32),
+) -> (Canvas, (i32, i32)) {
     if logs.iter().any(|log| log.commit_length.is_some()) {
         draw_mark(&mut canvas, MARGIN, MARGIN + 20, bottom + 12);
         let legend = "committed; the colour is the term";
@@ -181,9 +231,11 @@ fn draw_cell(
     canvas.raw(&rect(&format!(
         "fill:{colour};fill-opacity:{opacity};stroke:{colour};stroke-width:1.5"
     )));
-    for (text, below, size) in [(escape(message), 16, 13), (term.to_string(), 31, 12)] {
+    for (text, below, class) in
+        [(escape(message), 16, "run-entry"), (term.to_string(), 31, "run-time")]
+    {
         canvas.raw(&format!(
-            "<text x=\"{}\" y=\"{}\" style=\"fill:{ink};stroke:none;font-size:{size}px\">{text}</text>",
+            "<text class=\"{class}\" x=\"{}\" y=\"{}\" style=\"fill:{ink};stroke:none\">{text}</text>",
             x + width / 2,
             y + below
         ));

@@ -223,25 +223,29 @@ impl<'a> Story<'a> {
     }
 }
 
-/// Formats points in time in milliseconds: exactly if that takes few digits, else with as many digits as are needed to
-/// distinguish the times of the run.
+/// Formats points in time in milliseconds: exactly if that takes few digits, else with as many digits as it takes to
+/// distinguish most times of the run.
 #[derive(Clone, Copy, Debug)]
 pub struct Times {
     digits: u32,
 }
 
 impl Times {
-    /// Chooses the number of digits for the times of this run, up to microseconds.
+    /// Chooses the number of digits for the times of this run: at most two, and one from 100 ms on. Times that are less
+    /// than a microsecond apart count as equal.
     pub fn of(trace: &Trace<Text>) -> Self {
-        let shown = |what: &What<Text>| !matches!(what, What::SetTimer { .. });
+        let shown = trace.records.iter().filter(|r| !matches!(r.what, What::SetTimer { .. }));
         let mut times: Vec<Time> =
-            trace.records.iter().filter(|r| shown(&r.what)).map(|record| record.at).collect();
+            shown.map(|record| round(record.at, 3).saturating_mul(1_000)).collect();
         times.dedup();
+        let most = if times.last() < Some(&(100 * MILLIS)) { 2 } else { 1 };
         let exact = |digits| times.iter().all(|at| at % (MILLIS / 10_u64.pow(digits)) == 0);
-        let apart =
-            |digits| times.windows(2).all(|pair| round(pair[0], digits) != round(pair[1], digits));
-        let digits = (0..3).find(|&d| exact(d)).or_else(|| (0..3).find(|&d| apart(d)));
-        Times { digits: digits.unwrap_or(3) }
+        let apart = |digits| {
+            let equal = times.windows(2).filter(|it| round(it[0], digits) == round(it[1], digits));
+            4 * equal.count() < times.len()
+        };
+        let digits = (0..=most).find(|&d| exact(d)).or_else(|| (0..most).find(|&d| apart(d)));
+        Times { digits: digits.unwrap_or(most) }
     }
 
     /// Formats `at` in milliseconds, without the unit.

@@ -33,6 +33,8 @@ pub struct Style {
     pub show: Show,
     /// Records to show, together with their packets; all if it is empty.
     pub only: BTreeSet<usize>,
+    /// Records that show a violation. Figures for pages circle them in red.
+    pub marked: BTreeSet<usize>,
     /// Whether the run can continue, so that messages without a delivery may still be delivered.
     pub goes_on: bool,
 }
@@ -64,6 +66,7 @@ impl Default for Style {
             width: 28,
             show: Show { timers: true, stores: true, choices: true, facts: false },
             only: BTreeSet::new(),
+            marked: BTreeSet::new(),
             goes_on: false,
         }
     }

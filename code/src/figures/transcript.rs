@@ -99,12 +99,15 @@ impl<'a> Narrator<'a> {
                     changes.iter().map(|change| self.label(bare(change))).collect();
                 format!("{node} stores {}", changes.join(", "))
             }
-            What::Timeout { timer, .. } if show.timers => {
-                format!("the timer {} of {node} runs out", self.label(bare(timer)))
-            }
+            What::Timeout { timer, .. } if show.timers => match self.label(bare(timer)) {
+                name if name.parse::<u64>().is_ok() => format!("{node}'s timer {name} expires"),
+                name => format!("{node}'s timer expires: {name}"),
+            },
             What::Choose { choice } if show.choices => {
-                let most = choice.bound.saturating_sub(1);
-                format!("{node} chooses {} of 0 to {most}", choice.answer)
+                format!(
+                    "{node} draws a random number below {} and gets {}",
+                    choice.bound, choice.answer
+                )
             }
             What::Facts { facts } if show.facts => format!("{node}: {}", facts_text(facts)),
             What::Crash { after_effects: None, .. } => format!("{node} crashes"),
@@ -116,12 +119,12 @@ impl<'a> Narrator<'a> {
             }
             What::Recover => format!("{node} recovers"),
             What::Pause => format!("{node} pauses"),
-            What::Resume => format!("{node} goes on"),
-            What::Slow { lag: 0 } => format!("{node} is as fast as ever"),
-            What::Slow { lag } => format!("{node} is slow: all takes {} more", ms(*lag)),
+            What::Resume => format!("{node} resumes"),
+            What::Slow { lag: 0 } => format!("{node} is back to normal speed"),
+            What::Slow { lag } => format!("{node} slows down by {}", ms(*lag)),
             What::Clock { clock } => format!("the clock of {node} is {}", clock_text(*clock)),
             What::Betray => format!("{node} turns traitor"),
-            What::Aim => format!("what comes now is aimed at {node}, which leads"),
+            What::Aim => format!("the next fault strikes the leader, {node}"),
             What::Endless => {
                 format!(
                     "the layers of {node} keep each other busy without end: the run is in error"
@@ -180,10 +183,7 @@ impl<'a> Narrator<'a> {
     fn delivery(&self, index: usize, indication: &str) -> String {
         let node = self.name(self.story.trace.records[index].node);
         let label = self.label(indication);
-        let mut text = match label.strip_prefix("deliver ") {
-            Some(message) => format!("{node} delivers {message}"),
-            None => format!("{node} tells the application: {label}"),
-        };
+        let mut text = format!("{node} {}", predicate(&label));
         let Some(held) = self.story.held.get(&index) else { return text };
         let since = self.times.ms(self.story.trace.records[held.received].at);
         text += &format!(", buffered since {since}");
@@ -194,6 +194,22 @@ impl<'a> Narrator<'a> {
             text += &format!(" for {}", label.strip_prefix("deliver ").unwrap_or(&label));
         }
         text
+    }
+}
+
+/// Returns what a node does when it gives an indication with this label, such as `delivers m1`.
+fn predicate(label: &str) -> String {
+    const VERBS: &str = "abort charge commit decide deliver execute marshal refund restore return suspect unmarshal";
+    let (verb, rest) = label.split_at(label.find(' ').unwrap_or(label.len()));
+    match verb {
+        "attacks" | "charges" | "dispatches" | "finds" | "goes" | "shows" | "stays" | "waits" => {
+            label.to_string()
+        }
+        "aborted" => "aborts".to_string(),
+        "called" => label.replacen("called", "calls", 1),
+        "ready" => format!("is {label}"),
+        _ if VERBS.split(' ').any(|it| it == verb) => format!("{verb}s{rest}"),
+        _ => format!("reports {}", quoted(label.to_string())),
     }
 }
 

@@ -58,6 +58,17 @@ pub struct CourseRun {
     pub play: fn() -> Played,
 }
 
+/// The runs in which something goes wrong, each with the labels of the indications that show it.
+const VIOLATIONS: [(&str, &[&str]); 7] = [
+    ("R3.2", &["deliver m1"]),
+    ("R5.1", &["12302"]),
+    ("R5.2", &["liked by c"]),
+    ("R5.7", &["return v0"]),
+    ("R7.5", &["return v1", "return v0"]),
+    ("R8.2", &["shows \"ABCD\"", "shows \"ABDC\""]),
+    ("R8.5", &["commit at t = 10", "commit at t = 8"]),
+];
+
 /// Result of a run and how to draw it.
 #[derive(Clone, Debug)]
 pub struct Played {
@@ -90,6 +101,8 @@ impl CourseRun {
     /// Returns the picture with its caption, as HTML for a page.
     pub fn figure(&self) -> String {
         let Played { trace, style, picture } = (self.play)();
+        let violation = VIOLATIONS.iter().find(|it| it.0 == self.id).map_or(&[][..], |it| it.1);
+        let style = figures::figure::marking(&trace, &style, violation);
         let caption = format!("{}, {}: {}", self.id, self.title, self.caption);
         picture.map_or_else(
             || figure(self.id, &caption, &trace, &style),

@@ -18,8 +18,8 @@ where
     for (place, tx, outcome) in commits.outcomes() {
         let other = commits.outcomes().find(|it| it.1 == tx && it.2 != outcome);
         if let Some((first, _, otherwise)) = other.filter(|it| it.0.record < place.record) {
-            let what =
-                format!("had {outcome:?} for {tx:?}, and node {} had {otherwise:?}", first.node);
+            let [this, that] = [outcome, otherwise].map(|it| format!("{it:?}").to_lowercase());
+            let what = format!("had chosen to {this} {tx:?}, and node {} to {that} it", first.node);
             return Err(place.violates(&what, &[first.record]));
         }
     }

@@ -24,7 +24,10 @@ pub fn election_safety<V: Terms>(trace: &Trace<V>) -> Verdict {
             return Ok(());
         }
         Err(Violation {
-            explanation: format!("nodes {leader} and {} both lead in term {term}", moment.node),
+            explanation: format!(
+                "nodes {leader} and {} were both elected in term {term}",
+                moment.node
+            ),
             records: vec![first, record],
         })
     })

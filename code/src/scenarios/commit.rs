@@ -201,10 +201,12 @@ fn sentence(value: &Printed) -> Option<String> {
         ("Prepare", "prepare", ""),
         ("Vote", vote, " to"),
         ("Decision", outcome, ""),
-        ("Decided", "decide: ", outcome),
+        ("Decided", "decide to ", outcome),
         ("Ended", outcome, ""),
         ("WasOver", "was over: ", outcome),
         ("Ready", "ready for", ""),
+        ("Votes", "votes overdue for", ""),
+        ("Acks", "answers overdue for", ""),
         ("Commit", "please commit", ""),
     ];
     // The links below fault-tolerant commit have acknowledgements, too, but these name no transaction.

@@ -8,7 +8,7 @@ use contract::model::{Model, Timing};
 use contract::node::names::C;
 use contract::service::{FailureDetector, ReliableLink};
 use figures::Style;
-use figures::label::{label_by, short};
+use figures::label::label_by;
 use properties::failure_detector;
 use simulator::printed::Printed;
 use simulator::{Delay, FaultMenu, Network, Script, Synchrony};
@@ -85,18 +85,20 @@ where
         .with_style(style())
 }
 
-/// Returns the style in which runs of detectors are drawn: heartbeats are faint, and suspicions are
-/// verbs.
+/// Returns the style in which runs of detectors are drawn: heartbeats are faint.
 pub fn style() -> Style {
-    fn verb(value: &Printed) -> Option<String> {
+    fn beat(value: &Printed) -> Option<String> {
         if let Some((_, inner)) = value.layer() {
-            return verb(inner);
+            return beat(inner);
         }
-        let verbs = [("Suspect", "suspect"), ("Restore", "restore"), ("Silence", "silence of")];
-        verbs.iter().find_map(|(name, verb)| Some(format!("{verb} {}", short(value.inside(name)?))))
+        match value.name() {
+            "Beat" => Some("next beat".to_string()),
+            "Heartbeat" => Some("heartbeat".to_string()),
+            _ => None,
+        }
     }
-    let verbs = |text: &str| label_by(text, &verb);
-    Style { label: verbs, quiet: |_| true, ..Style::default() }
+    let label = |text: &str| label_by(text, &beat);
+    Style { label, quiet: |_| true, ..Style::default() }
 }
 
 fn perfect_guarantees() -> Vec<Property<FailureDetector>> {

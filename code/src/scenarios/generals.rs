@@ -77,15 +77,16 @@ pub fn style() -> Style {
     Style { label: words, quiet: |_| false, ..Style::default() }
 }
 
-/// Returns the label of a report, a timer or a decision, such as `A said Attack`, `end of round 1` or `decide Attack`.
+/// Returns the label of a report, a timer or a decision, such as `A said attack`, `end of round 1` or `decide to attack`.
 fn spoken(value: &Printed) -> Option<String> {
     match (value.name(), value.parts()) {
         ("Report", [path, plan]) => {
             let said = path.parts().split_last()?.1.iter().map(|node| short(node) + " said ");
-            Some(said.collect::<String>() + &short(plan))
+            Some(said.collect::<String>() + &short(plan).to_lowercase())
         }
         ("RoundEnds", [round]) => Some(format!("end of round {}", short(round))),
-        ("Decide", [plan]) => Some(format!("decide {}", short(plan))),
+        ("Decide", [plan]) => Some(format!("decide to {}", short(plan).to_lowercase())),
+        (plan @ ("Attack" | "Retreat"), []) => Some(plan.to_lowercase()),
         _ => spoken(value.layer()?.1),
     }
 }
@@ -94,8 +95,18 @@ fn spoken(value: &Printed) -> Option<String> {
 pub fn trade_style() -> Style {
     let words = |text: &str| {
         label_by(text, &|value| {
+            let phrases = [
+                ("Ask", "ask again about"),
+                ("Charged", "charge for"),
+                ("Refunded", "refund"),
+                ("Dispatched", "dispatches"),
+                ("CalledOff", "called off"),
+            ];
+            if let Some((name, phrase)) = phrases.iter().find(|it| it.0 == value.name()) {
+                return Some(format!("{phrase} order {}", value.inside(name)?.text()));
+            }
             let sold_out = value.field("sold_out")?.boolean()?;
-            let order = format!("{} {}", value.name(), value.field("number")?.text());
+            let order = format!("order {}", value.field("number")?.text());
             Some(if sold_out { order + ", sold out" } else { order })
         })
     };

@@ -8,8 +8,10 @@ use contract::model::Nodes;
 use contract::node::NodeId;
 use contract::node::names::B;
 use contract::service::*;
+use figures::label::label_by;
 use figures::{Style, label};
 use properties::rpc;
+use simulator::printed::{Form, Printed};
 use simulator::{Delay, FaultMenu, Network, Node, Partitions, Script};
 
 #[doc(hidden)]
@@ -143,6 +145,21 @@ where
     let build =
         move |n: u32| framed(n).over(algorithms::link::Fifo::new(n).over(links::retransmit(n, 8)));
     links::over_streams(name, "Messages over a stream of bytes", build)
+        .with_style(Style { label: |text| label_by(text, &piece), ..Style::default() })
+}
+
+/// Returns the label of a piece of a stream, in which the bytes of letters are shown as letters: `0 0 0 4 a l`.
+fn piece(bytes: &Printed) -> Option<String> {
+    let byte = |it: &Printed| {
+        let byte: u8 = it.number()?;
+        Some(if byte.is_ascii_alphabetic() {
+            char::from(byte).to_string()
+        } else {
+            byte.to_string()
+        })
+    };
+    let shown: Option<Vec<_>> = bytes.parts().iter().map(byte).collect();
+    shown.filter(|_| bytes.form() == Form::List).map(|it| it.join(" "))
 }
 
 fn till(parameters: &Parameters) -> Till {
@@ -203,20 +220,15 @@ fn style() -> Style {
     let label = |text: &str| {
         let words = [
             ("Call B ", "call "),
-            ("Executed ", "executed for "),
+            ("Executed ", "execute for "),
             ("Caller ", ""),
-            ("Work", "work "),
-            ("Err(TimedOut)", "time-out"),
-            ("Err(Unknown)", "result unknown"),
-            ("Ok", "receipt "),
-            ("(–, ", " "),
+            ("err timed out", "time-out"),
+            ("err Unknown", "result unknown"),
+            ("ok ", "receipt "),
+            ("–, ", ""),
+            ("Re", "re"),
         ];
-        let label = words.iter().fold(label(text), |text, (from, to)| text.replace(from, to));
-        label
-            .replace("receipt (", "receipt ")
-            .replace("work (", "work ")
-            .trim_end_matches(')')
-            .into()
+        words.iter().fold(label(text), |text, (from, to)| text.replace(from, to))
     };
     Style { label, ..Style::default() }
 }

@@ -104,10 +104,18 @@ fn sentence(value: &Printed) -> Option<String> {
         _ if has("Update") => format!("read {}, write {}", set("reads"), set("writes")),
         _ if has("Snapshot") => format!("snapshot of {}", set("keys")),
         _ if has("Aborted") => "aborted".to_string(),
-        Some(at) if has("Committed") && set("read").is_empty() => format!("done, {at}"),
-        Some(at) if has("Committed") => format!("done, {at}: {}", set("read")),
+        Some(at) if has("Committed") && set("read").is_empty() => format!("commit at {at}"),
+        Some(at) if has("Committed") => format!("commit at {at}, saw {}", set("read")),
         Some(at) if has("Read") => format!("{} at {at}?", set("keys")),
-        _ if value.name() == "Waited" => "waited".to_string(),
+        _ if value.name() == "Waited" => "wait is over".to_string(),
+        _ if has("Lock") => format!("lock {}", locked(value.find("Lock")?)),
+        _ if has("Prepare") => "prepare".to_string(),
+        _ if has("End") => match value.find("End")?.part(1)?.inside("Some") {
+            Some(at) => format!("commit at t = {}", stamp(at)?),
+            None => "abort".to_string(),
+        },
+        _ if has("Pass") => format!("move past t = {}", stamp(value.find("Pass")?.part(0)?)?),
+        _ if value.name() == "Own" => "own message".to_string(),
         // The answers of time servers have no label.
         _ => match value.find("Answer")?.parts().last()? {
             answer if answer.name().is_empty() => values(answer),
@@ -116,18 +124,29 @@ fn sentence(value: &Printed) -> Option<String> {
     })
 }
 
-/// Converts a timestamp to milliseconds of the run.
-fn stamp(at: &Printed) -> Option<String> {
-    let micros = (at.number::<i64>()? - EPOCH as i64) / 1_000;
-    let sign = if micros < 0 { "−" } else { "" };
-    let exact = format!("{}.{:03}", micros.abs() / 1_000, micros.abs() % 1_000);
-    Some(format!("{sign}{}", exact.trim_end_matches('0').trim_end_matches('.')))
+/// Lists the keys that a command locks, which are those that it reads or writes.
+fn locked(command: &Printed) -> String {
+    let key = |it: &Printed| label(if it.key().is_empty() { it.text() } else { it.key() });
+    let mut keys: Vec<_> =
+        command.parts().iter().skip(1).flat_map(Printed::parts).map(key).collect();
+    keys.sort();
+    keys.dedup();
+    keys.join(", ")
 }
 
-/// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, y = –`.
+/// Converts a timestamp to milliseconds of the run, with at most one decimal.
+fn stamp(at: &Printed) -> Option<String> {
+    let tenths = (at.number::<i64>()? - EPOCH as i64 + 50_000).div_euclid(100_000);
+    let sign = if tenths < 0 { "−" } else { "" };
+    let rounded = format!("{sign}{}.{}", tenths.abs() / 10, tenths.abs() % 10);
+    Some(rounded.trim_end_matches(".0").to_string())
+}
+
+/// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, no y`.
 fn values(collection: &Printed) -> String {
     let item = |it: &Printed| match it.key() {
         "" => short(it),
+        key if it.name() == "None" => format!("no {}", label(key)),
         key => format!("{} = {}", label(key), short(it)),
     };
     collection.parts().iter().map(item).collect::<Vec<_>>().join(", ")

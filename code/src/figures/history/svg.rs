@@ -29,7 +29,7 @@ pub fn svg(window: &Window) -> String {
     picture("history", window, Medium::File)
 }
 
-/// Returns the window as a figure for a page: a picture that scrolls, a caption, and a folded text
+/// Returns the window as a figure for a page: a picture, a caption, and a folded text
 /// version. `id` must be unique on the page.
 ///
 /// The HTML contains no blank lines, because Markdown would end it there.

@@ -1,6 +1,6 @@
 //! Keeps track of the occupied parts of a picture.
 
-use super::measure::{Direction, LINE, Point, Room, text_width};
+use super::measure::{Direction, LINE, Point, Room, overhang, text_width};
 use super::{Anchor, Arrow, Label, Place, Span, Tip};
 
 /// Height of the strips by which labels and arrows are looked up.
@@ -88,12 +88,13 @@ impl Place {
         Place { centre, anchor: Anchor::Middle, along: Direction::LEVEL, room }
     }
 
-    /// Returns a horizontal place that begins at `at`, or ends there if `side` is -1.
+    /// Returns a horizontal place whose first line begins at `at`, or ends there if `side` is -1.
     pub(crate) fn beside(at: Point, text: &str, side: i32) -> Self {
-        let width = text_width(text);
-        let centre = Point::at(at.x + side * (width / 2 + 1), at.y);
+        let (width, more) = (text_width(text), overhang(text));
+        let centre = Point::at(at.x + side * (width / 2 + 1), at.y + more / 2);
         let anchor = if side < 0 { Anchor::End } else { Anchor::Start };
-        Place { anchor, ..Place::level(centre, width) }
+        let room = Room::around(centre, width + 2, LINE - 2 + more, Direction::LEVEL);
+        Place { centre, anchor, along: Direction::LEVEL, room }
     }
 }
 

@@ -5,6 +5,11 @@ pub const LINE: i32 = 16;
 
 pub use crate::drawing::text_width;
 
+/// Returns the height of the lines of a text below its first.
+pub(crate) fn overhang(text: &str) -> i32 {
+    LINE * text.matches('\n').count() as i32
+}
+
 /// Returns the square root, rounded down.
 pub(crate) fn root(square: i64) -> i64 {
     square.max(0).unsigned_abs().isqrt().cast_signed()

@@ -7,6 +7,8 @@ pub(crate) mod board;
 mod clocks;
 #[cfg(feature = "runs")]
 mod finish;
+#[cfg(feature = "pages")]
+pub(crate) mod fit;
 pub mod measure;
 #[cfg(feature = "runs")]
 mod place;
@@ -172,7 +174,7 @@ pub enum MarkKind {
 pub struct Label {
     /// Record that it describes.
     pub index: Option<usize>,
-    /// Content.
+    /// Content, which may have several lines.
     pub text: String,
     /// Appearance.
     pub look: Look,

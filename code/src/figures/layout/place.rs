@@ -136,12 +136,7 @@ impl<'a> Placer<'a> {
             let Some(text) = self.frame.arrow_text(arrow.index) else { continue };
             let look = if arrow.quiet || arrow.copy { Look::Quiet } else { Look::Packet };
             if arrow.loops == 0 {
-                self.put(
-                    arrow.index,
-                    text,
-                    look,
-                    along(&self.frame.columns, arrow, text_width(text)),
-                );
+                self.put(arrow.index, text, look, along(&self.frame.columns, arrow, text));
             } else {
                 self.put(arrow.index, text, look, beside_loop(arrow, text));
             }

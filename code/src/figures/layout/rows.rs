@@ -116,12 +116,13 @@ fn begins(what: &What<crate::Text>) -> bool {
     )
 }
 
-/// Assigns a height to every record. `extra` is the additional space above each moment.
+/// Assigns a height to every record. `extra` is the additional space above each moment. For a record with a
+/// label, `overhang` returns the height of its further lines.
 pub(super) fn rows(
     story: &Story,
     moments: &[Moment],
     extra: &[i32],
-    labelled: &dyn Fn(usize) -> bool,
+    overhang: &dyn Fn(usize) -> Option<i32>,
 ) -> Rows {
     let scale = Scale::of(story, moments);
     let (y, breaks, folds, starts) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
@@ -148,7 +149,7 @@ pub(super) fn rows(
         }
         y += extra;
         rows.starts.push(y);
-        let end = place_records(story, moment, y, &mut rows.y, labelled);
+        let end = place_records(story, moment, y, &mut rows.y, overhang);
         free.insert(moment.node, end + APART);
         lowest = lowest.max(y);
         rows.bottom = rows.bottom.max(end);
@@ -195,7 +196,7 @@ fn place_records(
     moment: &Moment,
     start: i32,
     heights: &mut BTreeMap<usize, i32>,
-    labelled: &dyn Fn(usize) -> bool,
+    overhang: &dyn Fn(usize) -> Option<i32>,
 ) -> i32 {
     let (mut y, mut free) = (start, start);
     let mut sends: BTreeMap<NodeId, i32> = BTreeMap::new();
@@ -206,13 +207,13 @@ fn place_records(
             }
             y = y.max(sends.get(&id.to).map_or(y, |last| last + LINE));
             sends.insert(id.to, y);
-        } else if labelled(index) {
+        } else if let Some(more) = overhang(index) {
             y = free.max(if i == 1 { y + EFFECT } else { y });
-            free = y + LINE;
+            free = y + LINE + more;
         }
         heights.insert(index, y);
     }
-    y
+    y.max(free - LINE)
 }
 
 /// Scale of the time axis: `pixels` for each `span`.

@@ -18,8 +18,12 @@ impl Layout {
 
     pub(crate) fn of_story(story: &Story, style: &Style) -> Self {
         let moments = rows::moments(story, style);
-        let (frame, extra) = (Frame::of(story, style, &moments), vec![0; moments.len()]);
-        settle(&mut RunDraft { frame, moments, extra })
+        Self::within(Frame::of(story, style, &moments), &moments, i32::MAX)
+    }
+
+    /// Places the labels in a frame, which may grow to the width `widest`.
+    pub(super) fn within(frame: Frame, moments: &[Moment], widest: i32) -> Self {
+        settle(&mut RunDraft { frame, moments, extra: vec![0; moments.len()], widest })
     }
 
     /// Returns the heights of all events with their times, from top to bottom.
@@ -35,17 +39,18 @@ impl Layout {
 
 struct RunDraft<'a> {
     frame: Frame<'a>,
-    moments: Vec<Moment>,
+    moments: &'a [Moment],
     /// Additional space above each moment.
     extra: Vec<i32>,
+    widest: i32,
 }
 
 impl Draft for RunDraft<'_> {
     fn attempt(&self, failures: &BTreeMap<usize, u32>) -> Attempt {
-        let rows = self.frame.rows(&self.moments, &self.extra);
-        let placer = Placer::place_all(&self.frame, &rows, &self.moments, failures);
+        let rows = self.frame.rows(self.moments, &self.extra);
+        let placer = Placer::place_all(&self.frame, &rows, self.moments, failures);
         let (homeless, crossed) = (placer.homeless.clone(), placer.crossed.clone());
-        Attempt { layout: placer.finish(&self.moments), homeless, crossed }
+        Attempt { layout: placer.finish(self.moments), homeless, crossed }
     }
 
     fn lower(&mut self, indexes: &[usize], round: usize) {
@@ -53,6 +58,6 @@ impl Draft for RunDraft<'_> {
     }
 
     fn widen(&mut self, more: i32, most: i32) {
-        self.frame.widen(more, most);
+        self.frame.widen(more, most.min(self.widest));
     }
 }

@@ -3,7 +3,7 @@
 use super::super::Style;
 use super::super::label::cut;
 use super::super::story::{End, Flight, Story, Times};
-use super::measure::{LINE, text_width};
+use super::measure::{LINE, overhang, text_width};
 use super::rows::{Moment, Rows, left_out, rows};
 use super::spots::{ARROW, SIDE};
 use super::texts::{break_text, gaps_of, links, side_text};
@@ -26,8 +26,8 @@ pub(super) struct Frame<'a> {
     pub(super) written: Vec<String>,
     /// Space to the left of each lifeline, and to the right of the last one.
     gaps: Vec<i32>,
-    side_texts: BTreeMap<usize, (String, Look)>,
-    arrow_texts: BTreeMap<usize, String>,
+    pub(super) side_texts: BTreeMap<usize, (String, Look)>,
+    pub(super) arrow_texts: BTreeMap<usize, String>,
     /// Packets that are drawn faintly, by the record that began them.
     quiet: BTreeSet<usize>,
     moment_of: BTreeMap<usize, usize>,
@@ -75,14 +75,13 @@ impl<'a> Frame<'a> {
             moment_of,
             lost_in,
         };
-        frame.gaps = frame.least_gaps();
-        frame.set_columns();
+        frame.space([148, 148, 150, 140][frame.nodes().saturating_sub(1).min(3) as usize], ARROW);
         frame
     }
 
     /// Returns the heights of all records, with space for their labels.
     pub(super) fn rows(&self, moments: &[Moment], extra: &[i32]) -> Rows {
-        rows(self.story, moments, extra, &|index| self.side_text(index).is_some())
+        rows(self.story, moments, extra, &|index| Some(overhang(&self.side_text(index)?.0)))
     }
 
     /// Returns the text beside the lifeline for a record.
@@ -131,15 +130,11 @@ impl<'a> Frame<'a> {
         self.story.trace.nodes.min(COLUMNS)
     }
 
-    /// Returns the space that all texts need.
-    fn least_gaps(&self) -> Vec<i32> {
+    /// Moves the columns as close together as their texts allow, but at least `least` apart. `bare` is the length of an
+    /// arrow beside its label.
+    pub(super) fn space(&mut self, least: i32, bare: i32) {
         let last = self.nodes().saturating_sub(1) as usize;
         // The first and the last gap are the margins.
-        let least = match last {
-            0 | 1 => 148,
-            2 => 150,
-            _ => 140,
-        };
         let mut gaps = vec![least; last + 2];
         (gaps[0], gaps[last + 1]) = (30, 30);
         for node in NodeId::all(self.nodes()) {
@@ -148,11 +143,15 @@ impl<'a> Frame<'a> {
                 *gap = half.max(*gap);
             }
         }
+        for (right, gap) in (1..).zip(&mut gaps[1..=last]) {
+            let names = self.name_width(NodeId(right - 1)) + self.name_width(NodeId(right));
+            *gap = (names / 2 + 4).max(*gap);
+        }
         for (&index, (text, _)) in &self.side_texts {
             let node = self.story.trace.records[index].node;
             let gap = node.0 as usize + usize::from(self.side(node) > 0);
             let is_margin = gap == 0 || gap > last;
-            let room = text_width(text) + SIDE + if is_margin { 8 } else { 20 };
+            let room = text_width(text) + SIDE + if is_margin { 8 } else { bare * 2 / 5 };
             gaps[gap] = room.max(gaps[gap]);
         }
         for flight in &self.story.flights {
@@ -160,10 +159,11 @@ impl<'a> Frame<'a> {
             let to_right = to > from || (to == from && self.side(flight.id.from) > 0);
             let gap = from + usize::from(to_right);
             let Some(gap) = gaps.get_mut(gap) else { continue };
-            let more = if from == to { SIDE + 36 } else { ARROW };
-            *gap = (text_width(&self.arrow_texts[&flight.began]) + more).max(*gap);
+            let more = if from == to { SIDE + 36 } else { bare };
+            *gap = (self.arrow_text(flight.began).map_or(0, |it| text_width(it)) + more).max(*gap);
         }
-        gaps
+        self.gaps = gaps;
+        self.set_columns();
     }
 
     fn set_columns(&mut self) {

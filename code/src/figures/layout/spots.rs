@@ -1,6 +1,6 @@
 //! The places at which the label of an arrow can stand.
 
-use super::measure::{Direction, LINE, Point, Room};
+use super::measure::{Direction, LINE, Point, Room, overhang, text_width};
 use super::{Anchor, Arrow, Place};
 
 /// Distance from a lifeline to the text beside it.
@@ -11,13 +11,14 @@ pub(crate) const ARROW: i32 = 52;
 /// Positions of a label between two columns, in hundredths from the left, in order of preference.
 const PLACES: [i32; 15] = [50, 44, 56, 38, 62, 32, 68, 26, 74, 20, 80, 14, 86, 8, 92];
 
-/// Returns all places along an arrow for a label of this width: between two columns, above or below the line.
-pub(crate) fn along(columns: &[i32], arrow: Arrow, width: i32) -> impl Iterator<Item = Place> {
+/// Returns all places along an arrow for a label: between two columns, above or below the line.
+pub(crate) fn along(columns: &[i32], arrow: Arrow, text: &str) -> impl Iterator<Item = Place> {
+    let (width, height) = (text_width(text), LINE + overhang(text));
     let Arrow { from, to, .. } = arrow;
     let along = Direction::between(from, to).reading();
     let between = gaps(columns, arrow).into_iter().map(|gap| (columns[gap], columns[gap + 1]));
     let spots = between.flat_map(|gap| PLACES.map(|place| (gap, place)));
-    let offsets = [-(LINE / 2 + 2), LINE / 2 + 3];
+    let offsets = [-(height / 2 + 2), height / 2 + 3];
     spots.flat_map(move |spot| offsets.map(|offset| (spot, offset))).filter_map(
         move |(((left, right), place), offset)| {
             // Labels of short arrows are centred on the arrow if possible.
@@ -25,7 +26,7 @@ pub(crate) fn along(columns: &[i32], arrow: Arrow, width: i32) -> impl Iterator<
             let x = middle + (right - left) * (place - 50) / 100;
             let y = from.y + (x - from.x) * (to.y - from.y) / (to.x - from.x);
             let centre = Point::at(x - offset * along.y / 1000, y + offset * along.x / 1000);
-            let room = Room::around(centre, width + 4, LINE - 2, along);
+            let room = Room::around(centre, width + 4, height - 2, along);
             let (low, high, ..) = room.bounds();
             let fits = low >= left + 6 && high <= right - 6;
             fits.then_some(Place { centre, anchor: Anchor::Middle, along, room })

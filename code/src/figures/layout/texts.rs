@@ -31,17 +31,14 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
             (text.to_string(), Look::Note)
         }
         What::Timeout { timer, .. } => (label(bare(timer)), Look::Note),
-        What::Choose { choice } => {
-            let most = choice.bound.saturating_sub(1);
-            (format!("chooses {} of 0–{most}", choice.answer), Look::Note)
-        }
+        What::Choose { choice } => (format!("random number: {}", choice.answer), Look::Note),
         What::Facts { facts } if style.show.facts => (short(&facts_text(facts)), Look::Note),
         What::Facts { .. } => (short(story.turns.get(&index)?.says.as_ref()?), Look::Note),
         What::Crash { .. } => ("crash".to_string(), Look::Fault),
         What::Recover => ("recovery".to_string(), Look::Note),
         What::Pause => ("pause".to_string(), Look::Note),
-        What::Resume => ("goes on".to_string(), Look::Note),
-        What::Slow { lag: 0 } => ("as fast as ever".to_string(), Look::Note),
+        What::Resume => ("resumes".to_string(), Look::Note),
+        What::Slow { lag: 0 } => ("normal speed".to_string(), Look::Note),
         What::Slow { .. } => ("slow".to_string(), Look::Note),
         What::Clock { clock } => (short(&clock_text(*clock)), Look::Note),
         What::Forge { forgery, .. } => (short(&forgery_text(*forgery)), Look::Fault),

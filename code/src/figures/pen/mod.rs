@@ -4,7 +4,7 @@ mod shapes;
 
 use self::shapes::decimal;
 use crate::drawing::{COLOURS, CSS, escape, identifier};
-use crate::layout::measure::{Direction, Point};
+use crate::layout::measure::{Direction, LINE, Point, overhang};
 use crate::layout::{Anchor, Label, Layout, Look};
 
 /// The texts of a picture that are not drawn.
@@ -91,16 +91,21 @@ impl Writer<'_> {
             Anchor::Middle => (x, ""),
             Anchor::End => (right - 1, " run-end"),
         };
-        let place = if along == Direction::LEVEL {
-            format!(r#"x="{x}" y="{}""#, y + 4)
-        } else {
-            let [cos, sin, back] = [along.x, along.y, -along.y].map(|part| decimal(part, 1000));
-            format!(r#"y="4" transform="matrix({cos} {sin} {back} {cos} {x} {y})""#)
-        };
         let index = label.index.map_or(String::new(), |index| format!(r#" data-index="{index}""#));
-        let text = escape(&label.text);
         let title = label.index.and_then(|index| self.tooltip(index)).unwrap_or_default();
-        self.line(&format!(r#"<text class="{class}{anchor}"{index} {place}>{title}{text}</text>"#));
+        let mut base = 4 - overhang(&label.text) / 2;
+        for text in label.text.split('\n').map(escape) {
+            let place = if along == Direction::LEVEL {
+                format!(r#"x="{x}" y="{}""#, y + base)
+            } else {
+                let [cos, sin, back] = [along.x, along.y, -along.y].map(|part| decimal(part, 1000));
+                format!(r#"y="{base}" transform="matrix({cos} {sin} {back} {cos} {x} {y})""#)
+            };
+            self.line(&format!(
+                r#"<text class="{class}{anchor}"{index} {place}>{title}{text}</text>"#
+            ));
+            base += LINE;
+        }
     }
 
     fn tooltip(&self, index: usize) -> Option<String> {

@@ -5,6 +5,7 @@
 
 use super::drawing::{COLOURS, CSS as RUNS, escape, identifier};
 use super::figure::framed;
+use super::layout::fit::PHONE;
 use super::layout::measure::text_width;
 
 /// Styles of plots, in addition to those of runs. `runs.css` has the same rules for pages.
@@ -67,7 +68,7 @@ impl Plot {
     pub fn svg(&self) -> String {
         self.picture("plot", true)
     }
-    /// Returns the plot as a figure for a page, with a caption and a picture that scrolls. `id`
+    /// Returns the plot as a figure for a page, with a caption. `id`
     /// must be unique on the page. The HTML contains no blank lines, because Markdown would end it
     /// there.
     pub fn figure(&self, id: &str, caption: &str) -> String {
@@ -105,7 +106,7 @@ impl Axis {
     }
 }
 
-/// Size of the area for the lines, and its margins.
+/// Greatest size of the area for the lines, and its margins.
 const WIDTH: i32 = 420;
 const HEIGHT: i32 = 250;
 const TOP: i32 = 54;
@@ -180,10 +181,11 @@ impl Plot {
             Scale::over(all().map(|point| point.1).chain(ends(ys)), (TOP + HEIGHT, TOP), 5, true);
         let numbers = up.ticks.iter().map(|&tick| text_width(&self.y.number(tick)));
         let left = 18 + numbers.max().unwrap_or(0);
-        let along =
-            Scale::over(all().map(|point| point.0).chain(ends(xs)), (left, left + WIDTH), 6, false);
         let names = self.lines.iter().map(|line| text_width(&line.name)).max().unwrap_or(0);
-        let width = (left + WIDTH + names + 22).max(text_width(&self.title) * 5 / 4 + 24);
+        let right = left + (PHONE - left - names - 22).clamp(WIDTH * 2 / 3, WIDTH);
+        let along =
+            Scale::over(all().map(|point| point.0).chain(ends(xs)), (left, right), 6, false);
+        let width = (right + names + 22).max(text_width(&self.title) * 5 / 4 + 24);
         let mut out = self.open(id, (width, TOP + HEIGHT + BOTTOM), alone);
         out += &self.axes(&along, &up);
         let ends = self.ends(&up);

@@ -3,7 +3,7 @@
 use super::draft::{BEHIND_LOOP, LOOP, SketchDraft, name_width, narrow, stamp_width, width_beside};
 use super::{Event, Kind, Message};
 use crate::layout::board::Board;
-use crate::layout::measure::{Direction, Point, Room, text_width};
+use crate::layout::measure::{Direction, Point, Room};
 use crate::layout::settle::Attempt;
 use crate::layout::spots::{along, beside_loop};
 use crate::layout::{Arrow, Label, Layout, Look, Mark, MarkKind, Place, Span, SpanKind, Tip};
@@ -120,7 +120,7 @@ impl Placer<'_> {
     fn label_arrow(&mut self, arrow: Arrow, text: &str) {
         let places: Vec<Place> = match arrow.loops {
             _ if text.is_empty() => return,
-            0 => along(&self.columns, arrow, text_width(text)).collect(),
+            0 => along(&self.columns, arrow, text).collect(),
             side => {
                 let first = Point::at(arrow.from.x + side * BEHIND_LOOP, arrow.from.y + LOOP / 2);
                 once(Place::beside(first, text, side)).chain(beside_loop(arrow, text)).collect()

@@ -48,14 +48,14 @@ pub fn live(prefix: &str, trace: &Trace<Text>, style: &Style) -> Live {
 
 /// The place in which a picture is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Medium {
+pub(crate) enum Medium {
     File,
     Page,
     Lab,
 }
 
 /// Draws a layout. The tooltip of a record is its sentence in the transcript.
-fn draw(prefix: &str, teller: &Narrator, layout: &Layout, medium: Medium) -> String {
+pub(crate) fn draw(prefix: &str, teller: &Narrator, layout: &Layout, medium: Medium) -> String {
     let Narrator { story, style, .. } = teller;
     let title = match style.title.as_str() {
         "" => format!("A run of {} nodes", story.trace.nodes),

@@ -99,6 +99,29 @@ fn ids_are_unique_when_all_pictures_are_on_one_page() {
 }
 
 #[test]
+fn a_wide_figure_breaks_its_labels_and_marks_the_violation() {
+    let mut pen = Pen::new(3);
+    let message = "one two three four five six";
+    for (at, to) in [(0, B), (10, NodeId(2))] {
+        pen.ask(at, A, to, message);
+        let packet = pen.send(at, A, to, &format!("{message:?}"));
+        pen.receive(at + 5, packet);
+        pen.deliver(at + 5, to, A, message);
+    }
+    let style = Style { marked: [3].into(), width: 60, ..whole() };
+    let width = |html: &str| -> u32 {
+        html.split("width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap()
+    };
+    let html = figure("x", "x", &pen.trace, &style);
+    assert!(width(&svg(&pen.trace, &style)) > 900 && width(&html) <= 650, "{html}");
+    assert_eq!(html.matches("run-violation").count(), 1, "{html}");
+    let red = html.lines().filter(|line| line.starts_with("<text class=\"run-fault"));
+    let red: Vec<_> =
+        red.filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next()).collect();
+    assert!(red.len() > 1 && red.join(" ") == format!("deliver {message}"), "{red:?}");
+}
+
+#[test]
 fn a_trace_that_makes_no_sense_is_still_drawn() {
     let mut pen = Pen::new(2);
     let packet = pen.send(3, A, B, "x");

@@ -118,6 +118,8 @@ fn times_have_as_many_digits_as_it_takes() {
     assert_eq!(told([1_250_000, 5 * MILLIS]), ["1.25 ms", "5 ms"]);
     assert_eq!(told([1_234_567, 5_000_001]), ["1 ms", "5 ms"]);
     assert_eq!(told([1_234_567, 1_235_678]), ["1.23 ms", "1.24 ms"]);
+    assert_eq!(told([5 * MILLIS, 5 * MILLIS + 3]), ["5 ms", "5 ms"]);
+    assert_eq!(told([612_318_000, 612_329_000]), ["612.3 ms", "612.3 ms"]);
 }
 
 #[test]
@@ -134,7 +136,7 @@ fn labels_say_what_one_would_write_on_an_arrow() {
         (r#"First(Second(Some("x")))"#, "x"),
         (
             "VoteRequest { candidate: A, term: 3, log: [1, 2], last: None }",
-            "VoteRequest A 3 [1, 2] –",
+            "vote request A 3 [1, 2] –",
         ),
         ("{A: 1, B: 2}", "1 2"),
         ("Invoke { op: OpId { client: 0, number: 1 }, call: Get }", "Get"),

@@ -135,7 +135,7 @@ pub(super) fn play() -> Played {
 }
 
 /// Distance between columns. Each column is one round.
-const COLUMN: i32 = 118;
+const COLUMN: i32 = 104;
 /// Distance between the nodes in a column.
 const ROW: i32 = 42;
 const RADIUS: i32 = 13;

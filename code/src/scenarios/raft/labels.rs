@@ -63,8 +63,13 @@ fn in_short(value: &Printed) -> Option<String> {
         };
         return Some(format!("term {}, {leads}", number(standing, "term")?));
     }
-    if value.inside("Read").is_some_and(|op| op.name() == "OpId") {
-        return Some("read".to_string());
+    match (value.name(), value.part(0).map(Printed::name)) {
+        ("Read", Some("OpId")) => return Some("read".to_string()),
+        ("Ready", Some("OpId")) => return Some("ready to read".to_string()),
+        ("Snapshot", Some(term)) if value.parts().len() == 2 => {
+            return Some(format!("snapshot, term {term}"));
+        }
+        _ => {}
     }
     Some(format!("forward {}", message(value.find_struct("Forward")?.field("msg")?)))
 }
@@ -106,6 +111,7 @@ fn message(command: &Printed) -> String {
         [op, set @ ..] if app.name().is_empty() && op.name() == "OpId" => {
             set.iter().map(short).collect::<Vec<_>>().join("=")
         }
+        _ if app.name() == "NoOp" => "no-op".to_string(),
         _ => short(app),
     }
 }

@@ -66,6 +66,7 @@ fn sentence(value: &Printed) -> Option<String> {
         }
         ("Ok", [name]) => format!("T{} is committed", name.text()),
         ("Done", [name]) => format!("T{} is done", name.text()),
+        (name, []) if value.number::<u32>().is_some() => format!("T{name} is ready"),
         _ => return None,
     })
 }

@@ -12,8 +12,8 @@ fn sentence(value: &Printed) -> Option<String> {
     Some(match (value.name(), value.parts()) {
         ("Write", _) => record(value)?,
         ("Hashes", _) => format!("hashes of {}", part(value)?),
-        ("Ours", [_, ours]) => format!("Ours, {}: {}", part(value)?, records(ours)?),
-        ("Theirs", [theirs]) => format!("Theirs: {}", records(theirs)?),
+        ("Ours", [_, ours]) => format!("ours, {}: {}", part(value)?, records(ours)?),
+        ("Theirs", [theirs]) => format!("theirs: {}", records(theirs)?),
         ("Set", [key, new]) if new.name() == "None" => format!("remove {}", short(key)),
         ("Set", [key, new]) => format!("set {} to {}", short(key), version(new)),
         ("Holds", [key, values]) => {

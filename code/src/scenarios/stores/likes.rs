@@ -62,7 +62,7 @@ fn with_verbs(value: &Printed) -> String {
         let parts = || it.parts().iter().map(with_verbs).collect::<Vec<_>>().join(", ");
         Some(match it.name() {
             "Request" => parts(),
-            "Asked" => format!("request({})", parts()),
+            "Asked" => format!("request {}", parts()),
             "Like" => format!("add {}", parts()),
             "Unlike" => format!("remove {}", parts()),
             _ => return None,
