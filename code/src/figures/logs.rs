@@ -7,7 +7,7 @@ use super::drawing::{escape, identifier};
 use super::figure::framed;
 use super::label;
 use super::layout::measure::text_width;
-use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LOG, ROLE, TERM};
+use contract::facts::{COMMIT_LENGTH, Fact, FactValue, LEADER, LOG, ROLE, TERM};
 use simulator::printed::Entry;
 use std::ops::Range;
 
@@ -120,15 +120,19 @@ pub struct Step {
 /// Returns a figure that shows a run as a numbered sequence of states. `id` must be unique on the page.
 pub fn steps(id: &str, caption: &str, steps: &[Step]) -> String {
     let all: Vec<Log> = steps.iter().flat_map(|step| step.logs.clone()).collect();
-    let (left, columns) = (room_for_states(&all), longest(&all).max(1));
+    let columns = longest(&all);
+    let left = if columns == 0 { 36 } else { room_for_states(&all) };
     let mut html =
         format!("<figure class=\"run\" id=\"{}\">\n<ol class=\"run-steps\">\n", identifier(id));
     for Step { says, logs, marked } in steps {
-        let (mut canvas, (width, height)) = grid(logs, left, 0..columns);
-        let cell = (width - MARGIN - left) / columns as i32;
+        let (mut canvas, (width, height)) =
+            if columns == 0 { roles(logs, left) } else { grid(logs, left, 0..columns) };
+        let cell = (width - MARGIN - left) / columns.max(1) as i32;
         for &(row, index) in marked {
-            let (x, wide) =
-                index.map_or((2, left - 4), |it| (left + cell * it as i32 - 2, cell + 4));
+            let (x, wide) = index
+                .map_or((2, if columns == 0 { width - MARGIN } else { left } - 4), |it| {
+                    (left + cell * it as i32 - 2, cell + 4)
+                });
             let (y, high) = (HEAD + ROW * row as i32 - 3, HEIGHT + 6);
             canvas.raw(&format!(
                 "<rect class=\"run-violation\" x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{high}\" rx=\"6\"/>"
@@ -139,6 +143,19 @@ pub fn steps(id: &str, caption: &str, steps: &[Step]) -> String {
             &format!("<li><p>{}</p>\n<div class=\"run-box\">\n{svg}</div></li>\n", escape(says));
     }
     html + &format!("</ol>\n<figcaption>{}</figcaption>\n</figure>\n", escape(caption))
+}
+
+/// Draws the roles and terms of nodes whose logs are empty, in the colour of the term. A leader's box is filled.
+fn roles(logs: &[Log], width: i32) -> (Canvas, (i32, i32)) {
+    let mut canvas = Canvas::default();
+    for (log, top) in logs.iter().zip((HEAD..).step_by(ROW as usize)) {
+        let role = log.role.clone().unwrap_or_default();
+        let (term, leads) = (log.term.unwrap_or(0), role == LEADER);
+        canvas.text((width / 2, top + 23), "run-name", &log.name);
+        draw_cell(&mut canvas, (width, top), 90, Some(&(role, term)), leads);
+    }
+    canvas.text((width + 45, HEAD - 6), "run-time", "role and term");
+    (canvas, (width + 90 + 2 * MARGIN, HEAD + ROW * logs.len() as i32))
 }
 
 fn room_for_states(logs: &[Log]) -> i32 {

@@ -265,10 +265,13 @@ fn counted(n: usize, what: &str) -> String {
 
 /// Describes a clock, such as `3 ms ahead, 20 ppm fast`.
 pub(crate) fn clock_text(clock: LocalClock) -> String {
+    // From a millisecond on, one decimal is enough.
+    let rough =
+        |off: u64| ms(if off < 1_000_000 { off } else { (off + 50_000) / 100_000 * 100_000 });
     let offset = match clock.offset {
         0 => "right".to_string(),
-        off if off > 0 => format!("{} ahead", ms(off.unsigned_abs())),
-        off => format!("{} behind", ms(off.unsigned_abs())),
+        off if off > 0 => format!("{} ahead", rough(off.unsigned_abs())),
+        off => format!("{} behind", rough(off.unsigned_abs())),
     };
     match clock.drift_ppm {
         0 => offset,

@@ -29,7 +29,10 @@ pub fn figure(id: &str, caption: &str, root: &str, levels: &[Level]) -> String {
         let apart = (WIDTH - 16) / differs.len().max(1) as i32;
         let middle = |child: usize| 8 + apart * child as i32 + apart / 2;
         let below = top + FALL;
-        for (child, &differs) in differs.iter().enumerate() {
+        // The red path is drawn last, on top of the others.
+        let mut children: Vec<_> = differs.iter().copied().zip(0..).collect();
+        children.sort_unstable();
+        for (differs, child) in children {
             let (x, (colour, width)) = (middle(child), if differs { (BAD, 3) } else { (LINE, 1) });
             let (fork, turn) = (top + NODE + 26, below - 8);
             canvas.path(

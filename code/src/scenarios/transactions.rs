@@ -134,12 +134,12 @@ fn locked(command: &Printed) -> String {
     keys.join(", ")
 }
 
-/// Converts a timestamp to milliseconds of the run, with at most one decimal.
+/// Converts a timestamp to milliseconds of the run, with at most two decimals.
 fn stamp(at: &Printed) -> Option<String> {
-    let tenths = (at.number::<i64>()? - EPOCH as i64 + 50_000).div_euclid(100_000);
-    let sign = if tenths < 0 { "−" } else { "" };
-    let rounded = format!("{sign}{}.{}", tenths.abs() / 10, tenths.abs() % 10);
-    Some(rounded.trim_end_matches(".0").to_string())
+    let hundredths = (at.number::<i64>()? - EPOCH as i64 + 5_000).div_euclid(10_000);
+    let sign = if hundredths < 0 { "−" } else { "" };
+    let rounded = format!("{sign}{}.{:02}", hundredths.abs() / 100, hundredths.abs() % 100);
+    Some(rounded.trim_end_matches('0').trim_end_matches('.').to_string())
 }
 
 /// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, no y`.

@@ -108,7 +108,8 @@ fn a_wide_figure_breaks_its_labels_and_marks_the_violation() {
         pen.receive(at + 5, packet);
         pen.deliver(at + 5, to, A, message);
     }
-    let style = Style { marked: [3].into(), width: 60, ..whole() };
+    let marked = [pen.trace.records.len() - 1].into();
+    let style = Style { marked, width: 60, ..whole() };
     let width = |html: &str| -> u32 {
         html.split("width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap()
     };
