@@ -32,18 +32,7 @@ pub fn overlap(replicas: &[(String, String)], write: &QuorumSet, read: &QuorumSe
     let is_shared =
         |replica: &usize| write.members.contains(replica) && read.members.contains(replica);
     for (replica, (name, value)) in replicas.iter().enumerate() {
-        let (x, width) = (left(replica) + 6, step - 12);
-        let (colour, line) = if is_shared(&replica) { (GOOD, 4) } else { (LINE, 1) };
-        canvas.raw(&format!(
-            "<rect x=\"{x}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" rx=\"8\" \
-             style=\"fill:var(--run-paper);stroke:{colour};stroke-width:{line}\"/>"
-        ));
-        canvas.text(
-            (x + width / 2, top + if value.is_empty() { 30 } else { 21 }),
-            "run-name",
-            name,
-        );
-        canvas.text((x + width / 2, top + 40), "", value);
+        draw_replica(&mut canvas, (left(replica) + 6, step - 12), name, value, is_shared(&replica));
     }
     let names = |wanted: &dyn Fn(&usize) -> bool| {
         let members = (0..replicas.len()).filter(wanted);
@@ -60,6 +49,23 @@ pub fn overlap(replicas: &[(String, String)], write: &QuorumSet, read: &QuorumSe
         names(&is_shared)
     );
     canvas.finish((WIDTH, 198), &description)
+}
+
+fn draw_replica(
+    canvas: &mut Canvas,
+    (x, width): (i32, i32),
+    name: &str,
+    value: &str,
+    is_shared: bool,
+) {
+    let (top, height) = REPLICAS;
+    let (colour, line) = if is_shared { (GOOD, 4) } else { (LINE, 1) };
+    canvas.raw(&format!(
+        "<rect x=\"{x}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" rx=\"8\" \
+             style=\"fill:var(--run-paper);stroke:{colour};stroke-width:{line}\"/>"
+    ));
+    canvas.text((x + width / 2, top + if value.is_empty() { 30 } else { 21 }), "run-name", name);
+    canvas.text((x + width / 2, top + 40), "", value);
 }
 
 /// Returns the first member and the length of each stretch of neighbours.
