@@ -142,7 +142,7 @@ fn short(what: &What<Text>) -> String {
         What::Receive { packet, .. } => format!("receives {}", label(packet)),
         What::SetTimer { timer, .. } => format!("sets the timer {}", label(timer)),
         What::CancelTimer { timer } => format!("cancels the timer {}", label(timer)),
-        What::Timeout { timer, .. } => format!("the timer runs out: {}", label(timer)),
+        What::Timeout { timer, .. } => format!("the timer expires: {}", label(timer)),
         What::Deliver { indication } => {
             format!("gets the result {}", label(indication).trim_start_matches("return "))
         }

@@ -85,7 +85,7 @@ impl Shapes {
         }
     }
 
-    /// Replaces each foreign struct by a string with its fields, and each map by one with its keys. [`label()`] shows
+    /// Replaces each foreign struct or variant by a string with its fields, and each map by one with its keys. [`label()`] shows
     /// strings as they are.
     fn spelled(&self, value: &Printed) -> String {
         let name = value.name();
@@ -103,6 +103,10 @@ impl Shapes {
             Form::Braces if is_spelled => format!("{:?}", format!("{name}({parts})")),
             Form::Braces if is_map => format!("{:?}", format!("{{{parts}}}")),
             Form::Braces => format!("{name} {{ {parts} }}"),
+            Form::Tuple if self.is_foreign(value) => {
+                let parts = value.parts().iter().map(|part| inner_label(&self.spelled(part)));
+                format!("{:?}", format!("{name}({})", parts.collect::<Vec<_>>().join(", ")))
+            }
             Form::Tuple => format!("{name}({parts})"),
             Form::List => format!("[{parts}]"),
             Form::Word | Form::Quoted | Form::Other => value.text().to_owned(),

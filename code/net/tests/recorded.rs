@@ -2,9 +2,10 @@
 //! event.
 
 use super::{Folder, cluster, done, golden, pair};
+use distsys::draw::Style;
 use distsys::formats::Datum;
 use distsys::layer::{NodeId, SECONDS};
-use distsys::sim::{Script, What};
+use distsys::sim::{Record, Script, Text, Trace, What};
 use net::cluster::algorithms::{algorithms, raft};
 use net::cluster::client::Client;
 use net::cluster::drawing::{style, without_clocks};
@@ -95,12 +96,23 @@ fn a_run_for_real_is_drawn_beside_a_simulated_one() {
             world.run_until(play.requests.last().unwrap().0 + SECONDS / 10).unwrap();
             without_clocks(world.trace().text())
         };
-        golden::check_run("raft-for-real", "For real, on one machine.", &run(&play), &style());
+        let draw = |name, caption, trace: Trace<Text>| {
+            let is_request = |it: &Record<Text>| matches!(it.what, What::Request { .. });
+            let first = trace.records.iter().position(is_request).unwrap();
+            let only = (first..trace.records.len()).collect();
+            golden::check_run(name, caption, &trace, &Style { only, ..style() });
+        };
+        let caption = "On one machine, the leader B copies a write to both followers, and answers when one of them has it.";
+        draw("raft-for-real", caption, run(&play));
         // In the simulator A becomes the leader, a little later.
         let ask_leader = |(at, _, asked)| (at + SECONDS / 10, NodeId(0), asked);
         let requests = play.requests.into_iter().map(ask_leader).collect();
         let calm = Play { requests, script: Script::default(), ..play };
-        golden::check_run("raft-simulated", "In the simulator.", &run(&calm), &style());
+        draw(
+            "raft-simulated",
+            "In the simulator, A has become the leader, and does the same.",
+            run(&calm),
+        );
     }
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/raft-for-real.json");
     both(&std::fs::read_to_string(file).unwrap(), &raft(3));
@@ -111,7 +123,7 @@ fn the_text_of_a_client_changes_neither_the_label_nor_the_look_of_a_packet() {
     let packet = r#"LogRequest(LogRequest { term: 1, suffix: [
         Entry { msg: Some((OpId { client: 2, number: 1 }, Put("LogResponse))", 1))) },
         Entry { msg: Some((OpId { client: 2, number: 2 }, Get("x"))) }] })"#;
-    assert_eq!((style().label)(packet), "LogRequest: put LogResponse)) 1, get x");
+    assert_eq!((style().label)(packet), "log request: put LogResponse)) 1, get x");
     assert!(!(style().quiet)(packet));
     assert!((style().quiet)("LogRequest(LogRequest { term: 1, suffix: [] })"));
 }

@@ -1,6 +1,7 @@
 //! Style of the drawings of runs on real processes.
 
-use figures::label::label_by;
+use figures::label::{label_by, words};
+use figures::story::Flight;
 use figures::{Show, Style};
 use simulator::printed::{Printed, satisfies};
 use simulator::{Text, Trace, What};
@@ -16,12 +17,13 @@ const PACKETS: [&str; 7] = [
     "Forward",
 ];
 
-/// Returns the style, in which packets without log entries are faint.
+/// Returns the style, in which packets without log entries are faint, and those from a node to itself are left out.
 pub fn style() -> Style {
     let show = Show { timers: false, stores: false, choices: false, facts: false };
     let quiet = |text: &str| satisfies(text, is_quiet);
     let label = |text: &str| label_by(text, &packet_label);
-    Style { show, label, quiet, width: 26, ..Style::default() }
+    let omit = |flight: &Flight| flight.id.from == flight.id.to;
+    Style { show, label, quiet, omit, width: 26, ..Style::default() }
 }
 
 /// Removes the clocks from the trace. Real clocks differ from the simulator's by decades, which
@@ -41,11 +43,14 @@ fn is_quiet(packet: &Printed) -> bool {
     is_heartbeat || packet.find("LogResponse").is_some()
 }
 
-/// Returns the label of one of Raft's packets: its name, and the operations in it.
+/// Returns the label of one of Raft's packets, which is its name and the operations in it, or of a completed write.
 fn packet_label(packet: &Printed) -> Option<String> {
-    let name = PACKETS.into_iter().find(|name| *name == packet.name())?;
+    if packet.find_field("result").is_some_and(|it| it.name() == "Done") {
+        return Some("return ok".to_string());
+    }
+    let name = words(PACKETS.into_iter().find(|name| *name == packet.name())?);
     Some(match operations(packet).as_slice() {
-        [] => name.to_string(),
+        [] => name,
         operations => format!("{name}: {}", operations.join(", ")),
     })
 }
