@@ -3,11 +3,56 @@
 pub use support::golden::*;
 
 use distsys::draw::{Style, figure};
-use distsys::sim::{Text, Trace};
+use distsys::layer::MILLIS;
+use distsys::sim::{Text, Trace, What};
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+/// The runs in which something goes wrong, each with the labels of the indications that show it.
+const VIOLATIONS: [(&str, &[&str]); 9] = [
+    ("R7.8-available", &["return v0"]),
+    ("byzantine-three", &["decide to attack", "decide to retreat"]),
+    ("commit-early-votes", &["commit T1", "abort T1"]),
+    ("commit-wait-clock-outside", &["commit at t = 14, saw no x", "commit at t = 10, saw no y"]),
+    ("durable-at-least-once", &["deliver alfa"]),
+    ("quorums-found", &["return 1", "return nothing"]),
+    ("rpc-charged-twice", &["charges the card"]),
+    ("text-identifier-used-again", &["shows \"\"", "shows \"y\""]),
+    ("two-generals-alone", &["decide to attack", "decide to retreat"]),
+];
 
 /// Compares a run with its golden files: the trace itself, and the figure that a page includes.
 #[track_caller]
 pub fn check_run(name: &str, caption: &str, trace: &Trace<Text>, style: &Style) {
     check(&format!("{name}.txt"), &trace.to_string());
-    check(&format!("{name}.html"), &figure(name, caption, trace, style));
+    let labels = VIOLATIONS.iter().find(|it| it.0 == name).map_or(&[][..], |it| it.1);
+    let style = figure::marking(trace, style, labels);
+    assert_eq!(style.marked.len(), labels.len(), "{name} lacks one of {labels:?}");
+    check(&format!("{name}.html"), &figure(name, caption, trace, &style));
+}
+
+/// Returns the records of a period in milliseconds, for [`Style::only`]. Earlier faults that have not ended by then are
+/// among them, so that the picture shows which nodes are down and which links are cut.
+pub fn during(trace: &Trace<Text>, millis: &RangeInclusive<u64>) -> BTreeSet<usize> {
+    let mut shown: BTreeSet<usize> = BTreeSet::new();
+    for (index, record) in trace.records.iter().enumerate() {
+        let is_ended = |fault: &usize| {
+            let fault = &trace.records[*fault];
+            fault.node == record.node
+                && match (&fault.what, &record.what) {
+                    (What::Cut { to }, What::Heal { to: healed }) => to == healed,
+                    (What::Crash { .. }, What::Recover) => true,
+                    _ => false,
+                }
+        };
+        if record.at / MILLIS < *millis.start() {
+            shown.retain(|fault| !is_ended(fault));
+            shown.extend(
+                matches!(record.what, What::Cut { .. } | What::Crash { .. }).then_some(index),
+            );
+        } else if millis.contains(&(record.at / MILLIS)) {
+            shown.insert(index);
+        }
+    }
+    shown
 }

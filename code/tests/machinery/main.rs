@@ -10,4 +10,5 @@ mod lab;
 mod old_names;
 mod sweep;
 mod systematic;
+mod wording;
 mod zoo;

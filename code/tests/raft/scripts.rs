@@ -2,7 +2,7 @@
 
 use distsys::choices::Choices;
 use distsys::draw::logs::{Log, figure as logs_figure};
-use distsys::draw::{figure, terminal};
+use distsys::draw::{Style, figure, terminal};
 use distsys::layer::{Context, Env, Layer, MILLIS, NodeId, Reading};
 use distsys::node::names::{A, B, C, F};
 use distsys::raft::course::{Entry, Packet, Raft, RaftState, RaftWrite, VoteResponse};
@@ -12,7 +12,8 @@ use distsys::service::Broadcast;
 use distsys::sim::{EventId, Fault, Script, What, World};
 use distsys::spec::raft;
 use distsys::stable::Stable;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
+use std::ops::RangeInclusive;
 use tests::{golden, mutants};
 
 type Made = fn(&Scenario) -> Run;
@@ -57,7 +58,7 @@ const SCRIPTS: &[(&str, Made, &str, u64)] = &[
     (
         "raft-longer-log",
         runs::longer_log,
-        "A's log is longer than C's, but it ends with an older term, so C refuses its vote.",
+        "A has two entries of term 1, and C has one of term 2. A's log is longer, but it ends with an older term, so C refuses its vote.",
         1_760,
     ),
     (
@@ -92,6 +93,14 @@ const SCRIPTS: &[(&str, Made, &str, u64)] = &[
     ),
 ];
 
+/// The scripts that pages show, each with the milliseconds in which its point lies.
+const PICTURES: [(&str, RangeInclusive<u64>); 4] = [
+    ("raft-late-request", 500..=570),
+    ("raft-forgotten-vote", 500..=515),
+    ("raft-longer-log", 1_720..=1_740),
+    ("raft-lost-entry", 1_050..=1_090),
+];
+
 #[test]
 fn raft_survives_each_script_and_the_runs_are_pinned() {
     let scenario = mutants::scenario("raft");
@@ -101,7 +110,10 @@ fn raft_survives_each_script_and_the_runs_are_pinned() {
         let mut trace = report.trace;
         trace.records.retain(|record| record.at <= until * MILLIS);
         golden::check(&format!("{name}.txt"), &terminal(&trace, false, &scenario.style));
-        golden::check(&format!("{name}.html"), &figure(name, caption, &trace, &scenario.style));
+        if let Some((_, millis)) = PICTURES.iter().find(|it| it.0 == *name) {
+            let style = Style { only: golden::during(&trace, millis), ..scenario.style.clone() };
+            golden::check(&format!("{name}.html"), &figure(name, caption, &trace, &style));
+        }
     }
 }
 
@@ -137,7 +149,8 @@ fn figure_8_of_the_paper() {
     let raft = mutants::scenario("raft");
     let run = runs::figure_8(&raft);
     let before = logs_at(&raft, &run, 1_479);
-    let after = logs_at(&raft, &run, 2_400);
+    let mut after = logs_at(&raft, &run, 2_400);
+    after[0].role = Some("down".to_string());
     let entries = |logs: &[Log]| -> Vec<String> {
         let words = |log: &Log| {
             let entries: Vec<_> =
@@ -186,8 +199,11 @@ const FIGURE_7: [&[u64]; 7] = [
 fn with_log(node: u32, terms: &[u64]) -> Raft<String> {
     let mut kept = RaftState::default();
     kept.apply(RaftWrite::Vote(7, None));
+    let all: BTreeSet<_> = FIGURE_7.iter().flat_map(|log| log.iter().copied().zip(0..)).collect();
     for (number, &term) in (0..).zip(terms) {
-        let msg = format!("m{number}.{term}");
+        // Equal entries get equal letters, in the order in which they were written.
+        let letter = ('a'..).zip(&all).find(|(_, entry)| **entry == (term, number));
+        let msg = letter.unwrap().0.to_string();
         kept.apply(RaftWrite::Append(Entry { term, from: A, number, msg }));
     }
     let mut env = Env::new(NodeId(node), Reading::default(), Choices::default());

@@ -1,10 +1,12 @@
 //! Cost of anti-entropy, with a tree of hashes and by exchanging all records.
 
 use distsys::draw::plot::{Axis, Plot};
+use distsys::draw::tree::{self, Level};
 use distsys::layer::NodeId;
 use distsys::node::names::{A, B};
 use distsys::node::{MILLIS, SECONDS};
 use distsys::replication::anti_entropy::Packet;
+use distsys::replication::merkle::{Part, hash_of, records_in};
 use distsys::replication::register::Register;
 use distsys::replication::{AntiEntropy, LastWriterWins};
 use distsys::sim::{Network, What, World};
@@ -19,19 +21,29 @@ const RECORDS: u32 = 1_000;
 const HASH: usize = 8;
 const RECORD: usize = 24;
 
-/// Returns the packets and bytes of one comparison in which B has missed the last write to
-/// `differing` keys. Both replicas have the same records afterwards.
-fn cost(differing: u32) -> (u64, u64) {
+/// Returns the records of A, and those of B, which has missed the last write to `differing` keys.
+fn replicas(differing: u32) -> [BTreeMap<u32, Record>; 2] {
     let once = |key| Record::default().write(NodeId(key % 2), 0, Some(u64::from(key)));
-    let new: BTreeMap<_, _> = (0..RECORDS)
+    let new = (0..RECORDS)
         .map(|key| (key, if key < differing { once(key).write(A, 0, Some(0)) } else { once(key) }))
         .collect();
-    let old = (0..RECORDS).map(|key| (key, once(key))).collect();
+    [new, (0..RECORDS).map(|key| (key, once(key))).collect()]
+}
+
+/// Lets A compare these replicas.
+fn compared([new, old]: [BTreeMap<u32, Record>; 2]) -> World<AntiEntropy<u32, Record>> {
     let node = |records, every| AntiEntropy::new([A, B], every).holding(records);
     let nodes = vec![node(new, SECONDS), node(old, 1_000 * SECONDS)];
     let mut world = World::new(1, nodes);
     world.network = Network::calm();
     world.run_until(2 * SECONDS + 500 * MILLIS).unwrap();
+    world
+}
+
+/// Returns the packets and bytes of one comparison in which B has missed the last write to
+/// `differing` keys. Both replicas have the same records afterwards.
+fn cost(differing: u32) -> (u64, u64) {
+    let world = compared(replicas(differing));
     let trace = world.trace();
     let compared = |what: &&What<_>| matches!(what, What::Timeout { .. });
     let rounds = trace.records.iter().map(|it| &it.what).filter(compared).count() as u64;
@@ -88,4 +100,38 @@ fn reconciling_costs_in_proportion_to_the_difference() {
     let caption = "The cost of comparing two replicas with 1,000 records each, if one replica has missed some writes. A \
                    hash counts as 8 bytes, and a record as 24.";
     golden::check("merkle-plot.html", &plot.figure("merkle-plot", caption));
+}
+
+/// Each level of the picture is a packet of the run, compared with the hashes of its receiver.
+#[test]
+fn one_missed_write_differs_along_one_path() {
+    let before = replicas(1);
+    let mut levels = Vec::new();
+    for record in &compared(before.clone()).trace().records {
+        let What::Receive { packet: Packet::Hashes(part, hashes), .. } = &record.what else {
+            continue;
+        };
+        if part.0.len() < levels.len() {
+            break;
+        }
+        let own = &before[record.node.0 as usize];
+        let differs: Vec<_> =
+            part.parts().zip(hashes).map(|(part, hash)| hash_of(own, &part) != *hash).collect();
+        let differing: Vec<Part> =
+            part.parts().zip(&differs).filter(|it| *it.1).map(|it| it.0).collect();
+        let [child] = &differing[..] else { panic!("{differing:?}") };
+        let name = child.0.iter().map(u8::to_string).collect::<Vec<_>>().join(".");
+        let says = match records_in(own, child).count() {
+            1 => format!("part {name}: 1 record"),
+            count => format!("part {name}: {count} records"),
+        };
+        levels.push(Level { differs, says });
+    }
+    assert_eq!(levels.len(), 3);
+    let caption = "The hashes of A and B differ only in the red parts. The replicas compare 48 hashes, and never look \
+                   into a grey part.";
+    golden::check(
+        "merkle-tree.html",
+        &tree::figure("merkle-tree", caption, "all 1,000 records", &levels),
+    );
 }

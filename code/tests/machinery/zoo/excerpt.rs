@@ -2,7 +2,9 @@
 
 use distsys::draw::Style;
 use distsys::draw::layout::Layout;
+use distsys::draw::logs::Log;
 use distsys::facts::{self, Fact, FactValue};
+use distsys::node::NodeId;
 use distsys::scenarios::Report;
 use distsys::sim::trace::Record;
 use distsys::sim::{Text, Trace, What};
@@ -45,6 +47,20 @@ impl Excerpt {
             whole
         } else {
             whole.as_drawn(style).ending(style)
+        }
+    }
+
+    /// If the violation is that nodes differ in the end, marks the last indication of each node that it names.
+    pub(crate) fn mark_final_states(&mut self, explanation: &str) {
+        if self.conflict.is_empty() && explanation.starts_with("in the end") {
+            let nodes = NodeId::all(self.trace.nodes);
+            let named = nodes.filter(|node| explanation.contains(&format!("node {node} ")));
+            let last = |node| {
+                let tells =
+                    |it: &Record<Text>| it.node == node && matches!(it.what, What::Deliver { .. });
+                self.trace.records.iter().rposition(tells)
+            };
+            self.conflict = named.filter_map(last).collect();
         }
     }
 
@@ -249,7 +265,9 @@ fn of_log(facts: &[Fact]) -> Option<Fact> {
         }
         _ => "log".to_owned(),
     };
-    let mut log = if log.is_empty() { "empty".to_owned() } else { log.join(" ").replace('"', "") };
+    let entries = Log::of("", facts).entries.into_iter();
+    let entries: Vec<_> = entries.map(|(message, term)| format!("{message}/{term}")).collect();
+    let mut log = if log.is_empty() { "empty".to_owned() } else { entries.join(" ") };
     if let Some(FactValue::Number(committed @ 1..)) = value(facts::COMMIT_LENGTH) {
         log += &format!(", {committed} committed");
     }

@@ -4,9 +4,10 @@
 //! `golden/zoo-MUTANT.html`. The pages take the texts of all riddles from `golden/zoo-riddles.jsonl`.
 
 mod excerpt;
+mod outcome;
 mod topics;
 
-use distsys::draw::{Style, figure, svg};
+use distsys::draw::{Style, figure};
 use distsys::scenarios::Scenario;
 use distsys::sim::What;
 use excerpt::Excerpt;
@@ -21,6 +22,10 @@ const RUNS: &str = "../../../src/zoo/runs";
 /// Folder of the figures that give a solution away, which must not be below `src/`. A figure that
 /// is moved there stays there.
 const OF_SOLUTIONS: &str = "zoo-of-solutions";
+
+/// Mutants of whose long runs a lesson shows only the end, from this millisecond on.
+const CROPPED: [(&str, u64); 2] =
+    [("raft-reads-without-waiting", 1_830), ("raft-vote-in-memory", 490)];
 
 /// The texts that stand above a mutant's figure.
 #[derive(Serialize)]
@@ -58,10 +63,10 @@ fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
     for (mutant, run) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
         let report = run.report(&mutant.scenario().expect("it is built")).expect("it can be run");
         let original = mutants::scenario(mutant.scenario);
-        let part = Excerpt::of(&report, mutant.breaks, &original.style);
+        let mut part = Excerpt::of(&report, mutant.breaks, &original.style);
         let violation = report.breaks(mutant.breaks).expect("it breaks the guarantee");
-        let what_came =
-            original.style.as_drawn(&violation.explanation.replace('`', "").replace("\\\"", ""));
+        part.mark_final_states(&violation.explanation);
+        let what_came = original.style.as_drawn(&outcome::in_words(&violation.explanation));
         let guarantee = original.promises.iter().find(|guarantee| guarantee.name == mutant.breaks);
         let riddle = Riddle {
             guarantee: guarantee.expect("the original guarantees it").says,
@@ -76,34 +81,29 @@ fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
         let name = format!("zoo-{}", mutant.name);
         if golden::is_shown(&format!("{name}.html")) {
             let [bug, what_came] = [mutant.bug, &what_came].map(capitalised);
-            let caption = format!("{bug}. {what_came}.{}", part.left_out);
-            let figure = figure(&name, &caption, &part.trace, &style(&original, &part));
+            let mut caption = format!("{bug}. {what_came}.{}", part.left_out);
+            let mut style = style(&original, &part);
+            if let Some((_, from)) = CROPPED.iter().find(|it| it.0 == mutant.name) {
+                style.only = &golden::during(&part.trace, &(*from..=u64::MAX)) | &style.marked;
+                caption = format!("{bug}. {what_came}. The beginning of the run is left out.");
+            }
+            let figure = figure(&name, &caption, &part.trace, &style);
             golden::check(&format!("{name}.html"), &figure);
         }
     }
     riddles
 }
 
-/// Returns the figure, with the guarantee and its violation as the title. The texts that show the
-/// violation are highlighted.
+/// Returns the figure, with the guarantee and its violation as the title.
 fn picture(riddle: &Riddle, original: &Scenario, part: &Excerpt) -> String {
     let Riddle { scenario, guarantee, outcome, .. } = riddle;
     let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {outcome}");
-    let picture = svg(&part.trace, &Style { title, ..style(original, part) });
-    if part.conflict.is_empty() {
-        return picture;
-    }
-    let conflict = part.conflict.iter().map(|index| format!("[data-index=\"{index}\"]"));
-    let conflict = conflict.collect::<Vec<_>>().join(", ");
-    let looks = format!(
-        ".run-svg text:is({conflict}) {{ fill: var(--run-bad); font-weight: 600; }}\n</style>"
-    );
-    picture.replacen("</style>", &looks, 1)
+    figure::file(&part.trace, &Style { title, ..style(original, part) })
 }
 
-/// Returns the style of the scenario's runs, with room for the facts that this run keeps.
+/// Returns the style of the scenario's runs, with the violation marked, and room for the facts that this run keeps.
 fn style(original: &Scenario, part: &Excerpt) -> Style {
-    let mut style = original.style.clone();
+    let mut style = Style { marked: part.conflict.clone(), ..original.style.clone() };
     let is_fact = |&index: &usize| matches!(part.trace.records[index].what, What::Facts { .. });
     if part.conflict.iter().any(is_fact) {
         style.show.facts = true;

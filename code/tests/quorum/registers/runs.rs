@@ -2,7 +2,8 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes};
-use distsys::draw::{Style, history as bars};
+use distsys::draw::Style;
+use distsys::draw::waiting::{Operation, Timeline};
 use distsys::history::linearizability::Linearizability;
 use distsys::layer::{Layer, MILLIS, SECONDS};
 use distsys::lectures::registers as drawn;
@@ -118,23 +119,38 @@ fn r7_8_waits_or_is_stale() {
     let caption = "Each node answers from its own copy at once, so C returns the old value v0. It learns of v1 when \
                    the partition is over.";
     golden::check_run("R7.8-available", caption, &copies.text(), &Style { names, ..style() });
-    boxes(
-        "R7.8-boxes-quorums",
-        "With quorums, every answer is right, but C answers only when the partition is over.",
-        &quorums,
-    );
-    boxes(
-        "R7.8-boxes-copies",
-        "With copies, every node answers at once, but the answer of C is old.",
-        &copies,
-    );
+    assert_eq!(ended, Some(182));
+    let caption =
+        "With quorums, every answer is right, but the get of C ends only after the partition.";
+    timeline("R7.8-boxes-quorums", caption, &quorums);
+    let caption = "With copies, every node answers at once, but the answer of C is stale.";
+    timeline("R7.8-boxes-copies", caption, &copies);
 }
 
-/// Draws the operations as bars, with the verdict.
-fn boxes(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>) {
-    let (object, operations, verdict) = drawn::judged(trace);
-    let window = bars::window(&object, &operations, &verdict);
-    golden::check(&format!("{name}.html"), &bars::figure(name, caption, &window));
+/// Draws the operations to scale beside the partition, and marks those of C.
+fn timeline(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>) {
+    let operation = |(node, start, end, got): Box| {
+        let end = end.unwrap();
+        let label = match got {
+            Some(value) if end == start => format!("get → {value} at once"),
+            Some(value) => format!("get → {value} after {} ms", end - start),
+            None => "set v1".to_string(),
+        };
+        let (row, lasts) = (node.0 as usize, start as i32..end as i32);
+        Operation { row, lasts, label, is_marked: node == NodeId(2) }
+    };
+    let time = |is: fn(&What<_>) -> bool| {
+        (trace.records.iter().find(|it| is(&it.what)).unwrap().at / MILLIS) as i32
+    };
+    let timeline = Timeline {
+        names: ["A", "B", "C"].map(String::from).to_vec(),
+        operations: operations(trace).into_iter().map(operation).collect(),
+        partition: time(|it| matches!(it, What::Cut { .. }))..time(|it| {
+            matches!(it, What::Heal { .. })
+        }),
+        until: 200,
+    };
+    golden::check(&format!("{name}.html"), &timeline.figure(name, caption));
 }
 
 /// Two copies that never hear of each other differ, although a call on another key comes in between.

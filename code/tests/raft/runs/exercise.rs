@@ -1,6 +1,7 @@
 //! Exercise 18.
 
 use distsys::draw::Style;
+use distsys::draw::story::Flight;
 use distsys::lectures::raft::puzzle;
 use distsys::lectures::raft::shown::{only, roles};
 use distsys::node::names::{A, B, C};
@@ -28,8 +29,15 @@ fn the_logs_of_exercise_18_are_reached() {
             &puzzle::logs(&past),
         ),
     );
-    let caption = "One course of events that leads to the three logs. A cross marks a lost packet.";
-    golden::check_run("ex18-past", caption, &roles(past.trace().text()), &style());
+    let caption = "One course of events that leads to the three logs. A cross marks a lost packet. Heartbeats and \
+                   acknowledgements are not drawn.";
+    let omit = |flight: &Flight| flight.id.from == flight.id.to || (style().quiet)(flight.packet);
+    golden::check_run(
+        "ex18-past",
+        caption,
+        &roles(past.trace().text()),
+        &Style { omit, ..style() },
+    );
 }
 
 #[test]

@@ -7,3 +7,4 @@ mod extended;
 mod lecture;
 mod pictures;
 mod roles;
+mod states;

@@ -29,9 +29,9 @@ fn three_messages_of_one_term() {
     }
     run.ask(2).unwrap();
     assert!(run.pass(A, B).unwrap());
-    let caption = "A leads in term 1. B has all of A's log, and C does not have m3 yet. The line below a log marks the entries that \
-                   the node knows to be committed. The number above an entry is its index, and the number below a message is \
-                   its term.";
+    let caption = "A leads in term 1. B has all of A's log, and C does not have m3 yet. The entries that a node knows to be \
+                   committed are filled and underlined. The number above a column is its index, and the number below a \
+                   message is its term.";
     golden::check("raft-logs.html", &figure("raft-logs", caption, &logs(&run)));
 }
 

@@ -1,0 +1,159 @@
+//! Runs that are drawn as a sequence of states: figure 8 of the paper, and the bugs of the lecture notes.
+
+use distsys::draw::logs::{Log, Step, steps};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::scenarios::raft::figure_8;
+use distsys::sim::{Text, Trace, What};
+use tests::{golden, mutants};
+
+/// Returns the state that each node has last reported by this time.
+fn states(trace: &Trace<Text>, millis: u64) -> Vec<Log> {
+    let mut logs: Vec<_> =
+        NodeId::all(trace.nodes).map(|it| Log::of(&it.to_string(), &[])).collect();
+    for record in trace.records.iter().take_while(|record| record.at <= millis * MILLIS) {
+        let log = &mut logs[record.node.0 as usize];
+        match &record.what {
+            What::Facts { facts } => *log = Log::of(&log.name, facts),
+            What::Crash { .. } => log.role = Some("down".to_string()),
+            _ => {}
+        }
+    }
+    logs
+}
+
+/// Returns the smallest run in which the mutant breaks its guarantee.
+fn run_of(name: &str) -> Trace<Text> {
+    let has = |topic: &&zoo::Topic| topic.mutants.iter().any(|it| it.name == name);
+    let topic = zoo::TOPICS.iter().find(has).unwrap();
+    let mut runs = topic.mutants.iter().zip(mutants::smallest_runs(topic));
+    let (mutant, run) = runs.find(|(mutant, _)| mutant.name == name).unwrap();
+    run.report(&mutant.scenario().unwrap()).unwrap().trace
+}
+
+/// A step: its time in milliseconds, its sentence, and the places to mark.
+type Told<'a> = (u64, &'a str, &'a [(usize, Option<usize>)]);
+
+/// Compares the figure with its golden file, and returns the logs of the last step.
+fn draw(name: &str, caption: &str, trace: &Trace<Text>, told: &[Told]) -> Vec<Log> {
+    let step = |&(at, says, marked): &Told| Step {
+        says: says.to_string(),
+        logs: states(trace, at),
+        marked: marked.to_vec(),
+    };
+    let mut all: Vec<Step> = told.iter().map(step).collect();
+    golden::check(&format!("{name}.html"), &steps(name, caption, &all));
+    all.pop().unwrap().logs
+}
+
+#[test]
+fn figure_8_step_by_step() {
+    let raft = mutants::scenario("raft");
+    let trace = figure_8(&raft).report(&raft).unwrap().trace;
+    let told: [Told; 4] = [
+        (530, "A leads in term 1, and copies a1 only to B.", &[]),
+        (
+            1_030,
+            "A has crashed and recovered. C and D elect E, which appends e1 but copies it to no node.",
+            &[],
+        ),
+        (1_460, "A is elected in term 3, and copies a1 to C and D. It does not commit a1.", &[]),
+        (2_130, "A crashes again. E is elected in term 4, and replaces a1 by e1.", &[]),
+    ];
+    let caption =
+        "The entry a1 is on four of five nodes, and is still replaced. No node has delivered it.";
+    let last = draw("raft-figure-8", caption, &trace, &told);
+    assert_eq!((last[0].commit_length, &last[1].entries), (Some(0), &last[4].entries));
+}
+
+#[test]
+fn bug_1_commits_two_entries_at_one_index() {
+    let told: [Told; 4] = [
+        (1_130, "C leads in term 2. It appends c3, but cannot copy it to another node.", &[]),
+        (1_810, "A wins term 3, and commits a4 at the same index. C is cut off.", &[]),
+        (
+            2_400,
+            "C follows A in term 4, and forwards c3 to it. A goes back too far, and sends C all entries from index 1 on.",
+            &[],
+        ),
+        (
+            2_412,
+            "C finds term 1 at index 1 in both logs, so it removes nothing. It commits c3, where A has committed a4.",
+            &[(0, Some(2)), (2, Some(2))],
+        ),
+    ];
+    let caption = "A and C commit different entries at index 2. Committed entries are filled.";
+    let last = draw("raft-bug-1", caption, &run_of("raft-compares-the-first-entry"), &told);
+    assert!(last[0].entries[2] != last[2].entries[2] && last[2].commit_length == Some(3));
+}
+
+#[test]
+fn bug_2_replaces_a_committed_entry() {
+    let told: [Told; 4] = [
+        (
+            1_030,
+            "A and B have a1, of term 1. E leads in term 2, and is the only node with e1.",
+            &[],
+        ),
+        (
+            1_460,
+            "A is elected in term 3, and copies a1 to C and D. It counts four copies, and commits a1.",
+            &[],
+        ),
+        (
+            2_090,
+            "A crashes. E is elected in term 4, because its last term, 2, is later than 1.",
+            &[],
+        ),
+        (
+            2_130,
+            "E replaces a1 on all running nodes, and commits e1.",
+            &[(0, Some(0)), (4, Some(0))],
+        ),
+    ];
+    let caption =
+        "A commits a1 at index 0, and E later commits e1 there. Committed entries are filled.";
+    let last = draw("raft-bug-2", caption, &run_of("raft-commits-old-terms"), &told);
+    assert_ne!(last[0].entries, last[4].entries);
+    assert_eq!([last[0].commit_length, last[4].commit_length], [Some(1); 2]);
+}
+
+#[test]
+fn bug_3_elects_no_leader() {
+    let told: [Told; 4] = [
+        (
+            1_730,
+            "A stands in term 3. C refuses, because A's last entry is older than its own, and stays in term 2.",
+            &[],
+        ),
+        (
+            2_050,
+            "So C stands in term 3, too. A refuses, because it has voted for itself in this term.",
+            &[],
+        ),
+        (2_250, "A stands in term 4. C refuses again, and stays a term behind.", &[]),
+        (
+            20_600,
+            "After 20 seconds, C is still behind, and no node has been elected.",
+            &[(0, None), (2, None)],
+        ),
+    ];
+    let caption = "Only C could win, but it never stands in a term in which A's vote is free.";
+    let last = draw("raft-bug-3", caption, &run_of("raft-refusal-keeps-term"), &told);
+    assert_eq!([last[0].term, last[2].term], [Some(40), Some(39)]);
+}
+
+#[test]
+fn bug_5_deposes_a_working_leader() {
+    let told: [Told; 4] = [
+        (525, "A and B both stand in term 1, and B wins.", &[]),
+        (1_010, "A hears from B, and becomes a follower. Its election timer keeps running.", &[]),
+        (1_060, "Only 50 ms later, the timer expires, and A stands in term 2.", &[(0, None)]),
+        (1_080, "B adopts term 2 and steps down, although it has never failed.", &[]),
+    ];
+    let caption = "A starts an election although it has just heard from the leader.";
+    let last = draw("raft-bug-5", caption, &run_of("raft-timer-goes-on"), &told);
+    assert_eq!(
+        [last[0].role.as_deref(), last[1].role.as_deref()],
+        [Some("leader"), Some("follower")]
+    );
+}
