@@ -21,9 +21,9 @@ const ALLOWED: &[(&str, usize, &str)] = &[
     ("grader/src/above.rs", 2, "tidies a finished label, and splits a sentence of its own"),
     ("grader/src/evidence/state.rs", 2, "compares a node's state line by line, for advice only"),
     ("live/lab/src/look.rs", 1, "hides lines of a node's state"),
+    ("src/figures/shared_label.rs", 1, "reads a long fraction, whose `Debug` is hand-written"),
     ("src/figures/style.rs", 2, "reads a finished label, and rewords an explanation"),
     ("src/lectures/remote_state.rs", 1, "replaces one timestamp by that of the lecture"),
-    ("src/scenarios/rpc.rs", 2, "rewords a finished label"),
 ];
 
 const METHODS: &str = "contains starts_with ends_with strip_prefix strip_suffix split split_once rsplit \
