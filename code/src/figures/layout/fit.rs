@@ -92,7 +92,7 @@ fn lines(parts: &[&str], width: i32) -> Vec<String> {
     for part in parts.iter().map(|part| part.trim_end()) {
         match lines.last_mut() {
             Some(line) if text_width(&format!("{line} {part}")) <= width => {
-                *line += &format!(" {part}")
+                *line += &format!(" {part}");
             }
             _ => lines.push(part.to_string()),
         }
