@@ -56,7 +56,7 @@ fn every_run_of_the_grader_can_be_shown() {
             broken.map(|(it, _)| format!("{}: {} is broken at first", template.name, it.name)),
         );
         wrong.extend(played.trouble.map(|trouble| format!("{}: {trouble}", template.name)));
-        if !played.promised {
+        if played.assumptions.safety.is_some() {
             wrong.push(format!(
                 "{}: nothing is guaranteed of the run that is shown first",
                 template.name

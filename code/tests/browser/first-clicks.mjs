@@ -97,8 +97,8 @@ export const FIRST_CLICKS = {
         await it.misses(/No message reached B twice/);
         await it.seesOnBoard(/B has delivered bravo, charlie, alfa/);
     }, async (it) => {
-        await it.stepTo(/B sends "Ack 3/);
-        await it.act(/^Packet Ack 3/, "Drop");
+        await it.stepTo(/B sends "[Aa]ck 3/);
+        await it.act(/^Packet [Aa]ck 3/, "Drop");
         await it.solves(/B receives .*charlie/);
     }],
     "failure-detector": ["ch02-models/2.4-fault-tolerance", async (it) => {

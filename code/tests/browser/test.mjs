@@ -12,8 +12,9 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
-import { testFirstClicks } from "./first-clicks.mjs";
 import { testDesign } from "./design.mjs";
+import { testFigures } from "./figures.mjs";
+import { testFirstClicks } from "./first-clicks.mjs";
 import { testLabs } from "./labs.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
@@ -268,6 +269,7 @@ await test("the Anki deck is offered, and is there", async () => {
 
 await testFirstClicks({ open, test, each });
 await testDesign({ root: ROOT, open, test, each, barriers });
+await testFigures({ open, test, each });
 await testLabs({ open, test, each, barriers });
 await testReview({ open, test, each, barriers });
 

@@ -56,10 +56,6 @@ fn fifo_link_holds_back_what_comes_early() {
     assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2"), (A, "m3")]);
     let caption = "B buffers m2 and m3 until m1 arrives, and then delivers all three in order.";
     golden::check_run("fifo-overtaken", caption, &trace.text(), &Style::default());
-    // Figure in the README.
-    let title = "A FIFO link holds back what comes early".to_string();
-    let style = Style { title, ..Style::default() };
-    golden::check("fifo-overtaken.svg", &distsys::draw::svg(&trace.text(), &style));
 }
 
 #[test]

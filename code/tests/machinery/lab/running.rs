@@ -90,9 +90,9 @@ fn a_run_that_is_played_in_epochs_is_the_run_that_the_simulator_plays_at_once() 
         assert_eq!(lasting(&shown.records), lasting(&whole.records), "seed {seed}");
         // Another thread has no checkpoint.
         let (state, chapter) = (reader.state.clone(), reader.chapter);
-        let fresh =
-            std::thread::spawn(move || state.play(chapter).expect("it can be played").trace);
-        assert_eq!(fresh.join().expect("no panic"), shown, "seed {seed}");
+        let play = move || state.play(chapter).expect("it can be played").trace;
+        let fresh = std::thread::scope(|scope| scope.spawn(play).join());
+        assert_eq!(fresh.expect("no panic"), shown, "seed {seed}");
     }
 }
 
