@@ -198,7 +198,7 @@ export const FIRST_CLICKS = {
     }, async (it) => {
         await it.stepTo(/B delivers a1/);
         await it.act("Node B", "Broadcast a message");
-        await it.seesOnBoard(/A: a1 of term 1, m1 of term 1; 2 committed/);
+        await it.seesOnBoard(/A, follower, term 1: a1 of term 1, m1 of term 1; 2 committed/);
         await it.act("Node A", "Expire its election timer");
         await it.sees(".stage", /candidate, term 2|leader, term 2/);
     }],
