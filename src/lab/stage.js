@@ -46,7 +46,8 @@ class LabStage {
         this.nodes = nodes.map(({ name }, node) => {
             const letter = draw("text", { class: "stage-name", y: 5, "aria-hidden": "true" }, name.length === 1 ? name : labInitial(name, this.names));
             const button = this.handle(draw("g", {}, this.circles[node]), `Node ${name}`, { node });
-            return draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` }, this.arcs[node], button, letter, this.texts[node]);
+            return draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` },
+                draw("circle", { class: "stage-glow", r: LAB_STAGE.node + 12 }), this.arcs[node], button, letter, this.texts[node]);
         });
         this.element = make("figure", { class: "stage", "aria-label": title },
             title && make("figcaption", {}, title),
@@ -160,7 +161,13 @@ class LabStage {
             const [x, y] = this.showTrip(trip, time, still);
             const isTwin = labels.some(([says, left, top]) => says === trip.says && Math.abs(left - x) < 7 * says.length && Math.abs(top - y) < 14);
             this.flying.get(trip)?.classList.toggle("stage-twin", isTwin);
-            if (!isTwin && !trip.quiet) labels.push([trip.says, x, y]);
+            if (isTwin || trip.quiet) continue;
+            const covers = (/** @type {number} */ rise) => labels.some(([says, left, top]) =>
+                Math.abs(left - x) < 3.5 * (says.length + trip.says.length) && Math.abs(top - (y - rise)) < 13);
+            // A label that would cover another one moves below its packet, or further up.
+            const rise = [0, -27, 14].find((it) => !covers(it)) ?? 0;
+            this.flying.get(trip)?.querySelector("text")?.setAttribute("y", String(-9 - rise));
+            labels.push([trip.says, x, y - rise]);
         }
     }
 
