@@ -14,7 +14,9 @@ class LabGuess {
     }
 
     /** Offers a run with more messages, if there can be more. @param {View} view */
-    busier({ controls }) {
+    busier({ controls, state }) {
+        // Once the reader has intervened, the new messages may be lost with the others.
+        if (state.interventions?.length) return undefined;
         const messages = controls.find(({ name }) => name === "messages");
         const next = messages?.values[messages.values.indexOf(messages.value) + 1];
         return next && button(`Let there be ${next} messages`, () => this.lab.do({ Parameter: ["messages", Number(next)] }), { "data-key": "another" });

@@ -374,7 +374,8 @@ class Lab {
         const { rivals, twins, subject } = this.about;
         const { hand, beside, run } = this.view.state;
         const broken = run.subject !== subject;
-        const shown = this.time.now > 0 ? this.time.shown - 1 : null;
+        // At the end of a run nothing is left to decide, so the reader takes over from its beginning.
+        const shown = this.time.now > 0 && !this.time.isOver() ? this.time.shown - 1 : null;
         this.mode = mode;
         this.hands.thing = null;
         this.begin();
@@ -387,6 +388,7 @@ class Lab {
         if (mode === "hand" && (!hand || hand.rest)) actions.push({ TakeOver: beside || hand ? null : shown });
         if (actions.length === 0) this.refresh();
         actions.forEach((action) => this.do(action));
+        if (actions.includes("LetGo") && hand && this.message.textContent === "") this.say("Your moves as the network are set aside. Undo brings them back.");
         // The button may be far below the picture that it changes.
         if (this.root.getBoundingClientRect().top < -200) this.root.scrollIntoView({ behavior: "instant" });
     }
