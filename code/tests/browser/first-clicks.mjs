@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Visitor } from "./visitor.mjs";
 
-/** @typedef {(visitor: Visitor) => Promise<unknown>} Attempt */
+/** @typedef {(visitor: Visitor) => Promise<void>} Attempt */
 /** @typedef {(path: string) => Promise<{ page: import("playwright-core").Page, troubles: string[] }>} Open */
 
 const BROADCASTS = "ch04-broadcast/4.3-broadcast-algorithms";
@@ -205,7 +205,7 @@ export const FIRST_CLICKS = {
     "two-phase-commit": ["ch07-replica-consistency/7.1-two-phase-commit", plays(/(committed[^]*){3}/), async (it) => {
         await it.stepTo(/D sends "yes/);
         await it.act("Node coordinator", "Crash it");
-        await it.solves(/C.*ready/);
+        await it.solves(/C receives "prepare/);
         await it.seesOnBoard(/D: yes, not received, in doubt, a locked/);
         await it.sees(".lab-status", /only once coordinator is up again/);
     }, async (it) => {
