@@ -145,6 +145,7 @@ await test("your nodes: the run that failed is shown, and the worked solution be
     await click(box, "Compare");
     await box.getByLabel("with", { exact: true }).selectOption("the worked solution");
     assert.deepEqual(await box.locator(".lab-titles strong").allInnerTexts(), ["your code", "the worked solution"]);
+    await box.getByLabel("Event", { exact: true }).press("End");
     assert.equal(await box.locator(".lab-verdicts .lab-broken").count(), 1);
     assert.equal(await box.locator(".lab-verdicts .lab-broken.lab-right").count(), 0);
 });
