@@ -225,3 +225,23 @@ fn other_ways_than_the_hint_count_too_and_no_reason_contradicts_the_run() {
     let ill = Reader::of("two-generals").strikes(41, Crash(B)).outcome("generals-alone");
     assert!(ill.and_then(|it| it.near).is_some_and(|why| why.contains("stopped a general")));
 }
+
+#[test]
+fn replicas_are_said_to_have_converged_only_when_they_show_the_same() {
+    let cut = Reader::of("map-crdt").connects(0, A, false);
+    assert_eq!(
+        cut.connects(300, A, true).met("map-split"),
+        None,
+        "the lab's own writes do not count"
+    );
+    let healed =
+        cut.asks(100, A, "Set the title").asks(110, B, "Set the title").connects(200, A, true);
+    let (view, outcome) = (healed.view(), healed.outcome("map-split").expect("it is met"));
+    let shown = |node| {
+        view.stages[0]
+            .scenes
+            .iter()
+            .rfind(|it| it.node == node && Some(it.record) <= outcome.record)
+    };
+    assert_eq!(shown(0).expect("A has a map").has, shown(1).expect("B has a map").has);
+}

@@ -3,6 +3,7 @@
 use super::observe::{any, indications, records};
 use super::{Chapter, Goal, Lab, Zoo, all, asks};
 use crate::challenge::Progress;
+use crate::intervention::Intervention;
 use crate::play::Played;
 use crate::state::State;
 use distsys::crdt::{OperationMap, Text};
@@ -95,32 +96,29 @@ fn apart(state: &State, played: &Played) -> Progress {
     Progress::of(last.filter(|_| typists > 1 && is_together), &[(typists == 1 && is_together, why)])
 }
 
-/// Finds the first change of a replica after a heal, if two replicas were asked for writes during the cut.
-fn split(_: &State, played: &Played) -> Progress {
-    let (mut is_cut, mut writers, mut met) = (false, Vec::new(), None);
+/// Finds the change with which the replicas converge, if the reader has written at two of them during a cut.
+fn split(state: &State, played: &Played) -> Progress {
+    let is_readers = |at| {
+        let mut all = state.interventions.iter();
+        all.any(|(time, it)| *time == at && matches!(it, Intervention::Ask(_)))
+    };
+    let (mut is_cut, mut writers, mut last) = (false, Vec::new(), None);
     for (index, record) in records(played) {
         match &record.what {
             What::Cut { .. } | What::Heal { .. } => {
-                is_cut = matches!(record.what, What::Cut { .. })
+                is_cut = matches!(record.what, What::Cut { .. });
             }
-            What::Request { .. } if is_cut && !writers.contains(&record.node) => {
-                writers.push(record.node)
-            }
-            What::Deliver { .. } if !is_cut && writers.len() > 1 => met = met.or(Some(index)),
+            What::Request { .. } if is_cut && is_readers(record.at) => writers.push(record.node),
+            What::Deliver { .. } if !is_cut => last = Some(index),
             _ => {}
         }
     }
-    Progress::of(
-        met,
-        &[
-            (
-                is_cut && writers.len() > 1,
-                "Both replicas have accepted a write that the other has not seen. Heal the link.",
-            ),
-            (
-                !is_cut && any(played, |what| matches!(what, What::Heal { .. })),
-                "Fewer than two replicas were changed during the cut, so there was no conflict.",
-            ),
-        ],
-    )
+    let conflict = writers.iter().any(|writer| *writer != writers[0]);
+    let is_healed = !is_cut && any(played, |what| matches!(what, What::Heal { .. }));
+    let has_converged = is_healed && played.over && !played.goes_on;
+    let apart = "Both replicas have accepted a write that the other has not seen. Heal the link.";
+    let alone =
+        "You did not set the title at both replicas during the cut, so there was no conflict.";
+    let met = last.filter(|_| conflict && has_converged);
+    Progress::of(met, &[(is_cut && conflict, apart), (is_healed && !conflict, alone)])
 }
