@@ -1,33 +1,36 @@
 //! Runs the programs of the exercises as a reader runs them.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::{Command, Output, Stdio};
 use std::sync::LazyLock;
 
-/// Folder of the programs, which are compiled with the same profile as this test.
-static FOLDER: LazyLock<PathBuf> = LazyLock::new(|| {
+use serde_json::Value;
+
+/// The files of the programs, by name.
+static FILES: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
     // `cargo book test` has compiled them together with the tests.
-    if let Some(folder) = std::env::var_os("DISTSYS_EXERCISES") {
-        return folder.into();
+    if let Ok(files) = std::env::var("DISTSYS_PROGRAMS") {
+        return serde_json::from_str(&files).expect("it is an object of paths");
     }
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("../Cargo.toml");
     let mut cargo = Command::new(env!("CARGO"));
     // With this test, cargo compiles the programs. After a plain `cargo test`, nothing is left to do.
     cargo.args(["test", "--quiet", "--no-run", "--test", "programs", "--manifest-path"]);
-    cargo.arg(manifest);
-    let test = std::env::current_exe().expect("a test is a program");
-    let folder = test.parent().and_then(Path::parent).expect("it is in a target folder");
-    cargo.args(["--profile", if folder.ends_with("release") { "release" } else { "test" }]);
-    assert!(cargo.status().expect("cargo starts").success(), "the exercises do not compile");
-    folder.to_path_buf()
+    cargo.arg(manifest).arg("--message-format=json-render-diagnostics");
+    let output = cargo.stderr(Stdio::inherit()).output().expect("cargo starts");
+    assert!(output.status.success(), "the exercises do not compile");
+    let program = |line: &str| {
+        let message: Value = serde_json::from_str(line).ok()?;
+        Some((message["target"]["name"].as_str()?.into(), message["executable"].as_str()?.into()))
+    };
+    text(&output).lines().filter_map(program).collect()
 });
 
 /// Runs a program with these options. The name of an exercise's program is that of its file.
 pub fn run(program: &str, options: &[&str]) -> Output {
     let number = program.strip_prefix("ex").and_then(|name| name[..2].parse::<u8>().ok());
-    let program = if number.is_some() { "exercises" } else { program };
-    let mut command =
-        Command::new(FOLDER.join(format!("{program}{}", std::env::consts::EXE_SUFFIX)));
+    let mut command = Command::new(&FILES[if number.is_some() { "exercises" } else { program }]);
     command.args(number.map(|number| number.to_string())).args(options);
     command.output().expect("the program starts")
 }

@@ -55,11 +55,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn built() -> Result<PathBuf, Box<dyn Error>> {
     let code = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["build", "--release", "-p", "check-history", "--target-dir", "target"]);
-    if !cargo.current_dir(&code).status()?.success() {
-        return Err("check-history could not be built".into());
-    }
-    Ok(code.join("target/release/check-history"))
+    cargo.args(["build", "--release", "-p", "check-history"]).current_dir(code);
+    Ok(running::build(&mut cargo)?)
 }
 
 /// Checks the file, and returns the seconds and the megabytes that this took.

@@ -63,6 +63,7 @@ pub use trials::Situation;
 pub use watch::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, watched};
 
 use distsys::scenarios::{Scenario, scenarios};
+use own_build::Caller;
 use std::process::ExitCode;
 use templates::Template;
 
@@ -72,7 +73,7 @@ pub fn test(scenario: Scenario) -> ExitCode {
     if pool::is_worker() {
         return pool::work(&scenario);
     }
-    ended(report::grade(&scenario))
+    ended(report::grade(&scenario, Caller::Grade))
 }
 
 /// The option with which the tests of a project start its program, so that the nodes are compiled only once.
@@ -86,9 +87,9 @@ pub fn run(scenario: Scenario) -> ExitCode {
         return pool::work(&scenario);
     }
     if std::env::args_os().nth(1).is_some_and(|argument| argument == GRADE) {
-        return ended(report::grade(&scenario));
+        return ended(report::grade(&scenario, Caller::Program));
     }
-    ended(own_build::ensure(&[]).and_then(|()| program::run(&scenario)))
+    ended(own_build::ensure(Caller::Program).and_then(|()| program::run(&scenario)))
 }
 
 /// 0 if all is well, 1 if a guarantee was broken, 2 if the options are wrong.

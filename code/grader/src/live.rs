@@ -44,20 +44,20 @@ impl Live {
                     .to_string(),
             );
         }
-        let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        let program = format!("{}-live", env::var("CARGO_PKG_NAME").unwrap_or_default());
-        command.args(["run", "--quiet", "--features", "live", "--bin", &program, "--"]);
+        println!("Compiling the live picture …");
+        println!("The first time, this takes a while. `cargo run -- --text` prints a run at once.");
+        let name = format!("{}-live", env::var("CARGO_PKG_NAME").unwrap_or_default());
+        let mut cargo = running::cargo();
+        cargo.args(["build", "--quiet", "--features", "live", "--bin", &name]);
+        // The program rebuilds itself after every edit.
+        let mut command = Command::new(running::private(&running::build(&mut cargo)?)?);
         command.args(self.options);
         if let Some(run) = run {
             let run = serde_json::to_string(run).map_err(|error| error.to_string())?;
             command.arg(format!("--run={run}"));
         }
-        // The builder may run the tests, which rebuild this program, while the picture is open.
-        running::step_aside();
-        println!("Compiling the live picture …");
-        println!("The first time, this takes a while. `cargo run -- --text` prints a run at once.");
         let error = shell::replace_process(&mut command);
-        Err(format!("cannot start cargo: {error}; `cargo run -- --text` prints the run"))
+        Err(format!("cannot start {name}: {error}; `cargo run -- --text` prints the run"))
     }
 }
 

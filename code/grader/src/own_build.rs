@@ -5,36 +5,56 @@
 //! the project's own target folder.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::{env, fs};
 use templates::{compile_in_own_target, own_target};
 
 /// The variable that is set for the second program, so that there is no third.
 const AGAIN: &str = "NOTEBOOK_IN_OWN_TARGET";
 
-/// Returns if this program is the project's own, and otherwise replaces the process by that program. `features` are the
-/// options of cargo that the program needs.
-pub(crate) fn ensure(features: &[&str]) -> Result<(), String> {
+/// The target of a project that has called the grader.
+#[derive(Clone, Copy)]
+pub(crate) enum Caller {
+    /// `src/main.rs`, or another program.
+    Program,
+    /// `tests/grade.rs`, which calls the grader itself in projects of the first release.
+    Grade,
+    /// `tests/own.rs`.
+    OwnTests,
+}
+
+/// Returns if this program is the project's own, and otherwise replaces the process by that program.
+pub(crate) fn ensure(caller: Caller) -> Result<(), String> {
     let project = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
     let Some(project) = project.filter(|it| it.join("tests/grade.rs").is_file()) else {
         return Ok(());
     };
     let program = env::current_exe().map_err(|error| format!("where is this program? {error}"))?;
-    let target = own_target(&project);
+    let (target, manifest) = (own_target(&project), project.join("Cargo.toml"));
     if env::var_os(AGAIN).is_some() {
         let refusal = || format!("{} is not this project's own program", program.display());
         return is_in(&program, &target).then_some(()).ok_or_else(refusal);
     }
-    if is_in(&program, &target) && !has_other_build_folder(&program, &target) {
+    // With `build.build-dir`, cargo compiles the program elsewhere and only copies it to the target folder.
+    let folders =
+        running::Folders::of(running::cargo().args(["metadata", "--manifest-path"]).arg(&manifest));
+    if is_in(&program, &target) && folders.is_some_and(|it| is_in(&it.build, &target)) {
         return Ok(());
     }
     eprintln!(
         "note: cargo may have taken this program from another project of the same name, so it is compiled in {}",
         target.display()
     );
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    cargo.args(command_for(&program)).arg("--manifest-path").arg(project.join("Cargo.toml"));
-    cargo.args(features).arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");
+    let name = program.file_stem().unwrap_or_default().to_string_lossy();
+    let mut cargo = running::cargo();
+    match caller {
+        Caller::Program => cargo.args(["run", "--bin", &name]),
+        Caller::Grade => cargo.args(["test", "--test", "grade"]),
+        Caller::OwnTests => cargo.args(["test", "--test", "own", "--features", "zoo"]),
+    };
+    let is_release =
+        program.strip_prefix(&project).unwrap_or(&program).iter().any(|it| it == "release");
+    cargo.args(is_release.then_some("--release")).arg("--manifest-path").arg(manifest);
+    cargo.arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");
     compile_in_own_target(&mut cargo, &project);
     Err(format!("cannot start cargo: {}", shell::replace_process(&mut cargo)))
 }
@@ -42,26 +62,4 @@ pub(crate) fn ensure(features: &[&str]) -> Result<(), String> {
 fn is_in(path: &Path, folder: &Path) -> bool {
     let both = fs::canonicalize(path).ok().zip(fs::canonicalize(folder).ok());
     both.is_some_and(|(path, folder)| path.starts_with(folder))
-}
-
-/// Returns whether cargo has compiled the program elsewhere, and only copied it here (`build.build-dir`).
-fn has_other_build_folder(program: &Path, target: &Path) -> bool {
-    let mut folders = program.ancestors().skip(1).take(2);
-    env::var_os("CARGO_BUILD_BUILD_DIR").is_some_and(|folder| !is_in(folder.as_ref(), target))
-        || !folders.any(|folder| folder.join("build").is_dir())
-}
-
-/// Returns the arguments with which cargo runs the program of this name.
-fn command_for(program: &Path) -> Vec<String> {
-    let name = program.file_stem().unwrap_or_default().to_string_lossy();
-    // A test is at a path such as `debug/deps/grade-0123456789abcdef`.
-    let is_test = program.parent().is_some_and(|folder| folder.ends_with("deps"));
-    let mut words = match name.rsplit_once('-').filter(|_| is_test) {
-        Some((test, _)) => vec!["test", "--test", test],
-        None => vec!["run", "--bin", &name],
-    };
-    if program.ancestors().skip(1).take(2).any(|folder| folder.ends_with("release")) {
-        words.push("--release");
-    }
-    words.into_iter().map(str::to_owned).collect()
 }

@@ -4,6 +4,7 @@
 use crate::failure::{self, FOLDER};
 use crate::focus::focus;
 use crate::limits;
+use crate::own_build::{self, Caller};
 use crate::report::capitalised;
 use crate::shown::for_terminal;
 use crate::watch::{self, ANSWERS, LEADS, watched};
@@ -72,7 +73,7 @@ impl<S: Service> OwnTests<S> {
         }
         // The mistake of a mutant may be that it panics.
         watch::keep_panics_quiet();
-        let is_own = crate::own_build::ensure(&["--features", "zoo"]);
+        let is_own = own_build::ensure(Caller::OwnTests);
         crate::ended(is_own.and_then(|()| self.judge(mutants, correct)))
     }
 

@@ -1,5 +1,6 @@
 //! Grades a builder's scenario, and prints the results.
 
+use crate::own_build::{self, Caller};
 use crate::player::Player;
 use crate::pool::Pool;
 use crate::task::{Answer, Task};
@@ -23,7 +24,7 @@ Options:
 const LINES: usize = 60;
 
 /// Grades the scenario, and returns whether it passes all steps.
-pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
+pub(crate) fn grade(scenario: &Scenario, caller: Caller) -> Result<bool, String> {
     let Some(effort) = effort().map_err(|error| format!("{error}\n\n{HELP}"))? else {
         println!("{HELP}");
         return Ok(true);
@@ -31,7 +32,7 @@ pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
     if shell::selected_tests(&["grade"], std::env::args_os().skip(1)).is_empty() {
         return Ok(true);
     }
-    crate::own_build::ensure(&[])?;
+    own_build::ensure(caller)?;
     let template = Template::of_scenario(scenario.name)?;
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());

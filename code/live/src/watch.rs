@@ -32,11 +32,12 @@ impl Builds {
             seen = seen.after_change();
             let mut build = Command::new(&cargo);
             build.args(["build", "--quiet", "--features", "live", "--bin", &program]);
-            let built = build.current_dir(&project).status().is_ok_and(|status| status.success());
-            self.failed.store(!built, Ordering::SeqCst);
-            if built {
+            let built = running::build(build.current_dir(&project));
+            let built = built.and_then(|program| running::private(&program));
+            self.failed.store(built.is_err(), Ordering::SeqCst);
+            if let Ok(program) = built {
                 println!("Your change is on the page.");
-                engine.restart();
+                crate::engine::switch(engine, program);
                 self.done.fetch_add(1, Ordering::SeqCst);
             }
         }
@@ -44,6 +45,6 @@ impl Builds {
 }
 
 /// Returns the cargo that started this program, and the folder of its project.
-pub(crate) fn project() -> Option<(PathBuf, PathBuf)> {
+fn project() -> Option<(PathBuf, PathBuf)> {
     Some((env::var_os("CARGO")?.into(), env::var_os("CARGO_MANIFEST_DIR")?.into()))
 }

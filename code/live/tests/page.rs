@@ -17,11 +17,7 @@ struct Program {
 
 impl Program {
     fn start(configure: impl FnOnce(&mut Command)) -> Self {
-        Self::start_file(env!("CARGO_BIN_EXE_unbuffered-link").as_ref(), configure)
-    }
-
-    fn start_file(file: &std::path::Path, configure: impl FnOnce(&mut Command)) -> Self {
-        let mut command = Command::new(file);
+        let mut command = Command::new(env!("CARGO_BIN_EXE_unbuffered-link"));
         command.arg("--no-open").stdout(Stdio::piped()).env_remove("CARGO_MANIFEST_DIR");
         configure(&mut command);
         let mut child = command.spawn().unwrap();
@@ -202,25 +198,35 @@ fn a_run_without_end_is_ended_and_told() {
     assert!(answer["error"].as_str().unwrap().contains("loop for ever"), "{answer}");
 }
 
-/// Windows locks the file of a running program. Linux tells which files run.
+/// Windows locks the file of a running program. Here, a script stands in for cargo, and another one for its build.
 #[test]
-#[cfg(target_os = "linux")]
+#[cfg(unix)]
 fn nothing_runs_from_the_file_that_a_reload_rebuilds() {
-    let project = fs::canonicalize(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let folder = tempfile::tempdir_in(project).unwrap();
-    let project = folder.path().to_owned();
-    let built = project.join("mine-live");
-    fs::hard_link(env!("CARGO_BIN_EXE_unbuffered-link"), &built).unwrap();
-    let program = Program::start_file(&built, |command| {
-        command.env("CARGO_MANIFEST_DIR", &project).env("CARGO", env!("CARGO"));
+    use std::os::unix::fs::PermissionsExt as _;
+
+    let folder = tempfile::tempdir().unwrap();
+    let project = folder.path();
+    let (cargo, built) = (project.join("cargo"), project.join("mine-live"));
+    let says = |json: String| format!("echo \"{}\"", json.replace('"', "\\\""));
+    let answer = says(format!(r#"{}{{"file":"$0"}}"#, loopback::MARK));
+    for (file, script) in [
+        (&cargo, says(json!({ "executable": built }).to_string())),
+        (&built, format!("read question; {answer}")),
+    ] {
+        fs::write(file, format!("#!/bin/sh\n{script}\n")).unwrap();
+        fs::set_permissions(file, fs::Permissions::from_mode(0o755)).unwrap();
+    }
+    fs::create_dir(project.join("src")).unwrap();
+    let program = Program::start(|command| {
+        command.env("CARGO_MANIFEST_DIR", project).env("CARGO", &cargo);
     });
-    assert!(!program.open().is_null());
-    let processes = fs::read_dir("/proc").unwrap().flatten();
-    let files = processes.filter_map(|process| fs::read_link(process.path().join("exe")).ok());
-    let files: Vec<_> = files.filter(|file| file.starts_with(&project)).collect();
-    assert!(files.len() >= 2, "the server and the nodes run: {files:?}");
-    assert!(built.is_file() && !files.contains(&built), "{files:?}");
-    drop(program);
+    let edit_and_ask = |edit: u32| {
+        fs::write(project.join("src/lib.rs"), edit.to_string()).unwrap();
+        std::thread::sleep(std::time::Duration::from_millis(500));
+        program.ask(&json!({}))["file"].as_str().map(std::path::PathBuf::from)
+    };
+    let running = (0..600).find_map(edit_and_ask).expect("the new build answers");
+    assert!(running.starts_with(project) && running != built, "{running:?}");
 }
 
 #[test]

@@ -3,14 +3,16 @@
 //     node served-runs.mjs
 // @ts-check
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { join, resolve } from "node:path";
+import { execFileSync, spawn } from "node:child_process";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { launch } from "./chromium.mjs";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const TARGET = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "code/target");
+const METADATA = execFileSync("cargo", ["metadata", "--no-deps", "--format-version=1"], { cwd: join(ROOT, "code"), encoding: "utf8" });
+/** @type {string} */
+const TARGET = JSON.parse(METADATA).target_directory;
 /** The first question may have to wait for the compiler. */
 const PATIENCE = 900_000;
 

@@ -1,13 +1,17 @@
-//! Keeps running programs apart from the files that cargo rebuilds.
+//! Has cargo compile programs, and keeps running programs apart from the files that cargo rebuilds.
 //!
 //! Windows locks the file of a running program, so a build that replaces the file fails. Other systems allow the build,
 //! but a program that starts itself again would then start a different program, or none. Every program that may outlast
-//! a build therefore runs from a [`private`] copy, or calls [`step_aside`] if cargo has started it.
+//! a build therefore runs from a [`private`] copy.
+
+mod cargo;
 
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, UNIX_EPOCH};
-use std::{env, fs, io, process};
+use std::{fs, io, process};
+
+pub use cargo::{Folders, build, cargo};
 
 /// Returns a copy of a compiled program that no build touches. The copy lasts until this process ends, or asks for a
 /// copy of a newer build.
@@ -32,45 +36,13 @@ fn copy(program: &Path) -> io::Result<PathBuf> {
     }
     fs::create_dir_all(&folder)?;
     // Cargo removes a program before it writes the new one, so a second link keeps the old one. Windows would lock the
-    // file under both names.
-    if !cfg!(unix) || fs::hard_link(program, &copy).is_err() {
+    // file under both names, and macOS sometimes kills a program that is started right after it was linked.
+    if !cfg!(target_os = "linux") || fs::hard_link(program, &copy).is_err() {
         let unfinished = folder.join(".unfinished");
         fs::copy(program, &unfinished)?;
         fs::rename(unfinished, &copy)?;
     }
     Ok(copy)
-}
-
-/// Moves the file of this program out of cargo's way, and leaves a copy in its place. Windows allows a running program
-/// to be moved. Afterwards, [`env::current_exe`] may return either path.
-pub fn step_aside() {
-    // If this fails, so does the next build on Windows, and cargo names the file.
-    let _ = env::current_exe().and_then(|program| vacate(&program));
-}
-
-fn vacate(program: &Path) -> io::Result<()> {
-    let (built, folder) = (fs::metadata(program)?, own_folder(program).join(".aside"));
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder)?;
-    // The linker writes the program to `deps`, and cargo makes a hard link to it.
-    let stem = program.file_stem().unwrap_or_default().to_string_lossy().replace('-', "_");
-    let linked = entries(&program.with_file_name("deps")).filter(|file| {
-        let is_same = |it: fs::Metadata| {
-            (it.len(), it.modified().ok()) == (built.len(), built.modified().ok())
-        };
-        file.file_name().is_some_and(|name| name.to_string_lossy().starts_with(&stem))
-            && fs::metadata(file).is_ok_and(is_same)
-    });
-    let names: Vec<_> = linked.chain([program.to_owned()]).collect();
-    for (number, name) in names.iter().enumerate() {
-        let copy = folder.join("copy");
-        fs::copy(name, &copy)?;
-        // Cargo compares times to decide whether the program is up to date.
-        fs::File::options().write(true).open(&copy)?.set_modified(built.modified()?)?;
-        fs::rename(name, folder.join(number.to_string()))?;
-        fs::rename(copy, name)?;
-    }
-    Ok(())
 }
 
 /// Returns the folder for this process's copies, beside the program. Removes the folders of processes that have ended.
@@ -105,8 +77,8 @@ mod tests {
     use super::*;
 
     fn folder(name: &str) -> PathBuf {
-        let folder = env::temp_dir().join(format!("running-{name}-{}", process::id()));
-        fs::create_dir_all(folder.join("deps")).unwrap();
+        let folder = std::env::temp_dir().join(format!("running-{name}-{}", process::id()));
+        fs::create_dir_all(&folder).unwrap();
         folder
     }
 
@@ -150,24 +122,6 @@ mod tests {
         server.wait().unwrap();
         private(&program).unwrap();
         assert!(!of_server.exists());
-        fs::remove_dir_all(root).unwrap();
-    }
-
-    #[test]
-    fn a_program_that_steps_aside_leaves_both_of_its_names_to_cargo() {
-        let root = folder("aside");
-        let names = [root.join("deps/my_raft.exe"), root.join("my-raft.exe")];
-        build(&names[0], "running", 1);
-        fs::hard_link(&names[0], &names[1]).unwrap();
-        let running = fs::File::open(&names[1]).unwrap();
-        vacate(&names[1]).unwrap();
-        for name in &names {
-            assert_eq!(fs::read_to_string(name).unwrap(), "running");
-            let built = fs::metadata(name).unwrap().modified().unwrap();
-            assert_eq!(built, UNIX_EPOCH + Duration::from_secs(1));
-            fs::write(name, "rebuilt").unwrap();
-        }
-        assert_eq!(io::read_to_string(running).unwrap(), "running");
         fs::remove_dir_all(root).unwrap();
     }
 }

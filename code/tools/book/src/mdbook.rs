@@ -11,7 +11,6 @@ use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
 use pages::preprocess::ONLY;
 use pages::solutions::{self, refusals::REMOVES_FILES};
-use snippets::externs;
 
 use crate::book_toml;
 use crate::serve::Build;
@@ -29,20 +28,11 @@ pub fn find(project: &Project) -> Result<PathBuf> {
     if fits(installed) {
         return Ok(installed.to_path_buf());
     }
-    if !project
-        .target()
-        .join("debug")
-        .join(format!("renderer{}", env::consts::EXE_SUFFIX))
-        .is_file()
-    {
-        eprintln!(
-            "There is no mdbook {SERIES}x on the PATH: compiling its renderer. This happens only once."
-        );
-    }
+    eprintln!(
+        "There is no mdbook {SERIES}x on the PATH, so its renderer is used. It is compiled only once."
+    );
     // The same packages as for this tool, so that the crates that both use are compiled already.
-    let artifacts = externs::compile(project, &front::programs::tool_arguments("renderer"))?;
-    let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
-    running::private(program.context("cargo did not say where the renderer is")?.as_ref())
+    front::compile::compile(project, &front::programs::tool_arguments("renderer"), &[])
         .map_err(Error::msg)
 }
 

@@ -1,15 +1,17 @@
 //! `cargo book grade`: runs the tests of a project.
 
 use crate::folders::absolute;
-use crate::{moved, projects, reuse};
-use anyhow::{Context, Error, Result, bail};
+use crate::{moved, projects};
+use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::{File, Project, list_files};
 use lexopt::{Arg, Parser};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command};
 use std::thread::sleep;
 use std::time::Duration;
 use templates::TEMPLATES;
+use toml_edit::DocumentMut;
 
 /// Interval between two checks of a watched project for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
@@ -45,18 +47,16 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let target = if tests { &["own", "--features", "zoo"][..] } else { &["grade"] };
     let project = Project::find().map_err(Error::msg)?;
     moved::fix_notebook_path(&project, &folder)?;
-    let whole = absolute(&folder)?;
-    if !whole.join("target").exists() {
-        reuse::take_over(&projects::all(&project), &whole);
-    }
-    projects::remember(&project, &whole);
+    projects::remember(&project, &absolute(&folder)?);
     if !watch {
         let status = test(&folder, target, &options)?;
         process::exit(status.code().unwrap_or(1));
     }
     loop {
         let seen = files(&folder);
-        test(&folder, target, &options)?;
+        if let Err(error) = test(&folder, target, &options) {
+            eprintln!("error: {error:#}");
+        }
         println!("\nWaiting for a change in {} (Ctrl-C ends it) …", folder.display());
         while files(&folder) == seen {
             sleep(POLL_INTERVAL);
@@ -65,17 +65,37 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
 }
 
 fn test(folder: &Path, target: &[&str], options: &[&str]) -> Result<process::ExitStatus> {
-    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    let mut command = Command::new(cargo);
-    // Show cargo's progress, because the first compilation takes long.
-    command.args(["test", "--test"]).args(target).arg("--").args(options);
-    command.current_dir(folder);
     let folder = std::path::absolute(folder).context("cannot find the current folder")?;
-    templates::compile_in_own_target(&mut command, &folder);
-    reuse::forget_other_code(&folder, &files(&folder))?;
+    forget_earlier_code(&folder)?;
+    // Show cargo's progress, because the first compilation takes long.
+    let mut cargo = cargo_in(&folder);
+    cargo.args(["test", "--test"]).args(target).arg("--").args(options);
+    cargo.status().context("cannot start cargo")
+}
+
+/// Makes cargo compile the project's own package again. Cargo misses a change if the new file is older than the last
+/// build, as the files of an archive often are.
+fn forget_earlier_code(folder: &Path) -> Result<()> {
+    let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
+    let manifest = manifest.parse::<DocumentMut>().unwrap_or_default();
+    // If the manifest is wrong, `cargo test` says why.
+    let Some(name) = manifest.get("package").and_then(|it| it.get("name")?.as_str()) else {
+        return Ok(());
+    };
+    let mut cargo = cargo_in(folder);
+    let output = cargo.args(["clean", "--package", name]).output().context("cannot start cargo")?;
+    let said = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success(), "cargo cannot prepare {name}:\n{}", said.trim_end());
+    Ok(())
+}
+
+/// Returns a cargo command for the project in this folder, whose path is absolute.
+fn cargo_in(folder: &Path) -> Command {
+    let mut cargo = running::cargo();
+    templates::compile_in_own_target(&mut cargo, folder);
     // This variable refers to the notebook's own tool.
-    command.env_remove("CARGO_MANIFEST_DIR");
-    command.status().context("cannot start cargo")
+    cargo.current_dir(folder).env_remove("CARGO_MANIFEST_DIR");
+    cargo
 }
 
 /// Returns the files on which the grade depends, with their times and lengths.
@@ -90,7 +110,6 @@ fn files(folder: &Path) -> Vec<File> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::fs;
 
     /// Writes a project whose test ends with this status. All its files are older than any build.
     fn project(folder: &Path, status: u8) {

@@ -9,7 +9,6 @@ mod projects;
 #[cfg(test)]
 mod readmes;
 mod reference;
-mod reuse;
 
 use anyhow::anyhow;
 use lexopt::{Arg, Parser};

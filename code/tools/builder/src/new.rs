@@ -2,7 +2,7 @@
 
 use crate::folders::{absolute, quoted};
 use crate::reference::{Library, reference};
-use crate::{ladder, projects, reuse};
+use crate::{ladder, projects};
 use anyhow::{Context, Error, Result, bail};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt};
@@ -21,9 +21,8 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         }
     }
     let project = Project::find().map_err(Error::msg)?;
-    let earlier = projects::all(&project);
     let Some(name) = values.first() else {
-        print!("{}", ladder::ladder(&earlier));
+        print!("{}", ladder::ladder(&projects::all(&project)));
         return Ok(());
     };
     let template = Template::named(&name.to_string_lossy()).map_err(Error::msg)?;
@@ -33,13 +32,10 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let folder = free_folder(&project, Path::new(folder))?;
     write(&project, template, &folder, git)?;
     // Before the first line, because the program ends if its output is closed.
-    let is_compiled = reuse::take_over(&earlier, &folder);
     projects::remember(&project, &folder);
     println!("{} is yours to write: src/lib.rs in {}.\n", template.title, folder.display());
     println!("  cd {}\n  cargo test", quoted(&folder));
-    if !is_compiled {
-        println!("\nThe first time, that compiles the simulator and the grader, too.");
-    }
+    println!("\nThe first time, that compiles the simulator and the grader, too.");
     Ok(())
 }
 

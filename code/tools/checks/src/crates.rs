@@ -79,13 +79,13 @@ impl Compiled {
         Externs::among(&self.artifacts)
     }
 
-    /// The program that holds all exercises.
-    fn exercises(&self) -> Result<PathBuf> {
-        let is_it = |artifact: &&Value| {
-            artifact["target"]["name"] == "exercises" && artifact["executable"].is_string()
+    /// Returns the files of the programs that tests may start, as a JSON object with their names as keys.
+    fn started_by_tests(&self) -> String {
+        let programs = self.artifacts.iter().filter(|it| it["profile"]["test"] == false);
+        let entry = |it: &Value| {
+            Some((it["target"]["name"].as_str()?.into(), it["executable"].as_str()?.into()))
         };
-        let file = self.artifacts.iter().find(is_it).and_then(|it| it["executable"].as_str());
-        file.map(PathBuf::from).context("cargo did not say where the exercises are")
+        Value::Object(programs.filter_map(entry).collect()).to_string()
     }
 
     /// Runs the tests, and shows the output of those that fail.
@@ -93,13 +93,13 @@ impl Compiled {
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
     pub fn run(&self, mode: Mode) -> Result<Report> {
-        let folder = self.exercises()?.parent().map(Path::to_path_buf).unwrap_or_default();
+        let files = self.started_by_tests();
         let crates = self.externs()?.arguments().join("\n");
         let programs = programs(&self.artifacts, self.topic.as_deref());
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
-            let report = run_all(mode, |arguments| program.run(mode, arguments, &folder, &crates));
+            let report = run_all(mode, |arguments| program.run(mode, arguments, &files, &crates));
             progress.advance();
             report
         };
@@ -134,18 +134,18 @@ pub(crate) fn check_documentation(project: &Project) -> Result<Report> {
 }
 
 impl Program {
-    /// Runs it as `cargo test` does. Tells it in which folder the programs of the exercises are, and the compiler's
+    /// Runs it as `cargo test` does. Tells it where the programs of the exercises are, and the compiler's
     /// arguments for `distsys`, so that no test compiles them once more.
     fn run(
         &self,
         mode: Mode,
         arguments: &[&str],
-        exercises: &Path,
+        exercises: &str,
         crates: &str,
     ) -> io::Result<Output> {
         let mut command = Command::new(&self.file);
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
-        command.env("DISTSYS_EXERCISES", exercises).env("DISTSYS_CRATES", crates);
+        command.env("DISTSYS_PROGRAMS", exercises).env("DISTSYS_CRATES", crates);
         // If `BLESS` were inherited, every comparison with a golden file would pass.
         command.env_remove("BLESS").env_remove("DISTSYS_QUICK").env_remove("DISTSYS_THOROUGH");
         command.envs(match mode {

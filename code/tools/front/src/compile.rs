@@ -14,37 +14,9 @@ pub fn compile(
     arguments: &[&str],
     variables: &[(&str, OsString)],
 ) -> Result<PathBuf, String> {
-    let output = project
-        .cargo("build")
-        .args(arguments)
-        .arg("--message-format=json-render-diagnostics")
-        .envs(variables.iter().map(|(name, value)| (name, value)))
-        .stderr(Stdio::inherit())
-        .output()
-        .map_err(|error| format!("cannot start cargo: {error}"))?;
-    if !output.status.success() {
-        return Err(format!("`cargo build {}` fails: see above", arguments.join(" ")));
-    }
-    let said = String::from_utf8_lossy(&output.stdout);
-    let program = said.lines().filter_map(executable).next_back().ok_or_else(|| {
-        format!("`cargo build {}` did not say where the program is", arguments.join(" "))
-    })?;
-    running::private(program.as_ref())
-}
-
-/// Returns the path of the program in a message of cargo. A JSON library would take longer to
-/// compile than everything else here.
-fn executable(message: &str) -> Option<String> {
-    let (_, rest) = message.split_once("\"executable\":\"")?;
-    let mut path = String::new();
-    let mut characters = rest.chars();
-    loop {
-        match characters.next()? {
-            '"' => return Some(path),
-            '\\' => path.push(characters.next()?),
-            other => path.push(other),
-        }
-    }
+    let mut cargo = project.cargo("build");
+    cargo.args(arguments).envs(variables.iter().map(|(name, value)| (name, value)));
+    running::private(&running::build(&mut cargo)?)
 }
 
 /// Replaces this process by a program.
@@ -86,14 +58,13 @@ pub fn print(mut program: Command) -> Result<i32, String> {
     Ok(status.code().unwrap_or(1))
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
     use super::*;
 
     /// The test starts itself as a second process, because a process that becomes another program
     /// cannot report a result.
     #[test]
-    #[cfg(unix)]
     fn the_started_program_is_the_same_process() {
         const AGAIN: &str = "DISTSYS_BECOMES_A_SHELL";
         if std::env::var_os(AGAIN).is_some() {
@@ -108,13 +79,5 @@ mod tests {
         let wanted = format!("process {}\n", test.id());
         let said = test.wait_with_output().unwrap().stdout;
         assert!(String::from_utf8_lossy(&said).contains(&wanted));
-    }
-
-    #[test]
-    fn the_program_that_cargo_names_is_found() {
-        let message =
-            r#"{"reason":"compiler-artifact","executable":"C:\\new \"x\"\\a.exe","fresh":true}"#;
-        assert_eq!(executable(message).as_deref(), Some("C:\\new \"x\"\\a.exe"));
-        assert_eq!(executable(r#"{"reason":"compiler-artifact","executable":null}"#), None);
     }
 }

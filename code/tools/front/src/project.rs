@@ -5,6 +5,7 @@ use std::ffi::OsString;
 
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
+use std::sync::OnceLock;
 
 pub use shell::{File, list_files};
 
@@ -12,6 +13,7 @@ pub use shell::{File, list_files};
 #[derive(Clone, Debug)]
 pub struct Project {
     root: PathBuf,
+    target: OnceLock<PathBuf>,
 }
 
 impl Project {
@@ -34,7 +36,7 @@ impl Project {
 
     /// Creates the project with this root folder.
     pub fn at(root: &Path) -> Self {
-        Self { root: root.to_path_buf() }
+        Self { root: root.to_path_buf(), target: OnceLock::new() }
     }
 
     /// Returns the folder with book.toml.
@@ -52,12 +54,13 @@ impl Project {
         self.root.join("code")
     }
 
-    /// Returns the folder for all build results.
+    /// Returns cargo's target folder, in which the tools have their own folders, too.
     pub fn target(&self) -> PathBuf {
-        match env::var_os("CARGO_TARGET_DIR") {
-            Some(dir) => self.root.join(dir),
+        let ask = || match running::Folders::of(&mut self.cargo("metadata")) {
+            Some(folders) => folders.target,
             None => self.code().join("target"),
-        }
+        };
+        self.target.get_or_init(ask).clone()
     }
 
     /// Returns the path relative to the root, with forward slashes.
@@ -68,7 +71,7 @@ impl Project {
 
     /// Returns a command for this workspace, with the cargo that started this tool.
     pub fn cargo(&self, subcommand: &str) -> Command {
-        let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let mut command = running::cargo();
         command.arg(subcommand).arg("--manifest-path").arg(self.code().join("Cargo.toml"));
         command
     }

@@ -1,7 +1,9 @@
 //! The compiled crates that a snippet may use: `distsys` and `rand`, by their exact files, since a
-//! search path alone finds several once a feature, a profile or the compiler changed.
+//! search path alone finds several once a feature, a profile or the compiler changed. All paths come from cargo's
+//! messages.
 
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
@@ -9,13 +11,13 @@ use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use serde_json::Value;
 
-/// The crates a snippet may name.
-const CRATES: [&str; 2] = ["distsys", "rand"];
-
 /// Arguments with which `rustc` and `rustdoc` find the crates.
+#[derive(Clone, Default)]
 pub struct Externs {
-    /// Each crate with its file.
-    pub crates: Vec<(&'static str, PathBuf)>,
+    /// Each crate with its files. Newer compilers write its metadata to a file of its own, and need both.
+    crates: BTreeMap<&'static str, Vec<PathBuf>>,
+    /// The folders of the crates that these were built from.
+    folders: BTreeSet<PathBuf>,
 }
 
 impl Externs {
@@ -32,39 +34,33 @@ impl Externs {
         self.with("rand", &compile(project, &["-p", "playground", "--profile", profile])?)
     }
 
-    /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name.
+    /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name. If there are several,
+    /// it is the newest: the model checker has an older `rand`.
     pub fn with(mut self, name: &'static str, artifacts: &[Value]) -> Result<Self> {
-        self.crates.retain(|(known, _)| *known != name);
-        self.crates.push((name, library(artifacts, name)?));
+        let named = artifacts.iter().filter(|artifact| artifact["target"]["name"] == name);
+        let named = named.filter(|artifact| !library_files(artifact).is_empty());
+        let newest = named.min_by_key(|artifact| Reverse(version(artifact)));
+        let newest =
+            newest.with_context(|| format!("cargo did not say where the crate {name} is"))?;
+        self.crates.insert(name, library_files(newest));
+        let files = artifacts.iter().flat_map(library_files);
+        self.folders.extend(files.filter_map(|file| file.parent().map(Path::to_path_buf)));
         Ok(self)
     }
 
     /// Picks the crates out of cargo's artifacts.
     pub fn among(artifacts: &[Value]) -> Result<Self> {
-        let crates = CRATES.map(|name| library(artifacts, name).map(|path| (name, path)));
-        let crates = crates.into_iter().collect::<Result<_, _>>()?;
-        Ok(Self { crates })
+        Self::default().with("distsys", artifacts)?.with("rand", artifacts)
     }
 
     /// Returns the arguments for `rustc` and `rustdoc`.
     pub fn arguments(&self) -> Vec<String> {
-        let mut arguments = Vec::new();
-        for (name, path) in &self.crates {
-            arguments.push("--extern".into());
-            arguments.push(format!("{name}={}", path.display()));
-        }
-        for dir in self.crates.iter().filter_map(|(_, path)| dependencies_of(path)) {
-            arguments.push("-L".into());
-            arguments.push(format!("dependency={}", dir.display()));
-        }
-        arguments
+        let crates = self.crates.iter().flat_map(|(name, files)| {
+            files.iter().map(move |file| format!("--extern={name}={}", file.display()))
+        });
+        let folders = self.folders.iter().map(|it| format!("-Ldependency={}", it.display()));
+        crates.chain(folders).collect()
     }
-}
-
-/// Returns the folder that holds the crates that the library `path` was built from.
-fn dependencies_of(path: &Path) -> Option<PathBuf> {
-    let dir = path.parent()?;
-    Some(if dir.ends_with("deps") { dir.to_path_buf() } else { dir.join("deps") })
 }
 
 /// Compiles the targets that `arguments` select, showing cargo's progress. Returns cargo's report of each artifact.
@@ -94,55 +90,58 @@ fn version(artifact: &Value) -> Vec<u64> {
     id.unwrap_or_default().split('.').filter_map(|part| part.parse().ok()).collect()
 }
 
-/// Returns the path of the library `name` among cargo's artifacts. If there are several, it is the newest: the model
-/// checker has an older `rand`.
-fn library(artifacts: &[Value], name: &str) -> Result<PathBuf> {
-    let mut named: Vec<_> =
-        artifacts.iter().filter(|artifact| artifact["target"]["name"] == name).collect();
-    named.sort_by_key(|artifact| Reverse(version(artifact)));
-    let mut files = named.into_iter().filter_map(|artifact| {
-        let files = artifact["filenames"].as_array()?.iter().filter_map(Value::as_str);
-        let files: Vec<_> = files.map(PathBuf::from).collect();
-        // The library beside the metadata has a unique name; the other copy is overwritten by every build.
-        let own = files.iter().find(|file| file.extension().is_some_and(|e| e == "rmeta"));
-        let own = own.map(|file| file.with_extension("rlib")).filter(|file| file.is_file());
-        own.or_else(|| files.into_iter().find(|file| file.extension().is_some_and(|e| e == "rlib")))
-    });
-    files.next().with_context(|| format!("cargo did not say where the crate {name} is"))
+/// Returns the files by which other crates use an artifact. Programs and build scripts have none.
+fn library_files(artifact: &Value) -> Vec<PathBuf> {
+    let kind = &artifact["target"]["kind"][0];
+    if artifact["executable"].is_string() || (kind != "lib" && kind != "proc-macro") {
+        return Vec::new();
+    }
+    let files = artifact["filenames"].as_array().into_iter().flatten();
+    files.filter_map(Value::as_str).map(PathBuf::from).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use serde_json::json;
 
-    const REPORT: &str = concat!(
-        r#"{"reason":"compiler-artifact","target":{"name":"rand"},"#,
-        r#""filenames":["/t/deps/librand-1.rlib","/t/deps/librand-1.rmeta"]}"#,
-        "\n{\"reason\":\"build-finished\",\"success\":true}\n"
-    );
+    /// Returns the arguments for the crate `rand`, after a build of targets with these kinds, names and files.
+    fn arguments(targets: &[(&str, &str, &[&str])]) -> Result<Vec<String>> {
+        let message = |(kind, id, files): &(&str, &str, &[&str])| {
+            let target = json!({ "kind": [kind], "name": id.split('@').next() });
+            let id = format!("registry+https://a.b#{id}");
+            json!({ "reason": "compiler-artifact", "package_id": id, "target": target, "filenames": files })
+        };
+        let messages: Vec<_> = targets.iter().map(|it| message(it).to_string()).collect();
+        let report = messages.join("\n") + "\n{\"reason\":\"build-finished\",\"success\":true}\n";
+        Ok(Externs::default().with("rand", &artifacts(&report))?.arguments())
+    }
 
     #[test]
     fn the_library_that_cargo_names_is_taken() {
-        let artifacts = artifacts(REPORT);
-        assert_eq!(library(&artifacts, "rand").unwrap(), PathBuf::from("/t/deps/librand-1.rlib"));
-        assert!(library(&artifacts, "distsys").is_err());
+        let found = arguments(&[("lib", "rand@1.0.0", &["/t/a.rlib", "/t/a.rmeta"])]).unwrap();
+        assert_eq!(
+            found,
+            ["--extern=rand=/t/a.rlib", "--extern=rand=/t/a.rmeta", "-Ldependency=/t"]
+        );
+        assert!(arguments(&[("bin", "rand@1.0.0", &["/t/rand"])]).is_err());
     }
 
     #[test]
     fn of_two_versions_the_newer_one_is_taken() {
-        let report = |version: &str| {
-            format!(
-                r##"{{"reason":"compiler-artifact","package_id":"registry+https://a.b#rand@{version}","##
-            ) + &format!(r#""target":{{"name":"rand"}},"filenames":["/t/{version}.rlib"]}}"#)
-        };
-        let artifacts = artifacts(&format!("{}\n{}", report("0.9.5"), report("0.10.4")));
-        assert_eq!(library(&artifacts, "rand").unwrap(), PathBuf::from("/t/0.10.4.rlib"));
+        let both =
+            [("lib", "rand@0.9.5", &["/t/9.rlib"][..]), ("lib", "rand@0.10.4", &["/t/10.rlib"])];
+        assert_eq!(arguments(&both).unwrap()[0], "--extern=rand=/t/10.rlib");
     }
 
     #[test]
-    fn dependencies_are_looked_for_in_the_folder_deps() {
-        for path in ["/t/debug/libdistsys.rlib", "/t/debug/deps/librand-1.rlib"] {
-            assert_eq!(dependencies_of(Path::new(path)), Some("/t/debug/deps".into()));
-        }
+    fn dependencies_are_looked_for_wherever_cargo_has_put_them() {
+        let found = arguments(&[
+            ("lib", "rand@1.0.0", &["/a/librand.rlib"]),
+            ("lib", "serde@1.0.0", &["/b/libserde.rlib"]),
+            ("proc-macro", "derive@1.0.0", &["/c/libderive.so"]),
+            ("custom-build", "build@1.0.0", &["/d/build"]),
+        ]);
+        assert_eq!(found.unwrap()[1..], ["-Ldependency=/a", "-Ldependency=/b", "-Ldependency=/c"]);
     }
 }

@@ -3,10 +3,12 @@
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus};
+use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
+use serde_json::Value;
+use snippets::externs::artifacts;
 
 use super::share::Modules;
 use super::toolchain::Toolchain;
@@ -31,35 +33,42 @@ const USED_IN_PART: [&str; 3] = ["lab", "lectures", "zoo"];
 pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> Result<Modules> {
     let names = modules(project)?;
     let (fast, small) = names.iter().cloned().partition(|name| FAST.contains(&name.as_str()));
-    let groups: Vec<(_, _, Vec<_>)> = match effort {
-        Effort::ForReaders => vec![("lab", "lab", small), ("lab-fast", "lab-fast", fast)],
-        Effort::ToCompare => vec![("dev", "debug", names)],
+    let groups: Vec<(_, Vec<_>)> = match effort {
+        Effort::ForReaders => vec![("lab", small), ("lab-fast", fast)],
+        Effort::ToCompare => vec![("dev", names)],
     };
-    // The profiles are compiled side by side, because each keeps only one core busy for a long time.
     let mut builds = Vec::new();
-    for (profile, _, names) in groups.iter().filter(|(.., names)| !names.is_empty()) {
+    for (profile, names) in groups.iter().filter(|(_, names)| !names.is_empty()) {
         let mut cargo = command(project, toolchain, effort, profile)?;
         cargo.args(names.iter().flat_map(|name| ["--example", name]));
+        cargo.arg("--message-format=json-render-diagnostics").stderr(Stdio::inherit());
         // Two progress bars would overwrite each other.
         cargo.args((!builds.is_empty()).then_some("--quiet"));
-        builds.push(cargo.spawn().context("cannot start cargo")?);
+        builds.push(cargo);
     }
-    let statuses = builds.iter_mut().map(Child::wait).collect::<Result<Vec<_>, _>>()?;
-    ensure!(
-        statuses.iter().all(ExitStatus::success),
-        "the labs do not compile to WebAssembly with {}: see above",
-        toolchain.version()?
-    );
     let mut built = Modules::new();
-    for (_, folder, names) in groups {
-        let examples = project.target().join("labs").join(TARGET).join(folder).join("examples");
-        for name in names {
-            let path = examples.join(format!("{}.wasm", name.replace('-', "_")));
-            let read = || wasm::without_custom_sections(&fs::read(&path)?);
-            built.insert(name, read().with_context(|| path.display().to_string())?);
+    // The profiles are compiled side by side, because each keeps only one core busy for a long time.
+    for output in checks::side_by_side(builds, |mut cargo| cargo.output()) {
+        let output = output.context("cannot start cargo")?;
+        ensure!(
+            output.status.success(),
+            "the labs do not compile to WebAssembly with {}: see above",
+            toolchain.version()?
+        );
+        for (name, path) in
+            artifacts(&String::from_utf8_lossy(&output.stdout)).iter().filter_map(module)
+        {
+            let read = || wasm::without_custom_sections(&fs::read(path)?);
+            built.insert(name.to_owned(), read().with_context(|| path.to_owned())?);
         }
     }
     Ok(built)
+}
+
+/// Returns the name and the file of an artifact that is a module.
+fn module(artifact: &Value) -> Option<(&str, &str)> {
+    let mut files = artifact["filenames"].as_array()?.iter().filter_map(Value::as_str);
+    Some((artifact["target"]["name"].as_str()?, files.find(|file| file.ends_with(".wasm"))?))
 }
 
 fn command(

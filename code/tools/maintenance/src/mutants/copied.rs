@@ -186,7 +186,9 @@ fn compile(code: &Path, by: NoticedBy, programs: &BTreeSet<&str>) -> Result<Comp
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["test", "--no-run", "--message-format=json", "-p", by.package()]);
     cargo.args(programs.iter().flat_map(|program| ["--test", program]));
-    let output = cargo.current_dir(code).env_remove("CARGO_TARGET_DIR").args(by.profile()).output();
+    // In a folder that both share, cargo would take the crates of the copy for those of the notebook.
+    templates::compile_in_own_target(&mut cargo, code);
+    let output = cargo.current_dir(code).args(by.profile()).output();
     let output = output.context("cannot start cargo")?;
     let report = String::from_utf8_lossy(&output.stdout);
     let messages = report.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());

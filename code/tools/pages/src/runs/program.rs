@@ -160,8 +160,8 @@ mod tests {
         assert_eq!(drawn(&DRAWS.replace("old", "new")).unwrap(), "new --caption|a; $b");
         // A lab runs while its example is rebuilt, and Windows locks the file of a running program.
         let lab = command(project, "mine").unwrap();
-        let rebuilt = project.target().join("debug/examples");
-        assert_ne!(Path::new(lab.get_program()).parent(), Some(&*rebuilt));
+        let rebuilt = running::build(project.cargo("build").args(["--example", "mine"])).unwrap();
+        assert_ne!(lab.get_program(), rebuilt);
         for (code, says) in [
             ("fn main() { missing(); }", "`mine` does not compile:\nerror[E0425]"),
             ("fn main() { panic!(\"on purpose\"); }", "on purpose"),

@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn what_prints_the_same_each_time_is_recorded_and_compared() {
-        let externs = Externs { crates: Vec::new() };
+        let externs = Externs::default();
         let fixture = notebook(PAGE);
         let (project, pages) = (fixture.project(), fixture.pages());
         assert!(bless(project, &pages, &externs).unwrap());
