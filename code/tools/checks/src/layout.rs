@@ -6,8 +6,8 @@ use std::path::Path;
 use front::project::Project;
 use serde_json::Value;
 
-const FOLDERS: [&str; 9] =
-    ["benches", "examples", "grader", "live", "net", "src", "tests", "tools", "zoo"];
+const FOLDERS: [&str; 10] =
+    ["benches", "common", "examples", "grader", "live", "net", "src", "tests", "tools", "zoo"];
 
 /// Packages or folders, each with those that it imports.
 type Graph = BTreeMap<String, BTreeSet<String>>;
@@ -49,7 +49,7 @@ fn reachable<'a>(graph: &'a Graph, start: &str) -> BTreeSet<&'a str> {
 }
 
 #[test]
-fn the_packages_are_in_nine_folders() {
+fn the_packages_are_in_ten_folders() {
     let (folders, _) = workspace();
     assert_eq!(BTreeSet::from_iter(folders.values().map(String::as_str)), FOLDERS.into());
 }
