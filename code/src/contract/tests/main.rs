@@ -1,5 +1,0 @@
-//! Tests of the contract that need no runtime. Those of `simulator` check that it keeps its side of the contract.
-
-mod model;
-mod order;
-mod services;

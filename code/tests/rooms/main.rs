@@ -1,0 +1,15 @@
+//! The tests of the library's rooms, a module for each. They are not in the rooms' own packages, because Cargo would
+//! optimise them as it does those packages, which takes far longer than they run.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+mod algorithms;
+mod contract;
+mod figures;
+mod histories;
+mod lectures;
+mod model_checker;
+mod properties;
+mod scenarios;
+mod search;
+mod simulator;

@@ -1,0 +1,4 @@
+//! Tests of scenarios and their runs. The tests of each topic, in `code/tests`, check its guarantees.
+
+mod runs;
+mod timing;

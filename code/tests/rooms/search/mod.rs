@@ -1,0 +1,5 @@
+//! Tests of the searches. Those that need mutants are in `code/tests/machinery/systematic`.
+
+mod changes;
+mod parallel;
+mod trial;
