@@ -11,4 +11,3 @@ mod gossip;
 mod hierarchy;
 mod properties;
 mod runs;
-mod survival;

@@ -4,4 +4,3 @@
 
 mod logical;
 mod physical;
-mod survival;

@@ -7,4 +7,3 @@ mod checks;
 mod crashes;
 mod doubts;
 mod runs;
-mod survival;

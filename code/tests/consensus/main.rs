@@ -8,4 +8,3 @@ mod flp;
 mod logs;
 mod properties;
 mod reductions;
-mod survival;

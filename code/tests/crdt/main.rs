@@ -9,5 +9,4 @@ mod exercises;
 mod maps;
 mod replay;
 mod runs;
-mod survival;
 mod texts;

@@ -3,8 +3,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-mod survival;
-
 use distsys::check::{Bound, Explored, Order, Packets, Situation};
 use distsys::detector::Heartbeats;
 use distsys::detector::heartbeat::Heartbeat;

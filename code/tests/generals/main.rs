@@ -5,5 +5,4 @@
 mod byzantine;
 mod checks;
 mod sale;
-mod survival;
 mod two;

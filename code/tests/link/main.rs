@@ -5,4 +5,3 @@
 mod authenticated;
 mod checks;
 mod plain;
-mod survival;

@@ -8,4 +8,3 @@ mod checks;
 mod registers;
 mod runs;
 mod seeds;
-mod survival;

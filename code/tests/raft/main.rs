@@ -8,4 +8,3 @@ mod mutants;
 mod runs;
 mod same_effects;
 mod scripts;
-mod survival;

@@ -10,4 +10,3 @@ mod orders;
 mod runs;
 mod small;
 mod stores;
-mod survival;

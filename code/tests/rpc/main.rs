@@ -9,4 +9,3 @@ mod payments;
 mod properties;
 mod runs;
 mod start;
-mod survival;

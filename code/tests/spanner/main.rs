@@ -8,4 +8,3 @@ mod checks;
 mod clocks;
 mod places;
 mod runs;
-mod survival;

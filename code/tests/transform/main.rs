@@ -4,5 +4,4 @@
 
 mod checks;
 mod pairs;
-mod survival;
 mod three_edits;

@@ -58,7 +58,7 @@ pub fn compile(project: &Project, topic: Option<&str>) -> Result<Compiled> {
         Some(topic) => {
             topics::check_name(project, topic)?;
             // For the target `programs`, cargo compiles the exercises.
-            cargo.args(["--test", topic, "--test", "programs"])
+            cargo.args(["--test", topic, "--test", "guarantees", "--test", "programs"])
         }
     };
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);

@@ -35,10 +35,6 @@ const TESTED: [Tested; 6] = [
     ("raft", "raft", &["src/algorithms/raft/course/{election,log,mod}.rs"]),
 ];
 
-/// The filters with which a topic's tests run, one after the other. The scripts are quick and notice most mutants.
-const FILTERS: [&[&str]; 3] =
-    [&["scripts::"], &["survival::"], &["--skip", "scripts::", "--skip", "survival::"]];
-
 /// File with the mutants that behave like the original, and the reasons.
 const ALIKE: &str = "tests/survivors.toml";
 
@@ -118,12 +114,17 @@ struct Tests {
 
 impl Group {
     fn tested((name, topic, files): &Tested) -> Self {
-        let tests = |filter: &[&str]| Tests {
-            program: topic,
+        let tests = |program, filter: &[&str]| Tests {
+            program,
             names: filter.iter().map(|&word| word.to_owned()).collect(),
             variables: Vec::new(),
         };
-        let tests = FILTERS.map(tests).into();
+        // The scripts are quick and notice most mutants.
+        let tests = vec![
+            tests(topic, &["scripts::"]),
+            tests("guarantees", &[&format!("{topic}::")]),
+            tests(topic, &["--skip", "scripts::"]),
+        ];
         Group { name, files, tests, feature: None }
     }
 

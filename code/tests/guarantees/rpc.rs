@@ -1,5 +1,3 @@
-//! The algorithms keep their guarantees in random runs with faults, and in small changes of calm runs.
-
 use distsys::scenarios;
 use tests::hunts::Trial;
 

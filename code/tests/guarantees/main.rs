@@ -1,0 +1,17 @@
+//! Every algorithm keeps its guarantees: in random runs with faults, in small changes of calm runs, and in the runs that
+//! reject its mutants. Each topic has a module of its name.
+
+mod broadcast;
+mod clock;
+mod commit;
+mod consensus;
+mod crdt;
+mod detector;
+mod generals;
+mod link;
+mod quorum;
+mod raft;
+mod replication;
+mod rpc;
+mod spanner;
+mod transform;
