@@ -1,4 +1,5 @@
-//! Tests of the machinery that runs, checks and shows algorithms, where they need the zoo, the labs or the exercises.
+//! Tests of the machinery that runs, checks and shows algorithms, where they need the zoo, the grader, the labs or the
+//! exercises.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -6,6 +7,7 @@ mod determinism;
 mod errata;
 mod faults;
 mod fuzz;
+mod grading;
 mod lab;
 mod old_names;
 mod sweep;

@@ -1,5 +1,5 @@
 // The tests that come with a new project, as builders get them.
-include!("../../grader/templates/frame/own.rs");
+include!("../../../grader/templates/frame/own.rs");
 
 /// Raft needs randomness to elect a leader, so runs that are fair to the other algorithms may not
 /// be fair to Raft.

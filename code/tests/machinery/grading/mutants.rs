@@ -1,7 +1,7 @@
 //! The mutants of the zoo, graded like any solution: the step that rejects each, and the kinds of
 //! runs that find it.
 
-use crate::start::{for_correct_solutions, graded};
+use crate::grading::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
 use grader::{Answer, Effort, Failure, Here, Plan, Player, Task, Why, judged, watched};
@@ -63,7 +63,7 @@ fn all() -> impl Iterator<Item = (&'static Template, &'static Mutant)> {
 }
 
 fn known() -> BTreeMap<String, Found> {
-    let path = format!("{}/golden/{FOUND}", env!("CARGO_MANIFEST_DIR"));
+    let path = golden::path(FOUND);
     let text = std::fs::read_to_string(path).unwrap_or_default();
     let found = text.lines().filter_map(|line| serde_json::from_str::<Found>(line).ok());
     found.map(|found| (found.mutant.clone(), found)).collect()

@@ -1,7 +1,7 @@
 //! Correct solutions that are built differently from those of the notebook. A grader that rejects
 //! one of them grades style.
 
-use crate::start::{for_correct_solutions, graded};
+use crate::grading::start::{for_correct_solutions, graded};
 use distsys::crdt::{MultiValueMap, OperationMap};
 use distsys::quorum::AbdMultiWriter;
 use distsys::raft::{Options, Raft};
