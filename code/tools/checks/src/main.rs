@@ -1,4 +1,6 @@
-//! `cargo book test`.
+//! `cargo book test` and `cargo book bless`.
+
+mod bless;
 
 use std::process::ExitCode;
 
@@ -11,6 +13,7 @@ use paper::site;
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
         "test" => test(arguments),
+        "bless" => bless::run(arguments),
         published::BUILD => site::build(published::FOLDER),
         published::PDF => site::pdf(arguments, published::FOLDER),
         other => Err(command::unknown(other)),

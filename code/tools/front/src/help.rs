@@ -157,7 +157,7 @@ mod tests {
             include_str!("../../paper/src/main.rs"),
             include_str!("../../checks/src/main.rs"),
             include_str!("../../maintenance/src/main.rs"),
-            include_str!("../../maintenance/src/bless.rs"),
+            include_str!("../../checks/src/bless.rs"),
         ];
         let taken = sources.into_iter().flat_map(|source| after(source, "Arg::Long(\""));
         let listed = tools().flat_map(|command| after(text(command), "  --"));

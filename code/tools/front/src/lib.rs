@@ -38,7 +38,7 @@ const COMMANDS: [(&str, Handler); 21] = [
     ("solution", Handler::Tool("book")),
     ("labs", Handler::Tool("maintenance")),
     ("mutants", Handler::Tool("maintenance")),
-    ("bless", Handler::Tool("maintenance")),
+    ("bless", Handler::Tool("checks")),
     ("preprocess", Handler::Tool("book")),
     ("exercise", Handler::Front),
     ("run", Handler::Front),

@@ -1,6 +1,5 @@
-//! `cargo book bless`, `cargo book labs` and `cargo book mutants`.
+//! `cargo book labs` and `cargo book mutants`.
 
-mod bless;
 mod labs;
 mod mutants;
 
@@ -13,7 +12,6 @@ use lexopt::{Arg, Parser};
 
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
-        "bless" => bless::run(arguments),
         "labs" => labs(arguments),
         "mutants" => mutants(arguments),
         other => Err(command::unknown(other)),
