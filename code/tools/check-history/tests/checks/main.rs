@@ -1,4 +1,4 @@
-//! `cargo book check`: its output for files, and the checkers behind it.
+//! `cargo book check` and `cargo book replay`: their output for files, and the checkers behind them.
 
 #![allow(clippy::unwrap_used, reason = "a test may")]
 
@@ -11,6 +11,7 @@ mod formats;
 mod models;
 mod objects;
 mod refusals;
+mod replay;
 mod saved;
 mod txn;
 

@@ -1,7 +1,5 @@
 //! Output and exit status of `cargo book replay`.
 
-#![allow(clippy::unwrap_used, reason = "a test may")]
-
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::io::Write;
@@ -89,6 +87,6 @@ fn a_trace_of_several_writers_is_named() {
 fn help_is_what_the_program_says() {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     check_history::replay(["replay", "--help"].map(Into::into), || 0.0, &mut out, &mut err);
-    let help = include_str!("../../front/help/replay.txt");
+    let help = include_str!("../../../front/help/replay.txt");
     assert_eq!(String::from_utf8(out).unwrap(), help.replace("\r\n", "\n"));
 }
