@@ -1,6 +1,6 @@
 //! Histories as Jepsen prints them: `INFO  jepsen.util - 0 :invoke :write 3`.
 
-use super::edn::{Notation, Reader, is_blank};
+use super::edn::{Notation, Reader, datum_of, is_blank};
 use super::fields::is_nearly;
 use super::maps::{Found, f_of, kind_of};
 use super::{Clients, Datum, Event, FormatError, Kind, cut, text};
@@ -199,13 +199,24 @@ fn read(text: &str, number: u64, clients: &mut Clients) -> Result<Found, FormatE
         Kind::Invoke | Kind::Ok if reader.peek()?.is_none() => Datum::Nil,
         Kind::Invoke | Kind::Ok => reader.datum()?,
     };
-    if matches!(kind, Kind::Invoke | Kind::Ok) && reader.peek()?.is_some() {
+    if matches!(kind, Kind::Invoke | Kind::Ok)
+        && !is_error(&text[reader.byte()..])
+        && reader.peek()?.is_some()
+    {
         let value = value.shown();
         return wrong(format!(
             "more follows after {value}: an operation has one value, as in [1 2]"
         ));
     }
     Ok(Found::Event(Event { line: number, process, kind, f, key: None, value }, None))
+}
+
+/// Returns whether the text after a value is the operation's `:error`, which Jepsen prints after a tab and without
+/// quotes. A number, `nil` or a quoted text is taken for a second value, as in a table with a column for the key.
+fn is_error(rest: &str) -> bool {
+    rest.strip_prefix('\t').is_some_and(|error| {
+        !matches!(datum_of(error, 0), Ok(Datum::Nil | Datum::Int(_) | Datum::Text(_)))
+    })
 }
 
 /// Text of an event in a line.

@@ -49,6 +49,26 @@ fn failures_and_time_outs_tell_no_value_but_a_reason() {
 }
 
 #[test]
+fn an_error_may_follow_the_value_of_any_operation() {
+    for error in [":slow", "[:retried 2]", "{:node \"n1\"}", "503 (can't reach \"n1]", "timeout"] {
+        for kind in ["invoke", "ok", "fail", "info"] {
+            for value in ["nil", "3", "[1 2]", "\"a\\tb\""] {
+                let line = format!("INFO  jepsen.util - 0\t:{kind}\t:write\t{value}");
+                assert_eq!(read(&format!("{line}\t{error}")), read(&line), "{line} {error}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_second_value_is_not_taken_for_an_error() {
+    for second in ["\t2", "\tnil", "\t\"a\"", " :a"] {
+        let error = refused(&format!("0\t:ok\t:read\t1{second}"), Format::Log);
+        assert!(error.starts_with("line 1: more follows after 1"), "{second}: {error}");
+    }
+}
+
+#[test]
 fn the_name_of_the_logger_may_be_a_value() {
     assert_eq!(
         event_texts(&read("0 :invoke :write \"jepsen.util 5 :ok :read 7\"")),
