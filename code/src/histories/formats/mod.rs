@@ -39,7 +39,7 @@ pub mod words;
 pub use clients::Clients;
 pub use datum::{Datum, cut};
 pub use events::{Events, Rules, Text};
-pub use pairs::{Completion, Pair};
+pub use pairs::{Completion, EventHead, Pair, pair_events};
 pub use times::Timing;
 
 use std::fmt;

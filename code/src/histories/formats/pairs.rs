@@ -37,80 +37,96 @@ impl Log {
 
     /// Like [`Log::pairs`], but errors use the names of the processes in the file.
     pub fn pairs_of(&self, clients: &Clients) -> Result<Vec<Pair<'_>>, FormatError> {
-        let mut pairs: Vec<Pair> = Vec::new();
-        // The open operation of each process, and the `info` event that leaves it open for ever.
-        let mut open: BTreeMap<u32, (usize, Option<&Event>)> = BTreeMap::new();
-        for (event, at) in self.events.iter().zip(0..) {
-            let before = open.get(&event.process).copied();
-            if event.kind == Kind::Invoke {
-                if let Some((index, crashed)) = before {
-                    return Err(still_open(clients, event, pairs[index].invoke, crashed));
-                }
-                open.insert(event.process, (pairs.len(), None));
-                let completion = Completion::Unknown;
-                pairs.push(Pair { invoke: event, invoked: at, completion });
-                continue;
-            }
-            let Some((index, None)) = before else {
-                let begins = self.events.iter().any(|event| event.kind == Kind::Invoke);
-                return Err(unmatched(clients, event, begins));
-            };
-            let invoke = pairs[index].invoke;
-            if invoke.f != event.f {
-                return Err(another(clients, event, invoke));
-            }
-            pairs[index].completion = match event.kind {
-                Kind::Ok => Completion::Ok(event, at),
+        let calls = self.events.iter().zip(0..).filter(|(event, _)| event.kind == Kind::Invoke);
+        let open = |(invoke, invoked)| Pair { invoke, invoked, completion: Completion::Unknown };
+        let mut pairs: Vec<Pair> = calls.map(open).collect();
+        let heads = self.events.iter().map(|event| EventHead {
+            line: event.line,
+            process: event.process,
+            kind: event.kind,
+            f: &event.f,
+        });
+        pair_events(heads, clients, false, |operation, at| {
+            let event = &self.events[at];
+            pairs[operation].completion = match event.kind {
+                Kind::Ok => Completion::Ok(event, at as u64),
                 Kind::Fail => Completion::Fail,
                 Kind::Info | Kind::Invoke => Completion::Unknown,
             };
-            if event.kind == Kind::Info {
-                open.insert(event.process, (index, Some(event)));
-            } else {
-                open.remove(&event.process);
-            }
-        }
+        })?;
         Ok(pairs)
     }
 }
 
-fn still_open(
+/// An [`Event`] without its key and value.
+#[derive(Clone, Copy, Debug)]
+pub struct EventHead<'a> {
+    /// Line in the file.
+    pub line: u64,
+    /// Number of the process.
+    pub process: u32,
+    /// Type of the event.
+    pub kind: Kind,
+    /// Name of the operation.
+    pub f: &'a str,
+}
+
+/// Calls `end` for each event that ends an operation, with the index of the operation and the position of the event.
+/// The rules are those of [`Log::pairs`], except that `may_continue` lets a process continue after an `info`.
+pub fn pair_events<'a>(
+    events: impl Iterator<Item = EventHead<'a>>,
     clients: &Clients,
-    event: &Event,
-    before: &Event,
-    crashed: Option<&Event>,
-) -> FormatError {
-    let (process, began) = (clients.call(event.process), before.line);
-    let reason = match crashed {
-        None => format!(
+    may_continue: bool,
+    mut end: impl FnMut(usize, usize),
+) -> Result<(), FormatError> {
+    let mut open: BTreeMap<u32, Open> = BTreeMap::new();
+    let (mut events, mut begun) = (events.enumerate(), 0);
+    while let Some((at, event)) = events.next() {
+        match (event.kind, open.remove(&event.process)) {
+            (Kind::Invoke, None) => {
+                open.insert(event.process, (begun, event, None));
+                begun += 1;
+            }
+            (Kind::Ok | Kind::Fail | Kind::Info, Some((operation, invoke, None)))
+                if invoke.f == event.f =>
+            {
+                end(operation, at);
+                if event.kind == Kind::Info && !may_continue {
+                    open.insert(event.process, (operation, invoke, Some(event.line)));
+                }
+            }
+            (_, before) => {
+                let begins = begun > 0 || events.any(|(_, later)| later.kind == Kind::Invoke);
+                return Err(FormatError::new(event.line, unpaired(clients, event, before, begins)));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Index of an open operation, its `invoke`, and the line of the `info` that leaves it open for ever.
+type Open<'a> = (usize, EventHead<'a>, Option<u64>);
+
+/// Explains why an event does not fit the open operation of its process. `begins` says whether the file has any
+/// `invoke`: it may have only ends, which suffice for transactions.
+fn unpaired(clients: &Clients, event: EventHead, open: Option<Open>, begins: bool) -> String {
+    let (process, EventHead { kind, f, .. }) = (clients.call(event.process), event);
+    match (kind, open.map(|(_, invoke, info)| (invoke.f, invoke.line, info))) {
+        (Kind::Invoke, Some((_, began, None))) => format!(
             "process {process} begins an operation while its operation of line {began} is open: a process \
              does one thing at a time"
         ),
-        Some(info) => format!(
-            "process {process} begins an operation, but since line {}, the result of its operation \
-             of line {began} is unknown: continue as another process",
-            info.line
+        (Kind::Invoke, Some((_, began, Some(info)))) => format!(
+            "process {process} begins an operation, but since line {info}, the result of its operation \
+             of line {began} is unknown: continue as another process"
         ),
-    };
-    FormatError::new(event.line, reason)
-}
-
-/// Returns the error for an end without a beginning. A file may have only ends, which suffice for
-/// transactions.
-fn unmatched(clients: &Clients, event: &Event, begins: bool) -> FormatError {
-    let Event { process, kind, f, .. } = event;
-    let process = clients.call(*process);
-    let mut reason = format!("{kind} of {f}, but process {process} has nothing open");
-    if !begins {
-        reason += ": this file has no :invoke, and when operations began matters here";
+        (_, Some((asked, began, None))) => {
+            format!("{kind} of {f}, but process {process} asked for {asked} in line {began}")
+        }
+        _ if begins => format!("{kind} of {f}, but process {process} has nothing open"),
+        _ => format!(
+            "{kind} of {f}, but process {process} has nothing open: this file has no :invoke, and when \
+             operations began matters here"
+        ),
     }
-    FormatError::new(event.line, reason)
-}
-
-fn another(clients: &Clients, event: &Event, invoke: &Event) -> FormatError {
-    let Event { process, kind, f, .. } = event;
-    let process = clients.call(*process);
-    let (asked, line) = (&invoke.f, invoke.line);
-    let reason = format!("{kind} of {f}, but process {process} asked for {asked} in line {line}");
-    FormatError::new(event.line, reason)
 }

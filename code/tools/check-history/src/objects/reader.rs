@@ -4,7 +4,7 @@ use super::history::{Call, Group, History, NEVER, Op};
 use super::tape::{Id, NIL, Row, Tape};
 use super::vocabulary::Vocabulary;
 use crate::options::{Model, Options};
-use histories::formats::{Datum, Format, FormatError, Kind, Log};
+use histories::formats::{Datum, EventHead, FormatError, Kind, pair_events};
 use histories::numbers::Numbered;
 use std::collections::BTreeMap;
 
@@ -18,44 +18,26 @@ pub(super) fn history(mut tape: Tape, options: &Options) -> Result<History, Form
     let (groups, timeouts) = (Vec::new(), BTreeMap::new());
     let history = History { tape, model, has_keys, has_lists, initial, elements, groups, timeouts };
     let mut reader = Reader { history, vocabulary, keys: Numbered::with_room_for(0) };
-    for (invoked, end) in (0..).zip(ends) {
+    let mut ends = ends.into_iter();
+    for invoked in 0..reader.history.tape.rows.len() as u32 {
         if reader.row(invoked).kind == Kind::Invoke {
-            reader.read(invoked, end)?;
+            reader.read(invoked, ends.next().unwrap_or(NEVER))?;
         }
     }
     Ok(reader.history)
 }
 
-/// Returns for each `invoke` the position of the event that ends its operation, or [`NEVER`].
+/// Returns for each operation the position of the event that ends it, or [`NEVER`].
 fn ends(tape: &Tape, may_continue: bool) -> Result<Vec<u32>, FormatError> {
-    let mut ends = vec![NEVER; tape.rows.len()];
-    let mut open: BTreeMap<u32, usize> = BTreeMap::new();
-    for (at, row) in tape.rows.iter().enumerate() {
-        match (row.kind, open.get(&row.process).copied()) {
-            (Kind::Invoke, None) => drop(open.insert(row.process, at)),
-            (Kind::Ok | Kind::Fail | Kind::Info, Some(call))
-                if ends[call] == NEVER && tape.rows[call].f == row.f =>
-            {
-                ends[call] = at as u32;
-                if row.kind != Kind::Info || may_continue {
-                    open.remove(&row.process);
-                }
-            }
-            (_, call) => return Err(unpaired(tape, call.unwrap_or(at), at)),
-        }
-    }
+    let mut ends = vec![NEVER; tape.rows.iter().filter(|row| row.kind == Kind::Invoke).count()];
+    let heads = tape.rows.iter().map(|row| EventHead {
+        line: row.line.into(),
+        process: row.process,
+        kind: row.kind,
+        f: tape.name(row),
+    });
+    pair_events(heads, &tape.clients, may_continue, |operation, at| ends[operation] = at as u32)?;
     Ok(ends)
-}
-
-/// Returns the error for the event at position `at`, whose process has been busy since `from`.
-fn unpaired(tape: &Tape, from: usize, at: usize) -> FormatError {
-    let row = &tape.rows[at];
-    let own = tape.rows[from..=at].iter().filter(|other| other.process == row.process);
-    // The message says whether the file has any `invoke`.
-    let call = tape.rows.iter().find(|row| row.kind == Kind::Invoke);
-    let events = own.chain(call).map(|row| tape.event(row)).collect();
-    let error = Log { format: Format::Edn, events, skipped: 0 }.pairs_of(&tape.clients).err();
-    error.unwrap_or_else(|| FormatError::new(row.line.into(), "this event belongs to no operation"))
 }
 
 /// Returns whether the first operation has a key. All others must agree with it.

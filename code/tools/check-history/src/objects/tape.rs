@@ -127,17 +127,4 @@ impl Tape {
     pub(crate) fn line(&self, position: u32) -> u64 {
         self.rows[position as usize].line.into()
     }
-
-    /// Returns the event of a row.
-    pub(crate) fn event(&self, row: &Row) -> Event {
-        let get = |id| self.values.get(id).into_owned();
-        Event {
-            line: row.line.into(),
-            process: row.process,
-            kind: row.kind,
-            f: self.name(row).to_string(),
-            key: (row.key != NIL).then(|| get(row.key)),
-            value: get(row.value),
-        }
-    }
 }
