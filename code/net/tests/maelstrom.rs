@@ -151,3 +151,23 @@ fn the_command_on_the_page_starts_a_node() {
     let said = String::from_utf8(output.stdout).unwrap();
     assert!(said.contains("init_ok"), "{said}");
 }
+
+#[test]
+fn a_second_init_is_acknowledged_and_changes_nothing() {
+    let mut driver = Driver::start(Path::new(PROGRAM), "g-set", 1).unwrap();
+    driver.ask(0, json!({ "type": "add", "element": 7 })).unwrap();
+    let init = json!({ "type": "init", "node_id": "n1", "node_ids": ["n1"] });
+    assert_eq!(driver.ask(0, init).unwrap()["type"], "init_ok");
+    assert_eq!(driver.ask(0, json!({ "type": "read" })).unwrap()["value"], json!([7]));
+}
+
+/// A restarted node can find packets for its predecessor in its input.
+#[test]
+fn a_packet_before_the_init_is_skipped() {
+    let init = json!({ "type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0", "n1"] });
+    let lines = [("n1", json!({ "type": "packet", "number": 9, "packet": null })), ("c0", init)]
+        .map(|(src, body)| format!("{}\n", json!({ "src": src, "dest": "n0", "body": body })));
+    let (input, mut output) = (std::io::Cursor::new(lines.concat()), Vec::new());
+    net::maelstrom::serve("g-set", Box::new(input), &mut output).unwrap();
+    assert_eq!(serde_json::from_slice::<Value>(&output).unwrap()["body"]["type"], "init_ok");
+}

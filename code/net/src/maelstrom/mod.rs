@@ -3,8 +3,10 @@
 //!
 //! Maelstrom starts the program once for each node and acts as the network: messages are lines of
 //! JSON on standard input and output. Packets between our nodes travel in messages of the type
-//! `packet`; all others are requests of clients. Maelstrom never restarts a node, so nothing is
-//! stored.
+//! `packet`; all others are requests of clients.
+//!
+//! These nodes have no stable storage. With `--nemesis kill`, Maelstrom starts a new process in place
+//! of a killed one, which begins like a node that has never run. The algorithms do not tolerate that.
 
 pub mod checks;
 mod counters;
@@ -49,7 +51,7 @@ pub const WORKLOADS: [(&str, &str); 9] = [
     ("echo", "sends each request back"),
     ("unique-ids", "the name of the node, and a number"),
     ("broadcast", "eager reliable broadcast, over links that send again"),
-    ("gossip", "the workload broadcast by gossip: fewer messages, but a node may miss one"),
+    ("gossip", "for -w broadcast: needs fewer messages, but a node may miss one"),
     ("g-set", "eager reliable broadcast of the elements"),
     ("pn-counter", "a map CRDT: each node's own sum; also for g-counter"),
     ("kafka", "logs on Raft"),
@@ -156,7 +158,7 @@ fn run<N: Real, D: ClientProtocol<N>>(
             }
         }
     });
-    // The first message names the nodes.
+    // The first `init` names the nodes. After a restart, packets may arrive before it, and are lost.
     let (first, names, me) = loop {
         let Ok((_, line)) = messages.recv() else { return Ok(()) };
         match init(&line) {
@@ -166,6 +168,7 @@ fn run<N: Real, D: ClientProtocol<N>>(
     };
     let nodes = names.len() as u32;
     let seed = clock.began ^ u64::from(me.0) << 48;
+    // The process cannot know whether it replaces a killed one, so it is always the first incarnation.
     let start =
         Start { me, nodes, fresh: build(nodes), clock: clock.local(), incarnation: 0, seed };
     let (host, desk) = (Host::new(start, None), desk(me, nodes));
@@ -212,7 +215,7 @@ impl<N: Real, D: ClientProtocol<N>> Node<'_, N, D> {
         }
     }
 
-    /// Handles a message: a packet from another node, or a request.
+    /// Handles a message: a packet from another node, a repeated `init`, or a request.
     fn take(
         &mut self,
         now: Time,
@@ -230,6 +233,10 @@ impl<N: Real, D: ClientProtocol<N>> Node<'_, N, D> {
             let id = PacketId { from: NodeId(from as u32), to: self.me, ordinal, copy: 0 };
             return Ok(self.host.receive(now, id, packet));
         }
+        if body["type"] == "init" {
+            // A running node keeps its name and its state.
+            return self.answer(&src, &body["msg_id"], json!({ "type": "init_ok" })).map(Ok);
+        }
         self.number += 1;
         let requests = self.desk.ask(self.host.state(), self.number, now, &body.to_string());
         match requests {
@@ -245,6 +252,7 @@ impl<N: Real, D: ClientProtocol<N>> Node<'_, N, D> {
     }
 
     fn carry_out(&mut self) -> Result<(), String> {
+        // There is no disk, so writes to stable storage are discarded.
         self.host.stores.clear();
         while let Some(out) = self.host.out.pop_front() {
             match out {
