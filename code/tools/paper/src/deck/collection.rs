@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
 use super::sqlite::{Table, Value, database};
+use crate::CREDIT;
 
 /// The ids of the decks and of the type of the notes, which have to stay the same.
 const IDS: i64 = 1_700_000_000_000;
@@ -159,8 +160,10 @@ fn settings(name: &str, chapters: &[(u32, &str)], changed: i64) -> Vec<Value> {
 }
 
 fn deck(id: i64, name: &str, changed: i64) -> Json {
+    // The credit is not part of the notes or their type: a change to those would replace a learner's own edits.
+    let description = if id >= IDS { CREDIT } else { "" };
     json!({
-        "id": id, "name": name, "mod": changed, "usn": -1, "desc": "", "dyn": 0, "conf": 1, "collapsed": false,
+        "id": id, "name": name, "mod": changed, "usn": -1, "desc": description, "dyn": 0, "conf": 1, "collapsed": false,
         "browserCollapsed": false, "extendNew": 0, "extendRev": 0,
         "newToday": [0, 0], "revToday": [0, 0], "lrnToday": [0, 0], "timeToday": [0, 0],
     })

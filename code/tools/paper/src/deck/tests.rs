@@ -37,10 +37,22 @@ media = set(os.listdir(collection.media.dir()))
 named = {name for note in notes for name in collection.media.files_in_str(note.mid, note["Picture"])}
 assert named == media, named ^ media
 assert collection.fix_integrity()[1], "the collection is damaged"
+assert "Kleppmann" in collection.decks.by_name("Distributed Systems, runnable")["desc"]
 learnt = len(collection.find_cards("-is:new"))
 changed, own = sorted(notes, key=lambda note: "bird" in note["Answer"])
 print(len(notes), len(media), learnt, changed["Answer"], own["Answer"], own.has_tag("mine"), "mine" in own.note_type()["css"])
 "#;
+
+#[test]
+fn the_deck_names_its_source_and_its_licence() {
+    let database = collection::collection(NAME, &[], &[], 0).unwrap();
+    let text = String::from_utf8_lossy(&database);
+    for words in
+        ["Martin Kleppmann", "CC BY-SA 4.0", "https://creativecommons.org/licenses/by-sa/4.0/"]
+    {
+        assert!(text.contains(words), "{words}");
+    }
+}
 
 #[test]
 fn links_lead_into_the_published_notebook_or_nowhere() {

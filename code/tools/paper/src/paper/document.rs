@@ -5,11 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use front::course::{Chapter, Course};
 
 use super::light::{FoldedCode, Kind, LEGEND, Note, PrintFilter, element, is, page_of, text};
+use crate::CREDIT;
 use crate::tree::{Element, Node, text_of, write};
 
 const TITLE: &str = "Distributed Systems, runnable";
-const CREDIT: &str =
-    "A study notebook for Martin Kleppmann’s Cambridge lectures. Text: CC BY-SA 4.0.";
 const STYLE: &str = include_str!("../../paper.css");
 /// Scripts that highlight the code and open the print dialogue.
 const HIGHLIGHT: &str = "for (const code of document.querySelectorAll('code.language-rust')) hljs.highlightBlock(code);";
@@ -413,6 +412,7 @@ mod tests {
         let page = chapter(documents.remove(1), legend, &links, &BTreeMap::new());
         let at = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text} is not in {page}"));
         assert!(at("<title>4 Broadcast protocols") < at("highlight-1.css"));
+        assert!(at(">creativecommons.org/licenses/by-sa/4.0<") < at("</header>"));
         assert!(at("4.2 Two</h1>") < at("Solutions of the exercises of chapter 4</h1>"));
         assert!(at("<a href=\"#b\">b</a> g</p>") < at("highlight-2.js"));
         let numbers = BTreeMap::from([("note-1".to_owned(), 12), ("b".to_owned(), 7)]);
