@@ -1,4 +1,4 @@
-//! Checks that `.gitattributes` marks the generated files. It recognises them by their looks, and asks git for the marks.
+//! Checks that `.gitattributes` marks the generated files, and that the compiled labs come with their licence notices.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -61,5 +61,38 @@ fn every_generated_file_is_marked_and_every_mark_has_a_file() {
     let paths = attributes.lines().filter_map(|line| line.strip_prefix('/')?.split(' ').next());
     for path in paths {
         assert!(!files(path).is_empty(), ".gitattributes names /{path}, which does not exist");
+    }
+}
+
+#[test]
+fn every_third_party_crate_in_the_labs_has_a_notice() {
+    let project = Project::find().unwrap();
+    let mut cargo = project.cargo("tree");
+    // Macros and build scripts only run in the compiler.
+    cargo.args([
+        "--package=lab",
+        "--edges=normal,no-proc-macro",
+        "--target=wasm32-unknown-unknown",
+    ]);
+    let output =
+        cargo.args(["--prefix=none", "--format={p}|{l}", "--color=never"]).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let tree = String::from_utf8(output.stdout).unwrap();
+    // Cargo prints the folder of the notebook's own packages in brackets.
+    let crates = tree.lines().filter_map(|line| line.rsplit_once('|'));
+    let crates: Vec<_> = crates.filter(|(package, _)| !package.ends_with(')')).collect();
+    assert!(crates.iter().any(|(package, _)| package.starts_with("serde ")), "{tree}");
+
+    let notices = fs::read_to_string(project.src().join("lab/NOTICES.txt")).unwrap();
+    for (package, licence) in crates {
+        let name = package.split(' ').next().unwrap();
+        assert!(
+            notices.lines().any(|line| line.starts_with(&format!("{name} <"))),
+            "the labs contain {name}: add its address and its copyright lines to src/lab/NOTICES.txt"
+        );
+        assert!(
+            licence.contains("MIT") && !licence.contains("AND"),
+            "{name} is under {licence}, but src/lab/NOTICES.txt says that every crate is used under MIT"
+        );
     }
 }
