@@ -12,6 +12,7 @@ use distsys::service::{
     FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
 };
 use distsys::sim::Node;
+use distsys::sim::printed::{Form, Printed, satisfies};
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -28,11 +29,18 @@ impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
 /// Returns the label of a value. The course's labels leave out fields with certain names, the keys of maps and the
 /// commas of sets, so an owner's value that has any of these is shown as it is printed.
 pub(super) fn label(printed: &str) -> String {
-    const LOST: [&str; 6] = [" op: ", " base: ", " incarnation: ", "({", ": {", ", {"];
-    let is_of_the_course =
-        ["Invoke {", "Return {", "Data { incarnation: "].iter().any(|it| printed.starts_with(it));
-    let loses_something = printed.starts_with('{') || LOST.iter().any(|it| printed.contains(it));
-    if loses_something && !is_of_the_course && !is_quiet(printed) {
+    let is_shortened = |it: &Printed| {
+        let is_map_or_set = it.form() == Form::Braces && it.name().is_empty();
+        is_map_or_set || matches!(it.key(), "op" | "base" | "incarnation")
+    };
+    let is_of_the_course = |it: &Printed| match it.name() {
+        "Invoke" | "Return" => it.form() == Form::Braces,
+        "Data" => it.part(0).is_some_and(|first| first.key() == "incarnation"),
+        _ => false,
+    };
+    let loses_something =
+        satisfies(printed, |it| it.first(&is_shortened).is_some() && !is_of_the_course(it));
+    if loses_something && !is_quiet(printed) {
         printed.to_owned()
     } else {
         distsys::draw::label(printed)
@@ -41,9 +49,7 @@ pub(super) fn label(printed: &str) -> String {
 
 /// Returns whether a packet is an acknowledgement of the reliable link, and not one of the owner's algorithm.
 pub(super) fn is_quiet(packet: &str) -> bool {
-    distsys::sim::printed::satisfies(packet, |it| {
-        it.name() == "Ack" && it.field("incarnation").is_some()
-    })
+    satisfies(packet, |it| it.name() == "Ack" && it.field("incarnation").is_some())
 }
 
 /// Defines a function that builds a stack, and the layer on top of it that labels messages.
