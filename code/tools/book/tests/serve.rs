@@ -486,18 +486,18 @@ fn a_hundred_megabytes_of_output_are_cut_off() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
 fn a_program_that_takes_too_much_memory_is_stopped() {
+    // Without a limit, the second program would fill the memory of the machine.
+    assert_eq!(std::env::consts::OS, "linux", "memory is limited only on Linux");
     let site = Site::start(patient());
     let at_once = site.run("fn main() { println!(\"{}\", vec![1u8; 3 << 30].len()); }");
     let bit_by_bit =
         site.run("fn main() { let mut all = Vec::new(); loop { all.push(vec![1u8; 1 << 20]); } }");
-    if cfg!(target_os = "linux") {
-        for reply in [at_once, bit_by_bit] {
-            let (result, error) = parts(&reply);
-            let by_whom =
-                [result.contains("memory allocation of"), error.contains("MiB of memory")];
-            assert!(by_whom.contains(&true) && !error.is_empty(), "{reply}");
-        }
+    for reply in [at_once, bit_by_bit] {
+        let (result, error) = parts(&reply);
+        let by_whom = [result.contains("memory allocation of"), error.contains("MiB of memory")];
+        assert!(by_whom.contains(&true) && !error.is_empty(), "{reply}");
     }
 }
 
