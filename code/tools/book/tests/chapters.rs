@@ -1,7 +1,6 @@
 //! `mdbook test` with the preprocessor, on a small notebook of nearly empty crates.
 
-mod tool;
-
+use crate::tool;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

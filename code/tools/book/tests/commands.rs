@@ -1,7 +1,6 @@
 //! The tool as people and mdBook start it.
 
-mod tool;
-
+use crate::tool;
 use std::io::Write as _;
 use std::process::{Command, Output, Stdio};
 

@@ -2,8 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 
-mod tool;
-
+use crate::tool;
 use anyhow::anyhow;
 use front::project;
 use std::fs;

@@ -1,0 +1,5 @@
+//! The page for a builder's own nodes.
+
+mod beside;
+mod page;
+mod runs;

@@ -1,0 +1,6 @@
+//! The program `book`, as people, browsers and mdBook use it.
+
+mod chapters;
+mod commands;
+mod serve;
+mod tool;

@@ -1,0 +1,4 @@
+//! `cargo book`, as users start it.
+
+mod commands;
+mod replaced;
