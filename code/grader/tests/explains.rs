@@ -2,7 +2,7 @@
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::shrink_beside;
-use grader::{Effort, Explained, Failure, Here, NO_PANIC, Why, explain, judge, watched};
+use grader::{Effort, Explained, Failure, InProcess, NO_PANIC, Why, explain, judge, watched};
 use rayon::prelude::*;
 use templates::{TEMPLATES, Template, question};
 use zoo::{Mutant, UNSEEN};
@@ -18,7 +18,7 @@ struct Row {
 }
 
 fn graded(template: &'static Template, scenario: &Scenario) -> Option<(Failure, Explained)> {
-    let mut here = Here { scenario, threads: 1 };
+    let mut here = InProcess { scenario, threads: 1 };
     let failure = judge(template, scenario, Effort::Usual, &mut here, &mut |_, _, _| {});
     let failure = failure.expect("it can be judged")?;
     let explained = explain(template, &mut here, &failure, false).expect("a guarantee is broken");
@@ -64,7 +64,7 @@ fn look_at_all(mutants: &[&'static Mutant]) -> Vec<Row> {
 
 /// The zoo is compiled without line tables, so its call stacks are no evidence.
 #[test]
-fn without_line_tables_the_run_is_shown_and_no_wrong_line_is_right() {
+fn without_line_tables_the_run_is_shown_and_no_wrong_function_is_named() {
     let only = std::env::var("ONLY").unwrap_or_default();
     let all = UNSEEN.iter().flat_map(|topic| topic.mutants);
     let rows = look_at_all(&all.filter(|it| it.name.contains(&only)).collect::<Vec<_>>());

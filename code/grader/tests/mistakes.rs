@@ -15,7 +15,7 @@ use distsys::scenarios::stores::last_writer;
 use distsys::scenarios::{Scenario, quorums, registers, shared_data};
 use distsys::service::*;
 use distsys::transform::{Operation, transform};
-use grader::{Effort, Failure, Here, Why, judge, watched};
+use grader::{Effort, Failure, InProcess, Why, judge, watched};
 use std::collections::{BTreeSet, VecDeque};
 use templates::Template;
 use worked::raft_by_other_messages::{Packet, Raft, Timer};
@@ -120,7 +120,7 @@ impl<M: Mistake> Layer for Mistaken<M> {
 fn graded(scenario: Scenario, effort: Effort) -> Option<Failure> {
     let template = Template::of_scenario(scenario.name).expect("it has a template");
     let scenario = watched(scenario);
-    let mut here = Here { scenario: &scenario, threads: 2 };
+    let mut here = InProcess { scenario: &scenario, threads: 2 };
     judge(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be judged")
 }
 

@@ -5,7 +5,7 @@
 use distsys::layer::*;
 use distsys::scenarios::raft;
 use distsys::service::*;
-use grader::{Effort, Explained, Here, explain, judge, watched};
+use grader::{Effort, Explained, InProcess, explain, judge, watched};
 use std::collections::BTreeMap;
 use templates::Template;
 
@@ -53,7 +53,7 @@ impl Layer for Stale {
 fn explained(replica: fn(u64) -> Stale) -> (&'static Template, Explained) {
     let template = Template::named("key-value-store").unwrap();
     let scenario = watched(raft::store("key-value", replica));
-    let mut here = Here { scenario: &scenario, threads: 1 };
+    let mut here = InProcess { scenario: &scenario, threads: 1 };
     let failure = judge(template, &scenario, Effort::Quick, &mut here, &mut |_, _, _| {}).unwrap();
     (template, explain(template, &mut here, &failure.unwrap(), false).unwrap())
 }

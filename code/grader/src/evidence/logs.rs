@@ -56,7 +56,7 @@ fn parsed(entry: &str) -> Option<Entry<'_>> {
 }
 
 /// Returns the first event in which a node gives up its vote, an entry or its term without a reason.
-pub(super) fn first_slip(case: &Case) -> Option<Clue> {
+pub(super) fn unjustified_change(case: &Case) -> Option<Clue> {
     let has_terms = case.events.first()?.before.facts.iter().any(|fact| fact.term().is_some());
     let events = case.events.iter().filter(|it| has_terms && it.cause != Cause::Recovery);
     events.filter(|event| event.changes_state()).find_map(|event| {

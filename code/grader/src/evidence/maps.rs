@@ -25,7 +25,7 @@ fn keyed<'a>(text: &'a str, name: &str, field: &str) -> Option<(&'a str, &'a str
 }
 
 /// Returns the first event in which a replica forgets a key, takes an old value back, or leaves its hashes stale.
-pub(super) fn first_slip(case: &Case) -> Option<Clue> {
+pub(super) fn mishandled_key(case: &Case) -> Option<Clue> {
     case.guarantee.starts_with("shared_map").then_some(())?;
     let mut held: BTreeMap<(NodeId, &str), &str> = BTreeMap::new();
     let mut replaced: BTreeMap<(&str, &str, &str), &Event> = BTreeMap::new();

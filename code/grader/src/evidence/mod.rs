@@ -65,15 +65,15 @@ impl Clue {
 /// The rules, those with the most direct evidence first.
 const RULES: [fn(&Case) -> Option<Clue>; 19] = [
     crashes::late_store,
-    queues::first_slip,
+    queues::mishandled_message,
     commits::acts_alone,
     crashes::counts_in_memory,
     crashes::forgets,
     commits::not_stored,
-    logs::first_slip,
+    logs::unjustified_change,
     logs::lost_entry,
     clocks::stays_behind,
-    maps::first_slip,
+    maps::mishandled_key,
     packets::repeat_counts,
     packets::repeat_ignored,
     timers::stops,

@@ -18,7 +18,7 @@ struct Stream<'a> {
 }
 
 /// Returns the first event in which a message is misnumbered, dropped, held back or delivered out of turn.
-pub(super) fn first_slip(case: &Case) -> Option<Clue> {
+pub(super) fn mishandled_message(case: &Case) -> Option<Clue> {
     (case.scenario.name == "fifo-link").then_some(())?;
     let mut streams: BTreeMap<(String, String), Stream> = BTreeMap::new();
     for event in case.events.iter().filter(|event| event.after.is_some()) {

@@ -4,7 +4,7 @@
 use crate::grading::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
-use grader::{Answer, Effort, Failure, Here, Plan, Player, Task, Why, judged, watched};
+use grader::{Answer, Effort, Failure, InProcess, Plan, Player, Task, Why, judged, watched};
 use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -215,14 +215,14 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
         });
         let is_it =
             |answer: &Answer| matches!(answer, Answer::Steered { run, .. } if *run == found.run);
-        let mut here = Here { scenario: &scenario, threads: 1 };
+        let mut here = InProcess { scenario: &scenario, threads: 1 };
         here.play(tasks.collect(), &is_it).last().is_some_and(is_it)
     };
     let is_tried = match step.runs {
         Runs::Changes(_) => !found.run.script.calm,
         class => plan.runs.contains(&(class, found.run.clone())) || is_steered(),
     };
-    let broken = found.run.broken_for_good(&scenario).expect("it can be run");
+    let broken = found.run.permanently_broken(&scenario).expect("it can be run");
     is_tried
         && judged(step, &scenario).contains(&found.guarantee)
         && broken.contains(&&*found.guarantee)

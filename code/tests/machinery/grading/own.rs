@@ -7,7 +7,7 @@ include!("../../../grader/templates/frame/own.rs");
 fn the_scenario_of_a_new_project_accepts_correct_solutions_and_catches_a_mutant() {
     for name in ["fifo-link", "causal-broadcast", "raft"] {
         let broken =
-            |given: &Scenario| scenario(given).broken_for_good(given).expect("it can be run");
+            |given: &Scenario| scenario(given).permanently_broken(given).expect("it can be run");
         for (says, scenario) in zoo::correct(name) {
             assert_eq!(broken(&scenario), [""; 0], "{name}: {says}");
         }

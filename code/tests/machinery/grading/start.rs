@@ -1,7 +1,7 @@
 //! The templates that builders start from.
 
 use distsys::scenarios::{Scenario, scenarios};
-use grader::{Effort, Failure, Here, judge, watched};
+use grader::{Effort, Failure, InProcess, judge, watched};
 use std::fmt::Write;
 use templates::{Runs, TEMPLATES, Template};
 use tests::{effort, golden};
@@ -14,7 +14,7 @@ fn worked(template: &Template) -> Scenario {
 
 pub(crate) fn graded(template: &Template, scenario: Scenario, effort: Effort) -> Option<Failure> {
     let scenario = watched(scenario);
-    let mut here = Here { scenario: &scenario, threads: 1 };
+    let mut here = InProcess { scenario: &scenario, threads: 1 };
     judge(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be judged")
 }
 
@@ -63,7 +63,7 @@ fn the_verdict_does_not_depend_on_the_number_of_threads() {
         let template = Template::of_scenario(mutant.scenario).unwrap();
         let scenario = watched(mutant.scenario().unwrap());
         let verdict = |threads| {
-            let (mut here, mut steps) = (Here { scenario: &scenario, threads }, Vec::new());
+            let (mut here, mut steps) = (InProcess { scenario: &scenario, threads }, Vec::new());
             let mut told = |step, runs, passed| steps.push((step, runs, passed));
             let failure = judge(template, &scenario, Effort::Quick, &mut here, &mut told).unwrap();
             (failure.expect("a mutant fails"), steps)
