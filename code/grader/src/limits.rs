@@ -25,66 +25,46 @@ pub(crate) const MEMORY: u64 = 1 << 30;
 #[cfg(unix)]
 mod system {
     use super::MEMORY;
-    use rlimit::{INFINITY, Resource};
+    use rustix::process::{Resource, Rlimit, Signal, getrlimit, setrlimit};
+    use rustix::time::{ClockId, clock_gettime};
     use std::os::unix::process::ExitStatusExt;
     use std::process::ExitStatus;
-    use std::sync::LazyLock;
-    use std::time::Instant;
+    use std::time::Duration;
 
-    /// The number of the signal SIGXCPU.
-    const COMPUTED_TOO_LONG: i32 = 24;
-
-    /// Limits the memory of this process permanently, and disables core dumps. Some systems ignore
-    /// the memory limit.
+    /// Limits the memory of this process permanently, and disables core dumps. macOS refuses the
+    /// memory limit.
     pub(crate) fn limit_memory() {
-        let _ = Resource::DATA.set(MEMORY, MEMORY);
-        let _ = Resource::CORE.set(0, 0);
+        for (resource, limit) in [(Resource::Data, MEMORY), (Resource::Core, 0)] {
+            let _ = setrlimit(resource, Rlimit { current: Some(limit), maximum: Some(limit) });
+        }
     }
 
     /// Lets this process compute for this many more seconds. Then the system ends it.
     pub(crate) fn allow(seconds: u64) {
-        limit_to(used() + seconds + 1);
+        limit_to(used().as_secs() + seconds + 1);
     }
 
     /// Does the same as `allow`, but never lowers the limit, because another thread may need it.
     pub(crate) fn allow_at_least(seconds: u64) {
-        let until = used() + seconds + 1;
-        let is_lower = |(current, _)| current == INFINITY || current < until;
-        if Resource::CPU.get().is_ok_and(is_lower) {
+        let until = used().as_secs() + seconds + 1;
+        if getrlimit(Resource::Cpu).current.is_none_or(|current| current < until) {
             limit_to(until);
         }
     }
 
-    /// Returns the seconds of CPU time that this process has used. On systems without `/proc`,
-    /// returns the time since the first call. That is not less, unless several threads compute.
-    fn used() -> u64 {
-        static FIRST_CALL: LazyLock<Instant> = LazyLock::new(Instant::now);
-        let passed = FIRST_CALL.elapsed().as_secs();
-        std::fs::read_to_string("/proc/self/stat")
-            .ok()
-            .and_then(|it| seconds(&it))
-            .unwrap_or(passed)
-    }
-
-    /// Reads the CPU time from a line of `/proc/PID/stat`, where it is given in hundredths of a
-    /// second: that of the program, and that of the system for the program.
-    fn seconds(stat: &str) -> Option<u64> {
-        // The name of the program can contain spaces and brackets.
-        let (_, after_name) = stat.rsplit_once(')')?;
-        let mut fields = after_name.split_whitespace().skip(11);
-        let mut time = || fields.next()?.parse::<u64>().ok();
-        Some((time()? + time()?) / 100)
+    /// Returns the CPU time that all threads of this process have used.
+    fn used() -> Duration {
+        clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
     }
 
     fn limit_to(seconds: u64) {
-        if let Ok((_, maximum)) = Resource::CPU.get() {
-            let _ = Resource::CPU.set(seconds, maximum);
-        }
+        let limit = Rlimit { current: Some(seconds), ..getrlimit(Resource::Cpu) };
+        let _ = setrlimit(Resource::Cpu, limit);
     }
 
     /// Whether the system ended the process because it computed for too long.
     pub(crate) fn computed_too_long(status: ExitStatus) -> bool {
-        status.signal() == Some(COMPUTED_TOO_LONG)
+        status.signal() == Some(Signal::XCPU.as_raw())
     }
 
     #[cfg(test)]
@@ -92,10 +72,16 @@ mod system {
         use super::*;
 
         #[test]
-        fn the_processor_time_is_that_of_program_and_system() {
-            let stat = "7 (my (own) raft) R 1 7 7 0 -1 4194304 94 0 0 0 250 160 9 9 20 0 1 0 5";
-            assert_eq!(seconds(stat), Some(4));
-            assert_eq!(seconds("7 (raft) R 1"), None);
+        fn the_processor_time_includes_other_threads() {
+            let work = Duration::from_millis(20);
+            let compute = move || while thread_time() < work {};
+            let before = used();
+            std::thread::spawn(compute).join().unwrap();
+            assert!(used() - before >= work);
+        }
+
+        fn thread_time() -> Duration {
+            clock_gettime(ClockId::ThreadCPUTime).try_into().unwrap()
         }
     }
 }
