@@ -1,6 +1,7 @@
 //! Reads the fields of the builder's layer from the `{:#?}` text of a node.
 
-use super::tokens::{is_of_a_name, literal};
+use super::tokens::is_of_a_name;
+use distsys::sim::printed::{Form, Printed};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fields of a layer, by their paths. Structs are opened; collections are not.
@@ -29,42 +30,43 @@ impl Field {
 /// Returns the part of a node's text that describes the layer of this type.
 pub(super) fn of_layer(node: &str, layer: &str) -> String {
     let path = layer.split('<').next().unwrap_or_default();
-    let head = format!("{} {{", path.rsplit("::").next().unwrap_or_default());
-    let mut lines = node.lines().skip_while(|line| !line.ends_with(&head));
-    let depth = lines.next().map_or(0, indent);
-    lines.take_while(|line| indent(line) > depth).collect::<Vec<_>>().join("\n")
+    let name = path.rsplit("::").next().unwrap_or_default();
+    let text = Printed::parse(node).ok().and_then(|node| Some(node.find_struct(name)?.text()));
+    text.unwrap_or_default().to_string()
 }
 
-fn indent(line: &str) -> usize {
-    line.len() - line.trim_start().len()
+fn is_struct(value: &Printed) -> bool {
+    value.form() == Form::Braces && !value.name().is_empty()
 }
 
-/// Splits a line such as `term: 3,` into name and value.
-fn named(line: &str) -> Option<(&str, &str)> {
-    let (name, value) = line.trim().trim_end_matches(',').split_once(": ")?;
-    let is_name = name.starts_with(char::is_lowercase) && name.chars().all(is_of_a_name);
-    is_name.then_some((name, value))
+/// Visits a value and its parts, in the order of the text, each with the fields that lead to it, the outermost first.
+/// `visit` returns whether to go on into the parts.
+fn walk<'a, 'b>(
+    value: &'b Printed<'a>,
+    path: &[&'b Printed<'a>],
+    visit: &mut dyn FnMut(&Printed<'a>, &[&Printed<'a>]) -> bool,
+) {
+    if visit(value, path) {
+        for part in value.parts() {
+            let field = is_struct(value).then_some(part);
+            walk(part, &[path, field.as_slice()].concat(), visit);
+        }
+    }
 }
 
 /// Returns the fields of a layer.
 pub(super) fn fields(layer: &str) -> Fields {
-    let (mut fields, mut lines) = (Fields::new(), layer.lines().peekable());
-    let mut open: Vec<(usize, &str, &str)> = Vec::new();
-    while let Some(line) = lines.next() {
-        let Some((name, value)) = named(line) else { continue };
-        open.retain(|(depth, ..)| *depth < indent(line));
-        open.push((indent(line), name, value.trim_end_matches([' ', '{', '('])));
-        if value.ends_with(" {") {
-            continue;
+    let mut fields = Fields::new();
+    let Ok(layer) = Printed::parse(layer) else { return fields };
+    walk(&layer, &[], &mut |value, path| {
+        if !is_struct(value) {
+            let lines = value.text().lines().map(|it| it.trim().trim_end_matches(',').to_string());
+            let within = path.iter().map(|it| it.name().to_string()).collect();
+            let path = path.iter().map(|it| it.key().to_string()).collect();
+            fields.insert(path, Field { lines: lines.collect(), within });
         }
-        let mut all = vec![value.to_string()];
-        while let Some(inner) = lines.next_if(|it| indent(it) > indent(line)) {
-            all.push(inner.trim().trim_end_matches(',').to_string());
-        }
-        let within = open.iter().map(|(.., of)| (*of).to_string()).collect();
-        let path = open.iter().map(|(_, name, _)| (*name).to_string()).collect();
-        fields.insert(path, Field { lines: all, within });
-    }
+        is_struct(value)
+    });
     fields
 }
 
@@ -76,30 +78,27 @@ pub(super) fn changed(before: &Fields, after: &Fields) -> BTreeSet<Vec<String>> 
 
 /// Returns the sum of the numbers in each field, at any depth, by the name of the innermost field.
 pub(super) fn sums(layer: &str) -> BTreeMap<&str, u64> {
-    let (mut sums, mut open) = (BTreeMap::new(), Vec::new());
-    for line in layer.lines() {
-        open.retain(|(depth, _)| *depth < indent(line));
-        open.extend(named(line).map(|(name, _)| (indent(line), name)));
-        let value = line.trim_end_matches(',').rsplit(' ').next().unwrap_or_default();
-        if let (Some((_, name)), Ok(number)) = (open.last(), value.parse::<u64>()) {
-            let sum: &mut u64 = sums.entry(*name).or_default();
+    let mut sums = BTreeMap::<&str, u64>::new();
+    let Ok(layer) = Printed::parse(layer) else { return sums };
+    walk(&layer, &[], &mut |value, path| {
+        if let (Some(field), Some(number)) = (path.last(), value.number()) {
+            let sum = sums.entry(field.key()).or_default();
             *sum = sum.wrapping_add(number);
         }
-    }
+        true
+    });
     sums
 }
 
-/// Returns the names of the fields around the first line with this value, the innermost first.
+/// Returns the names of the fields around the first occurrence of this value, the innermost first.
 pub(super) fn around<'a>(layer: &'a str, value: &str) -> Vec<&'a str> {
-    let mut open = Vec::new();
-    for line in layer.lines() {
-        open.retain(|(depth, _)| *depth < indent(line));
-        open.extend(named(line).map(|(name, _)| (indent(line), name)));
-        if line.contains(value) {
-            return open.into_iter().rev().map(|(_, name)| name).collect();
-        }
+    let (layer, mut names) = (Printed::parse(layer).ok(), Vec::new());
+    let mut outer = layer.as_ref();
+    while let Some(whole) = outer {
+        outer = whole.parts().iter().find(|part| part.text().contains(value));
+        names.extend(outer.filter(|_| is_struct(whole)).map(Printed::key));
     }
-    Vec::new()
+    names.into_iter().rev().collect()
 }
 
 /// Returns the numbers in a text.
@@ -119,6 +118,20 @@ pub(super) fn values(mut text: &str) -> Vec<&str> {
         text = rest;
     }
     values
+}
+
+/// Returns the length of the string or character with which `text` begins.
+fn literal(text: &str) -> Option<usize> {
+    let mut chars = text.char_indices();
+    let (_, quote) = chars.next().filter(|(_, c)| matches!(c, '"' | '\''))?;
+    while let Some((at, c)) = chars.next() {
+        if c == quote {
+            return Some(at + 1);
+        } else if c == '\\' {
+            chars.next();
+        }
+    }
+    None
 }
 
 /// Returns the values that name something of the workload: messages, keys and transactions.

@@ -1,5 +1,6 @@
-//! Splits Rust source into tokens, without comments and the content of literals.
+//! Rust source as a flat list of tokens, without comments and the content of literals.
 
+use proc_macro2::{Delimiter, Spacing, Span, TokenStream, TokenTree};
 use std::ops::Range;
 
 /// A word or a sign, with its line.
@@ -15,53 +16,37 @@ pub(super) fn is_of_a_name(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 
-/// Returns the tokens of a file. Each text or character literal becomes one quotation mark.
-pub(super) fn tokens(mut rest: &str) -> Vec<Token> {
-    let (mut tokens, mut line) = (Vec::new(), 1);
-    while let Some(first) = rest.chars().next() {
-        let after = |end: &str| rest.find(end).map_or(rest.len(), |at| at + end.len());
-        let (length, text) = if rest.starts_with("//") {
-            (after("\n"), "")
-        } else if rest.starts_with("/*") {
-            (after("*/"), "")
-        } else if let Some(length) = literal(rest) {
-            (length, "\"")
-        } else {
-            let length = match PAIRS.iter().any(|pair| rest.starts_with(pair)) {
-                true => 2,
-                false => rest.find(|c| !is_of_a_name(c)).unwrap_or(rest.len()),
-            };
-            let length = length.max(first.len_utf8());
-            (length, rest[..length].trim())
-        };
-        if !text.is_empty() {
-            tokens.push(Token { text: text.to_string(), line });
-        }
-        line += rest[..length].matches('\n').count() as u32;
-        rest = &rest[length..];
-    }
-    tokens
+/// Returns the tokens of a file, or none if it is not Rust. Each text or character literal becomes one quotation mark.
+pub(super) fn tokens(code: &str) -> Vec<Token> {
+    flat(code.parse().unwrap_or_default())
 }
 
-/// Returns the length of the text or character literal with which `text` begins.
-pub(super) fn literal(text: &str) -> Option<usize> {
-    if let Some(raw) = text.strip_prefix("r#\"") {
-        return Some(raw.find("\"#")? + 5);
-    }
-    let mut chars = text.char_indices();
-    let (_, quote) = chars.next().filter(|(_, c)| matches!(c, '"' | '\''))?;
-    // Anything else after an apostrophe is a lifetime or a label.
-    if quote == '\'' && !text[1..].starts_with('\\') && text.chars().nth(2) != Some('\'') {
-        return None;
-    }
-    while let Some((at, c)) = chars.next() {
-        if c == quote {
-            return Some(at + 1);
-        } else if c == '\\' {
-            chars.next();
+fn flat(stream: TokenStream) -> Vec<Token> {
+    let token = |text: &str, at: Span| Token { text: text.into(), line: at.start().line as u32 };
+    let (mut tokens, mut trees) = (Vec::new(), stream.into_iter().peekable());
+    while let Some(tree) = trees.next() {
+        let mut text = match &tree {
+            TokenTree::Group(group) => {
+                let (open, close) = match group.delimiter() {
+                    Delimiter::Parenthesis => ("(", ")"),
+                    Delimiter::Bracket => ("[", "]"),
+                    Delimiter::Brace | Delimiter::None => ("{", "}"),
+                };
+                tokens.push(token(open, group.span_open()));
+                tokens.extend(flat(group.stream()));
+                tokens.push(token(close, group.span_close()));
+                continue;
+            }
+            TokenTree::Literal(it) if it.to_string().contains(['"', '\'']) => "\"".to_string(),
+            word_or_sign => word_or_sign.to_string(),
+        };
+        if matches!(&tree, TokenTree::Punct(sign) if sign.spacing() == Spacing::Joint) {
+            let second = trees.next_if(|next| PAIRS.contains(&&*format!("{text}{next}")));
+            text.extend(second.map(|sign| sign.to_string()));
         }
+        tokens.push(token(&text, tree.span()));
     }
-    None
+    tokens
 }
 
 /// Returns the text of a token, or an empty text outside the list.
@@ -118,7 +103,7 @@ mod tests {
 
     #[test]
     fn comments_and_literals_hide_their_brackets() {
-        let all = tokens("a /* { */ '{' // }\n\"\\\"}\n\" &'b c::d");
+        let all = tokens("a /* { /* } */ ( */ '{' // }\n\"\\\"}\n\" &'b c::d");
         let all: Vec<_> = all.iter().map(|it| format!("{}@{}", it.text, it.line)).collect();
         assert_eq!(all.join(" "), "a@1 \"@1 \"@2 &@3 '@3 b@3 c@3 ::@3 d@3");
     }
@@ -126,7 +111,7 @@ mod tests {
     #[test]
     fn any_text_can_be_split() {
         let parts =
-            ["match", " ", "{", "}", "(", "=>", ",", "\"", "'", "\\", "é", "/*", "r#\"", "\n"];
+            ["match", " ", "{", "}", "{}", "()", "=>", ",", "\"", "'a", "é", "/*", "r#\"", "\n"];
         let mut seed = 1_u64;
         for _ in 0..2_000 {
             let mut part = || {
