@@ -16,6 +16,8 @@ struct Variant {
     file: PathBuf,
     /// The lines of the patch above its first hunk.
     head: String,
+    /// The expression that makes its scenario.
+    scenario: String,
 }
 
 fn main() -> Result<(), Failed> {
@@ -60,9 +62,14 @@ fn with_patches(
     let patches = files(&file.with_extension(""), "patch");
     // The compiler looks for the modules of an included file beside that file.
     let write = |name: String, source: &str, head: &str| -> Result<Variant, Failed> {
-        let file = out.join(format!("{}.rs", identifier(&name)));
+        let module = identifier(&name);
+        let file = out.join(format!("{module}.rs"));
         fs::write(&file, source)?;
-        Ok(Variant { template, name, file, head: head.to_owned() })
+        let scenario = match source.contains("pub fn scenario()") {
+            true => format!("{module}::scenario"),
+            false => format!("|| {{ use distsys::scenarios::*; {} }}", template.made_of(&module)),
+        };
+        Ok(Variant { template, name, file, head: head.to_owned(), scenario })
     };
     let mut variants = vec![write(name.clone(), &source, "")?];
     for patch in patches {
@@ -87,22 +94,21 @@ impl Variant {
     fn module(&self) -> String {
         let allowed = match self.head.is_empty() {
             // Solutions keep the style of their authors, within clippy's usual lints.
-            true => "dead_code, unreachable_pub, clippy::pedantic",
+            true => "dead_code, missing_docs, unreachable_pub, clippy::pedantic",
             false => "warnings, unreachable_pub, clippy::all, clippy::pedantic",
         };
         format!("#[allow({allowed})]\nmod {};\n", identifier(&self.name))
     }
 
     fn entry(&self, here: &Path) -> String {
-        let Variant { template, name, file, .. } = self;
+        let Variant { template, name, file, scenario, .. } = self;
         let unreached = read(&here.join(format!("{name}.unreached"))).unwrap_or_default();
         format!(
             "Solution {{ name: {name:?}, template: {:?}, file: {file:?}, faulty: {:?}, unreached: &{:?}, \
-             scenario: || {{ use distsys::scenarios::*; {} }} }},\n",
+             scenario: {scenario} }},\n",
             template.name,
             self.field("Function"),
             unreached.lines().collect::<Vec<_>>(),
-            template.made_of(&identifier(name)),
         )
     }
 

@@ -8,6 +8,8 @@
 //!
 //! The writer must be a replica: it numbers a set by its own copy of the register, and stores no
 //! separate counter.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::layer::*;
 use distsys::quorum::majority;
@@ -36,16 +38,16 @@ struct Operation {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct AbdByExchange {
+pub struct Abd {
     replicas: Vec<NodeId>,
     patience: Time,
     operations: BTreeMap<OpId, Operation>,
     disk: Disk,
 }
 
-impl AbdByExchange {
+impl Abd {
     pub fn new(replicas: Vec<NodeId>, patience: Time) -> Self {
-        AbdByExchange { replicas, patience, operations: BTreeMap::new(), disk: Disk::default() }
+        Abd { replicas, patience, operations: BTreeMap::new(), disk: Disk::default() }
     }
 
     fn own(&self, key: Key) -> Pair {
@@ -82,7 +84,7 @@ impl AbdByExchange {
     }
 }
 
-impl Layer for AbdByExchange {
+impl Layer for Abd {
     type Implements = Registers<u64>;
     type Uses = FairLossLink<Packet>;
     type Timer = OpId;
@@ -130,7 +132,7 @@ impl Layer for AbdByExchange {
     }
 
     fn on_recovery(fresh: Self, disk: Disk, _: &mut Context<Self>) -> Self {
-        AbdByExchange { disk, ..fresh }
+        Abd { disk, ..fresh }
     }
 }
 

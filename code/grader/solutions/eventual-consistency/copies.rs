@@ -3,10 +3,13 @@
 //! In the notebook, replicas compare hashes to find the records that differ. Here a replica sends
 //! all its records after each write, and again from time to time, because packets may be lost. No
 //! solution is simpler, but its cost grows with the number of records.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::layer::*;
 use distsys::replication::LastWriterWins;
 use distsys::replication::register::Register;
+use distsys::scenarios::{Scenario, stores};
 use distsys::service::*;
 use std::collections::BTreeMap;
 
@@ -101,4 +104,9 @@ impl Stable for Disk {
     fn apply(&mut self, (key, record): Self::Change) {
         self.0.insert(key, record);
     }
+}
+
+/// Makes the scenario, because this type lacks the template's type parameters.
+pub fn scenario() -> Scenario {
+    stores::last_writer("anti-entropy", StoreByCopies::new)
 }

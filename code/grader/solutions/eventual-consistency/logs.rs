@@ -5,8 +5,11 @@
 //! replica sends only the lengths of its logs, as a version vector, and gets the writes that it
 //! lacks. The value of a key is looked up: it is that of the last write, by Lamport timestamps. Old
 //! writes are never dropped.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::layer::*;
+use distsys::scenarios::{Scenario, stores};
 use distsys::service::*;
 use std::collections::BTreeMap;
 
@@ -134,4 +137,9 @@ impl Stable for Logs {
     fn apply(&mut self, write: Write) {
         self.0.entry(write.stamp.1).or_default().push(write);
     }
+}
+
+/// Makes the scenario, because this type lacks the template's type parameters.
+pub fn scenario() -> Scenario {
+    stores::last_writer("anti-entropy", StoreByLogs::new)
 }

@@ -3,10 +3,13 @@
 //! In the notebook, replicas compare hashes from time to time. Here they never compare anything. A
 //! replica with a new record puts it into an outbox for each other replica, and repeats it until
 //! that replica has acknowledged it. So nothing is sent while nothing changes.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::layer::*;
 use distsys::replication::LastWriterWins;
 use distsys::replication::register::Register;
+use distsys::scenarios::{Scenario, stores};
 use distsys::service::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -123,4 +126,9 @@ impl Stable for Disk {
     fn apply(&mut self, (key, record): (char, Record)) {
         self.0.insert(key, record);
     }
+}
+
+/// Makes the scenario, because this type lacks the template's type parameters.
+pub fn scenario() -> Scenario {
+    stores::last_writer("anti-entropy", StoreByOutbox::new)
 }

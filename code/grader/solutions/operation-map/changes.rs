@@ -5,6 +5,8 @@
 //! Here a node broadcasts a small map with the changed keys, which is merged like a whole state. A
 //! node that learns something new from it broadcasts that again, so the broadcast below need not be
 //! reliable.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::crdt::Timestamp;
 use distsys::layer::*;
@@ -16,13 +18,13 @@ use std::collections::BTreeMap;
 type Values = BTreeMap<String, (Timestamp, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct MapByChanges {
+pub struct OperationMap {
     values: Values,
 }
 
-impl MapByChanges {
+impl OperationMap {
     pub fn new() -> Self {
-        MapByChanges::default()
+        OperationMap::default()
     }
 
     /// Takes over the values that are newer than its own, and broadcasts them.
@@ -39,7 +41,7 @@ impl MapByChanges {
     }
 }
 
-impl Layer for MapByChanges {
+impl Layer for OperationMap {
     type Implements = SharedMap<String, String>;
     type Uses = BestEffortBroadcast<Values>;
     type Timer = NoTimer;

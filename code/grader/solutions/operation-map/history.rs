@@ -3,6 +3,8 @@
 //! The notebook's maps store the last update of each key. Here the state is a set that only grows,
 //! and the merge of two states is their union. The value of a key is looked up: it is that of the
 //! last update. A node that learns of an update broadcasts its whole state.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::crdt::Timestamp;
 use distsys::layer::*;
@@ -14,13 +16,13 @@ use std::collections::BTreeSet;
 type History = BTreeSet<(Timestamp, String, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct MapByHistory {
+pub struct OperationMap {
     history: History,
 }
 
-impl MapByHistory {
+impl OperationMap {
     pub fn new() -> Self {
-        MapByHistory::default()
+        OperationMap::default()
     }
 
     /// Indicates the value of the key.
@@ -42,7 +44,7 @@ impl MapByHistory {
     }
 }
 
-impl Layer for MapByHistory {
+impl Layer for OperationMap {
     type Implements = SharedMap<String, String>;
     type Uses = BestEffortBroadcast<History>;
     type Timer = NoTimer;

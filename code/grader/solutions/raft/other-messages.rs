@@ -7,6 +7,8 @@
 //!
 //! Projects that were begun before the template was made from `code/src/algorithms/raft/course`
 //! have solutions like this one. The grader must go on accepting them.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::facts::{COMMIT_LENGTH, FactValue, LEADER, LOG, ROLE, TERM};
 use distsys::layer::*;

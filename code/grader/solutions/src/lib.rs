@@ -1,12 +1,19 @@
-//! Solutions that were written from a project's README and the literature, without sight of the worked solution or the
-//! grader, and realistic mistakes in them. They measure the grader. Their authors are language models.
+//! Correct solutions that differ from the notebook's, and realistic mistakes in them. They measure the grader.
 //!
-//! - `TEMPLATE/NAME.rs` is a correct `src/lib.rs` of a project.
+//! Files and patches that were written with the grader at hand say so. Language models wrote the others from a project's
+//! README and the literature, without sight of the worked solution or the grader.
+//!
+//! - `TEMPLATE/NAME.rs` is a correct `src/lib.rs` of a project. It needs a `pub fn scenario()` only if the project's
+//!   `src/main.rs` would differ from the template's.
 //! - `TEMPLATE/NAME/CHANGE.patch` changes it. If the lines above the diff have one that reads `Function: NAME`, the change
 //!   is a mistake in that function. Otherwise the result is correct, too.
 //! - `NAME.unreached` and `CHANGE.unreached` list the situations that the design of a correct solution rules out.
 
 use distsys::scenarios::Scenario;
+
+/// The Raft around which the tests wrap mistakes.
+#[cfg(feature = "raft_alone")]
+pub use raft_other_messages::{Packet, Raft, Timer};
 
 /// A solution, correct or with one mistake.
 #[derive(Clone, Copy, Debug)]

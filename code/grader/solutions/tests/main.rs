@@ -2,4 +2,6 @@
 
 mod advice;
 mod likeness;
+#[cfg(all(feature = "crdt", feature = "quorum", feature = "raft", feature = "replication"))]
+mod mistakes;
 mod verdicts;

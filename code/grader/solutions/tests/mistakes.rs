@@ -16,9 +16,9 @@ use distsys::scenarios::{Scenario, quorums, registers, shared_data};
 use distsys::service::*;
 use distsys::transform::{Operation, transform};
 use grader::{Effort, Failure, InProcess, Why, judge, watched};
+use solutions::{Packet, Raft, Timer};
 use std::collections::{BTreeSet, VecDeque};
 use templates::Template;
-use worked::raft_by_other_messages::{Packet, Raft, Timer};
 
 /// A mistake: changes the packets, the effects or the stable storage of a correct solution's node.
 trait Mistake: Value + Default {

@@ -8,9 +8,12 @@
 //! nothing of a transaction, because it has crashed, it aborts the transaction when a participant
 //! asks ("presumed abort", Mohan and Lindsay 1983). A participant that is not asked to vote aborts
 //! by itself after a while.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::commit::Workspace;
 use distsys::layer::*;
+use distsys::scenarios::{Scenario, commit};
 use distsys::service::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -233,4 +236,9 @@ impl Stable for CommitState {
             CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
         }
     }
+}
+
+/// Makes the scenario as projects of earlier releases do, which do not show their data.
+pub fn scenario() -> Scenario {
+    commit::two_phase("two-phase-commit", CommitByAsking::new)
 }

@@ -6,9 +6,12 @@
 //!
 //! On stable storage, a node has only a log, and looks up there everything that it needs to know
 //! about a transaction.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::commit::Workspace;
 use distsys::layer::*;
+use distsys::scenarios::{Scenario, commit};
 use distsys::service::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -230,4 +233,9 @@ impl Log {
     fn has_voted(&self, tx: Transaction) -> bool {
         self.ready(tx).is_some() || self.ended(tx).is_some()
     }
+}
+
+/// Makes the scenario as projects of earlier releases do, which do not show their data.
+pub fn scenario() -> Scenario {
+    commit::two_phase("two-phase-commit", CommitInLine::new)
 }

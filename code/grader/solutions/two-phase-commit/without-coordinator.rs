@@ -4,9 +4,12 @@
 //! participant sends its vote to all others, and counts the votes itself (Skeen 1981). There is no
 //! decision to store, because the outcome follows from the votes, and no vote ever changes. A vote
 //! contains the participants, so a node that receives it knows that it has to vote, too.
+//!
+//! It was written with the grader, so it is not independent.
 
 use distsys::commit::Workspace;
 use distsys::layer::*;
+use distsys::scenarios::{Scenario, commit};
 use distsys::service::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -195,4 +198,9 @@ impl Stable for CommitState {
             CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
         }
     }
+}
+
+/// Makes the scenario as projects of earlier releases do, which do not show their data.
+pub fn scenario() -> Scenario {
+    commit::two_phase("two-phase-commit", CommitWithoutCoordinator::new)
 }
