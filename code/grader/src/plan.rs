@@ -77,7 +77,7 @@ impl Plan {
 /// Returns the smallest runs in which the mutants of this scenario break a guarantee. Their faults
 /// often reveal the same mistake in a solution at once.
 fn known(scenario: &str) -> Result<Vec<Run>, String> {
-    let runs = include_str!("../../tests/golden/grader-runs.txt").lines();
+    let runs = include_str!("../known-runs.jsonl").lines();
     let runs = runs.map(|line| serde_json::from_str(line).map_err(|error| error.to_string()));
     let is_ours = |run: &Result<Run, _>| run.as_ref().map_or(true, |run| run.subject == scenario);
     runs.filter(is_ours).collect()

@@ -5,5 +5,6 @@ mod mutants;
 mod others;
 #[expect(dead_code, reason = "a project runs its `main`; here only the scenario is tried")]
 mod own;
+mod sources;
 mod start;
 mod store_on_raft;

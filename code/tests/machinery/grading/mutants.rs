@@ -1,6 +1,7 @@
 //! The mutants of the zoo, graded like any solution: the step that rejects each, and the kinds of
 //! runs that find it.
 
+use crate::sources;
 use crate::grading::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
@@ -241,7 +242,9 @@ fn the_grader_knows_the_smallest_run_of_every_mutant() {
             }
         }
     }
-    golden::check("grader-runs.txt", &runs);
+    let effect =
+        "This changes the runs by which builders are graded, so run `cargo book bless` afterwards.";
+    sources::check("known-runs.jsonl", &runs, effect);
 }
 
 /// Returns the table that the page shows.

@@ -1,5 +1,6 @@
 //! The templates that builders start from.
 
+use crate::sources;
 use distsys::scenarios::{Scenario, scenarios};
 use grader::{Effort, Failure, InProcess, judge, watched};
 use std::fmt::Write;
@@ -31,6 +32,9 @@ fn a_project_says_what_is_promised() {
         for guarantee in scenario.promises {
             writeln!(table, "| {} | `{}` |", guarantee.says, guarantee.name).unwrap();
         }
+        let effect = "This changes the guarantees in the README of new projects.";
+        sources::check(&format!("templates/guarantees/{}.md", template.name), &table, effect);
+        // Owners' pages may include this copy.
         golden::check(&format!("promises-{}.md", template.name), &table);
     }
 }
