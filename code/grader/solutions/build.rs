@@ -77,6 +77,8 @@ fn with_patches(
         let (head, diff) = text.split_at(text.find("--- a/").ok_or(format!("{name}: no diff"))?);
         let patched = diffy::apply(&source, &diffy::Patch::from_str(diff)?);
         let patched = patched.map_err(|error| format!("{name}: {error}"))?;
+        // Only a cluster needs these derives, which take half of the time to compile a solution.
+        let patched = patched.replace(", Serialize, Deserialize)]", ")]");
         variants.push(write(name, &patched, head)?);
     }
     Ok(variants)

@@ -2,7 +2,8 @@
 //!
 //! `ONLY=part-of-name` selects mistakes, and `SHOW=1` prints their runs.
 
-use grader::{Effort, Explained, Finding, InProcess, Why, explain, judge, watched};
+use crate::verdicts::graded;
+use grader::{Explained, Finding, InProcess, Why, explain, watched};
 use solutions::{SOLUTIONS, Solution};
 use templates::Template;
 
@@ -17,11 +18,10 @@ fn advice(solution: &Solution) -> Option<Finding> {
     let template = Template::named(solution.template).expect("it has a template");
     let scenario = watched((solution.scenario)());
     let mut here = InProcess { scenario: &scenario, threads: 1 };
-    let failure = judge(template, &scenario, Effort::Usual, &mut here, &mut |_, _, _| {});
-    let failure = failure.expect("it can be graded")?;
+    let failure = graded(solution).failure.as_ref()?;
     let Why::Broken(guarantee) = &failure.why else { return None };
     let Explained { run, shown, .. } =
-        explain(template, &mut here, &failure, false).expect("it is explained");
+        explain(template, &mut here, failure, false).expect("it is explained");
     if std::env::var_os("SHOW").is_some() {
         println!("{}\n{}\n{:?}", shown.explanation, shown.terminal, shown.finding);
     }

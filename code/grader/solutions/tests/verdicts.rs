@@ -1,28 +1,38 @@
 //! The grader accepts every correct solution, and rejects every mistake without `--thorough`. There is a test for each.
 
 use grader::{Effort, Failure, Grade, InProcess, Why, grade, watched};
-use solutions::SOLUTIONS;
+use solutions::{SOLUTIONS, Solution};
+use std::collections::BTreeMap;
+use std::sync::{LazyLock, OnceLock};
 use templates::Template;
 
 include!(concat!(env!("OUT_DIR"), "/tests.rs"));
 
+/// Grades a solution, but only once, because the tests of the advice need the same failures.
+pub(crate) fn graded(solution: &Solution) -> &'static Grade {
+    static GRADES: LazyLock<BTreeMap<&str, OnceLock<Grade>>> =
+        LazyLock::new(|| SOLUTIONS.iter().map(|it| (it.name, OnceLock::new())).collect());
+    GRADES[solution.name].get_or_init(|| {
+        let template = Template::named(solution.template).expect("it has a template");
+        let scenario = watched((solution.scenario)());
+        // A correct solution goes through all runs, which takes long.
+        let is_quick = solution.faulty.is_none() && std::env::var_os("DISTSYS_THOROUGH").is_none();
+        let effort = if is_quick { Effort::Quick } else { Effort::Usual };
+        let mut here = InProcess { scenario: &scenario, threads: 1 };
+        grade(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be graded")
+    })
+}
+
 fn check(name: &str) {
     let solution = SOLUTIONS.iter().find(|it| it.name == name).expect("it is listed");
-    let template = Template::named(solution.template).expect("it has a template");
-    let scenario = watched((solution.scenario)());
-    // A correct solution goes through all runs, which takes long.
-    let is_quick = solution.faulty.is_none() && std::env::var_os("DISTSYS_THOROUGH").is_none();
-    let effort = if is_quick { Effort::Quick } else { Effort::Usual };
-    let mut here = InProcess { scenario: &scenario, threads: 1 };
-    let graded = grade(template, &scenario, effort, &mut here, &mut |_, _, _| {});
-    let Grade { failure, situations } = graded.expect("it can be graded");
+    let Grade { failure, situations } = graded(solution).clone();
     if solution.faulty.is_some() {
         let Failure { step, why, .. } = failure.expect("a mistake is rejected");
         println!("{name}: step {}, {why:?}", step + 1);
         return assert!(matches!(why, Why::Broken(_)), "{why:?}");
     }
     if let Some(Failure { step, run, why }) = failure {
-        let report = run.report(&scenario).expect("it can be run");
+        let report = run.report(&watched((solution.scenario)())).expect("it can be run");
         panic!("step {} rejects it: {why:?}\n{:?}\n{run:?}", step + 1, report.broken());
     }
     let unreached: Vec<_> = situations.iter().filter(|(_, is_reached)| !is_reached).collect();
