@@ -142,7 +142,13 @@ pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(An
 
 fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
     let mut broken = run.permanently_broken(scenario)?;
-    if twice && run.report(scenario)?.trace != run.report(scenario)?.trace {
+    let trace = || {
+        let mut world = scenario.open(run)?;
+        // A run that cannot be finished must be the same again, too.
+        let _ = run.finish(&mut *world);
+        Ok::<_, String>(world.trace())
+    };
+    if twice && trace()? != trace()? {
         broken.push(SAME_AGAIN.name);
     }
     Ok(Answer::Broken(broken.into_iter().map(str::to_string).collect()))

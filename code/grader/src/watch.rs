@@ -142,12 +142,13 @@ fn goes_wrong(what: &What<Text>) -> bool {
 /// Returns a violation if a run has neither requests nor faults, and no node leads.
 fn leaderless(world: &dyn AnyWorld, over: bool) -> Option<Violation> {
     let leads = |node| world.facts(node).iter().any(Fact::is_leader);
-    // The whole trace as text takes as long as a tenth of the run, so it comes last.
     if !over || NodeId::all(world.beginning(0).nodes).any(leads) {
         return None;
     }
     let is_busy = |what: &What<Text>| goes_wrong(what) || matches!(what, What::Request { .. });
-    if world.trace().records.iter().any(|record| is_busy(&record.what)) {
+    // The text of a whole trace takes long to make, and most runs have a request near their start.
+    let has_work = |records| world.beginning(records).records.iter().any(|it| is_busy(&it.what));
+    if has_work(50) || has_work(usize::MAX) {
         return None;
     }
     let explanation = "the run is over, and no node reports that it leads".to_string();
