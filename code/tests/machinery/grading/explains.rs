@@ -65,7 +65,7 @@ fn look_at_all(mutants: &[&'static Mutant]) -> Vec<Row> {
 /// The zoo is compiled without line tables, so its call stacks are no evidence.
 #[test]
 fn without_line_tables_the_run_is_shown_and_no_wrong_function_is_named() {
-    let only = std::env::var("ONLY").unwrap_or_default();
+    let only = std::env::var_os("ONLY").unwrap_or_default().to_string_lossy().into_owned();
     let all = UNSEEN.iter().flat_map(|topic| topic.mutants);
     let rows = look_at_all(&all.filter(|it| it.name.contains(&only)).collect::<Vec<_>>());
     let missed = rows.iter().filter(|row| !row.is_right).map(|row| &*row.text);
