@@ -21,7 +21,7 @@ fn graded() -> Vec<Scenario> {
 
 #[test]
 fn every_run_of_the_grader_can_be_shown() {
-    let known = include_str!("../../tests/golden/grader-runs.txt").lines();
+    let known = include_str!("../../grader/known-runs.jsonl").lines();
     let known: Vec<Run> = known.map(|line| serde_json::from_str(line).unwrap()).collect();
     let mut wrong = Vec::new();
     for template in TEMPLATES {

@@ -1,7 +1,7 @@
 //! The mutants of the zoo, graded like any solution: the step that rejects each, and the kinds of
 //! runs that find it.
 
-use crate::sources;
+use crate::grading::sources;
 use crate::grading::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;

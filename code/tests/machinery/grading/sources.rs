@@ -9,7 +9,7 @@ use std::path::Path;
 /// Does nothing while `cargo book bless` runs, which would stop before its other work.
 #[track_caller]
 pub(crate) fn check(name: &str, text: &str, effect: &str) {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("grader").join(name);
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../grader").join(name);
     let fits = fs::read_to_string(&source).is_ok_and(|it| it.replace("\r\n", "\n") == text);
     if fits || std::env::var_os("BLESS").is_some() {
         return;

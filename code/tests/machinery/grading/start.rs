@@ -1,6 +1,6 @@
 //! The templates that builders start from.
 
-use crate::sources;
+use crate::grading::sources;
 use distsys::scenarios::{Scenario, scenarios};
 use grader::{Effort, Failure, InProcess, judge, watched};
 use std::fmt::Write;

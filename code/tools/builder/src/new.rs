@@ -89,7 +89,7 @@ pub(crate) fn files_of(
     let given = template.given(code).map_err(Error::msg)?;
     let about = read(format!("grader/templates/about/{}.md", template.name))?;
     let texts = Texts {
-        guarantees: read(format!("tests/golden/promises-{}.md", template.name))?,
+        guarantees: read(format!("grader/templates/guarantees/{}.md", template.name))?,
         reference: reference(library, &given, &template.program(), &about)?,
         about,
         given,
