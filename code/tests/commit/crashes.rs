@@ -4,7 +4,7 @@
 use distsys::node::names::B;
 use distsys::node::{NodeId, SECONDS};
 use distsys::scenarios::{Report, Run, Scenario};
-use distsys::search::{Change, Systematic};
+use distsys::search::{RunChange, Systematic};
 use distsys::sim::{EventId, Fault, What};
 use distsys::spec::atomic_commit;
 use std::collections::BTreeSet;
@@ -40,7 +40,9 @@ fn crashing(scenario: &Scenario, back: Option<u64>) -> Vec<(EventId, u32, Run)> 
     };
     let variations = plan.of_run(scenario, &run).map(Result::unwrap);
     let of_coordinator = variations.filter_map(|it| match it.changes.as_slice() {
-        [Change::Crash(node, event, done, _)] if *node == B => Some((event.clone(), *done, it.run)),
+        [RunChange::Crash(node, event, done, _)] if *node == B => {
+            Some((event.clone(), *done, it.run))
+        }
         _ => None,
     });
     of_coordinator.collect()

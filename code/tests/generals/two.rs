@@ -6,7 +6,7 @@ use distsys::generals::two::STEP;
 use distsys::generals::{Decide, FIRST, General, Plan, SECOND};
 use distsys::layer::names::{A, B};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::lectures::generals::{Saying, answer_lost, question_lost};
+use distsys::lectures::generals::{MessengerLink, answer_lost, question_lost};
 use distsys::sim::{Fate, PacketId, Script, Trace, TraceOf, What, World};
 use distsys::spec::{generals, view::view};
 use tests::golden;
@@ -19,7 +19,7 @@ fn the_first_general_sees_the_same_whether_question_or_answer_is_lost() {
     assert_eq!(view(&one, A), view(&other, A));
     assert_ne!(view(&one, B), view(&other, B));
     // The times and labels are those of the lecture.
-    let sent = |trace: &TraceOf<Saying>| {
+    let sent = |trace: &TraceOf<MessengerLink>| {
         let sends = trace.records.iter().filter_map(|record| match &record.what {
             What::Send { packet, .. } => {
                 Some((record.at / MILLIS, record.node, *packet.get::<&str>()?))
