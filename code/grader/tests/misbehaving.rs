@@ -250,12 +250,16 @@ fn judged(test: &str) -> bool {
 
 /// This program stands for the one that cargo finds in a shared target folder. The project's own says something else.
 fn another_project(test: &str) -> bool {
-    let manifest = "[package]\nname = \"same\"\nedition = \"2024\"\nautotests = false\n[workspace]\n\
-                    [[test]]\nname = \"misbehaving\"\npath = \"tests/grade.rs\"\nharness = false\n\
-                    [features]\nzoo = []\n";
+    let program = std::env::current_exe().expect("it is running");
+    let name = program.file_stem().expect("it has a name");
+    let manifest = format!(
+        "bin = [{{ name = {name:?}, path = 'tests/grade.rs' }}]\n\
+         test = [{{ name = 'grade', harness = false }}, {{ name = 'own', path = 'tests/grade.rs', harness = false }}]\n\
+         [package]\nname = 'same'\nedition = '2024'\n[workspace]\n[features]\nzoo = []\n"
+    );
     let own = "fn main() { println!(\"its own code\"); std::process::exit(7) }";
     fs::create_dir_all(project(test).join("tests")).expect("it can be written");
-    for (name, text) in [("Cargo.toml", manifest), ("tests/grade.rs", own)] {
+    for (name, text) in [("Cargo.toml", &*manifest), ("tests/grade.rs", own)] {
         fs::write(project(test).join(name), text).expect("it can be written");
     }
     let kinds = ["nothing", "panic", "strict"];
