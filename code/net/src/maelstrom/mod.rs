@@ -163,7 +163,7 @@ fn run<N: Real, D: ClientProtocol<N>>(
         let Ok((_, line)) = messages.recv() else { return Ok(()) };
         match init(&line) {
             Ok(init) => break init,
-            Err(error) => crate::log::say(format_args!("skipped: {error}")),
+            Err(error) => crate::log::say(format_args!("ignored: {error}")),
         }
     };
     let nodes = names.len() as u32;
@@ -183,7 +183,7 @@ fn run<N: Real, D: ClientProtocol<N>>(
 fn init(line: &str) -> Result<(Message, Vec<String>, NodeId), String> {
     let message: Message = serde_json::from_str(line).map_err(|error| error.to_string())?;
     let names = Vec::<String>::deserialize(&message.body["node_ids"]);
-    let names = names.map_err(|_| "the first message is to be an init".to_string())?;
+    let names = names.map_err(|_| "the first message must be an init".to_string())?;
     let me = names.iter().position(|name| message.body["node_id"] == name.as_str());
     let me = me.ok_or("node_id is not among node_ids")?;
     Ok((message, names, NodeId(me as u32)))
@@ -203,7 +203,7 @@ impl<N: Real, D: ClientProtocol<N>> Node<'_, N, D> {
                     Ok(message) => self.take(at, message)?,
                     Err(error) => {
                         crate::log::say(format_args!(
-                            "skipped, because it is not a message: {error}"
+                            "ignored, because it is not a message: {error}"
                         ));
                         Ok(())
                     }
