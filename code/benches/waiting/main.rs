@@ -44,25 +44,54 @@ fn main() -> Result<(), String> {
     row("`cargo book cluster raft`, first time", clone.book(&["cluster", "raft"]))?;
     own_algorithms(&clone, &mut row)?;
     pages(&clone, &mut row)?;
-    let mut disk = None;
+    examples(&clone, &mut row)?;
+    let mut limited = Vec::new();
     if std::env::args().any(|argument| argument == "--tests") {
-        row("then `cargo book test`", cost(&mut clone.cargo(&["book", "test"]), &[0]))?;
-        disk = Some(clone.gigabytes()?);
-        clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
-        row("one line changed → `cargo book test link`", clone.book(&["test", "link"]))?;
-        clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
-        row("one line changed → `cargo book test` again", clone.book(&["test"]))?;
+        limited = tests(&clone, &mut row)?;
     }
-    let name = "`code/target` after the first `cargo book test`";
-    rows.extend(disk.map(|disk| Figure::new(name, "GB", vec![disk])));
-    Section::new(
+    let mut section = Section::new(
         "A reader types these commands one after the other, in a fresh clone without any compiled crates. The \
          crates were downloaded before. If other programs run on the machine, the processor time says more than the \
          time on the clock.",
         "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --tests --record",
         rows,
-    )
-    .finish("waiting")
+    );
+    limited.into_iter().for_each(|(figure, most)| section.add_with_limit(figure, most));
+    section.finish("waiting")
+}
+
+/// The commands of an owner who has served the notebook before, so that the library is compiled.
+fn examples(
+    clone: &Clone,
+    row: &mut impl FnMut(&str, Result<Cost, String>) -> Result<(), String>,
+) -> Result<(), String> {
+    for command in ["run", "test"] {
+        let mut cargo = clone.cargo(&[command, "--example", "chandy_lamport"]);
+        let cost = cost(cargo.current_dir(clone.root().join("code")), &[0]);
+        row(&format!("then `cargo {command} --example chandy_lamport`"), cost)?;
+    }
+    row("then `cargo book build`", clone.book(&["build"]))
+}
+
+/// The tests, from a fresh clone and after an edit. Returns the figures that have a limit, with their limits.
+fn tests(
+    clone: &Clone,
+    row: &mut impl FnMut(&str, Result<Cost, String>) -> Result<(), String>,
+) -> Result<Vec<(Figure, f64)>, String> {
+    let test = |options: &[&str]| cost(clone.cargo(&["book", "test"]).args(options), &[0]);
+    clone.forget()?;
+    let (first, disk) = (test(&[])?, clone.gigabytes()?);
+    clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
+    row("one line changed → `cargo book test` again", test(&[]))?;
+    test(&["link"])?;
+    clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
+    row("one line changed → `cargo book test link` again", test(&["link"]))?;
+    let name = "fresh clone → `cargo book test`";
+    Ok(vec![
+        (Figure::new(name, "s", vec![first.wall]), 300.0),
+        (Figure::new(&format!("{name}: processor time"), "CPU s", vec![first.cpu]), 600.0),
+        (Figure::new("`code/target` after this test", "GB", vec![disk]), 2.0),
+    ])
 }
 
 /// The commands of builders, who write algorithms of their own.
@@ -74,8 +103,7 @@ fn own_algorithms(
         "`cargo book new fifo-link`, `cargo test` → the first verdict",
         clone.new_project("fifo-link", "link"),
     )?;
-    row("then the same for a Raft", clone.new_project("raft", "raft"))?;
-    row("then the same for a second Raft", clone.new_project("raft", "second"))?;
+    row("the same for a Raft", clone.new_project("raft", "raft"))?;
     row("the Raft is written → `cargo test` passes all steps", clone.write_raft("raft"))
 }
 
