@@ -247,3 +247,9 @@ fn help_is_what_the_programs_say() {
         help(program, run(program, &["--help"]));
     }
 }
+
+#[test]
+fn the_list_by_which_a_mistyped_scenario_is_recognised_is_complete() {
+    let names: Vec<_> = distsys::scenarios::scenarios().iter().map(|it| it.name).collect();
+    golden::check("../../tools/front/help/scenarios.txt", &(names.join("\n") + "\n"));
+}

@@ -162,14 +162,18 @@ pub fn these_survive(originals: &[Scenario], topic: &Topic) {
         let Some(original) = originals.iter().find(|it| it.name == mutant.scenario) else {
             continue;
         };
-        let run = Run { subject: mutant.scenario.to_string(), ..small };
-        let report = run.report(original).expect("its runs can be run");
         assert!(
-            report.breaks(mutant.breaks).is_none(),
+            survives(original, mutant, small),
             "{} breaks {} in the run that rejects {}",
             mutant.scenario,
             mutant.breaks,
             mutant.name
         );
     }
+}
+
+/// Returns whether a scenario, in the place of the mutant's original, keeps the mutant's property in its smallest run.
+pub fn survives(original: &Scenario, mutant: &Mutant, small: Run) -> bool {
+    let run = Run { subject: mutant.scenario.to_string(), ..small };
+    run.report(original).expect("its runs can be run").breaks(mutant.breaks).is_none()
 }

@@ -1,5 +1,5 @@
-//! Shows one of the course's scenarios, as in `scenario fifo-link --seed 3`. `{{#run}}` compiles it without the broken
-//! variants, which an edit of an algorithm may keep from compiling.
+//! Shows one of the course's scenarios, as in `scenario fifo-link --seed 3`. It uses no broken variant, so `{{#run}}`
+//! can compile it without the zoo if an edit of an algorithm has broken that.
 
 use std::process::ExitCode;
 

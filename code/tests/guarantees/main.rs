@@ -15,3 +15,9 @@ mod replication;
 mod rpc;
 mod spanner;
 mod transform;
+
+/// Some scenarios are in no topic's trial.
+#[test]
+fn the_original_survives_the_smallest_run_of_each_mutant() {
+    zoo::TOPICS.iter().for_each(tests::mutants::the_originals_survive);
+}

@@ -20,9 +20,16 @@ fn every_mutant_breaks_its_property() {
     TOPICS.par_iter().for_each(|topic| drop(mutants::each_breaks_its_property(topic)));
 }
 
+/// So a plain `cargo book test` fails for every mutant that is put into the code, whether or not a lesson shows it.
 #[test]
-fn the_original_survives_the_smallest_run_of_each_mutant() {
-    TOPICS.par_iter().for_each(mutants::the_originals_survive);
+fn no_mutant_passes_for_its_original() {
+    TOPICS.par_iter().for_each(|topic| {
+        for (mutant, small) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
+            let mut in_the_code = mutant.scenario().unwrap();
+            in_the_code.name = mutant.scenario;
+            assert!(!mutants::survives(&in_the_code, mutant, small), "{}", mutant.name);
+        }
+    });
 }
 
 #[test]

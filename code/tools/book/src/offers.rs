@@ -15,6 +15,12 @@ pub const DECK: &str = "distributed-systems.apkg";
 pub const PDFS: &str = "pdf";
 /// The hidden command of the program `paper` that adds the deck and the page for printing to the pages in a folder.
 pub const MAKE_DOWNLOADS: &str = "make-downloads";
+/// Its hidden command that notes which cards have changed.
+pub const DATE_CARDS: &str = "date-cards";
+/// Its hidden command that prints what a copy with hidden solutions gives away. With `pdfs`, it searches these too.
+pub const FIND_SOLUTIONS: &str = "find-solutions";
+/// Its hidden command that prints why the PDFs cannot be searched on this machine, if they cannot.
+pub const WITHOUT_PDFS: &str = "without-pdfs";
 /// A line with links that is on each page of a section.
 const LINE: &str = "<div class=\"lecture\">";
 /// The marker of the list of chapters in the introduction.

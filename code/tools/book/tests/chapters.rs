@@ -7,13 +7,14 @@ use std::process::Command;
 
 const WORKSPACE: &str = "[package]\nname = \"distsys\"\nedition = \"2024\"\n\
     [dependencies]\nrand = { path = \"rand\" }\n\
-    [features]\nauth = []\ntxn = []\n[workspace]\nmembers = [\"tools/playground\"]\n";
+    [workspace]\nmembers = [\"tools/playground\"]\n";
 const PLAYGROUND: &str = "[package]\nname = \"playground\"\nedition = \"2024\"\n\
     [dependencies]\nrand = { path = \"../../rand\" }\n";
 
-const FILES: [(&str, &str); 12] = [
+const FILES: [(&str, &str); 13] = [
     ("code/Cargo.toml", WORKSPACE),
     ("code/src/lib.rs", "pub const ONE: u8 = 1;"),
+    ("code/examples/library_for_snippets.rs", "fn main() {}"),
     ("code/tools/playground/Cargo.toml", PLAYGROUND),
     ("code/tools/playground/src/lib.rs", ""),
     ("code/rand/Cargo.toml", "[package]\nname = \"rand\"\nedition = \"2024\"\n"),

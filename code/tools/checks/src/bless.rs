@@ -2,12 +2,12 @@
 
 use anyhow::{Result, anyhow};
 use book::command::{project, unexpected};
-use checks::{Mode, tables};
+use checks::downloads::date_cards;
+use checks::{Mode, Tests, tables};
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
 use pages::runs;
-use paper::deck;
 use snippets::externs::Externs;
 use snippets::recorded;
 
@@ -17,24 +17,20 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         tables::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
         Ok(())
     };
-    let date_cards = || -> Result<()> {
-        deck::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
-        Ok(())
-    };
     match arguments.next()? {
         None => rewrite_tables()?,
         Some(Arg::Long("outputs")) => {
             return record(&project, &Externs::build(&project)?);
         }
-        Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards()),
+        Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards(&project)),
         Some(other) => return Err(unexpected(other)),
     }
-    let compiled = checks::compile(&project, None)?;
-    record(&project, &compiled.externs()?.with_all_of_rand(&project, "test")?)?;
+    let compiled = checks::compile(&project, Tests::All)?;
+    record(&project, &compiled.externs)?;
     let blessed = checks::run_only(&compiled, Mode::Bless);
     blessed.map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;
     // Cards show pictures from golden files.
-    date_cards()
+    date_cards(&project)
 }
 
 /// Records the outputs of the snippets, and the pictures of `{{#run}}`.

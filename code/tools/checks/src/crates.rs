@@ -4,15 +4,15 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use anyhow::{Context, Result, bail, ensure};
-use front::examples;
+use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::Project;
+use front::{examples, names};
 use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
 
+use crate::needs;
 use crate::report::{Report, Skip};
-use crate::{needs, topics};
 
 const NOT_STARTED: &str = "cannot start the tests";
 
@@ -22,6 +22,25 @@ struct Program {
     file: PathBuf,
     /// The folder of its package, in which it expects to run.
     package: PathBuf,
+    /// A text that the names of the tests to run contain, unless all are run.
+    filter: Option<String>,
+}
+
+/// The test targets with all that a reader or an owner can break, apart from an owner's examples: the guarantees of the
+/// algorithms, the course's examples, and the programs of the exercises.
+const OF_READERS: [&str; 3] = ["guarantees", "designs", "programs"];
+
+/// A selection of test programs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Tests {
+    /// Those of `cargo book test`.
+    OfReaders,
+    /// All others.
+    Rest,
+    /// Both of these.
+    All,
+    /// The tests of this topic.
+    Topic(String),
 }
 
 /// How the tests are run.
@@ -40,43 +59,42 @@ pub enum Mode {
 /// The compiled tests and the programs that they start.
 pub struct Compiled {
     artifacts: Vec<Value>,
-    /// The only test target to run, or `None` for all.
-    topic: Option<String>,
+    /// The crates that snippets use.
+    pub externs: Externs,
+    tests: Tests,
 }
 
-/// Compiles the tests of a topic, or all, and the programs that they start. Shows cargo's progress.
+/// Compiles these tests and the programs that they start. Shows cargo's progress.
 ///
 /// The packages are always the workspace's default members: cargo chooses the features of a package for the whole
 /// command, so that each package is compiled only once.
-pub fn compile(project: &Project, topic: Option<&str>) -> Result<Compiled> {
+pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
     let mut cargo = project.cargo("test");
-    match topic {
-        None => {
-            let examples = examples::own(project);
-            cargo.arg("--tests").args(examples.iter().flat_map(|name| ["--example", name]))
-        }
-        Some(topic) => {
-            topics::check_name(project, topic)?;
+    match &tests {
+        Tests::OfReaders => cargo.args(OF_READERS.map(|name| format!("--test={name}"))),
+        Tests::Rest | Tests::All => cargo.arg("--tests"),
+        Tests::Topic(topic) => {
+            names::topics(project).check(topic).map_err(Error::msg)?;
             // For the target `programs`, cargo compiles the exercises.
             cargo.args(["--test", topic, "--test", "guarantees", "--test", "programs"])
         }
     };
+    if matches!(tests, Tests::OfReaders | Tests::All) {
+        cargo.args(examples::own(project).iter().map(|name| format!("--example={name}")));
+    }
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let compiled = cargo.stderr(Stdio::inherit()).output().context(NOT_STARTED)?;
     ensure!(compiled.status.success(), "the tests do not compile: see above");
     let artifacts = artifacts(&String::from_utf8_lossy(&compiled.stdout));
-    Ok(Compiled { artifacts, topic: topic.map(str::to_owned) })
+    Ok(Compiled { artifacts, externs: Externs::build(project)?, tests })
 }
 
 impl Compiled {
-    /// Adds the compiled broken variants to these crates.
-    pub(crate) fn with_zoo(&self, externs: Externs) -> Result<Externs> {
-        externs.with("zoo", &self.artifacts)
-    }
-
-    /// The crates that snippets use.
-    pub fn externs(&self) -> Result<Externs> {
-        Externs::among(&self.artifacts)
+    /// Returns the crates that snippets use, and the broken variants.
+    pub(crate) fn with_zoo(&self) -> Result<Externs> {
+        // The zoo needs no other crates than the library does, and Windows limits the length of a command.
+        let zoo = self.artifacts.iter().filter(|artifact| artifact["target"]["name"] == "zoo");
+        self.externs.clone().with("zoo", &Vec::from_iter(zoo.cloned()))
     }
 
     /// Returns the files of the programs that tests may start, as a JSON object with their names as keys.
@@ -94,8 +112,8 @@ impl Compiled {
     /// busy. So here as many programs as there are cores run side by side.
     pub fn run(&self, mode: Mode) -> Result<Report> {
         let files = self.started_by_tests();
-        let crates = self.externs()?.arguments().join("\n");
-        let programs = programs(&self.artifacts, self.topic.as_deref());
+        let crates = self.externs.arguments().join("\n");
+        let programs = programs(&self.artifacts, &self.tests);
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
@@ -154,18 +172,26 @@ impl Program {
             Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
             Mode::Bless => Some(("BLESS", "1")),
         });
+        // An ignored test is named in full.
+        command.args(self.filter.as_ref().filter(|_| arguments.is_empty()));
         command.args(arguments).stdin(Stdio::null()).output()
     }
 }
 
-/// Picks the test programs out of cargo's artifacts: that of the topic, or all.
-fn programs(artifacts: &[Value], topic: Option<&str>) -> Vec<Program> {
+/// Picks the programs of these tests out of cargo's artifacts.
+fn programs(artifacts: &[Value], tests: &Tests) -> Vec<Program> {
     let program = |artifact: &Value| {
         let package = Path::new(artifact["manifest_path"].as_str()?).parent()?;
-        let is_test = artifact["profile"]["test"] == true;
-        let is_wanted = topic.is_none_or(|topic| artifact["target"]["name"] == topic);
-        let file = artifact["executable"].as_str().filter(|_| is_test && is_wanted)?;
-        Some(Program { file: file.into(), package: package.into() })
+        let name = artifact["target"]["name"].as_str()?;
+        let file =
+            artifact["executable"].as_str().filter(|_| artifact["profile"]["test"] == true)?;
+        let filter = match tests {
+            Tests::Rest if OF_READERS.contains(&name) => return None,
+            Tests::Topic(topic) if name == "guarantees" => Some(format!("{topic}::")),
+            Tests::Topic(topic) if name != topic => return None,
+            _ => None,
+        };
+        Some(Program { file: file.into(), package: package.into(), filter })
     };
     artifacts.iter().filter_map(program).collect()
 }
@@ -193,10 +219,27 @@ mod tests {
             r#""profile":{"test":true},"executable":null}"#,
             "\n{\"reason\":\"build-finished\",\"success\":true}\n"
         );
-        let link = || Program { file: "/t/link-1".into(), package: "/n/tests".into() };
-        assert_eq!(programs(&artifacts(report), None), [link()]);
-        assert_eq!(programs(&artifacts(report), Some("link")), [link()]);
-        assert_eq!(programs(&artifacts(report), Some("raft")), []);
+        let link =
+            || Program { file: "/t/link-1".into(), package: "/n/tests".into(), filter: None };
+        assert_eq!(programs(&artifacts(report), &Tests::All), [link()]);
+        assert_eq!(programs(&artifacts(report), &Tests::Topic("link".into())), [link()]);
+        assert_eq!(programs(&artifacts(report), &Tests::Topic("raft".into())), []);
+    }
+
+    #[test]
+    fn the_guarantees_are_left_out_of_the_rest_and_run_in_part_for_a_topic() {
+        let compiled = ["guarantees", "link"].map(|name| {
+            serde_json::json!({
+                "manifest_path": "/n/Cargo.toml", "target": { "name": name },
+                "profile": { "test": true }, "executable": name,
+            })
+        });
+        let run = |tests| {
+            let programs = programs(&compiled, &tests).into_iter();
+            Vec::from_iter(programs.map(|it| format!("{} {:?}", it.file.display(), it.filter)))
+        };
+        assert_eq!(run(Tests::Rest), ["link None"]);
+        assert_eq!(run(Tests::Topic("link".into())), ["guarantees Some(\"link::\")", "link None"]);
     }
 
     #[test]

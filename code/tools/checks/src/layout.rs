@@ -5,6 +5,7 @@ use std::path::Path;
 
 use front::project::Project;
 use serde_json::Value;
+use snippets::externs::{LIBRARY, artifacts};
 
 const FOLDERS: [&str; 10] =
     ["benches", "common", "examples", "grader", "live", "net", "src", "tests", "tools", "zoo"];
@@ -83,11 +84,32 @@ fn the_first_page_compiles_no_downloads_checks_or_algorithms() {
 }
 
 #[test]
+fn snippets_runs_examples_and_tests_share_one_build_of_the_library() {
+    let project = Project::find().unwrap();
+    let files = |command: &str, targets: &[&str]| {
+        let output = project.cargo(command).args(targets).arg("--message-format=json").output();
+        let artifacts = artifacts(&String::from_utf8_lossy(&output.unwrap().stdout));
+        let is_it = |it: &Value| it["target"]["name"] == "distsys";
+        artifacts.into_iter().find(is_it).expect("the library is compiled")["filenames"].take()
+    };
+    let of_snippets = files("build", &LIBRARY);
+    for (command, targets) in [
+        ("build", &[&LIBRARY[..], &["--bin", "scenario"]].concat()[..]),
+        ("build", &["--example", "chandy_lamport"]),
+        ("test", &["--no-run", "--example", "chandy_lamport"]),
+        ("test", &["--no-run", "--test", "guarantees"]),
+        ("test", &["--no-run", "--tests"]),
+    ] {
+        assert_eq!(files(command, targets), of_snippets, "cargo {command} {targets:?}");
+    }
+}
+
+#[test]
 fn a_topic_is_a_feature_and_a_test_target_of_the_same_name() {
     let metadata = metadata();
     let packages = metadata["packages"].as_array().unwrap();
     let package = |name: &str| packages.iter().find(|it| it["name"] == name).unwrap();
-    for topic in crate::topics::all(&Project::find().unwrap()).unwrap() {
+    for topic in front::names::topics(&Project::find().unwrap()).known {
         for name in ["algorithms", "scenarios", "distsys", "zoo"] {
             let features = &package(name)["features"];
             assert!(features[&topic].is_array(), "{name} lacks the feature {topic}");

@@ -4,6 +4,7 @@ mod browser;
 mod commands;
 mod coverage;
 mod crates;
+pub mod downloads;
 #[cfg(test)]
 mod layout;
 mod lessons;
@@ -15,7 +16,6 @@ mod oldest;
 mod owner;
 mod performance;
 mod pseudocode;
-pub mod published;
 mod registry;
 mod rendered;
 mod report;
@@ -23,14 +23,14 @@ mod study;
 mod summary;
 pub mod tables;
 mod tidy;
-mod topics;
 mod variants;
 
-pub use crates::{Mode, compile, side_by_side};
+pub use crates::{Mode, Tests, compile, side_by_side};
 use std::time::Instant;
 pub use summary::{CheckResult, Summary};
 
 use anyhow::Result;
+use crates::Compiled;
 use front::course::is_of_the_course;
 use front::project::Project;
 use notes::include;
@@ -38,54 +38,84 @@ use notes::page::Page;
 use pages::diagrams;
 use snippets::recorded;
 
-/// Runs every check. The searches that take long, and the browser, are only for [`Mode::Thorough`].
-pub fn run(project: &Project, mode: Mode) -> Result<()> {
+/// What `cargo book test` says after its checks.
+const LEFT_OUT: &str = "\
+left out: the tests of the simulator, the checkers, the grader, the labs and the tools; each topic's scripts, stored
+pictures and model checks; hidden solutions. `cargo book test TOPIC` adds those of a topic, and `cargo book test --all` everything.";
+
+/// Runs these tests, and the other checks of their tier. The searches that take long, and the browser, are only for
+/// [`Mode::Thorough`].
+pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     let start = Instant::now();
     let pages = Page::all(project)?;
     let mut summary = Summary::default();
     let sum = &mut summary;
-    check_pages(project, &pages, sum);
-    sum.add("oldest Rust", || oldest::check(project));
-    sum.add("mdbook build", || rendered::check(project, &pages));
-    hidden_solutions(project, sum, mode == Mode::Thorough);
+    let (of_readers, the_rest) = (*tests != Tests::Rest, *tests != Tests::OfReaders);
+    if of_readers {
+        check_pages(project, &pages, sum);
+        sum.add("mdbook build", || rendered::check(project, &pages));
+    }
+    if *tests == Tests::All {
+        downloads::hidden_solutions(project, sum, mode == Mode::Thorough);
+    }
     let mut compiled = None;
     sum.add("compiling the tests", || {
-        compiled = Some(compile(project, None)?);
+        compiled = Some(compile(project, tests.clone())?);
         anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
-    if let Some(compiled) = compiled {
-        let of_snippets = || compiled.externs()?.with_all_of_rand(project, "test");
-        sum.add("snippets", || {
-            let old = Page::read(project, &project.code().join("tests/released.md"))?;
-            let pages = pages.iter().chain([&old]);
-            let snippets::Outcome { passed, problems } =
-                snippets::test(project, pages, &of_snippets()?.arguments())?;
-            anyhow::Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
-        });
-        sum.add("recorded outputs", || {
-            let (passed, problems) = recorded::fresh::check(project, &pages, &of_snippets()?)?;
-            anyhow::Ok(CheckResult::Counted(passed, problems))
-        });
-        sum.add("pairs of a lesson and a broken variant", || {
-            variants::check(project, &pages, &compiled.with_zoo(of_snippets()?)?)
-        });
-        sum.add("layers that do not fit", || misfits::check(project, &compiled.externs()?));
+    if let Some(compiled) = &compiled {
+        if of_readers {
+            check_snippets(project, &pages, compiled, sum);
+        }
+        if the_rest {
+            check_the_rest(project, &pages, compiled, sum);
+        }
         if mode == Mode::Thorough {
             // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
             let usual = || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual)?.problems));
             sum.add("tests with the usual seeds", usual);
         }
-        let mode = if mode == Mode::Thorough { mode } else { Mode::Quick };
         sum.add("tests", || compiled.run(mode).map(CheckResult::from));
     }
-    sum.add("examples in the documentation", || {
-        crates::check_documentation(project).map(CheckResult::from)
-    });
     if mode == Mode::Thorough {
         sum.add("browser", || browser::check(project));
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
+    if !the_rest {
+        println!("{LEFT_OUT}");
+    }
     summary.end()
+}
+
+/// Compiles and runs the Rust on the pages.
+fn check_snippets(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
+    sum.add("snippets", || snippets_of(project, pages, compiled));
+    sum.add("recorded outputs", || {
+        let (passed, problems) = recorded::fresh::check(project, pages, &compiled.externs)?;
+        anyhow::Ok(CheckResult::Counted(passed, problems))
+    });
+    sum.add("layers that do not fit", || misfits::check(project, &compiled.externs));
+}
+
+/// Checks the library's interface and dependencies, and that the snippets of the lessons are strict enough.
+fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
+    sum.add("oldest Rust", || oldest::check(project));
+    sum.add("snippets of earlier releases", || {
+        let old = Page::read(project, &project.code().join("tests/released.md"))?;
+        snippets_of(project, &[old], compiled)
+    });
+    sum.add("pairs of a lesson and a broken variant", || {
+        variants::check(project, pages, &compiled.with_zoo()?)
+    });
+    sum.add("examples in the documentation", || {
+        crates::check_documentation(project).map(CheckResult::from)
+    });
+}
+
+fn snippets_of(project: &Project, pages: &[Page], compiled: &Compiled) -> Result<CheckResult> {
+    let snippets::Outcome { passed, problems } =
+        snippets::test(project, pages, &compiled.externs.arguments())?;
+    Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
 }
 
 /// Makes the checks that only read the pages and the sources.
@@ -114,16 +144,8 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
 /// Checks a copy with hidden solutions, PDFs included, and nothing else.
 pub fn run_published(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
-    hidden_solutions(project, &mut summary, true);
+    downloads::hidden_solutions(project, &mut summary, true);
     summary.end()
-}
-
-fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
-    let obstacle = with_pdfs.then(published::without_pdfs).flatten();
-    summary.add("hidden solutions", || published::check(project, with_pdfs && obstacle.is_none()));
-    if let Some(why) = obstacle {
-        summary.add("hidden solutions in the PDFs", || anyhow::Ok(CheckResult::Skipped(why)));
-    }
 }
 
 /// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm.
@@ -138,7 +160,7 @@ pub fn run_commands(project: &Project) -> Result<()> {
 }
 
 /// Runs the compiled tests, and no other check.
-pub fn run_only(compiled: &crates::Compiled, mode: Mode) -> Result<()> {
+pub fn run_only(compiled: &Compiled, mode: Mode) -> Result<()> {
     let mut summary = Summary::default();
     summary.add("tests", || compiled.run(mode).map(CheckResult::from));
     summary.end()

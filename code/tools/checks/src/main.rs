@@ -4,24 +4,21 @@ mod bless;
 
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, bail};
 use book::command::{self, no_more, project, unexpected};
-use checks::{Mode, published};
+use checks::{Mode, Tests};
 use lexopt::{Arg, Parser};
-use paper::site;
 
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
         "test" => test(arguments),
         "bless" => bless::run(arguments),
-        published::BUILD => site::build(published::FOLDER),
-        published::PDF => site::pdf(arguments, published::FOLDER),
         other => Err(command::unknown(other)),
     })
 }
 
 fn test(mut arguments: Parser) -> Result<()> {
-    let (mut mode, mut topic) = (Mode::Usual, None);
+    let (mut is_thorough, mut tier, mut topic) = (false, None, None);
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("solutions") if topic.is_none() => {
@@ -30,7 +27,9 @@ fn test(mut arguments: Parser) -> Result<()> {
             Arg::Long("commands") if topic.is_none() => {
                 return no_more(arguments).and_then(|()| checks::run_commands(&project()?));
             }
-            Arg::Long("thorough") => mode = Mode::Thorough,
+            Arg::Long("all") => tier = Some(Tests::All),
+            Arg::Long("rest") => tier = tier.or(Some(Tests::Rest)),
+            Arg::Long("thorough") => is_thorough = true,
             Arg::Value(name) if topic.is_none() => {
                 topic = Some(name.to_string_lossy().into_owned());
             }
@@ -38,8 +37,13 @@ fn test(mut arguments: Parser) -> Result<()> {
         }
     }
     let project = project()?;
-    match topic {
-        None => checks::run(&project, mode),
-        Some(topic) => checks::run_only(&checks::compile(&project, Some(&topic))?, mode),
+    let mode = |otherwise| if is_thorough { Mode::Thorough } else { otherwise };
+    match (topic, tier) {
+        (Some(topic), None | Some(Tests::All)) => {
+            checks::run_only(&checks::compile(&project, Tests::Topic(topic))?, mode(Mode::Usual))
+        }
+        (Some(_), Some(_)) => bail!("--rest is for the whole notebook: leave out the topic"),
+        (None, None) if is_thorough => checks::run(&project, &Tests::All, Mode::Thorough),
+        (None, tier) => checks::run(&project, &tier.unwrap_or(Tests::OfReaders), mode(Mode::Quick)),
     }
 }

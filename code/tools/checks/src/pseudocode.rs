@@ -25,7 +25,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let mut problems: Vec<_> =
         ALGORITHMS.iter().filter_map(|it| missing(project, pages, it)).collect();
     let read = |path: &Path| fs::read_to_string(path).with_context(|| project.name_of(path));
-    for topic in crate::topics::all(project)? {
+    for topic in front::names::topics(project).known {
         let files = sources_below(&project.code().join("src/algorithms").join(topic))?;
         let texts = files.iter().map(|file| read(file)).collect::<Result<Vec<_>>>()?;
         let rust: String = texts.iter().map(|text| without_comments(text)).collect();

@@ -8,6 +8,9 @@ use crate::project::Project;
 /// The program that holds the course's exercises, each as a module.
 const EXERCISES: &str = include_str!("../../../examples/program/exercises.rs");
 
+/// The test program that holds the course's other examples, each as a module.
+const DESIGNS: &str = include_str!("../../../tests/designs.rs");
+
 /// Returns the name and the main file of each example, sorted by name. As for cargo, an example is
 /// a file `NAME.rs` or a folder `NAME` with a `main.rs`.
 pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
@@ -30,10 +33,12 @@ pub fn is_of_the_course(name: &str) -> bool {
     EXERCISES.contains(&format!(" mod {name};"))
 }
 
-/// Returns the names of the examples other than the course's exercises.
+/// Returns the names of the examples that an owner has added.
 pub fn own(project: &Project) -> Vec<String> {
     let names = all(project).into_iter().map(|(name, _)| name);
-    names.filter(|name| !is_of_the_course(name)).collect()
+    names
+        .filter(|name| !is_of_the_course(name) && !DESIGNS.contains(&format!(" mod {name};")))
+        .collect()
 }
 
 /// Returns the number of the exercise that an example is named after: 23 for `ex23_ring` or `ex23`.
@@ -54,7 +59,8 @@ mod tests {
     #[test]
     fn the_course_has_22_of_the_examples() {
         let project = Project::find().unwrap();
-        assert_eq!(all(&project).len() - own(&project).len(), 22);
+        assert_eq!(all(&project).iter().filter(|(name, _)| is_of_the_course(name)).count(), 22);
+        assert!(!own(&project).iter().any(|name| name == "ex04_fifo_link" || name == "p1_recalls"));
         assert!(is_of_the_course("ex04_fifo_link") && !is_of_the_course("ex04_mine"));
     }
 }

@@ -67,8 +67,10 @@ fn of_the_course(project: &Project, number: u32, options: &[OsString]) -> Result
         }
         let only = variant.clone().filter(|_| features != "all").map(|name| (ONLY, name));
         let program = match features.as_str() {
-            "all" => all(project)?,
-            some => program(project, some, only.as_slice())?,
+            "all" => compile_quickly(project, "exercises", "all", &[])?,
+            some => {
+                compile_quickly(project, "exercise", &format!("single,{some}"), only.as_slice())?
+            }
         };
         let mut program = Command::new(program);
         program.arg(number.to_string()).args(options);
@@ -80,23 +82,23 @@ fn of_the_course(project: &Project, number: u32, options: &[OsString]) -> Result
     Err(format!("exercise {number} needs a broken variant that is not compiled into it"))
 }
 
-/// Compiles the program of the exercises with these features, and returns its path.
-fn program(
+/// Compiles a program of the package `exercises` with only these features and no optimisation, and returns its path.
+fn compile_quickly(
     project: &Project,
+    program: &str,
     features: &str,
     variables: &[(&str, OsString)],
 ) -> Result<PathBuf, String> {
-    let arguments = ["-p", "exercises", "--bin", "exercise", "--no-default-features", "--features"];
-    compile(project, &[&arguments[..], &[&format!("single,{features}")]].concat(), variables)
-}
-
-/// Compiles the program with all exercises, and returns its path.
-fn all(project: &Project) -> Result<PathBuf, String> {
-    compile(project, &["-p", "exercises", "--bin", "exercises"], &[])
+    let quickly = ["--profile", "quick", "-p", "exercises", "--no-default-features"];
+    compile(
+        project,
+        &[&quickly[..], &["--bin", program, "--features", features]].concat(),
+        variables,
+    )
 }
 
 /// Returns the mutant that the options name.
-fn variant_in(options: &[OsString]) -> Option<OsString> {
+pub(crate) fn variant_in(options: &[OsString]) -> Option<OsString> {
     let position =
         options.iter().position(|option| option.to_string_lossy().starts_with("--zoo"))?;
     let option = options[position].to_string_lossy();
@@ -116,9 +118,7 @@ pub(crate) fn run_of_a_lecture(project: &Project, arguments: &[OsString]) -> Res
         }
         return Ok(());
     }
-    let only =
-        ["-p", "exercises", "--bin", "run", "--no-default-features", "--features", "lectures"];
-    let mut program = Command::new(compile(project, &only, &[])?);
+    let mut program = Command::new(compile_quickly(project, "run", "lectures", &[])?);
     program.args(arguments);
     process::exit(print(program)?)
 }

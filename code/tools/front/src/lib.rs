@@ -8,6 +8,7 @@ pub mod examples;
 pub mod exercise;
 mod help;
 mod list;
+pub mod names;
 pub mod programs;
 pub mod project;
 mod seed;
@@ -39,7 +40,7 @@ const COMMANDS: [(&str, Handler); 21] = [
     ("labs", Handler::Tool("maintenance")),
     ("mutants", Handler::Tool("maintenance")),
     ("bless", Handler::Tool("checks")),
-    ("preprocess", Handler::Tool("book")),
+    ("preprocess", Handler::Front),
     ("exercise", Handler::Front),
     ("run", Handler::Front),
     ("check", Handler::Program),
@@ -73,10 +74,15 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
         print!("{text}");
         return Ok(());
     }
+    if let Some((mistake, status)) = names::mistake_in(&command, &arguments) {
+        eprintln!("error: {mistake}");
+        std::process::exit(status);
+    }
     let handler = COMMANDS.iter().find(|(name, _)| *name == command).map(|(_, handler)| *handler);
     match (command.as_str(), handler) {
         ("exercise", _) => exercise::exercise(&Project::find()?, &arguments),
         ("run", _) => exercise::run_of_a_lecture(&Project::find()?, &arguments),
+        ("preprocess", _) => programs::preprocess(&arguments),
         (command, Some(Handler::Tool(program))) => programs::tool(program, command, &arguments),
         (command, Some(Handler::Program)) => programs::run(command, &arguments),
         (option, _) if option.starts_with('-') => {

@@ -18,7 +18,7 @@ fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static st
         "cluster"
             if !arguments.iter().any(|argument| argument == "--speed" || argument == "--soak") =>
         {
-            &["-p", "net", "--bin", "cluster"]
+            &["--profile", "quick", "-p", "net", "--bin", "cluster"]
         }
         // Optimised, because checks can be hard, replays are timed, and nodes have clients.
         "check" => &["--release", "-p", "check-history", "--features", "book", "--bin", "check"],
@@ -37,7 +37,7 @@ fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static st
             "--features",
             "sweep",
         ],
-        "lab" => &["-p", "lab", "--bin", "show-lab"],
+        "lab" => &["--profile", "quick", "-p", "lab", "--bin", "show-lab"],
         _ => &["-p", "builder"],
     }
 }
@@ -64,13 +64,20 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
     become_program(program)
 }
 
+/// The tools have their own, small builds of two rooms. The first page should not wait until these are optimised.
+const UNOPTIMISED: [&str; 2] = [
+    "--config=profile.dev.package.figures.opt-level=0",
+    "--config=profile.dev.package.histories.opt-level=0",
+];
+
 /// Returns the arguments of `cargo build` for `program`, one of those that work on the pages.
 ///
 /// All their packages are selected, so that the crates that they share get the same features and are compiled once.
 /// Cargo still compiles only the crates that this program needs.
 pub fn tool_arguments(program: &str) -> Vec<&str> {
-    let packages = ["book", "paper", "checks", "maintenance", "renderer"];
-    packages.into_iter().flat_map(|package| ["-p", package]).chain(["--bin", program]).collect()
+    let packages = ["book", "checks", "maintenance", "pages", "paper", "renderer"];
+    let selection = packages.into_iter().flat_map(|package| ["-p", package]);
+    selection.chain(["--bin", program]).chain(UNOPTIMISED).collect()
 }
 
 /// Compiles the program `name`, one of those that work on the pages, and replaces this process by it.
@@ -79,6 +86,15 @@ pub(crate) fn tool(name: &str, command: &str, arguments: &[OsString]) -> Result<
     let tool = compile(&project, &tool_arguments(name), &[])?;
     let mut program = Command::new(tool);
     program.arg(command).args(arguments);
+    become_program(program)
+}
+
+/// Compiles the preprocessor, and replaces this process by it. It runs from cargo's own file, not from a copy, because
+/// `mdbook test` starts it again after it has ended.
+pub(crate) fn preprocess(arguments: &[OsString]) -> Result<(), String> {
+    let mut cargo = Project::find()?.cargo("build");
+    let mut program = Command::new(running::build(cargo.args(tool_arguments("pages")))?);
+    program.args(arguments);
     become_program(program)
 }
 

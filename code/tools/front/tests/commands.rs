@@ -24,19 +24,37 @@ fn a_mistake_is_named_and_help_is_offered() {
         (&["build", "all"], "unexpected argument \"all\"; try `cargo book help`"),
         (&["exercise", "four"], "an exercise has a number from 1 to "),
         (&["exercise", "9999"], "there is no exercise 9999: no page in SUMMARY.md has the"),
-        (
-            &["new", "rfat", "x"],
-            "there is no template \"rfat\"; there are raft, two-phase-commit, ",
-        ),
+        (&["new", "rfat", "x"], "there is no template \"rfat\"; did you mean \"raft\"?"),
         (&["new", "raft"], "where to? As in `cargo book new raft ../my-raft`"),
         (&["grade"], "which project? As in `cargo book grade ../my-raft`"),
         (&["grade", "."], ". is no project of `cargo book new`: there is no tests/grade.rs in it"),
-        (&["solution", "x"], "there is no template \"x\"; there are raft, "),
+        (&["solution", "x"], "there is no template \"x\"; there are abd, "),
     ] {
         let output = book(arguments);
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(!output.status.success(), "{arguments:?}");
         assert!(said.contains(&format!("error: {message}")), "{arguments:?}: {said}");
+    }
+}
+
+#[test]
+fn a_mistyped_name_is_reported_before_anything_is_compiled() {
+    for (arguments, meant, status) in [
+        (&["test", "lnk"][..], "link", 1),
+        (&["new", "fifo_link", "x"], "fifo-link", 1),
+        (&["solution", "Raft"], "raft", 1),
+        (&["run", "4.3"], "R4.3", 2),
+        (&["exercise", "4", "--zoo", "fifo-if-for-whlie"], "fifo-if-for-while", 2),
+        (&["sweep", "rafft", "--seeds", "0..5"], "raft", 3),
+        (&["cluster", "two-phase-comit"], "two-phase-commit", 1),
+        (&["maelstrom", "linkv", "--try"], "lin-kv", 1),
+    ] {
+        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        let output =
+            front.args(arguments).env("CARGO", "no-such-cargo").output().expect("it starts");
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(said.ends_with(&format!("did you mean {meant:?}?\n")), "{arguments:?}: {said}");
+        assert_eq!(output.status.code(), Some(status), "{arguments:?}");
     }
 }
 

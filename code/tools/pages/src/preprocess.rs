@@ -74,6 +74,8 @@ fn test(project: &Project, book: &mut Value) -> Result<()> {
         pages.push(Page::read(project, &path)?);
         Ok(())
     })?;
+    // The page's test fails for these, but only after the library has been compiled.
+    include::warn(&Vec::from_iter(pages.iter().flat_map(|page| runs::mistyped(project, page))));
     let crates = Externs::build(project)?.arguments();
     let mut stand_ins = chapters::stand_ins(project, &pages, &crates)?.into_iter();
     each_chapter(&mut book["items"], &mut |chapter| {

@@ -40,6 +40,15 @@ pub(crate) fn are_on(page: &Page) -> bool {
     !directives(&page.text).is_empty()
 }
 
+/// Returns a problem for each `{{#run}}` on a page that names no example and no scenario. Compiles nothing.
+pub(crate) fn mistyped(project: &Project, page: &Page) -> Vec<Problem> {
+    let problem = |Directive { run, line, .. }| {
+        let error = program::check_name(project, &run.ok()?).err()?;
+        Some(Problem::at(&page.name, line, error.to_string()))
+    };
+    directives(&page.text).into_iter().filter_map(problem).collect()
+}
+
 /// Returns the number of runs on these pages that can be drawn, and the problems of the others.
 pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
     let (mut all, mut problems) = (0, Vec::new());

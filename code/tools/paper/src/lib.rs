@@ -2,10 +2,9 @@
 
 pub mod deck;
 mod paper;
+pub mod published;
 pub mod site;
-pub mod tree;
-
-pub use paper::Chromium;
+mod tree;
 
 /// The attribution in all that leaves the site, as HTML. It spells out the licence's address, for readers on paper.
 const CREDIT: &str = "A study notebook for Martin Kleppmann’s Cambridge lectures. Text: CC BY-SA 4.0, \

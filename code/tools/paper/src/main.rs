@@ -5,8 +5,10 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
 use book::command::{self, no_more, project, unexpected};
+use book::offers;
 use lexopt::{Arg, Parser};
-use paper::{deck, site};
+use notes::problem::Problem;
+use paper::{deck, published, site};
 
 /// The folder of the built notebook, below that of all build results.
 const SITE: &str = "book";
@@ -16,9 +18,22 @@ fn main() -> ExitCode {
         "build" => no_more(arguments).and_then(|()| site::build(SITE)),
         "pdf" => site::pdf(arguments, SITE),
         "cards" => deck(arguments),
-        book::offers::MAKE_DOWNLOADS => {
-            site::make_downloads(&project()?, arguments.value()?.as_ref())
+        offers::MAKE_DOWNLOADS => site::make_downloads(&project()?, arguments.value()?.as_ref()),
+        offers::DATE_CARDS => {
+            deck::bless(&project()?)?.iter().for_each(|name| println!("{name} rewritten"));
+            Ok(())
         }
+        offers::FIND_SOLUTIONS => {
+            let problems = published::check(&project()?, arguments.next()?.is_some())?;
+            problems.iter().for_each(|Problem { file, what, .. }| println!("{file}\t{what}"));
+            Ok(())
+        }
+        offers::WITHOUT_PDFS => {
+            print!("{}", published::without_pdfs().unwrap_or_default());
+            Ok(())
+        }
+        published::BUILD => site::build(published::FOLDER),
+        published::PDF => site::pdf(arguments, published::FOLDER),
         other => Err(command::unknown(other)),
     })
 }

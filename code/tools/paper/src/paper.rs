@@ -14,7 +14,7 @@ use anyhow::{Context as _, Result};
 use front::course::Course;
 
 use crate::tree::{self, Element, Node};
-pub use chromium::Chromium;
+pub(crate) use chromium::Chromium;
 use document::{Document, Links};
 use light::FoldedCode;
 pub(crate) use pdf::make;

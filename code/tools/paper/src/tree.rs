@@ -11,7 +11,7 @@ const VOID: [&str; 8] = ["br", "hr", "img", "input", "link", "meta", "source", "
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 /// A part of a document.
-pub enum Node {
+pub(crate) enum Node {
     /// An element with its content.
     Element(Element),
     /// Source text, with its entities undecoded.
@@ -20,7 +20,7 @@ pub enum Node {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 /// An HTML element.
-pub struct Element {
+pub(crate) struct Element {
     /// The name of its tag.
     pub name: String,
     /// The attributes as source text: `id="x" class="y"`.
@@ -31,12 +31,12 @@ pub struct Element {
 
 impl Element {
     /// Creates an element; `attributes` are as they are written in its tag.
-    pub fn new(name: &str, attributes: &str, children: Vec<Node>) -> Self {
+    pub(crate) fn new(name: &str, attributes: &str, children: Vec<Node>) -> Self {
         Self { name: name.to_owned(), attributes: attributes.to_owned(), children }
     }
 
     /// Returns the value of an attribute, or an empty string if it is missing.
-    pub fn attribute(&self, name: &str) -> &str {
+    pub(crate) fn attribute(&self, name: &str) -> &str {
         let mut rest = self.attributes.as_str();
         while let Some((before, after)) = rest.split_once("=\"") {
             let (value, next) = after.split_once('"').unwrap_or((after, ""));
@@ -49,13 +49,13 @@ impl Element {
     }
 
     /// Returns whether the element has this class.
-    pub fn has_class(&self, class: &str) -> bool {
+    pub(crate) fn has_class(&self, class: &str) -> bool {
         self.attribute("class").split_whitespace().any(|it| it == class)
     }
 }
 
 /// Reads HTML. Comments and the document type are left out.
-pub fn parse(html: &str) -> Vec<Node> {
+pub(crate) fn parse(html: &str) -> Vec<Node> {
     let mut open = vec![Element::new("", "", Vec::new())];
     let mut read = 0;
     for (markup, span) in markup(html) {
@@ -139,7 +139,7 @@ fn close_last(open: &mut Vec<Element>) {
 }
 
 /// Writes nodes as HTML.
-pub fn write(nodes: &[Node]) -> String {
+pub(crate) fn write(nodes: &[Node]) -> String {
     let mut html = String::new();
     nodes.iter().for_each(|node| write_node(node, &mut html));
     html
@@ -160,7 +160,7 @@ fn write_node(node: &Node, html: &mut String) {
 }
 
 /// Returns the text of nodes, without any elements.
-pub fn text_of(nodes: &[Node]) -> String {
+pub(crate) fn text_of(nodes: &[Node]) -> String {
     let texts = nodes.iter().map(|node| match node {
         Node::Text(text) => text.clone(),
         Node::Element(element) => text_of(&element.children),

@@ -11,6 +11,10 @@ use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use serde_json::Value;
 
+/// The arguments of `cargo build` for the one build of the library that all commands share. Further targets may follow,
+/// but no `-p`.
+pub const LIBRARY: [&str; 2] = ["--example", "library_for_snippets"];
+
 /// Arguments with which `rustc` and `rustdoc` find the crates.
 #[derive(Clone, Default)]
 pub struct Externs {
@@ -23,19 +27,14 @@ pub struct Externs {
 impl Externs {
     /// Builds the crates, showing cargo's progress, and asks cargo where they are.
     pub fn build(project: &Project) -> Result<Self> {
-        // The lessons print the authenticated link and the small Spanner, too.
-        let artifacts = compile(project, &["--lib", "-p", "distsys", "--features", "auth,txn"])?;
-        Self::among(&artifacts)?.with_all_of_rand(project, "dev")
-    }
-
-    /// Replaces the simulator's `rand` by one with the features of the Playground. It is compiled by itself, so that
-    /// the simulator does not get these features. With the same `profile`, both have the same traits (`rand_core`).
-    pub fn with_all_of_rand(self, project: &Project, profile: &str) -> Result<Self> {
-        self.with("rand", &compile(project, &["-p", "playground", "--profile", profile])?)
+        let library = Self::default().with("distsys", &compile(project, &LIBRARY)?)?;
+        // This `rand` has the features of the Playground. It is compiled by itself, so that the simulator does not get
+        // them. Both have the same traits (`rand_core`).
+        library.with("rand", &compile(project, &["-p", "playground"])?)
     }
 
     /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name. If there are several,
-    /// it is the newest: the model checker has an older `rand`.
+    /// it is the newest.
     pub fn with(mut self, name: &'static str, artifacts: &[Value]) -> Result<Self> {
         let named = artifacts.iter().filter(|artifact| artifact["target"]["name"] == name);
         let named = named.filter(|artifact| !library_files(artifact).is_empty());
@@ -46,11 +45,6 @@ impl Externs {
         let files = artifacts.iter().flat_map(library_files);
         self.folders.extend(files.filter_map(|file| file.parent().map(Path::to_path_buf)));
         Ok(self)
-    }
-
-    /// Picks the crates out of cargo's artifacts.
-    pub fn among(artifacts: &[Value]) -> Result<Self> {
-        Self::default().with("distsys", artifacts)?.with("rand", artifacts)
     }
 
     /// Returns the arguments for `rustc` and `rustdoc`.

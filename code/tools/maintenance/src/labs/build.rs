@@ -35,7 +35,7 @@ pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> R
     let (fast, small) = names.iter().cloned().partition(|name| FAST.contains(&name.as_str()));
     let groups: Vec<(_, Vec<_>)> = match effort {
         Effort::ForReaders => vec![("lab", small), ("lab-fast", fast)],
-        Effort::ToCompare => vec![("dev", names)],
+        Effort::ToCompare => vec![("quick", names)],
     };
     let mut builds = Vec::new();
     for (profile, names) in groups.iter().filter(|(_, names)| !names.is_empty()) {

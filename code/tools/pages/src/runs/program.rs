@@ -9,10 +9,10 @@ use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Error, Result, anyhow, bail};
-use front::examples;
 use front::project::Project;
+use front::{examples, names};
 use serde_json::Value;
-use snippets::externs::artifacts;
+use snippets::externs::{self, LIBRARY, artifacts};
 
 /// The time after which a program that has not drawn its picture is stopped.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -51,19 +51,38 @@ pub(super) fn draw(project: &Project, id: &str, run: &str) -> Result<Drawn> {
 
 /// Compiles the program that the words of a directive name, and returns the command with its options.
 pub fn command(project: &Project, run: &str) -> Result<Command> {
+    check_name(project, run)?;
     let words = shlex::split(run).context("a quotation mark is not closed")?;
     let (name, options) = words.split_first().context("name an example or a scenario")?;
     let mut command = match example(project, name) {
         Some((name, _)) => Command::new(compile(project, &name, &["--example", &name])?),
         None => {
-            let scenario = ["-p", "notebook", "--bin", "scenario", "--features", "own"];
-            let mut command = Command::new(compile(project, name, &scenario)?);
+            let mut command = Command::new(scenario(project, name)?);
             command.arg(name);
             command
         }
     };
     command.args(options).current_dir(project.code()).env_remove("RUST_BACKTRACE");
     Ok(command)
+}
+
+/// Fails if the words of a directive begin with a name that no example and no scenario has. Compiles nothing.
+pub(super) fn check_name(project: &Project, run: &str) -> Result<()> {
+    let name = shlex::split(run).and_then(|words| words.into_iter().next());
+    let name = name.filter(|name| example(project, name).is_none());
+    name.map_or(Ok(()), |name| names::runs(project).check(&name).map_err(Error::msg))
+}
+
+/// Compiles the program that shows the scenarios of the course.
+fn scenario(project: &Project, name: &str) -> Result<PathBuf> {
+    let shared = compile(project, name, &[&LIBRARY[..], &["--bin", "scenario"]].concat());
+    // The shared build has the broken variants, which an edit of an algorithm may keep from compiling.
+    if shared.is_err() && externs::compile(project, &LIBRARY).is_ok() {
+        let alone =
+            ["--profile", "quick", "-p", "notebook", "--bin", "scenario", "--features", "own"];
+        return compile(project, name, &alone);
+    }
+    shared
 }
 
 /// Returns the name and the main file of the example that a directive names, with or without `.rs`, and with
@@ -158,6 +177,8 @@ mod tests {
         };
         assert_eq!(drawn(DRAWS).unwrap(), "old --caption|a; $b");
         assert_eq!(drawn(&DRAWS.replace("old", "new")).unwrap(), "new --caption|a; $b");
+        let mistyped = draw(project, "id", "Mine --seed 3").unwrap_err().to_string();
+        assert_eq!(mistyped, "there is no example or scenario \"Mine\"; did you mean \"mine\"?");
         // A lab runs while its example is rebuilt, and Windows locks the file of a running program.
         let lab = command(project, "mine").unwrap();
         let rebuilt = running::build(project.cargo("build").args(["--example", "mine"])).unwrap();

@@ -41,13 +41,13 @@ const OPTIONS: [&str; 10] = [
 ];
 
 /// The browser of this machine.
-pub struct Chromium {
+pub(crate) struct Chromium {
     program: PathBuf,
 }
 
 impl Chromium {
     /// Finds the browser that the variable names, or else one of the usual names.
-    pub fn find() -> Result<Self> {
+    pub(crate) fn find() -> Result<Self> {
         let path = env::var_os("PATH").unwrap_or_default();
         Self::among(env::var_os(VARIABLE).filter(|name| !name.is_empty()), &path, &NAMES)
     }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use crate::tree::{Element, Node, parse, text_of, write};
 use anyhow::Result;
 use front::project::clean;
-use paper::tree::{Element, Node, parse, text_of, write};
 
 use super::files;
 use super::letters::{SHORTEST, Search, letters};

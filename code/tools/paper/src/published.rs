@@ -16,9 +16,8 @@ use std::process::Command;
 use anyhow::{Context as _, Result, anyhow, bail};
 use front::project::Project;
 use notes::problem::Problem;
-use paper::Chromium;
 
-use crate::CheckResult;
+use crate::paper::Chromium;
 use secrets::Secrets;
 
 /// The folder in which the check builds the notebook, below that of all build results.
@@ -29,14 +28,14 @@ pub const BUILD: &str = "build-for-the-check";
 pub const PDF: &str = "pdf-for-the-check";
 
 /// Returns why the PDFs cannot be checked on this machine, if they cannot.
-pub(crate) fn without_pdfs() -> Option<String> {
+pub fn without_pdfs() -> Option<String> {
     let reader = Command::new(files::PDF_READER).arg("-v").output();
     let no_reader = |_| "there is no pdftotext (on Debian: apt install poppler-utils)".to_owned();
     Chromium::find().err().map(|why| format!("{why:#}")).or(reader.err().map(no_reader))
 }
 
 /// Builds the notebook with and without solutions, and searches the second for the solutions of the first.
-pub fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult> {
+pub fn check(project: &Project, with_pdfs: bool) -> Result<Vec<Problem>> {
     let site = project.target().join(FOLDER);
     build("shown", false)?;
     let secrets = Secrets::of(&site)?;
@@ -44,7 +43,7 @@ pub fn check(project: &Project, with_pdfs: bool) -> Result<CheckResult> {
     if secrets.texts.is_empty() {
         bail!("no solution was found in the site that shows them, so none can be searched for");
     }
-    Ok(CheckResult::Checked(leaks(&secrets, &site)?))
+    leaks(&secrets, &site)
 }
 
 /// Builds the notebook in a process of its own, with the variable that a teacher sets.

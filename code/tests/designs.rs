@@ -1,0 +1,30 @@
+//! The tests of the course's examples other than exercises, in one program. `cargo book test` compiles any example that
+//! is not listed here by itself.
+
+#![allow(dead_code, reason = "each example has a `main`")]
+
+#[path = "../examples"]
+mod examples {
+    mod chandy_lamport;
+    mod craft_abd;
+    mod craft_state_machine;
+    mod craft_two_phase;
+    mod lease_fenced;
+    mod lease_unfenced;
+    mod p1_recalls;
+    mod p1_recalls_flawed;
+    mod p2_auction;
+    mod p2_auction_flawed;
+    mod p3_drones;
+    mod p3_drones_flawed;
+    mod p4_flat_swap;
+    mod p4_flat_swap_flawed;
+    mod p5_box_office;
+    mod p5_box_office_flawed;
+    mod p6_prices;
+    mod p6_prices_flawed;
+    mod p7_depot_log;
+    mod p7_depot_log_flawed;
+    mod p8_bike_key;
+    mod p8_bike_key_flawed;
+}
