@@ -10,8 +10,8 @@ use serde_json::Value;
 /// The files of the programs, by name.
 static FILES: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
     // `cargo book test` has compiled them together with the tests.
-    if let Ok(files) = std::env::var("DISTSYS_PROGRAMS") {
-        return serde_json::from_str(&files).expect("it is an object of paths");
+    if let Some(files) = std::env::var_os("DISTSYS_PROGRAMS") {
+        return serde_json::from_slice(files.as_encoded_bytes()).expect("it is an object of paths");
     }
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("../Cargo.toml");
     let mut cargo = Command::new(env!("CARGO"));
