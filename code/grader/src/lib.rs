@@ -41,6 +41,7 @@ mod program;
 mod report;
 mod shown;
 mod smallest;
+mod stale;
 mod task;
 mod trials;
 mod watch;

@@ -4,7 +4,9 @@
 //! tests of a copied folder start. Nothing in the program shows this, so it lets cargo compile and run the project in
 //! the project's own target folder.
 
+use crate::stale;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 use templates::{compile_in_own_target, own_target};
 
@@ -22,41 +24,64 @@ pub(crate) enum Caller {
     OwnTests,
 }
 
-/// Returns if this program is the project's own, and otherwise replaces the process by that program.
+/// Returns if this program is the project's own and up to date, and otherwise replaces the process by one that is.
 pub(crate) fn ensure(caller: Caller) -> Result<(), String> {
     let project = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
     let Some(project) = project.filter(|it| it.join("tests/grade.rs").is_file()) else {
         return Ok(());
     };
     let program = env::current_exe().map_err(|error| format!("where is this program? {error}"))?;
-    let (target, manifest) = (own_target(&project), project.join("Cargo.toml"));
+    let cargo = |arguments: &[&str]| cargo_for(&project, &program, arguments);
+    if is_own(&project, &program)? {
+        let Some(file) = stale::missed_change(&project, &program) else { return Ok(()) };
+        eprintln!(
+            "note: {} has changed, but has an old date, so it is compiled now",
+            file.display()
+        );
+        let clean = ["clean", "--package", &env::var("CARGO_PKG_NAME").unwrap_or_default()];
+        // Windows does not let cargo remove this program while it runs.
+        if !cargo(&clean).output().is_ok_and(|output| output.status.success()) {
+            return Err(format!("type `cargo {}`, and then your command again", clean.join(" ")));
+        }
+    } else {
+        eprintln!(
+            "note: projects of one name could be mixed up in a shared folder, so this one is compiled in {}",
+            own_target(&project).display()
+        );
+    }
+    let name = program.file_stem().unwrap_or_default().to_string_lossy();
+    let mut again = match caller {
+        Caller::Program => cargo(&["run", "--bin", &name]),
+        Caller::Grade => cargo(&["test", "--test", "grade"]),
+        Caller::OwnTests => cargo(&["test", "--test", "own", "--features", "zoo"]),
+    };
+    again.arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");
+    Err(format!("cannot start cargo: {}", shell::replace_process(&mut again)))
+}
+
+/// Returns whether the program was compiled in the project's own target folder. Fails if even a second attempt was not.
+fn is_own(project: &Path, program: &Path) -> Result<bool, String> {
+    let target = own_target(project);
     if env::var_os(AGAIN).is_some() {
         let refusal = || format!("{} is not this project's own program", program.display());
-        return is_in(&program, &target).then_some(()).ok_or_else(refusal);
+        return is_in(program, &target).then_some(true).ok_or_else(refusal);
     }
     // With `build.build-dir`, cargo compiles the program elsewhere and only copies it to the target folder.
-    let folders =
-        running::Folders::of(running::cargo().args(["metadata", "--manifest-path"]).arg(&manifest));
-    if is_in(&program, &target) && folders.is_some_and(|it| is_in(&it.build, &target)) {
-        return Ok(());
-    }
-    eprintln!(
-        "note: cargo may have taken this program from another project of the same name, so it is compiled in {}",
-        target.display()
-    );
-    let name = program.file_stem().unwrap_or_default().to_string_lossy();
-    let mut cargo = running::cargo();
-    match caller {
-        Caller::Program => cargo.args(["run", "--bin", &name]),
-        Caller::Grade => cargo.args(["test", "--test", "grade"]),
-        Caller::OwnTests => cargo.args(["test", "--test", "own", "--features", "zoo"]),
-    };
+    let mut metadata = running::cargo();
+    metadata.args(["metadata", "--manifest-path"]).arg(project.join("Cargo.toml"));
+    let builds_here = |folders: running::Folders| is_in(&folders.build, &target);
+    Ok(is_in(program, &target) && running::Folders::of(&mut metadata).is_some_and(builds_here))
+}
+
+/// Returns a cargo command for the project's own target folder, with the profile of this program.
+fn cargo_for(project: &Path, program: &Path, arguments: &[&str]) -> Command {
     let is_release =
-        program.strip_prefix(&project).unwrap_or(&program).iter().any(|it| it == "release");
-    cargo.args(is_release.then_some("--release")).arg("--manifest-path").arg(manifest);
-    cargo.arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");
-    compile_in_own_target(&mut cargo, &project);
-    Err(format!("cannot start cargo: {}", shell::replace_process(&mut cargo)))
+        program.strip_prefix(project).unwrap_or(program).iter().any(|it| it == "release");
+    let mut cargo = running::cargo();
+    cargo.args(arguments).args(is_release.then_some("--release"));
+    cargo.arg("--manifest-path").arg(project.join("Cargo.toml"));
+    compile_in_own_target(&mut cargo, project);
+    cargo
 }
 
 fn is_in(path: &Path, folder: &Path) -> bool {

@@ -1,0 +1,65 @@
+//! Notices when cargo has missed a change in a project.
+//!
+//! Cargo takes a file that is older than the last build for unchanged, and the files of an archive often are. So the
+//! grader notes the sources of each program when it first runs, and compares them in later runs.
+
+use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::{Path, PathBuf};
+
+/// Returns a source that has changed since the program was compiled, although its date says otherwise. It is returned
+/// only once, so the caller must have the program compiled again.
+pub(crate) fn missed_change(project: &Path, program: &Path) -> Option<PathBuf> {
+    let compiled = fs::metadata(program).and_then(|it| it.modified()).ok()?;
+    let mut files = Vec::new();
+    for part in ["src", "tests"] {
+        shell::list_files(&project.join(part), &mut files);
+    }
+    let line = |path: &Path| {
+        let mut hasher = DefaultHasher::new();
+        (path.strip_prefix(project).ok(), fs::read(path).ok()).hash(&mut hasher);
+        format!("{:016x}\n", hasher.finish())
+    };
+    let folder = templates::own_target(project).join("sources");
+    let (notes, heading) = (folder.join(program.file_name()?), format!("{compiled:?}\n"));
+    let Some(known) = fs::read_to_string(&notes).ok().filter(|it| it.starts_with(&heading)) else {
+        let lines: String = files.iter().map(|(path, ..)| line(path)).collect();
+        // Without the notes, the grader relies on cargo.
+        let _ = fs::create_dir_all(folder).and_then(|()| fs::write(notes, heading + &lines));
+        return None;
+    };
+    let mut older = files.into_iter().filter(|(_, modified, _)| *modified <= Some(compiled));
+    let (missed, ..) = older.find(|(path, ..)| !known.contains(&line(path)))?;
+    let _ = fs::remove_file(notes);
+    Some(missed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::time::{Duration, UNIX_EPOCH};
+
+    fn write(path: &Path, text: &str, day: u64) {
+        fs::write(path, text).unwrap();
+        let file = fs::File::options().write(true).open(path).unwrap();
+        file.set_modified(UNIX_EPOCH + Duration::from_secs(day * 86_400)).unwrap();
+    }
+
+    #[test]
+    fn only_a_change_with_an_older_date_than_the_program_is_missed() {
+        let project = std::env::temp_dir().join(format!("stale-{}", std::process::id()));
+        let (source, program) = (project.join("src/lib.rs"), project.join("program"));
+        fs::create_dir_all(project.join("src")).unwrap();
+        let after = |file: &Path, text, day| {
+            write(file, text, day);
+            missed_change(&project, &program)
+        };
+        write(&source, "right", 10);
+        assert_eq!(after(&program, "first build", 20), None);
+        assert_eq!(after(&source, "right", 5), None);
+        assert_eq!(after(&source, "edited", 30), None);
+        assert_eq!(after(&program, "second build", 40), None);
+        assert_eq!(after(&source, "right", 10), Some(source));
+        fs::remove_dir_all(&project).unwrap();
+    }
+}
