@@ -52,6 +52,7 @@ impl Template {
             ("Cargo.toml", fill(include_str!("../frame/Cargo.toml.txt"))),
             ("README.md", fill(include_str!("../frame/README.md"))),
             (".gitignore", "/target\n".to_string()),
+            (".cargo/config.toml", include_str!("../frame/config.toml.txt").to_string()),
             ("src/lib.rs", texts.given.clone()),
             ("src/main.rs", self.program()),
             ("src/live.rs", fill(include_str!("../frame/live.rs.txt"))),
