@@ -11,9 +11,15 @@ const WORKSPACE: &str = "[package]\nname = \"distsys\"\nedition = \"2024\"\n\
 const PLAYGROUND: &str = "[package]\nname = \"playground\"\nedition = \"2024\"\n\
     [dependencies]\nrand = { path = \"../../rand\" }\n";
 
-const FILES: [(&str, &str); 13] = [
+const DRAWS: &str = r##"fn main() {
+    std::fs::write(std::env::var("NOTEBOOK_FIGURE").unwrap(), r#"{"html":""}"#).unwrap();
+}"##;
+
+const FILES: [(&str, &str); 15] = [
     ("code/Cargo.toml", WORKSPACE),
     ("code/src/lib.rs", "pub const ONE: u8 = 1;"),
+    (".cargo/config.toml", "build.target-dir = 'elsewhere'"),
+    ("code/examples/drawn.rs", DRAWS),
     ("code/examples/library_for_snippets.rs", "fn main() {}"),
     ("code/tools/playground/Cargo.toml", PLAYGROUND),
     ("code/tools/playground/src/lib.rs", ""),
@@ -25,7 +31,7 @@ const FILES: [(&str, &str); 13] = [
     ("src/SUMMARY.md", "- [Good](good.md)\n- [Bad](<b ä d.md>)\n- [Glossary](glossary.md)\n"),
     (
         "src/good.md",
-        "```rust\nassert!(distsys::ONE < rand::TWO);\n```\n\n{{#include good.md:no}}\n",
+        "```rust\nassert!(distsys::ONE < rand::TWO);\n```\n\n{{#include good.md:no}}\n\n{{#run drawn}}\n",
     ),
     ("src/b ä d.md", "# Bad\n\n```rust\nassert_eq!(distsys::ONE, rand::TWO);\n```\n"),
     ("src/glossary.md", "\n{{#include good.md:no}}\n"),
@@ -33,6 +39,7 @@ const FILES: [(&str, &str); 13] = [
 
 fn notebook() -> PathBuf {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("chapters");
+    let _ = fs::remove_dir_all(&root);
     let command = format!("'{}' preprocess", tool::TOOL.display());
     let book = format!(
         "[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
@@ -59,6 +66,7 @@ fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     let root = notebook();
     let (passes, said) = test(&root, &["--chapter", "Good"]).unwrap();
     assert!(passes, "{said}");
+    assert!(!root.join("code/target").exists(), "the configured target folder is ignored");
     assert!(said.contains("warning: src/good.md:5: good.md: there is no anchor `no`"), "{said}");
 
     let bad = "src/b ä d.md:3: this snippet fails:";

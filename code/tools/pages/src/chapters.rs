@@ -76,11 +76,14 @@ fn starter(program: &Path, package: &Path, job: &str) -> String {
 pub(crate) fn run_job(project: &Project) -> Option<Result<()>> {
     let job: Value = serde_json::from_str(&env::var(JOB).ok()?).ok()?;
     let list = |key: &str| serde_json::from_value::<Vec<String>>(job[key].clone()).ok();
-    Some(report(project, &list("pages")?, &list("crates")?, job["results"].as_str()?))
+    let results = env::current_dir().ok()?.join(job["results"].as_str()?);
+    // Cargo looks for its configuration from the current folder upwards, and mdBook has chosen a temporary one.
+    env::set_current_dir(project.root()).ok()?;
+    Some(report(project, &list("pages")?, &list("crates")?, &results))
 }
 
 /// Prints the problems of the first of the `pages`, and fails if it has any.
-fn report(project: &Project, pages: &[String], crates: &[String], file: &str) -> Result<()> {
+fn report(project: &Project, pages: &[String], crates: &[String], file: &Path) -> Result<()> {
     let page = pages.first().context("a job needs a page")?;
     let earlier =
         fs::read(file).ok().and_then(|text| serde_json::from_slice::<Results>(&text).ok());
