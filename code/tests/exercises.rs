@@ -25,13 +25,14 @@ fn every_exercise_prints_at_most_80_lines_and_its_conclusion_last() {
     let exercises = tests::programs::exercises();
     assert_eq!(exercises.len(), 22);
     for exercise in exercises {
-        assert!(brief(&exercise, &[]).status.success(), "{exercise}");
+        let output = brief(&exercise, &[]);
+        assert!(output.status.success(), "{exercise}:\n{}", text(&output));
         let help = text(&run(&exercise, &["--help"]));
         assert!(help.contains("--full"), "{exercise}");
         if help.contains("--seed") {
             for seed in 2..2 + effort::seeds(8, 100) {
                 let output = brief(&exercise, &["--seed", &seed.to_string()]);
-                assert!(output.status.success(), "{exercise}, seed {seed}");
+                assert!(output.status.success(), "{exercise}, seed {seed}:\n{}", text(&output));
             }
         }
     }

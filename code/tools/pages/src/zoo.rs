@@ -49,7 +49,7 @@ impl Zoo {
                 match Patch::read(project, mutant, page)? {
                     Some(change) => changes.push(change),
                     None => misfits.push(format!(
-                        "the broken variant {} is left out: code/src/algorithms/{} was changed where it is",
+                        "the broken variant {} is left out: it replaces lines of code/src/algorithms/{} that you have edited",
                         mutant.name, mutant.module
                     )),
                 }

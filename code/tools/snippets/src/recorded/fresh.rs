@@ -57,11 +57,13 @@ pub fn check(
             None => "the output of this snippet, as it is now, is not recorded",
         };
         let line = snippets.iter().find(|snippet| snippet.hash == hash).map_or(1, |it| it.line);
-        let what = format!("{why}: run `cargo book bless`");
+        let what = format!("{why}: if you intended this change, run `cargo book bless --outputs`");
         problems.push(Problem::at(&recording.page, line, what));
     }
+    // A snippet has a new hash when the code that it uses has changed, and that has been reported.
+    recorded.retain(|_, old| problems.iter().all(|problem| problem.file != old.page));
     for Recording { page, .. } in recorded.values() {
-        let what = format!("{page} has no such snippet any more: run `cargo book bless`");
+        let what = format!("{page} has no such snippet any more: run `cargo book bless --outputs`");
         problems.push(Problem::new(FILE, what));
     }
     Ok((passed, problems))
