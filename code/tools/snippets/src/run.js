@@ -36,7 +36,7 @@
     /** The timeout for the Playground, which gives up after 10 s but may add delays before and after. */
     const LIMIT_OF_PLAYGROUND = 20_000;
     /** The timeout for the notebook's server, which gives up earlier by itself (`Limits` in `evaluate.rs`). */
-    const LIMIT_OF_SERVER = 150_000;
+    const LIMIT_OF_SERVER = 330_000;
     /** The size limit: the Playground accepts 1 MiB in all. An edited snippet stays far below it. */
     const MOST = 1_000_000;
     const ADVICE = "`cargo book serve` runs snippets on your own machine.";

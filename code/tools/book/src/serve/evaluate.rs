@@ -35,8 +35,8 @@ pub struct Limits {
 impl Default for Limits {
     fn default() -> Self {
         Limits {
-            // The limit leaves a slow or busy machine time to compile.
-            answer: Duration::from_secs(120),
+            // The limit leaves a slow or busy machine time to compile the library.
+            answer: Duration::from_secs(300),
             run: Duration::from_secs(10),
             output: 64 * 1024,
             memory: 512 * 1024 * 1024,
