@@ -81,6 +81,17 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Result<Option<&'stati
     text.map(Some).ok_or_else(|| crate::not_a_command(&name))
 }
 
+/// Fails if an argument is an option that the command's text does not mention.
+pub(crate) fn check_options(command: &str, arguments: &[OsString]) -> Result<(), String> {
+    let text = of("help", &[command.into()])?.unwrap_or_default();
+    let is_known = |option: &str| text.split_whitespace().any(|word| word == option);
+    let words = arguments.iter().filter_map(|it| it.to_str()?.split('=').next());
+    match words.take_while(|it| *it != "--").find(|it| it.starts_with("--") && !is_known(it)) {
+        Some(option) => Err(format!("invalid option '{option}'; try `cargo book help`")),
+        None => Ok(()),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -83,7 +83,10 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
         ("exercise", _) => exercise::exercise(&Project::find()?, &arguments),
         ("run", _) => exercise::run_of_a_lecture(&Project::find()?, &arguments),
         ("preprocess", _) => programs::preprocess(&arguments),
-        (command, Some(Handler::Tool(program))) => programs::tool(program, command, &arguments),
+        (command, Some(Handler::Tool(program))) => {
+            help::check_options(command, &arguments)?;
+            programs::tool(program, command, &arguments)
+        }
         (command, Some(Handler::Program)) => programs::run(command, &arguments),
         (option, _) if option.starts_with('-') => {
             Err(format!("invalid option '{option}'; try `cargo book help`"))

@@ -59,6 +59,17 @@ fn a_mistyped_name_is_reported_before_anything_is_compiled() {
 }
 
 #[test]
+fn a_mistyped_option_of_a_tool_is_reported_before_the_tool_is_compiled() {
+    let said = |option| {
+        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        let output = front.args(["serve", option]).env("CARGO", "no-such-cargo").output();
+        String::from_utf8_lossy(&output.expect("it starts").stderr).into_owned()
+    };
+    assert!(said("--opn").contains("invalid option '--opn'"));
+    assert!(said("--port=0").contains("cannot start cargo"));
+}
+
+#[test]
 fn exercise_without_a_number_lists_all_of_them() {
     let output = book(&["exercise"]);
     let said = String::from_utf8_lossy(&output.stdout);
