@@ -198,10 +198,14 @@ mod tests {
         assert_eq!(outputs.len(), 2, "{outputs:?}");
         assert_eq!(check(project, &pages, &externs).unwrap().0, 2);
 
-        // After a snippet is edited, its recording is stale and its new output is missing.
-        fs::write(project.src().join("introduction.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
-        let (passed, problems) = check(project, &fixture.pages(), &externs).unwrap();
-        let places: Vec<_> = problems.iter().map(|it| (it.file.as_str(), it.line)).collect();
-        assert_eq!((passed, places), (1, vec![("src/introduction.md", Some(5)), (FILE, None)]));
+        let places = |page: String| {
+            fs::write(project.src().join("introduction.md"), page).unwrap();
+            let (passed, problems) = check(project, &fixture.pages(), &externs).unwrap();
+            (passed, Vec::from_iter(problems.into_iter().map(|it| (it.file, it.line))))
+        };
+        let edited = places(PAGE.replace("\"2\"", "\"3\""));
+        assert_eq!(edited, (1, vec![("src/introduction.md".into(), Some(5))]));
+        // The recordings of removed snippets are stale.
+        assert_eq!(places(String::new()), (0, vec![(FILE.into(), None); 2]));
     }
 }
