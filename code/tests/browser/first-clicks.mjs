@@ -129,7 +129,7 @@ export const FIRST_CLICKS = {
         await it.act("Node A", "Send a message to C");
         await it.misses(/another route/);
     }],
-    "lamport-clock": [CLOCKS, plays(/time 2/), causes, async (it) => {
+    "lamport-clock": [CLOCKS, plays(/time 3[^]*time 5[^]*time 4/), causes, async (it) => {
         await it.toEnd();
         for (let step = 0; step < 6; step += 1) await it.act("Node A", "Take a local step");
         await it.act("Node A", "Send a message to B");
