@@ -78,14 +78,14 @@ fn tests(
     clone: &Clone,
     row: &mut impl FnMut(&str, Result<Cost, String>) -> Result<(), String>,
 ) -> Result<Vec<(Figure, f64)>, String> {
-    let test = |options: &[&str]| cost(clone.cargo(&["book", "test"]).args(options), &[0]);
     clone.forget()?;
-    let (first, disk) = (test(&[])?, clone.gigabytes()?);
+    let (first, disk) = (cost(&mut clone.cargo(&["book", "test"]), &[0])?, clone.gigabytes()?);
+    // After an edit, all checks are made, but the recorded outputs of some snippets are stale.
     clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
-    row("one line changed → `cargo book test` again", test(&[]))?;
-    test(&["link"])?;
+    row("one line changed → `cargo book test` again", clone.book(&["test"]))?;
+    clone.book(&["test", "link"])?;
     clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
-    row("one line changed → `cargo book test link` again", test(&["link"]))?;
+    row("one line changed → `cargo book test link` again", clone.book(&["test", "link"]))?;
     let name = "fresh clone → `cargo book test`";
     Ok(vec![
         (Figure::new(name, "s", vec![first.wall]), 300.0),
