@@ -13,6 +13,9 @@ use templates::{compile_in_own_target, own_target};
 /// The variable that is set for the second program, so that there is no third.
 const AGAIN: &str = "NOTEBOOK_IN_OWN_TARGET";
 
+/// The variable that is set after the project's own crates were removed, so that they are removed only once.
+const CLEANED: &str = "NOTEBOOK_CLEANED";
+
 /// The target of a project that has called the grader.
 #[derive(Clone, Copy)]
 pub(crate) enum Caller {
@@ -32,8 +35,10 @@ pub(crate) fn ensure(caller: Caller) -> Result<(), String> {
     };
     let program = env::current_exe().map_err(|error| format!("where is this program? {error}"))?;
     let cargo = |arguments: &[&str]| cargo_for(&project, &program, arguments);
-    if is_own(&project, &program)? {
-        let Some(file) = stale::missed_change(&project, &program) else { return Ok(()) };
+    let is_own = is_own(&project, &program)?;
+    if is_own {
+        let missed = stale::missed_change(&project, &program);
+        let Some(file) = missed.filter(|_| env::var_os(CLEANED).is_none()) else { return Ok(()) };
         eprintln!(
             "note: {} has changed, but has an old date, so it is compiled now",
             file.display()
@@ -56,6 +61,7 @@ pub(crate) fn ensure(caller: Caller) -> Result<(), String> {
         Caller::OwnTests => cargo(&["test", "--test", "own", "--features", "zoo"]),
     };
     again.arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");
+    again.envs(is_own.then_some((CLEANED, "1")));
     Err(format!("cannot start cargo: {}", shell::replace_process(&mut again)))
 }
 

@@ -6,6 +6,7 @@
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
 
 /// Returns a source that has changed since the program was compiled, although its date says otherwise. It is returned
 /// only once, so the caller must have the program compiled again.
@@ -22,27 +23,48 @@ pub(crate) fn missed_change(project: &Path, program: &Path) -> Option<PathBuf> {
     };
     let folder = templates::own_target(project).join("sources");
     let (notes, heading) = (folder.join(program.file_name()?), format!("{compiled:?}\n"));
+    let is_older = |file: &&shell::File| file.1 <= Some(compiled);
     let Some(known) = fs::read_to_string(&notes).ok().filter(|it| it.starts_with(&heading)) else {
         let lines: String = files.iter().map(|(path, ..)| line(path)).collect();
         // Without the notes, the grader relies on cargo.
         let _ = fs::create_dir_all(folder).and_then(|()| fs::write(notes, heading + &lines));
-        return None;
+        let mut older = files.iter().filter(is_older);
+        return older.find(|(path, ..)| arrived(path) > Some(compiled)).map(|file| file.0.clone());
     };
-    let mut older = files.into_iter().filter(|(_, modified, _)| *modified <= Some(compiled));
+    let mut older = files.iter().filter(is_older);
     let (missed, ..) = older.find(|(path, ..)| !known.contains(&line(path)))?;
     let _ = fs::remove_file(notes);
-    Some(missed)
+    Some(missed.clone())
+}
+
+/// Returns when a file was last written or moved, whatever its date says. This shows a change between a build and its
+/// first run.
+#[cfg(unix)]
+fn arrived(path: &Path) -> Option<SystemTime> {
+    use std::os::unix::fs::MetadataExt as _;
+    let file = fs::metadata(path).ok()?;
+    let (seconds, nanos) = (file.ctime().try_into().ok()?, file.ctime_nsec().try_into().ok()?);
+    Some(SystemTime::UNIX_EPOCH + std::time::Duration::new(seconds, nanos))
+}
+
+/// Returns `None`, because this system does not say so.
+#[cfg(not(unix))]
+fn arrived(_: &Path) -> Option<SystemTime> {
+    None
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::time::{Duration, UNIX_EPOCH};
+    use std::time::Duration;
+
+    /// The first day, which is in the future, so that no file arrives after a build.
+    const START: u64 = 40_000;
 
     fn write(path: &Path, text: &str, day: u64) {
         fs::write(path, text).unwrap();
         let file = fs::File::options().write(true).open(path).unwrap();
-        file.set_modified(UNIX_EPOCH + Duration::from_secs(day * 86_400)).unwrap();
+        file.set_modified(SystemTime::UNIX_EPOCH + Duration::from_secs(day * 86_400)).unwrap();
     }
 
     #[test]
@@ -51,15 +73,19 @@ mod tests {
         let (source, program) = (project.join("src/lib.rs"), project.join("program"));
         fs::create_dir_all(project.join("src")).unwrap();
         let after = |file: &Path, text, day| {
-            write(file, text, day);
+            write(file, text, START + day);
             missed_change(&project, &program)
         };
-        write(&source, "right", 10);
+        write(&source, "right", START + 10);
         assert_eq!(after(&program, "first build", 20), None);
         assert_eq!(after(&source, "right", 5), None);
         assert_eq!(after(&source, "edited", 30), None);
         assert_eq!(after(&program, "second build", 40), None);
-        assert_eq!(after(&source, "right", 10), Some(source));
+        assert_eq!(after(&source, "right", 10), Some(source.clone()));
+        // The source has arrived after this build, which has never run.
+        write(&source, "wrong", 10);
+        write(&program, "third build", 20);
+        assert_eq!(missed_change(&project, &program), cfg!(unix).then_some(source));
         fs::remove_dir_all(&project).unwrap();
     }
 }
