@@ -3,9 +3,10 @@
 
 use loopback::{Engine, Snapshot};
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::SystemTime;
 
 /// Results of the builds so far.
 #[derive(Default)]
@@ -26,14 +27,10 @@ impl Builds {
     /// start it.
     pub(crate) fn watch(&self, engine: &Engine) {
         let Some((cargo, project)) = project() else { return };
-        let program = format!("{}-live", env::var("CARGO_PKG_NAME").unwrap_or_default());
         let mut seen = Snapshot::of(vec![project.join("src")]);
         loop {
             seen = seen.after_change();
-            let mut build = Command::new(&cargo);
-            build.args(["build", "--quiet", "--features", "live", "--bin", &program]);
-            let built = running::build(build.current_dir(&project));
-            let built = built.and_then(|program| running::private(&program));
+            let built = rebuild(&cargo, &project).and_then(|program| running::private(&program));
             self.failed.store(built.is_err(), Ordering::SeqCst);
             if let Ok(program) = built {
                 println!("Your change is on the page.");
@@ -41,6 +38,28 @@ impl Builds {
                 self.done.fetch_add(1, Ordering::SeqCst);
             }
         }
+    }
+}
+
+/// Compiles this program again, and returns its path.
+fn rebuild(cargo: &Path, project: &Path) -> Result<PathBuf, String> {
+    let package = env::var("CARGO_PKG_NAME").unwrap_or_default();
+    let command = |arguments: &[&str]| {
+        let mut command = Command::new(cargo);
+        command.args(arguments).arg("--quiet").current_dir(project);
+        command
+    };
+    let name = format!("{package}-live");
+    let build = || running::build(&mut command(&["build", "--features", "live", "--bin", &name]));
+    let start = SystemTime::now();
+    let program = build()?;
+    if program.metadata().and_then(|it| it.modified()).is_ok_and(|compiled| compiled >= start) {
+        return Ok(program);
+    }
+    // Cargo has seen no change, because the file has an old date, as one from an archive has.
+    match command(&["clean", "--package", &package]).status() {
+        Ok(status) if status.success() => build(),
+        _ => Err("cargo cannot remove the last build".to_owned()),
     }
 }
 
