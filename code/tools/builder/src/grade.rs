@@ -29,6 +29,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         }
     }
     let folder = folder.context("which project? As in `cargo book grade ../my-raft`")?;
+    ensure!(folder.is_dir(), "there is no folder {}", folder.display());
     if !folder.join("tests/grade.rs").is_file() {
         bail!(
             "{} is no project of `cargo book new`: there is no tests/grade.rs in it",
