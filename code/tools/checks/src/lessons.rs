@@ -49,18 +49,19 @@ impl Shown {
         let mut shown = Self::default();
         // The words after the opening fence, inside a block of code.
         let mut fence: Option<&str> = None;
-        let (mut folds, mut is_in_tab) = (0_usize, false);
+        let (mut folds, mut is_unseen) = (0_usize, false);
         for line in lines {
             match (fence, line.strip_prefix("```")) {
                 (None, Some(info)) => fence = Some(info),
                 (Some(_), Some(_)) => fence = None,
                 (Some(info), None) => {
                     let is_code = info.starts_with("rust") && !line.trim().is_empty();
-                    shown.code += usize::from(is_code && folds == 0 && !is_in_tab);
+                    shown.code += usize::from(is_code && folds == 0 && !is_unseen);
                 }
                 (None, None) => {
-                    is_in_tab =
-                        line == "<div class=\"algorithm\">" || (is_in_tab && line != "</div>");
+                    is_unseen = ["<div class=\"algorithm\">", pages::page_test::OPENING]
+                        .contains(&line)
+                        || (is_unseen && line != "</div>");
                     folds += line.matches("<details").count();
                     shown.pictures += if folds == 0 { line.matches("<figure").count() } else { 0 };
                     folds = folds.saturating_sub(line.matches("</details>").count());

@@ -12,6 +12,7 @@ pub mod edited_labs;
 pub mod generated;
 pub mod glossary;
 pub mod outline;
+pub mod page_test;
 pub mod preprocess;
 pub mod previews;
 pub mod runs;

@@ -22,6 +22,7 @@ use crate::dedent::dedented;
 use crate::diagrams;
 use crate::edited_labs;
 use crate::outline::Outline;
+use crate::page_test;
 use crate::previews;
 use crate::runs;
 use crate::settings::Settings;
@@ -173,10 +174,10 @@ fn is_wanted(page: &str, keys: &Value) -> bool {
     wanted.iter().any(|wanted| wanted == page)
 }
 
-/// Prepares a page for readers: dedents code and fills in the seed.
+/// Prepares a page for readers: dedents code, fills in the seed, and leaves one line of its test.
 fn prepared(content: &str, settings: &Settings) -> String {
     let seed = settings.seed.unwrap_or(1).to_string();
-    dedented(content).replace("{{seed}}", &seed)
+    dedented(&page_test::as_one_line(content)).replace("{{seed}}", &seed)
 }
 
 #[cfg(test)]
