@@ -19,6 +19,7 @@ pub const LESSONS: &[&str] = &[
     "ch04-broadcast/4.1-logical-time.md",
     "ch04-broadcast/4.2-delivery-order.md",
     "ch04-broadcast/4.3-broadcast-algorithms.md",
+    "ch04-broadcast/4.3-ordering.md",
     "ch05-replication/5.1-manipulating-remote-state.md",
     "ch05-replication/5.1-merkle-trees.md",
     "ch05-replication/5.2-quorums.md",
