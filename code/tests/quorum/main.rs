@@ -5,6 +5,7 @@
 
 mod availability;
 mod checks;
+mod claims;
 mod registers;
 mod runs;
 mod seeds;
