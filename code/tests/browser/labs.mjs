@@ -520,18 +520,19 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.ok(hidden < 12, `${hidden} pixels of the picture are off to the side`);
     };
     special["a lab that opens while only the middle of its picture is seen leaves no room empty"] = async () => {
-        const { page } = await open(RAFT, { width: 390 });
+        // Not a reload, after which the browser may restore the old position, however the test has scrolled.
+        const { page } = await open("ch06-consensus/summary", { width: 390 });
         await page.setViewportSize({ width: 390, height: 844 });
         // The engine comes when the reader is there.
-        await page.route("**/lab/generated/consensus.js", async (route) => {
-            await new Promise((resolve) => setTimeout(resolve, 1000));
-            await route.continue();
-        });
-        await page.reload({ waitUntil: "domcontentloaded" });
-        await page.locator("#lab-raft").evaluate((root) => {
-            const { top, height } = root.getBoundingClientRect();
-            scrollBy({ top: top + height / 2 - innerHeight / 2, behavior: "instant" });
-        });
+        let asked;
+        const request = new Promise((resolve) => (asked = resolve));
+        await page.route("**/lab/generated/consensus.js", (route) => asked(route));
+        await page.goto(new URL(`../${RAFT}.html`, page.url()).href, { waitUntil: "domcontentloaded" });
+        const centre = () => page.locator("#lab-raft").evaluate((root) => root.scrollIntoView({ block: "center", behavior: "instant" }));
+        await centre();
+        const engine = await request;
+        await centre();
+        await engine.continue();
         await page.locator("#lab-raft.lab-live").waitFor();
         await page.waitForTimeout(200);
         const [bottom, empty] = await page.locator("#lab-raft").evaluate((root) => {
