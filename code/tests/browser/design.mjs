@@ -102,9 +102,9 @@ export async function testDesign({ root, open, test, each, barriers }) {
         const { page } = await open("zoo/links", { width: 1280 });
         const sidebar = page.locator("#mdbook-sidebar");
         const shows = (/** @type {string} */ text) => sidebar.locator("a", { hasText: text }).first().isVisible();
-        assert.deepEqual([await shows("Quorums"), await shows("Your own Raft"), await shows("Under Maelstrom")], [true, true, false]);
-        await sidebar.getByRole("button", { name: "For real", expanded: false }).press("Enter");
-        assert.ok(await shows("Under Maelstrom"));
+        assert.deepEqual([await shows("Quorums"), await shows("About the zoo"), await shows("For teachers")], [true, true, false]);
+        await sidebar.getByRole("button", { name: "Manuals of the tools", expanded: false }).press("Enter");
+        assert.ok((await shows("For teachers")) && (await shows("Under Maelstrom")));
         const headings = await sidebar.locator(".on-this-page").innerText();
         assert.match(headings, /FIFO link/);
         assert.doesNotMatch(headings, /(Riddle|Mutant) \d/);
