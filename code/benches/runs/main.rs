@@ -24,7 +24,7 @@ fn main() -> Result<(), String> {
         ("search on one core", Box::new(|| a_second(wall_nanos(|| search(one)).0))),
         ("search on two cores", Box::new(|| a_second(wall_nanos(|| search(two)).0))),
         ("with a trace", Box::new(|| a_second(nanos(|| alone(true)).0))),
-        ("without one", Box::new(|| a_second(nanos(|| alone(false)).0))),
+        ("without a trace", Box::new(|| a_second(nanos(|| alone(false)).0))),
     ];
     let figures = by_turns("runs a second", 5, contestants);
     let mut section = Section::new(
@@ -41,7 +41,7 @@ fn main() -> Result<(), String> {
     section.claim("a search, on two cores", "search on two cores", "search on one core", scales);
     section.claim(
         "a full trace slows runs down",
-        "without one",
+        "without a trace",
         "with a trace",
         Wanted::AtMost(3.0),
     );

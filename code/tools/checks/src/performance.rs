@@ -56,14 +56,7 @@ fn measured(name: &str, section: &Section) -> String {
     let mut text = format!("{about}\n\n");
     let tables: Vec<_> = figures.chunk_by(|a, b| a.runs.len() == b.runs.len()).map(table).collect();
     text += &tables.join("\n");
-    if !targets.is_empty() {
-        text += "\n| Target | wanted | measured | met |\n| --- | --- | --: | --- |\n";
-    }
-    for target in targets {
-        let Target { claim, ratio, wanted, .. } = target;
-        let met = if target.is_met() { "yes" } else { "**no**" };
-        let _ = writeln!(text, "| {claim} | {wanted} | {} | {met} |", number(*ratio));
-    }
+    text += &ratios(targets);
     for (curve, index) in curves.iter().zip(1..) {
         let _ = writeln!(text, "\n{}", plot::plot(&format!("{name}-{index}"), curve));
     }
@@ -72,6 +65,16 @@ fn measured(name: &str, section: &Section) -> String {
         writeln!(text, "\nMeasured on {date}: {cpu}, {cores}, {os}, {rust}. To measure it again:");
     let _ = writeln!(text, "\n```console\n{command}\n```");
     text
+}
+
+/// Returns a table of the ratios that the benchmark has computed, if any. Their limits are for maintainers, and are left out.
+fn ratios(targets: &[Target]) -> String {
+    let row = |Target { of, to, ratio, .. }: &Target| {
+        Some(format!("| {of} | {} | {} |\n", to.as_ref()?, number(*ratio)))
+    };
+    let rows: String = targets.iter().filter_map(row).collect();
+    let head = "\n| this figure | divided by | ratio |\n| --- | --- | --: |\n";
+    if rows.is_empty() { rows } else { format!("{head}{rows}") }
 }
 
 /// Returns a table of figures that have the same number of rounds. A single round has no median and no range.
@@ -130,7 +133,7 @@ mod tests {
         assert!(page.starts_with("a\n<!-- measured: work -->\n\nWork.\n"), "{page}");
         assert!(page.ends_with("\n<!-- end -->\nb\n") && !page.contains("old"));
         assert!(page.contains("| ours | 2,000 | 1,000 to 3,000 | ns |"), "{page}");
-        assert!(page.contains("| twice theirs | at most 1.5 | 2 | **no** |"), "{page}");
+        assert!(page.contains("| ours | theirs | 2 |") && !page.contains("1.5"), "{page}");
         assert_eq!(with_measured(&page, &report()).unwrap(), page, "writing again");
     }
 
