@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use front::course::{ALGORITHMS, Algorithm, Chapter, Course, Exercise, RUNS, Section, lessons_of};
 use notes::page::Page;
 
-use crate::glossary;
+use crate::{editions, glossary};
 
 /// Returns the table with this name, if there is one. `base` is the way from the table's file to `src/`.
 pub fn table(name: &str, course: &Course, pages: &[Page], base: &str) -> Option<String> {
@@ -14,6 +14,7 @@ pub fn table(name: &str, course: &Course, pages: &[Page], base: &str) -> Option<
         "chapters" => Some(chapters(course, base)),
         "sections" => Some(sections(course, base)),
         "exercises" => Some(exercises(course, base)),
+        "editions" => Some(editions::table(course, base)),
         "glossary" => Some(glossary::table(course, pages, base)),
         _ => None,
     }

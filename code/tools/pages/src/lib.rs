@@ -9,6 +9,7 @@ pub mod contents;
 mod dedent;
 pub mod diagrams;
 pub mod edited_labs;
+mod editions;
 pub mod generated;
 pub mod glossary;
 pub mod outline;

@@ -21,6 +21,7 @@ use crate::chapters;
 use crate::dedent::dedented;
 use crate::diagrams;
 use crate::edited_labs;
+use crate::editions;
 use crate::outline::Outline;
 use crate::page_test;
 use crate::previews;
@@ -117,6 +118,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
         let (content, failures) = runs::drawn(project, &page, &content);
         report(&failures, &settings)?;
+        let content = editions::with_places(&page, &content);
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())
