@@ -1,6 +1,9 @@
-//! The condition of the CAP theorem in section 7.3: a replica that is cut off can serve linearizable reads, as long as
-//! no write finishes without it.
+//! Claims of sections 7.2 and 7.3: a replica that is cut off can serve linearizable reads as long as no write finishes
+//! without it, and no single read is at fault in a history that is not linearizable.
 
+use distsys::history::linearizability::{Budget, Linearizability};
+use distsys::history::objects::{CasCall, CasRegister, CasReturn};
+use distsys::history::{Moment, Operation, linearizable};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::*;
 use distsys::link::Retransmit;
@@ -108,4 +111,35 @@ fn a_minority_serves_linearizable_reads_at_once_if_writes_wait_for_it() {
 fn its_reads_are_stale_if_the_majority_finishes_a_write() {
     let ([write, read], is_linearizable) = partitioned(2);
     assert!(write < 300 && read == 300 && !is_linearizable, "{write} {read}");
+}
+
+#[test]
+fn deleting_either_of_two_reads_repairs_the_history_of_exercise_20() {
+    let get = |value| (CasCall::Read, CasReturn::Read(value));
+    let set = |value| (CasCall::Write(value), CasReturn::Written);
+    let cas = |from, to, swapped| (CasCall::Cas { from, to }, CasReturn::Swapped(swapped));
+    let history = [
+        (set(1), 150, 410),
+        (get(4), 575, 725),
+        (get(1), 70, 230),
+        (cas(1, 2, true), 270, 530),
+        (get(2), 785, 935),
+        (get(1), 175, 325),
+        (get(2), 375, 525),
+        (cas(2, 4, true), 650, 890),
+        (set(0), 100, 380),
+        (cas(0, 3, false), 450, 750),
+    ]
+    .map(|((call, result), from, to)| {
+        let at = |position| Moment { position, at: position };
+        let (op, result) = (OpId { client: from as u32, number: 0 }, Some(result));
+        Operation { op, node: None, call, result, invoked: at(from), returned: Some(at(to)) }
+    });
+    let repairs = |deleted: &usize| {
+        let mut rest = history.to_vec();
+        rest.remove(*deleted);
+        let verdict = linearizable(&CasRegister::holding(0_u8), &rest, Budget::default());
+        matches!(verdict, Linearizability::Linearizable(_))
+    };
+    assert_eq!(Vec::from_iter((0..history.len()).filter(repairs)), [1, 4]);
 }
