@@ -22,15 +22,15 @@ on receiving Acquire(a) from worker
 
 on receiving Grant(a, t)
     if a = attempt and now() < expiry and data ≠ none
-        send Write(data, t) to the store
+        send Write(a, data, t) to the store
 
-on receiving Write(d, t) from worker
+on receiving Write(a, d, t) from worker
     if t ≥ highest              -- the fence
         highest ← t; content ← d
-        send Done(d) to worker
+        send Done(a) to worker
 
-on receiving Done(d)
-    if d = data
+on receiving Done(a)
+    if a = attempt
         data ← none; cancel timer Retry
 ANCHOR_END: pseudocode
 */
@@ -62,8 +62,8 @@ enum Report {
 enum Message {
     Acquire(u32),
     Grant(u32, u32),
-    Write(Data, u32),
-    Done(Data),
+    Write(u32, Data, u32),
+    Done(u32),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -120,15 +120,15 @@ impl Layer for Node {
             Message::Grant(attempt, token) if attempt == self.attempt && now < self.expiry => {
                 let Some(data) = self.data else { return };
                 ctx.indicate(Report::LeaseValid);
-                ctx.send(STORE, Message::Write(data, token));
+                ctx.send(STORE, Message::Write(attempt, data, token));
             }
-            Message::Write(data, token) if token >= self.highest => {
+            Message::Write(attempt, data, token) if token >= self.highest => {
                 self.highest = token;
                 self.content = Some(data);
                 ctx.indicate(Report::StoredFor(from));
-                ctx.send(from, Message::Done(data));
+                ctx.send(from, Message::Done(attempt));
             }
-            Message::Done(data) if Some(data) == self.data => {
+            Message::Done(attempt) if attempt == self.attempt => {
                 self.data = None;
                 ctx.cancel_timer(Retry);
             }
@@ -175,18 +175,27 @@ fn writes_follow_the_leases(events: &Events<Save, Report>) -> Result<(), String>
 }
 
 fn every_worker_saves(events: &Events<Save, Report>) -> Result<(), String> {
-    let (correct, stored) = (events.correct_nodes(), events.indications_at(STORE));
-    for (worker, _) in events.requests() {
-        let is_owed = [worker, LOCK, STORE].iter().all(|node| correct.contains(node));
-        if is_owed && !stored.contains(&Report::StoredFor(worker)) {
-            return Err(format!("the data of {worker} is never stored"));
-        }
+    // The workers whose data has not been stored since their latest request.
+    let mut waiting = BTreeSet::new();
+    for (_, node, event) in events.all() {
+        match *event {
+            Event::Request(_) => waiting.insert(node),
+            Event::Indication(Report::StoredFor(worker)) => waiting.remove(&worker),
+            _ => false,
+        };
     }
-    Ok(())
+    let correct = events.correct_nodes();
+    let is_owed = |worker: &NodeId| [*worker, LOCK, STORE].iter().all(|it| correct.contains(it));
+    match waiting.into_iter().find(is_owed) {
+        Some(worker) => Err(format!("the latest data of {worker} is never stored")),
+        None => Ok(()),
+    }
 }
 
+/// A saves the same value twice, so the value cannot tell A which write a `Done` confirms.
 fn workload(_nodes: u32) -> Workload<Save> {
-    vec![(MILLIS, NodeId(0), Save("old")), (70 * MILLIS, NodeId(1), Save("new"))]
+    let (a, b) = (NodeId(0), NodeId(1));
+    vec![(MILLIS, a, Save("x")), (70 * MILLIS, b, Save("y")), (110 * MILLIS, a, Save("x"))]
 }
 
 fn algorithm() -> Algorithm<Save, Report> {

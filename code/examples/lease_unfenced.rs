@@ -27,8 +27,8 @@ enum Report {
 enum Message {
     Acquire(u32),
     Grant(u32),
-    Write(Data),
-    Done(Data),
+    Write(u32, Data),
+    Done(u32),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -81,14 +81,14 @@ impl Layer for Node {
             Message::Grant(attempt) if attempt == self.attempt && now < self.expiry => {
                 let Some(data) = self.data else { return };
                 ctx.indicate(Report::LeaseValid);
-                ctx.send(STORE, Message::Write(data));
+                ctx.send(STORE, Message::Write(attempt, data));
             }
-            Message::Write(data) => {
+            Message::Write(attempt, data) => {
                 self.content = Some(data);
                 ctx.indicate(Report::StoredFor(from));
-                ctx.send(from, Message::Done(data));
+                ctx.send(from, Message::Done(attempt));
             }
-            Message::Done(data) if Some(data) == self.data => {
+            Message::Done(attempt) if attempt == self.attempt => {
                 self.data = None;
                 ctx.cancel_timer(Retry);
             }
