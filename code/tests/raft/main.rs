@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
 mod checks;
+mod claims;
 mod mutants;
 mod runs;
 mod same_effects;
