@@ -7,6 +7,7 @@
 mod examples {
     mod chandy_lamport;
     mod craft_abd;
+    mod craft_jobs;
     mod craft_state_machine;
     mod craft_two_phase;
     mod lease_fenced;
