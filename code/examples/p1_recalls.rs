@@ -41,8 +41,6 @@ type Batch = char;
 
 /// The votes of the hub, and of the sites in the north, the south and the west.
 const VOTES: [u32; 4] = [2, 1, 1, 1];
-const R: u32 = 3;
-const W: u32 = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Call {
@@ -82,6 +80,8 @@ impl Stable for Disk {
 // ANCHOR: layer
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Site {
+    r: u32,
+    w: u32,
     list: BTreeSet<Batch>,
     /// For each open request, the message of its current phase and the sites that have replied.
     pending: BTreeMap<Id, (Message, BTreeSet<NodeId>)>,
@@ -131,14 +131,14 @@ impl Layer for Site {
             (Listed(_), Some(&mut (Ask(_, batch), _))) => self.begin(id, Store(id, batch), ctx),
             (Unlisted(_), Some((Ask(..), replied))) => {
                 replied.insert(from);
-                if votes(replied) >= R {
+                if votes(replied) >= self.r {
                     self.pending.remove(&id);
                     ctx.indicate(Answer::Clear(id));
                 }
             }
             (Stored(_), Some((Store(..), replied))) => {
                 replied.insert(from);
-                if votes(replied) >= W {
+                if votes(replied) >= self.w {
                     self.pending.remove(&id);
                     ctx.indicate(Answer::Recalled(id));
                 }
@@ -201,38 +201,201 @@ fn all_are_answered(events: &Events<Call, Answer>) -> Result<(), String> {
     Ok(())
 }
 
-/// The north recalls batch x, while the sites take turns to check it. Batch y is never recalled.
+/// The north recalls batch x, and the west checks it. Then the south recalls batch z, while the sites take turns to check
+/// it. Batch y is never recalled.
 fn workload(n: u32) -> Workload<Call> {
-    let check = |id| (u64::from(id) * 25 * MILLIS, NodeId(id % n), Call::Check(id, 'x'));
+    let check = |id| ((100 + u64::from(id) * 20) * MILLIS, NodeId(id % n), Call::Check(id, 'z'));
     let mut calls = vec![
         (40 * MILLIS, NodeId(1), Call::Recall(1, 'x')),
-        (200 * MILLIS, NodeId(2), Call::Check(17, 'y')),
+        (75 * MILLIS, NodeId(3), Call::Check(2, 'x')),
+        (170 * MILLIS, NodeId(2), Call::Recall(3, 'z')),
+        (300 * MILLIS, NodeId(2), Call::Check(21, 'y')),
     ];
-    calls.extend((2..=16).map(check));
+    calls.extend((4..=20).map(check));
     calls
 }
 
-fn algorithm() -> Algorithm<Call, Answer> {
-    Algorithm::new("The recall list", |n| Site::default().over(network(n)), workload)
+fn with_guarantees(algorithm: Algorithm<Call, Answer>) -> Algorithm<Call, Answer> {
+    algorithm
         .names(&["hub", "north", "south", "west"])
         .faults(
-            "loss=30% duplicate=10% late-duplicate=10% partitions=1 crashes=2 recovery until=400ms",
+            "loss=30% duplicate=10% late-duplicate=10% partitions=1 crashes=2 recovery until=500ms",
         )
         .safety("no missed recall, and no going back", recalled_stays_recalled)
         .safety("no false alarm", no_false_alarm)
         .liveness("a site that stays up answers every request", all_are_answered)
 }
 
+fn algorithm(r: u32, w: u32) -> Algorithm<Call, Answer> {
+    let site = move |n| Site { r, w, ..Site::default() }.over(network(n));
+    with_guarantees(Algorithm::new("The recall list", site, workload))
+}
+
 fn main() -> ExitCode {
-    algorithm().main()
+    algorithm(3, 3).main()
 }
 
 #[test]
 fn keeps_its_guarantees() {
-    algorithm().assert_correct();
+    algorithm(3, 3).assert_correct();
+}
+
+#[test]
+fn keeps_them_with_other_quorums_that_intersect() {
+    algorithm(1, 5).assert_correct();
+    algorithm(2, 3).assert_breaks("recalled_stays_recalled");
 }
 
 #[test]
 fn survives_the_loss_of_any_site() {
-    algorithm().faults("loss=30% crashes=1 until=400ms").assert_correct();
+    algorithm(3, 3).faults("loss=30% crashes=1 until=500ms").assert_correct();
+}
+
+/// The designs that the mark scheme accepts or penalises.
+#[cfg(test)]
+mod variants {
+    use super::Message::{Ask, Listed, Store, Stored, Unlisted};
+    use super::*;
+
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Rule {
+        /// A check collects a read quorum, and skips the write-back if sites with `w` votes list the batch.
+        SkipWriteBack,
+        NeverResend,
+        /// A check answers as soon as it has started the write-back.
+        ReadRepair,
+        CountDuplicates,
+        MatchByBatch,
+    }
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct Variant {
+        rule: Rule,
+        site: Site,
+        batches: BTreeMap<Id, Batch>,
+        /// The replies to each check, with duplicates, and whether they list the batch.
+        replies: BTreeMap<Id, Vec<(NodeId, bool)>>,
+    }
+
+    impl Variant {
+        /// Lets the model answer handle an event, and passes on its effects.
+        fn pass(
+            &mut self,
+            ctx: &mut Context<Self>,
+            event: impl FnOnce(&mut Site, &mut Context<Site>),
+        ) {
+            for effect in ctx.inside(|ctx| event(&mut self.site, ctx)).1 {
+                match effect {
+                    Effect::Request(request) => ctx.request(request),
+                    Effect::Indicate(indication) => ctx.indicate(indication),
+                    Effect::Store(change) => ctx.store(change),
+                    Effect::SetTimer(timer, after) => ctx.set_timer(timer, after),
+                    Effect::CancelTimer(timer) => ctx.cancel_timer(timer),
+                }
+            }
+        }
+
+        fn answer(&mut self, answer: Answer, ctx: &mut Context<Self>) {
+            let (Answer::Recalled(id) | Answer::Clear(id)) = answer;
+            self.site.pending.remove(&id);
+            ctx.indicate(answer);
+        }
+
+        /// Handles a reply to a check that is still asking.
+        fn on_reply(&mut self, from: NodeId, id: Id, is_listed: bool, ctx: &mut Context<Self>) {
+            let Some(&(Ask(_, batch), _)) = self.site.pending.get(&id) else { return };
+            let replies = self.replies.entry(id).or_default();
+            replies.push((from, is_listed));
+            let sum: u32 = replies.iter().map(|(site, _)| VOTES[site.0 as usize]).sum();
+            let all = votes(&replies.iter().map(|it| it.0).collect());
+            let listing = votes(&replies.iter().filter(|it| it.1).map(|it| it.0).collect());
+            match self.rule {
+                Rule::SkipWriteBack if all < self.site.r => {}
+                Rule::SkipWriteBack if listing >= self.site.w => {
+                    self.answer(Answer::Recalled(id), ctx);
+                }
+                _ if listing > 0 => {
+                    self.pass(ctx, |site, ctx| site.begin(id, Store(id, batch), ctx));
+                    if self.rule == Rule::ReadRepair {
+                        self.answer(Answer::Recalled(id), ctx);
+                    }
+                }
+                Rule::CountDuplicates if sum >= self.site.r => self.answer(Answer::Clear(id), ctx),
+                _ if all >= self.site.r => self.answer(Answer::Clear(id), ctx),
+                _ => {}
+            }
+        }
+    }
+
+    impl Layer for Variant {
+        type Implements = Interface<Call, Answer>;
+        type Uses = FairLossLink<Message>;
+        type Timer = Id;
+        type Stable = Disk;
+        const MODEL: Model = Site::MODEL;
+
+        fn on_request(&mut self, call: Call, ctx: &mut Context<Self>) {
+            let (Call::Recall(id, batch) | Call::Check(id, batch)) = call;
+            self.batches.insert(id, batch);
+            self.pass(ctx, |site, ctx| site.on_request(call, ctx));
+        }
+
+        fn on_timeout(&mut self, id: Id, ctx: &mut Context<Self>) {
+            if self.rule != Rule::NeverResend {
+                self.pass(ctx, |site, ctx| site.on_timeout(id, ctx));
+            }
+        }
+
+        fn on_receive(&mut self, received: Deliver<Message>, ctx: &mut Context<Self>) {
+            match received.msg {
+                Store(..) | Stored(_) | Ask(..) => {
+                    self.pass(ctx, |site, ctx| site.on_receive(received, ctx));
+                }
+                Unlisted(id) if self.rule == Rule::MatchByBatch => {
+                    for (other, batch) in self.batches.clone() {
+                        if self.batches.get(&id) == Some(&batch) {
+                            self.on_reply(received.from, other, false, ctx);
+                        }
+                    }
+                }
+                Listed(id) => self.on_reply(received.from, id, true, ctx),
+                Unlisted(id) => self.on_reply(received.from, id, false, ctx),
+            }
+        }
+
+        fn on_recovery(fresh: Self, Disk(list): Disk, _: &mut Context<Self>) -> Self {
+            Variant { site: Site { list, ..fresh.site }, ..fresh }
+        }
+    }
+
+    fn site(rule: Rule) -> Variant {
+        let site = Site { r: 3, w: 3, ..Site::default() };
+        Variant { rule, site, batches: BTreeMap::new(), replies: BTreeMap::new() }
+    }
+
+    fn variant(rule: Rule) -> Algorithm<Call, Answer> {
+        with_guarantees(Algorithm::new("A variant", move |n| site(rule).over(network(n)), workload))
+    }
+
+    #[test]
+    fn a_check_may_skip_the_write_back() {
+        variant(Rule::SkipWriteBack).assert_correct();
+    }
+
+    #[test]
+    fn a_reliable_link_may_resend_if_a_quorum_never_crashes() {
+        let site = |n| site(Rule::NeverResend).over(reliable_links(n));
+        with_guarantees(Algorithm::new("Over reliable links", site, workload))
+            .faults("loss=20% duplicate=10% crashes=1 recovery until=500ms")
+            .assert_correct();
+    }
+
+    #[test]
+    fn the_penalised_designs_miss_a_recall_or_go_back() {
+        for rule in [Rule::ReadRepair, Rule::CountDuplicates, Rule::MatchByBatch] {
+            variant(rule)
+                .faults("loss=30% late-duplicate=80%")
+                .assert_breaks("recalled_stays_recalled");
+        }
+    }
 }

@@ -38,7 +38,6 @@ type Batch = char;
 
 /// The votes of the hub, and of the sites in the north, the south and the west.
 const VOTES: [u32; 4] = [2, 1, 1, 1];
-const R: u32 = 3;
 const W: u32 = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -93,6 +92,7 @@ impl Stable for Disk {
 // ANCHOR: layer
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Site {
+    r: u32,
     disk: Disk,
     /// The recalls that have not been answered yet.
     waiting: BTreeSet<Id>,
@@ -130,7 +130,7 @@ impl Site {
     fn count_reply(&mut self, id: Id, site: NodeId, is_listed: bool, ctx: &mut Context<Self>) {
         let replied = self.replied.entry(id).or_default();
         replied.insert(site);
-        if (is_listed || votes(replied) >= R) && self.checks.remove(&id).is_some() {
+        if (is_listed || votes(replied) >= self.r) && self.checks.remove(&id).is_some() {
             ctx.indicate(if is_listed { Answer::Recalled(id) } else { Answer::Clear(id) });
         }
     }
@@ -232,10 +232,10 @@ fn workload(n: u32) -> Workload<Call> {
     calls
 }
 
-fn algorithm() -> Algorithm<Call, Answer> {
+fn algorithm(r: u32) -> Algorithm<Call, Answer> {
     Algorithm::new(
         "The recall list, with an outbox",
-        |n| Site::default().over(network(n)),
+        move |n| Site { r, ..Site::default() }.over(network(n)),
         workload,
     )
     .names(&["hub", "north", "south", "west"])
@@ -245,10 +245,26 @@ fn algorithm() -> Algorithm<Call, Answer> {
 }
 
 fn main() -> ExitCode {
-    algorithm().main()
+    algorithm(3).main()
 }
 
 #[test]
 fn misses_a_recall() {
-    algorithm().assert_breaks("no_missed_recall");
+    algorithm(3).assert_breaks("no_missed_recall");
+}
+
+#[test]
+fn misses_none_with_a_read_quorum_of_four_votes() {
+    algorithm(4).assert_correct();
+}
+
+#[test]
+fn misses_a_recall_at_the_hub() {
+    let site = |n| Site { r: 3, ..Site::default() }.over(network(n));
+    let calls =
+        |_| vec![(0, NodeId(0), Call::Recall(1, 'x')), (MILLIS, NodeId(3), Call::Check(2, 'x'))];
+    Algorithm::new("A recall at the hub", site, calls)
+        .nodes(4)
+        .safety("no missed recall", no_missed_recall)
+        .assert_breaks("no_missed_recall");
 }

@@ -105,6 +105,44 @@ impl Layer for Server {
 }
 // ANCHOR_END: layer
 
+/// A command, with the server that has broadcast it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Via(NodeId, Command);
+
+/// Total order broadcast with A as a fixed leader. It tolerates no crash, but Raft's heartbeats would fill the picture.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct ThroughA(u32);
+
+impl Layer for ThroughA {
+    type Implements = TotalOrderBroadcast<Command>;
+    type Uses = FifoLink<Via>;
+    type Timer = NoTimer;
+    type Stable = ();
+    const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
+
+    fn on_request(&mut self, Broadcast { msg }: Broadcast<Command>, ctx: &mut Context<Self>) {
+        if ctx.me == names::A {
+            self.on_receive(Deliver { from: ctx.me, msg: Via(ctx.me, msg) }, ctx);
+        } else {
+            ctx.send(names::A, Via(ctx.me, msg));
+        }
+    }
+
+    fn on_receive(&mut self, received: Deliver<Via>, ctx: &mut Context<Self>) {
+        if ctx.me == names::A {
+            for follower in NodeId::all(self.0).skip(1) {
+                ctx.send(follower, received.msg.clone());
+            }
+        }
+        let Via(sender, command) = received.msg;
+        ctx.deliver(sender, command);
+    }
+
+    fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+        fresh
+    }
+}
+
 fn one_sale(events: &Events<Bid, Notice>) -> Result<(), String> {
     let mut first = None;
     for (server, notice) in events.indications() {
@@ -181,11 +219,9 @@ fn workload(_nodes: u32) -> Workload<Bid> {
     ]
 }
 
-fn algorithm() -> Algorithm<Bid, Notice> {
-    Algorithm::new("The auction", |n| Server::default().over(raft_broadcast(n)), workload)
-        .faults(
-            "timing=partial:20ms@8s loss=10% duplicate=5% partitions=1 pauses=1 crashes=1 until=8s",
-        )
+fn with_guarantees(algorithm: Algorithm<Bid, Notice>) -> Algorithm<Bid, Notice> {
+    algorithm
+        .faults("delay=1ms..40ms")
         .safety("one sale", one_sale)
         .safety("fair warning", fair_warning)
         .safety("one answer", one_answer)
@@ -193,10 +229,162 @@ fn algorithm() -> Algorithm<Bid, Notice> {
 }
 
 fn main() -> ExitCode {
-    algorithm().main()
+    let server = |n| Server::default().over(ThroughA(n).over(fifo_links(n)));
+    with_guarantees(Algorithm::new("The auction, with A as a fixed leader", server, workload))
+        .main()
 }
 
 #[test]
 fn keeps_its_guarantees() {
-    algorithm().assert_correct();
+    let server = |n| Server::default().over(raft_broadcast(n));
+    with_guarantees(Algorithm::new("The auction over Raft", server, workload))
+        .faults(
+            "timing=partial:20ms@8s loss=10% duplicate=5% partitions=1 pauses=1 crashes=1 until=8s",
+        )
+        .assert_correct();
+}
+
+/// The designs that the answers and the mark scheme accept or penalise.
+#[cfg(test)]
+mod variants {
+    use super::*;
+
+    /// The way in which `Close` identifies the bid that started the timer.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Token {
+        Amount,
+        AcceptedCount,
+        /// A unique identifier: the bid's position among all bids delivered.
+        Position,
+        BuyersName,
+        Bare,
+    }
+
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Copies {
+        /// A replicated table has the first answer to each bid. A server answers at once if the bid is in the table, or
+        /// does not exceed the price.
+        Table,
+        /// A server remembers only the answers that it has given itself.
+        Local,
+    }
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct Variant {
+        rules: (Token, Copies),
+        server: Server,
+        delivered: u32,
+        token: u32,
+        answers: BTreeMap<(Buyer, u32), Notice>,
+    }
+
+    impl Variant {
+        fn on_bid(&mut self, from: NodeId, Bid(buyer, amount): Bid, ctx: &mut Context<Self>) {
+            let (server, mut answer) = (&mut self.server, Notice::Refused(buyer, amount));
+            self.delivered += 1;
+            if !server.sold && amount > server.price {
+                (server.price, server.winner) = (amount, Some(buyer));
+                answer = Notice::Accepted(buyer, amount);
+                self.token = match self.rules.0 {
+                    Token::Amount => amount,
+                    Token::AcceptedCount => self.token + 1,
+                    Token::Position => self.delivered,
+                    Token::BuyersName => buyer.bytes().map(u32::from).sum(),
+                    Token::Bare => 0,
+                };
+                ctx.set_timer((), QUIET..QUIET + 1);
+            }
+            if from == ctx.me || self.rules.1 == Copies::Table {
+                answer = self.answers.entry((buyer, amount)).or_insert(answer).clone();
+            }
+            if from == ctx.me {
+                ctx.indicate(answer);
+            }
+        }
+    }
+
+    impl Layer for Variant {
+        type Implements = Interface<Bid, Notice>;
+        // The weaker service, so that the variant also runs over causal broadcast.
+        type Uses = ReliableBroadcast<Command>;
+        type Timer = ();
+        type Stable = ();
+        const MODEL: Model = Server::MODEL;
+
+        fn on_request(&mut self, Bid(buyer, amount): Bid, ctx: &mut Context<Self>) {
+            match self.answers.get(&(buyer, amount)) {
+                Some(answer) => ctx.indicate(answer.clone()),
+                None if amount <= self.server.price => ctx.indicate(Notice::Refused(buyer, amount)),
+                None => ctx.broadcast(Command::Bid(buyer, amount)),
+            }
+        }
+
+        fn on_timeout(&mut self, (): (), ctx: &mut Context<Self>) {
+            ctx.broadcast(Command::Close(self.token));
+        }
+
+        fn on_receive(&mut self, Deliver { from, msg }: Deliver<Command>, ctx: &mut Context<Self>) {
+            match (msg, self.server.winner) {
+                (Command::Bid(buyer, amount), _) => self.on_bid(from, Bid(buyer, amount), ctx),
+                (Command::Close(token), Some(winner))
+                    if token == self.token && !self.server.sold =>
+                {
+                    self.server.sold = true;
+                    ctx.indicate(Notice::Sold(winner, self.server.price));
+                }
+                _ => {}
+            }
+        }
+
+        fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+            fresh
+        }
+    }
+
+    fn server(rules: (Token, Copies)) -> Variant {
+        let server = Server::default();
+        Variant { rules, server, delivered: 0, token: 0, answers: BTreeMap::new() }
+    }
+
+    fn variant(token: Token, copies: Copies) -> Algorithm<Bid, Notice> {
+        let server = move |n| server((token, copies)).over(ThroughA(n).over(fifo_links(n)));
+        // Bob also raises his own bid at the last moment, and sends both copies at once.
+        let raise = |node| (6_980 * MILLIS, NodeId(node), Bid("Bob", 25));
+        let bids = move |n| [&workload(n)[..5], &[raise(1), raise(2)]].concat();
+        with_guarantees(Algorithm::new("A variant", server, bids))
+    }
+
+    #[test]
+    fn close_may_name_the_amount_a_count_or_a_unique_identifier() {
+        for token in [Token::Amount, Token::AcceptedCount, Token::Position] {
+            variant(token, Copies::Table).assert_correct();
+        }
+    }
+
+    #[test]
+    fn a_close_that_fits_a_later_bid_gives_no_fair_warning() {
+        variant(Token::Bare, Copies::Table).assert_breaks("fair_warning");
+        variant(Token::BuyersName, Copies::Table).assert_breaks("fair_warning");
+    }
+
+    #[test]
+    fn a_local_filter_gives_a_copy_another_answer() {
+        variant(Token::Amount, Copies::Local).assert_breaks("one_answer");
+    }
+
+    #[test]
+    fn each_pair_of_concurrent_broadcasts_breaks_a_guarantee_in_causal_order() {
+        // Ann bids 10 at A, after 1 s. Bob bids at B, and repeats his bid at A.
+        for (at, amount, guarantee) in
+            [(4_000, 20, "one_sale"), (1_000, 10, "one_sale"), (1_000, 5, "one_answer")]
+        {
+            let bids = move |_| {
+                let bob = |at: Time, node| (at * MILLIS, NodeId(node), Bid("Bob", amount));
+                vec![(1_000 * MILLIS, NodeId(0), Bid("Ann", 10)), bob(at, 1), bob(at + 500, 0)]
+            };
+            let server = |n| server((Token::Amount, Copies::Table)).over(causal_broadcast(n));
+            with_guarantees(Algorithm::new("In causal order", server, bids))
+                .assert_breaks(guarantee);
+        }
+    }
 }

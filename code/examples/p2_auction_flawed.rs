@@ -176,3 +176,19 @@ fn main() -> ExitCode {
 fn sells_the_lot_twice() {
     algorithm().assert_breaks("one_sale");
 }
+
+#[test]
+fn refuses_a_copy_of_an_accepted_bid() {
+    fn one_answer(events: &Events<Bid, Notice>) -> Result<(), String> {
+        let is_given = |notice| events.indications().any(|(_, it)| *it == notice);
+        if is_given(Notice::Accepted("Ann", 10)) && is_given(Notice::Refused("Ann", 10)) {
+            return Err("Ann's bid is both accepted and refused".to_owned());
+        }
+        Ok(())
+    }
+    let server = |n| Server::default().over(ThroughA(n).over(fifo_links(n)));
+    let copies = |_| vec![(0, names::A, Bid("Ann", 10)), (SECONDS, names::B, Bid("Ann", 10))];
+    Algorithm::new("A copy", server, copies)
+        .safety("one answer", one_answer)
+        .assert_breaks("one_answer");
+}

@@ -198,3 +198,36 @@ fn main() -> ExitCode {
 fn two_drones_fly() {
     algorithm().assert_breaks("agreement");
 }
+
+#[test]
+fn one_vote_per_mission_can_leave_every_drone_undecided() {
+    /// Turns every election into one for term 1, so that no drone votes twice.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct OneTerm;
+
+    impl Layer for OneTerm {
+        type Implements = FairLossLink<Message>;
+        type Uses = FairLossLink<Message>;
+        type Timer = NoTimer;
+        type Stable = ();
+        const MODEL: Model = Drone::MODEL;
+
+        fn on_request(&mut self, SendTo { to, msg }: SendTo<Message>, ctx: &mut Context<Self>) {
+            ctx.send(to, if matches!(msg, Message::Elect(_)) { Message::Elect(1) } else { msg });
+        }
+
+        fn on_receive(&mut self, received: Deliver<Message>, ctx: &mut Context<Self>) {
+            ctx.indicate(received);
+        }
+
+        fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+            fresh
+        }
+    }
+
+    let drone = |n| Drone { n, ..Drone::default() }.over(OneTerm.over(network(n)));
+    let at_once = |n| NodeId::all(n).map(|drone| (MILLIS, drone, Volunteer)).collect();
+    Algorithm::new("One vote per mission", drone, at_once)
+        .liveness("termination", termination)
+        .assert_breaks("termination");
+}

@@ -241,14 +241,18 @@ fn workload(_nodes: u32) -> Workload<Swap> {
     vec![(10 * MILLIS, BROKER, Swap)]
 }
 
-fn algorithm() -> Algorithm<Swap, State> {
-    let party = |n| Party { n, state: Open, votes: BTreeSet::new() }.over(network(n));
-    Algorithm::new("A swap of flats with cooperative termination", party, workload)
+fn with_guarantees(algorithm: Algorithm<Swap, State>) -> Algorithm<Swap, State> {
+    algorithm
         .names(&["broker", "Hull", "Leeds", "York"])
         .faults("loss=5% duplicate=10% reorder=30% spikes=10% crashes=2 recovery until=400ms")
         .safety("no node commits if another aborts", agreement)
         .safety("the swap commits only if every association has voted yes", validity)
         .liveness("a node stays in doubt only if all nodes that are up do", termination)
+}
+
+fn algorithm() -> Algorithm<Swap, State> {
+    let party = |n| Party { n, state: Open, votes: BTreeSet::new() }.over(network(n));
+    with_guarantees(Algorithm::new("A swap of flats with cooperative termination", party, workload))
 }
 
 fn main() -> ExitCode {
@@ -273,4 +277,138 @@ fn commits_if_all_vote_yes_and_nothing_fails() {
         events.nodes().iter().all(has_it).then_some(()).ok_or(format!("not all are {due:?}"))
     };
     algorithm().faults("none").liveness("the votes decide", follows_the_votes).assert_correct();
+}
+
+/// The designs that the mark scheme accepts or penalises.
+#[cfg(test)]
+mod variants {
+    use super::*;
+
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Rule {
+        /// An association queries only the broker, aborts on a timer if it has not voted, and announces its decision.
+        Announce,
+        /// The same, but only the queries resume after a recovery.
+        AnnounceUntilCrash,
+        /// An association that has not voted lets the asker abort, but stays open.
+        StayOpen,
+        /// An association votes whenever `Prepare` arrives.
+        VoteAgain,
+        /// An association commits once both others have queried it, which shows that they voted yes.
+        CommitIfAllInDoubt,
+    }
+
+    /// The interval of an announcing association's timer.
+    const TICK: std::ops::Range<Time> = 150 * MILLIS..160 * MILLIS;
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct Variant {
+        rule: Rule,
+        party: Party,
+        /// Whether this node is a broker that stays down, although the associations recover.
+        is_down: bool,
+    }
+
+    impl Variant {
+        /// Lets the model answer handle an event, and passes on its effects.
+        fn pass(
+            &mut self,
+            ctx: &mut Context<Self>,
+            event: impl FnOnce(&mut Party, &mut Context<Party>),
+        ) {
+            if self.is_down {
+                return;
+            }
+            for effect in ctx.inside(|ctx| event(&mut self.party, ctx)).1 {
+                match effect {
+                    Effect::Request(request) => ctx.request(request),
+                    Effect::Indicate(indication) => ctx.indicate(indication),
+                    Effect::Store(change) => ctx.store(change),
+                    Effect::SetTimer(timer, after) => ctx.set_timer(timer, after),
+                    Effect::CancelTimer(timer) => ctx.cancel_timer(timer),
+                }
+            }
+        }
+
+        fn announces(&self, me: NodeId) -> bool {
+            me != BROKER && matches!(self.rule, Rule::Announce | Rule::AnnounceUntilCrash)
+        }
+    }
+
+    impl Layer for Variant {
+        type Implements = Interface<Swap, State>;
+        type Uses = FairLossLink<Message>;
+        type Timer = Timeout;
+        type Stable = State;
+        const MODEL: Model = Party::MODEL;
+
+        fn on_start(&mut self, ctx: &mut Context<Self>) {
+            if self.announces(ctx.me) {
+                ctx.set_timer(Timeout, TICK);
+            }
+        }
+
+        fn on_request(&mut self, _: Swap, ctx: &mut Context<Self>) {
+            self.pass(ctx, |party, ctx| party.on_request(Swap, ctx));
+        }
+
+        fn on_receive(&mut self, received: Deliver<Message>, ctx: &mut Context<Self>) {
+            match (self.rule, received.msg, self.party.state) {
+                _ if ctx.me == BROKER => {}
+                (Rule::StayOpen, Query, Open) => return ctx.send(received.from, Outcome(Aborted)),
+                (Rule::VoteAgain, Prepare, InDoubt | Committed) => self.party.state = Open,
+                (Rule::CommitIfAllInDoubt, Query, InDoubt) => {
+                    self.party.votes.insert(received.from);
+                    if self.party.votes.len() as u32 == self.party.n - 2 {
+                        self.pass(ctx, |party, ctx| party.enter(Committed, ctx));
+                    }
+                }
+                _ => {}
+            }
+            self.pass(ctx, |party, ctx| party.on_receive(received, ctx));
+        }
+
+        fn on_timeout(&mut self, _: Timeout, ctx: &mut Context<Self>) {
+            if !self.announces(ctx.me) {
+                return self.pass(ctx, |party, ctx| party.on_timeout(Timeout, ctx));
+            }
+            self.pass(ctx, |party, ctx| match party.state {
+                Open => party.enter(Aborted, ctx),
+                InDoubt => ctx.send(BROKER, Query),
+                Committed | Aborted => party.send_to_others(Outcome(party.state), ctx),
+            });
+            ctx.set_timer(Timeout, TICK);
+        }
+
+        fn on_recovery(mut fresh: Self, state: State, ctx: &mut Context<Self>) -> Self {
+            (fresh.party.state, fresh.is_down) = (state, ctx.me == BROKER && ctx.choose(2) == 0);
+            fresh.pass(ctx, |_, ctx| ctx.indicate(state));
+            if fresh.rule != Rule::AnnounceUntilCrash || ctx.me == BROKER || state == InDoubt {
+                fresh.on_timeout(Timeout, ctx);
+            }
+            fresh
+        }
+    }
+
+    fn variant(rule: Rule) -> Algorithm<Swap, State> {
+        let party = |n| Party { n, state: Open, votes: BTreeSet::new() };
+        let node = move |n| Variant { rule, party: party(n), is_down: false }.over(network(n));
+        with_guarantees(Algorithm::new("A variant", node, workload))
+    }
+
+    #[test]
+    fn announcing_is_correct_if_it_resumes_after_a_recovery() {
+        let faults = "loss=20% duplicate=10% crashes=4 recovery until=200ms";
+        variant(Rule::Announce).faults(faults).assert_correct();
+        variant(Rule::AnnounceUntilCrash).faults(faults).assert_breaks("termination");
+    }
+
+    #[test]
+    fn the_penalised_designs_break_agreement() {
+        for rule in [Rule::StayOpen, Rule::VoteAgain, Rule::CommitIfAllInDoubt] {
+            variant(rule)
+                .faults("loss=10% late-duplicate=30% reorder=30%")
+                .assert_breaks("agreement");
+        }
+    }
 }
