@@ -433,12 +433,12 @@ function freshHistory(engine, seed) {
 /** @type {Fresh[]} */
 const FRESH = [
     { id: "fresh-fifo-delivered", page: "ch02-models/2.4-fifo-links", chapter: "models", lab: "fifo-link", ask: freshDelivered },
-    { id: "fresh-lamport", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-broadcast-algorithms", ask: freshLamport },
-    { id: "fresh-vectors", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-broadcast-algorithms", ask: freshVectors },
-    { id: "fresh-vector-timestamp", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-broadcast-algorithms", ask: freshVectorTimestamp },
-    { id: "fresh-causal-order", page: "ch04-broadcast/4.3-broadcast-algorithms", chapter: "broadcasts", lab: "causal-broadcast", ask: freshCausalOrder },
-    { id: "fresh-dependencies", page: "ch04-broadcast/4.3-broadcast-algorithms", chapter: "broadcasts", lab: "causal-broadcast", ask: freshDependencies },
-    { id: "fresh-total-order", page: "ch04-broadcast/4.3-broadcast-algorithms", chapter: "broadcasts", lab: "lamport-total-order", ask: freshTotalOrder },
+    { id: "fresh-lamport", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshLamport },
+    { id: "fresh-vectors", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectors },
+    { id: "fresh-vector-timestamp", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectorTimestamp },
+    { id: "fresh-causal-order", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "causal-broadcast", ask: freshCausalOrder },
+    { id: "fresh-dependencies", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "causal-broadcast", ask: freshDependencies },
+    { id: "fresh-total-order", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "lamport-total-order", ask: freshTotalOrder },
     { id: "fresh-candidates", page: "ch06-consensus/6.2-raft", chapter: "consensus", lab: "raft", ask: freshCandidates },
     { id: "fresh-committed", page: "ch06-consensus/6.2-raft", chapter: "consensus", lab: "raft", ask: freshCommitted },
     { id: "fresh-history", page: "ch07-replica-consistency/7.2-linearizability", chapter: "register", lab: "linearizable", ask: freshHistory },

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const LESSON = "ch04-broadcast/4.3-broadcast-algorithms";
+const LESSON = "ch04-broadcast/4.3-ordering";
 
 /** Returns the number of visible blocks of pseudocode and of Rust in the algorithms of a page. @param {Page} page */
 const visible = (page) => Promise.all(["pseudocode", "language-rust"].map((kind) => page.locator(`.algorithm code.${kind}:visible`).count()));
@@ -18,8 +18,8 @@ export async function testAlgorithms({ open, test, barriers }) {
     await test("an algorithm is pseudocode first, and the choice of Rust is remembered on other pages", async () => {
         const { page, troubles } = await open(LESSON);
         const [pseudocode, rust] = await visible(page);
-        assert.ok(pseudocode >= 7 && rust === 0, `${pseudocode} blocks of pseudocode and ${rust} of Rust`);
-        const tab = page.locator(".algorithm:visible").nth(4).getByRole("button", { name: "Rust" });
+        assert.ok(pseudocode >= 3 && rust === 0, `${pseudocode} blocks of pseudocode and ${rust} of Rust`);
+        const tab = page.locator(".algorithm:visible").nth(2).getByRole("button", { name: "Rust" });
         await tab.evaluate((it) => it.scrollIntoView({ block: "center", behavior: "instant" }));
         const top = () => tab.evaluate((it) => it.getBoundingClientRect().top);
         const before = await top();
@@ -34,7 +34,7 @@ export async function testAlgorithms({ open, test, barriers }) {
     await test("pseudocode and Rust are both printed, from the page and from the print page", async () => {
         const { page } = await open(LESSON);
         await page.emulateMedia({ media: "print" });
-        assert.ok((await visible(page)).every((count) => count >= 7));
+        assert.ok((await visible(page)).every((count) => count >= 3));
         await page.addInitScript(() => (window.print = () => {}));
         await page.goto(new URL("../print.html", page.url()).href, { timeout: 300_000 });
         assert.ok((await visible(page)).every((count) => count >= 37));

@@ -72,7 +72,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
 
     await test("exercises and each kind of fold have signs of their own, and guarantees stand out from assumptions", async () => {
         const { page } = await open(LESSON);
-        const folds = ["Hint", "Solution", "Order, as a function", "Two more broken variants", "The same run in words", "B has received"];
+        const folds = ["Hint", "Solution", "Order, as a function", "A broken variant that omits", "The same run in words", "B has received"];
         const signs = [];
         for (const selector of ["#exercise-4", ...folds.map((text) => `summary:has-text("${text}")`)]) {
             signs.push(await style(page, selector, "mask-image", "::before"));

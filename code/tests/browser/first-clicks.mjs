@@ -7,6 +7,7 @@ import { Visitor } from "./visitor.mjs";
 /** @typedef {(path: string) => Promise<{ page: import("playwright-core").Page, troubles: string[] }>} Open */
 
 const BROADCASTS = "ch04-broadcast/4.3-broadcast-algorithms";
+const ORDERING = "ch04-broadcast/4.3-ordering";
 const CLOCKS = "ch04-broadcast/4.1-logical-time";
 const QUORUMS = "ch05-replication/5.2-quorums";
 const TEXTS = "ch08-case-studies/8.1-collaboration";
@@ -146,7 +147,7 @@ export const FIRST_CLICKS = {
         await it.act("Node A", "Crash it");
         await it.solves(/delivers a1/);
     }],
-    "causal-broadcast": [BROADCASTS, plays(/b1 ⟨1,0,0⟩/), async (it) => {
+    "causal-broadcast": [ORDERING, plays(/b1 ⟨1,0,0⟩/), async (it) => {
         await it.stepTo(/A sends "a1 .* to C/);
         await it.actAndPause("A → C: a1 ⟨0,0,0⟩", "Drop");
         await it.stepTo(/B sends "a1 .* to C/);
@@ -158,7 +159,7 @@ export const FIRST_CLICKS = {
         await it.act("Node C", "Broadcast a message");
         await it.seesOnBoard(/A has delivered .*m1 ⟨1,1,0⟩/);
     }],
-    "lamport-total-order": [BROADCASTS, plays(/a1 @1/), async (it) => {
+    "lamport-total-order": [ORDERING, plays(/a1 @1/), async (it) => {
         await it.toEnd();
         await it.actAndPause("Node B", "Broadcast a message");
         await it.actAndPause("Node B", "Broadcast a message");

@@ -14,6 +14,7 @@ import { Visitor } from "./visitor.mjs";
 
 const LINKS = "ch02-models/2.4-fifo-links";
 const BROADCASTS = "ch04-broadcast/4.3-broadcast-algorithms";
+const ORDERING = "ch04-broadcast/4.3-ordering";
 const RAFT = "ch06-consensus/6.2-raft";
 const COMMIT = "ch07-replica-consistency/7.1-two-phase-commit";
 const TEXTS = "ch08-case-studies/8.1-collaboration";
@@ -24,7 +25,7 @@ const PAGES = new Set(Object.values(FIRST_CLICKS).map(([path]) => path));
 /** Three pages with the labs that are asked the same of. */
 const LABS = [
     { path: LINKS, name: "fifo-link" },
-    { path: BROADCASTS, name: "causal-broadcast" },
+    { path: ORDERING, name: "causal-broadcast" },
     { path: RAFT, name: "raft" },
 ];
 
@@ -559,7 +560,7 @@ export async function testLabs({ open, test, each, barriers }) {
         }
     };
     special["a cut link is dashed on the stage, and in the diagram no line cuts off those between"] = async () => {
-        const { box } = await lab(BROADCASTS, "causal-broadcast");
+        const { box } = await lab(ORDERING, "causal-broadcast");
         const visitor = new Visitor(box);
         await visitor.actAndPause("Link A–C", "Cut the link");
         assert.equal(await box.locator(".stage-cut").getAttribute("aria-label"), "Link A–C");

@@ -74,9 +74,9 @@ const FRESH = [
         const past = [...(pasts(run).get(`${at}: ${node} receives ${message}`) ?? [])];
         return [`⟨${["A", "B", "C"].map((name) => past.filter((event) => event.includes(`: ${name} `)).length)}⟩`];
     }],
-    ["fresh-causal-order", "ch04-broadcast/4.3-broadcast-algorithms"],
-    ["fresh-dependencies", "ch04-broadcast/4.3-broadcast-algorithms"],
-    ["fresh-total-order", "ch04-broadcast/4.3-broadcast-algorithms", ({ rows }) =>
+    ["fresh-causal-order", "ch04-broadcast/4.3-ordering"],
+    ["fresh-dependencies", "ch04-broadcast/4.3-ordering"],
+    ["fresh-total-order", "ch04-broadcast/4.3-ordering", ({ rows }) =>
         rows.sort((a, b) => Number(a[2]) - Number(b[2]) || a[1].localeCompare(b[1])).map(([message]) => message)],
     ["fresh-candidates", "ch06-consensus/6.2-raft", ({ question, rows }) => {
         const logs = rows.map(([node, log]) => ({ node, length: log === "empty" ? 0 : log.split(", ").length }));
@@ -288,7 +288,7 @@ export async function testReview({ open, test, each, barriers }) {
         await page.evaluate(() => document.getElementById("the-algorithm")?.scrollIntoView());
         await visit(page, "introduction");
         const start = page.locator(".progress-start");
-        assert.match(await start.innerText(), /FIFO links: The algorithm\s+0 of \d+ sections read, 1 exercise solved, 1 challenge of the live labs met\./);
+        assert.match(await start.innerText(), /FIFO links: The link in action\s+0 of \d+ sections read, 1 exercise solved, 1 challenge of the live labs met\./);
         assert.equal(await page.locator("#mdbook-sidebar .progress-mark").getAttribute("aria-label"), "(1 exercise solved, 1 challenge met)");
         await start.getByRole("link", { name: "FIFO links" }).click();
         await page.waitForURL("**/2.4-fifo-links.html#the-algorithm");

@@ -3,6 +3,7 @@
 use crate::{Judged, Runs, Step, Template, step};
 
 const PAGE: &str = "ch04-broadcast/4.3-broadcast-algorithms";
+const ORDERING: &str = "ch04-broadcast/4.3-ordering";
 
 /// The steps that several broadcasts share.
 const DELIVERS: Step = step(
@@ -119,7 +120,7 @@ pub(crate) const FIFO: Template = Template {
     name: "fifo-broadcast",
     scenario: "fifo-broadcast",
     title: "FIFO broadcast",
-    page: PAGE,
+    page: ORDERING,
     sources: &["src/algorithms/broadcast/fifo.rs"],
     made_by: "broadcasts::fifo({name}, {mutant}::Fifo::new)",
     service: None,
@@ -154,7 +155,7 @@ pub(crate) const CAUSAL: Template = Template {
     name: "causal-broadcast",
     scenario: "causal-broadcast",
     title: "Causal broadcast",
-    page: PAGE,
+    page: ORDERING,
     sources: &["src/algorithms/broadcast/causal.rs"],
     made_by: "broadcasts::causal({name}, {mutant}::Causal::new)",
     service: Some("CausalBroadcast<String>"),
@@ -192,7 +193,7 @@ pub(crate) const LEADER: Template = Template {
     name: "leader-total-order",
     scenario: "leader-total-order",
     title: "Total order by a leader",
-    page: PAGE,
+    page: ORDERING,
     sources: &["src/algorithms/broadcast/leader.rs"],
     made_by: "broadcasts::led_with({name}, |_| {mutant}::Leader::new(distsys::node::names::A))",
     service: None,
@@ -232,7 +233,7 @@ pub(crate) const LAMPORT: Template = Template {
     name: "lamport-total-order",
     scenario: "lamport-total-order",
     title: "Total order by Lamport clocks",
-    page: PAGE,
+    page: ORDERING,
     sources: &["src/algorithms/broadcast/lamport_order.rs"],
     made_by: "broadcasts::total({name}, {mutant}::LamportOrder::new)",
     service: None,

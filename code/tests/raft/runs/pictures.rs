@@ -2,7 +2,7 @@
 
 use distsys::draw::logs::{Log, figure};
 use distsys::layer::NodeId;
-use distsys::lectures::raft::puzzle::{logs, past, repair};
+use distsys::lectures::raft::puzzle::logs;
 use distsys::lectures::raft::{Run, elect, world};
 use distsys::node::names::{A, B, C, D, E};
 use distsys::sim::Fault;
@@ -34,20 +34,6 @@ fn three_messages_of_one_term() {
                    committed are shaded and underlined. The number above a column is its index, and the number below a \
                    message is its term.";
     golden::check("raft-logs.html", &figure("raft-logs", caption, &logs(&run)));
-}
-
-#[test]
-fn what_a_leader_does_not_have_goes() {
-    let before: Vec<Log> = logs(&past().unwrap()).split_off(1);
-    let after: Vec<Log> = logs(&repair().unwrap()).split_off(1);
-    let html = figure(
-        "raft-truncation-before",
-        "Before: B's and C's logs match only in their first two entries.",
-        &before,
-    );
-    let caption = "After: B is the leader in term 4. C has truncated its log, dropping m7, which no other node had and which \
-                   was never committed, and has copied m5 and m6.";
-    golden::check("raft-truncation.html", &(html + &figure("raft-truncation", caption, &after)));
 }
 
 /// Returns the run of figure 8 of the paper, up to the point where x of term 2 is on three of five
