@@ -198,3 +198,9 @@ fn main() -> ExitCode {
 fn a_late_grant_revives_an_old_price() {
     algorithm().assert_breaks("no_stale_price");
 }
+
+#[test]
+fn a_pause_does_the_same_as_a_late_grant() {
+    algorithm().faults("delay=3s until=26s").assert_correct();
+    algorithm().faults("delay=3s until=26s pauses=2").assert_breaks("no_stale_price");
+}

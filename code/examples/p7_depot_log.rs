@@ -213,7 +213,16 @@ fn completes(events: &Events<Ask, Answer>) -> Result<(), String> {
 /// A time long after the last write and the last fault.
 const LATE: Time = 60 * SECONDS;
 
+/// Moves both tablets from depot to depot. Two depots get the short run on the problem's page.
 fn workload(n: u32) -> Workload<Ask> {
+    if n == TABLETS + 2 {
+        let (north, south) = (NodeId(TABLETS), NodeId(TABLETS + 1));
+        return vec![
+            (MILLIS, NodeId(1), Ask::Write('b', south)),
+            (8 * MILLIS, NodeId(0), Ask::Write('a', north)),
+            (32 * MILLIS, NodeId(0), Ask::Read(south)),
+        ];
+    }
     let depot = |i| NodeId(TABLETS + i % (n - TABLETS));
     let mut requests = Vec::new();
     for (i, note) in (0..).zip('a'..='l') {
@@ -236,16 +245,17 @@ fn algorithm() -> Algorithm<Ask, Answer> {
         have: PerNode::new(n, 0),
         waiting: Vec::new(),
     };
-    Algorithm::new(
-        "A maintenance log with vectors",
-        move |n| device(n).over(reliable_links(n)),
-        workload,
-    )
-    .names(&["tablet 1", "tablet 2", "north", "south", "west"])
-    .faults("loss=20% duplicate=10% reorder=20% spikes=5% partitions=2 pauses=1")
-    .safety("a tablet shows every note that it has written or shown before", never_goes_back)
-    .safety("a note is shown only with those that its author knew", shows_causes)
-    .liveness("every request is answered, and every note reaches every depot", completes)
+    let node = move |n| device(n).over(reliable_links(n));
+    with_guarantees(Algorithm::new("A maintenance log with vectors", node, workload))
+}
+
+fn with_guarantees(design: Algorithm<Ask, Answer>) -> Algorithm<Ask, Answer> {
+    design
+        .names(&["tablet 1", "tablet 2", "north", "south", "west"])
+        .faults("loss=20% duplicate=10% reorder=20% spikes=5% partitions=2 pauses=1")
+        .safety("a tablet shows every note that it has written or shown before", never_goes_back)
+        .safety("a note is shown only with those that its author knew", shows_causes)
+        .liveness("every request is answered, and every note reaches every depot", completes)
 }
 
 fn main() -> ExitCode {
@@ -255,4 +265,387 @@ fn main() -> ExitCode {
 #[test]
 fn keeps_its_guarantees() {
     algorithm().assert_correct();
+}
+
+/// The other designs of the mark scheme, and that of part (e).
+#[cfg(test)]
+mod variants {
+    use super::*;
+
+    /// Faults that the reliable links turn into widely different delays.
+    const DELAYS: &str = "delay=1ms..10ms loss=20% spikes=30%";
+
+    type Log = BTreeSet<Note>;
+
+    /// The way in which a design differs from the model answer.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Design {
+        SendsWholeLogs,
+        /// A tablet remembers only its previous depot, whose log the next depot fetches.
+        Fetches(Fetch),
+        /// A write is confirmed at once, and its note carries the tablet's vector.
+        ConfirmsAtOnce {
+            own_depot_holds_back: bool,
+        },
+        WritesIgnoreVector {
+            tablet_keeps_maximum: bool,
+        },
+    }
+    use Design::*;
+
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Fetch {
+        /// Depots send each other only whole logs.
+        AmongWholeLogs,
+        /// Depots send single notes in causal order, which does not count the fetched notes.
+        NotesOnly,
+        /// Depots send single notes in causal order, and merge the vector of a fetched log.
+        NotesAndVector,
+    }
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    enum Packet {
+        /// A write of a note or else a read, with the tablet's vector.
+        Request(Option<Note>, Vector),
+        /// A request that the sender's previous depot must see first.
+        Arrive(Option<Note>, NodeId),
+        Fetch(NodeId, Option<Note>),
+        Fetched(NodeId, Option<Note>, Log, Vector),
+        Copy(Note, Vector),
+        Whole(Log, Vector),
+        Reply(Answer, Vector),
+    }
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct Variant {
+        design: Design,
+        asks: VecDeque<Ask>,
+        previous: Option<NodeId>,
+        /// A tablet's `seen`, or a depot's `have`.
+        vector: Vector,
+        log: Log,
+        /// The number of writes that this depot has confirmed.
+        written: u32,
+        waiting: Vec<(NodeId, Packet)>,
+    }
+
+    fn merge(into: &mut Vector, other: &Vector) {
+        other.iter().for_each(|(depot, &count)| into[depot] = into[depot].max(count));
+    }
+
+    impl Variant {
+        fn zero(&self) -> Vector {
+            PerNode(vec![0; self.vector.0.len()])
+        }
+
+        fn send_next(&mut self, ctx: &mut Context<Self>) {
+            let (note, depot) = match self.asks.front() {
+                Some(&Ask::Write(note, depot)) => (Some(note), depot),
+                Some(&Ask::Read(depot)) => (None, depot),
+                None => return,
+            };
+            let packet = match (self.design, self.previous.replace(depot)) {
+                (Fetches(_), Some(previous)) if previous != depot => Packet::Arrive(note, previous),
+                (Fetches(_), _) => Packet::Request(note, self.zero()),
+                (WritesIgnoreVector { .. }, _) if note.is_some() => {
+                    Packet::Request(note, self.zero())
+                }
+                _ => Packet::Request(note, self.vector.clone()),
+            };
+            ctx.send(depot, packet);
+        }
+
+        fn is_ready(&self, packet: &Packet) -> bool {
+            match packet {
+                Packet::Request(Some(_), _) if matches!(self.design, ConfirmsAtOnce { .. }) => true,
+                Packet::Request(_, deps) | Packet::Copy(_, deps) => {
+                    deps.iter().all(|(depot, &count)| count <= self.vector[depot])
+                }
+                _ => true,
+            }
+        }
+
+        fn serve(
+            &mut self,
+            tablet: NodeId,
+            note: Option<Note>,
+            mut deps: Vector,
+            ctx: &mut Context<Self>,
+        ) {
+            let me = ctx.me;
+            merge(&mut deps, &self.vector);
+            let Some(note) = note else {
+                let notes = self.log.iter().copied().collect();
+                return ctx.send(tablet, Packet::Reply(Answer::Shows(notes), deps));
+            };
+            deps[me] = self.written;
+            let mut packet = Packet::Copy(note, deps.clone());
+            self.waiting.insert(0, (me, packet.clone()));
+            self.written += 1;
+            deps[me] = self.written;
+            if self.design != (ConfirmsAtOnce { own_depot_holds_back: true }) {
+                self.log.insert(note);
+            }
+            if let SendsWholeLogs | Fetches(Fetch::AmongWholeLogs) = self.design {
+                packet = Packet::Whole(self.log.clone(), deps.clone());
+            }
+            let others = deps.nodes().filter(|&depot| depot.0 >= TABLETS && depot != me);
+            others.for_each(|depot| ctx.send(depot, packet.clone()));
+            ctx.send(tablet, Packet::Reply(Answer::Wrote(note), deps));
+        }
+
+        fn handle(&mut self, from: NodeId, packet: Packet, ctx: &mut Context<Self>) {
+            match packet {
+                Packet::Request(note, deps) => self.serve(from, note, deps, ctx),
+                Packet::Arrive(note, previous) => ctx.send(previous, Packet::Fetch(from, note)),
+                Packet::Fetch(tablet, note) => {
+                    ctx.send(
+                        from,
+                        Packet::Fetched(tablet, note, self.log.clone(), self.vector.clone()),
+                    );
+                }
+                Packet::Fetched(tablet, note, log, vector) => {
+                    self.log.extend(log);
+                    if self.design == Fetches(Fetch::NotesAndVector) {
+                        merge(&mut self.vector, &vector);
+                    }
+                    self.serve(tablet, note, self.zero(), ctx);
+                }
+                Packet::Copy(note, deps) => {
+                    self.log.insert(note);
+                    self.vector[from] = self.vector[from].max(deps[from] + 1);
+                }
+                Packet::Whole(log, vector) => {
+                    self.log.extend(log);
+                    merge(&mut self.vector, &vector);
+                }
+                Packet::Reply(answer, mut vector) => {
+                    if self.design == (WritesIgnoreVector { tablet_keeps_maximum: true }) {
+                        merge(&mut vector, &self.vector);
+                    }
+                    self.vector = vector;
+                    self.asks.pop_front();
+                    ctx.indicate(answer);
+                    self.send_next(ctx);
+                }
+            }
+        }
+    }
+
+    impl Layer for Variant {
+        type Implements = Interface<Ask, Answer>;
+        type Uses = ReliableLink<Packet>;
+        type Timer = NoTimer;
+        type Stable = ();
+        const MODEL: Model = Device::MODEL;
+
+        fn on_request(&mut self, ask: Ask, ctx: &mut Context<Self>) {
+            self.asks.push_back(ask);
+            if self.asks.len() == 1 {
+                self.send_next(ctx);
+            }
+        }
+
+        fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
+            self.waiting.push((from, msg));
+            while let Some(index) = self.waiting.iter().position(|(_, it)| self.is_ready(it)) {
+                let (from, packet) = self.waiting.remove(index);
+                self.handle(from, packet, ctx);
+            }
+        }
+
+        fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+            fresh
+        }
+    }
+
+    /// Tablet 1 writes at north and then at south, while tablet 2 keeps reading at west. Then both move on.
+    fn visits(n: u32) -> Workload<Ask> {
+        let [north, south, west] = [0, 1, 2].map(|i| NodeId(TABLETS + i));
+        let first =
+            [Ask::Write('a', north), Ask::Write('b', south), Ask::Read(south), Ask::Read(west)];
+        let second = [
+            Ask::Read(west),
+            Ask::Read(west),
+            Ask::Read(west),
+            Ask::Write('c', north),
+            Ask::Read(south),
+        ];
+        let last = (TABLETS..n).map(|depot| (LATE, NodeId(0), Ask::Read(NodeId(depot))));
+        let second = second.map(|ask| (30 * MILLIS, NodeId(1), ask));
+        first.map(|ask| (MILLIS, NodeId(0), ask)).into_iter().chain(second).chain(last).collect()
+    }
+
+    fn variant(design: Design) -> Algorithm<Ask, Answer> {
+        let node = move |n| {
+            let (asks, previous, log, written, waiting) = Default::default();
+            let vector = PerNode::new(n, 0);
+            Variant { design, asks, previous, vector, log, written, waiting }
+                .over(reliable_links(n))
+        };
+        with_guarantees(Algorithm::new("Another log", node, visits)).faults(DELAYS)
+    }
+
+    #[test]
+    fn whole_logs_need_no_holding_back() {
+        variant(SendsWholeLogs).assert_correct();
+    }
+
+    #[test]
+    fn a_fetched_note_escapes_the_causal_order() {
+        variant(Fetches(Fetch::NotesOnly)).assert_breaks("shows_causes");
+    }
+
+    #[test]
+    fn fetching_works_among_whole_logs() {
+        variant(Fetches(Fetch::AmongWholeLogs)).assert_correct();
+    }
+
+    #[test]
+    fn fetching_works_if_the_vector_is_merged() {
+        variant(Fetches(Fetch::NotesAndVector)).assert_correct();
+    }
+
+    #[test]
+    fn a_depot_that_confirms_at_once_must_hold_back_its_own_note() {
+        let confirming = |own_depot_holds_back| {
+            variant(ConfirmsAtOnce { own_depot_holds_back })
+                .faults("delay=1ms..10ms reorder=30% spikes=30%")
+        };
+        confirming(true).assert_correct();
+        confirming(false).assert_breaks("shows_causes");
+    }
+
+    #[test]
+    fn writes_must_not_ignore_the_vector() {
+        variant(WritesIgnoreVector { tablet_keeps_maximum: true }).assert_breaks("shows_causes");
+        variant(WritesIgnoreVector { tablet_keeps_maximum: false })
+            .assert_breaks("never_goes_back");
+    }
+
+    /// A tablet or a depot of part (e). A message is the number of a request and some notes, which a depot adds to its log
+    /// before it replies with the log.
+    #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+    struct Quorums {
+        writes_back: bool,
+        matches_replies: bool,
+        asks: VecDeque<Ask>,
+        request: u32,
+        replies: BTreeSet<NodeId>,
+        /// A depot's log, or the union of the replies to a tablet.
+        log: Log,
+        /// The answer to the current request, once the last round of messages has begun.
+        answer: Option<Answer>,
+    }
+
+    impl Quorums {
+        fn ask_all(&mut self, notes: &Log, answer: Option<Answer>, ctx: &mut Context<Self>) {
+            (self.replies, self.log) = Default::default();
+            (self.request, self.answer) = (self.request + 1, answer);
+            (TABLETS..TABLETS + 3)
+                .for_each(|to| ctx.send(NodeId(to), (self.request, notes.clone())));
+        }
+
+        fn send_next(&mut self, ctx: &mut Context<Self>) {
+            match self.asks.front() {
+                Some(&Ask::Write(note, _)) => {
+                    self.ask_all(&[note].into(), Some(Answer::Wrote(note)), ctx)
+                }
+                Some(Ask::Read(_)) => self.ask_all(&Log::new(), None, ctx),
+                None => {}
+            }
+        }
+    }
+
+    impl Layer for Quorums {
+        type Implements = Interface<Ask, Answer>;
+        type Uses = ReliableLink<(u32, Log)>;
+        type Timer = NoTimer;
+        type Stable = ();
+        const MODEL: Model = Device::MODEL;
+
+        fn on_request(&mut self, ask: Ask, ctx: &mut Context<Self>) {
+            self.asks.push_back(ask);
+            if self.asks.len() == 1 {
+                self.send_next(ctx);
+            }
+        }
+
+        fn on_receive(
+            &mut self,
+            Deliver { from, msg }: Deliver<(u32, Log)>,
+            ctx: &mut Context<Self>,
+        ) {
+            let (request, notes) = msg;
+            if ctx.me.0 >= TABLETS {
+                self.log.extend(notes);
+                return ctx.send(from, (request, self.log.clone()));
+            }
+            if self.asks.is_empty() || self.matches_replies && request != self.request {
+                return;
+            }
+            self.log.extend(notes);
+            self.replies.insert(from);
+            if self.replies.len() < 2 {
+                return;
+            }
+            let shows = Answer::Shows(self.log.iter().copied().collect());
+            if self.writes_back && self.answer.is_none() {
+                return self.ask_all(&self.log.clone(), Some(shows), ctx);
+            }
+            ctx.indicate(self.answer.take().unwrap_or(shows));
+            self.asks.pop_front();
+            self.send_next(ctx);
+        }
+
+        fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
+            fresh
+        }
+    }
+
+    /// Checks G1 alone.
+    fn shows_own_notes(events: &Events<Ask, Answer>) -> Result<(), String> {
+        let mut written = Vec::new();
+        for (tablet, answer) in events.indications() {
+            match answer {
+                Answer::Wrote(note) => written.push((tablet, *note)),
+                Answer::Shows(notes) => {
+                    if written.iter().any(|(by, note)| *by == tablet && !notes.contains(note)) {
+                        return Err(format!("{tablet} does not show a note of its own"));
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn quorums(matches_replies: bool, writes_back: bool) -> Algorithm<Ask, Answer> {
+        let node = move |n| {
+            Quorums { writes_back, matches_replies, ..Quorums::default() }.over(reliable_links(n))
+        };
+        // Tablet 2 reads while the notes of tablet 1 are on their way.
+        let workload = |_| {
+            let (write, read) =
+                (|note| Ask::Write(note, NodeId(TABLETS)), Ask::Read(NodeId(TABLETS)));
+            let writer = [write('a'), write('b'), read, write('c'), read]
+                .map(|ask| (MILLIS, NodeId(0), ask));
+            [writer, [(MILLIS, NodeId(1), read); 5]].concat()
+        };
+        Algorithm::new("Quorums", node, workload)
+            .nodes(TABLETS + 3)
+            .faults(DELAYS)
+            .safety("G1", shows_own_notes)
+    }
+
+    #[test]
+    fn quorums_give_g1_if_replies_are_matched_to_requests() {
+        quorums(true, false).assert_correct();
+        quorums(false, false).assert_breaks("shows_own_notes");
+    }
+
+    #[test]
+    fn quorums_give_g2_only_if_reads_write_back() {
+        quorums(true, false).safety("G2", never_goes_back).assert_breaks("never_goes_back");
+        quorums(true, true).safety("G2", never_goes_back).assert_correct();
+    }
 }

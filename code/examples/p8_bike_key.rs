@@ -171,8 +171,15 @@ fn hand_overs_complete(events: &Events<GiveTo, Status>) -> Result<(), String> {
     if has_arrived { Ok(()) } else { Err(format!("the key never reaches {due}")) }
 }
 
-/// Asks each phone in turn to pass the key on. Only the requests that reach a holder have an effect.
+/// Asks each phone in turn to pass the key on. Only the requests that reach a holder have an effect. Two phones get the
+/// short run on the problem's page.
 fn workload(n: u32) -> Workload<GiveTo> {
+    if n == 2 {
+        return vec![
+            (10 * MILLIS, FIRST, GiveTo(NodeId(1))),
+            (40 * MILLIS, NodeId(1), GiveTo(FIRST)),
+        ];
+    }
     let request = |i: u32| {
         let to = NodeId((i + 1 + i / 5 % (n - 1)) % n);
         (u64::from(5 + 15 * i) * MILLIS, NodeId(i % n), GiveTo(to))
@@ -181,7 +188,12 @@ fn workload(n: u32) -> Workload<GiveTo> {
 }
 
 fn algorithm() -> Algorithm<GiveTo, Status> {
-    Algorithm::new("Handing over a key with numbers", |n| Phone::default().over(network(n)), workload)
+    let node = |n| Phone::default().over(network(n));
+    with_guarantees(Algorithm::new("Handing over a key with numbers", node, workload))
+}
+
+fn with_guarantees(design: Algorithm<GiveTo, Status>) -> Algorithm<GiveTo, Status> {
+    design
         .faults("loss=20% duplicate=10% late-duplicate=20% stale-duplicate=10% partitions=1 crashes=4 recovery")
         .safety("no two phones hold the key at once", at_most_one_holder)
         .liveness("every hand-over completes", hand_overs_complete)
@@ -194,4 +206,205 @@ fn main() -> ExitCode {
 #[test]
 fn keeps_its_guarantees() {
     algorithm().assert_correct();
+}
+
+/// The other designs of the mark scheme, and that of part (e).
+#[cfg(test)]
+mod variants {
+    use super::*;
+
+    /// The way in which a design differs from the model answer.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    enum Design {
+        NumbersPerPair {
+            checks_sender_of_ack: bool,
+        },
+        ResendsForEver,
+        HoldsUntilAcknowledged,
+        /// The key is sent once, and taken back after this timeout or a recovery: the protocol of part (e).
+        TakesBack(Time),
+    }
+    use Design::*;
+
+    #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+    struct Saved {
+        /// Whether this phone holds the key; `None` until that first changes.
+        holds: Option<bool>,
+        /// The recipient and the number of the hand-over that is not acknowledged yet.
+        pending: Option<(NodeId, u64)>,
+        /// The latest number for each sender and recipient, or one number for all of them.
+        numbers: BTreeMap<Option<(NodeId, NodeId)>, u64>,
+    }
+
+    impl Stable for Saved {
+        type Change = Saved;
+        fn apply(&mut self, saved: Saved) {
+            *self = saved;
+        }
+    }
+
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    struct Variant(Design, Saved);
+
+    impl Variant {
+        fn holds(&self, me: NodeId) -> bool {
+            self.1.holds.unwrap_or(me == FIRST)
+        }
+
+        fn number(&mut self, from: NodeId, to: NodeId) -> &mut u64 {
+            let pair = matches!(self.0, NumbersPerPair { .. }).then_some((from, to));
+            self.1.numbers.entry(pair).or_default()
+        }
+
+        fn store(&mut self, holds: bool, ctx: &mut Context<Self>) {
+            self.1.holds = Some(holds);
+            ctx.store(self.1.clone());
+            ctx.indicate(if holds { Status::Holds } else { Status::Released });
+        }
+
+        fn send_key(&self, ctx: &mut Context<Self>) {
+            // "For ever" ends long after the last fault, so that the run does too.
+            if let Some((to, k)) = self.1.pending
+                && ctx.clock().monotonic < 2 * SECONDS
+            {
+                ctx.send(to, Message::Key(k));
+                let timeout = if let TakesBack(timeout) = self.0 { timeout } else { RETRY };
+                ctx.set_timer(Resend, timeout..timeout + 1);
+            }
+        }
+    }
+
+    impl Layer for Variant {
+        type Implements = Interface<GiveTo, Status>;
+        type Uses = FairLossLink<Message>;
+        type Timer = Resend;
+        type Stable = Saved;
+        const MODEL: Model = Phone::MODEL;
+
+        fn on_start(&mut self, ctx: &mut Context<Self>) {
+            ctx.indicate(if self.holds(ctx.me) { Status::Holds } else { Status::Released });
+        }
+
+        fn on_request(&mut self, GiveTo(to): GiveTo, ctx: &mut Context<Self>) {
+            if self.holds(ctx.me) {
+                *self.number(ctx.me, to) += 1;
+                self.1.pending = Some((to, *self.number(ctx.me, to)));
+                self.store(self.0 == HoldsUntilAcknowledged, ctx);
+                self.send_key(ctx);
+            }
+        }
+
+        fn on_timeout(&mut self, _: Resend, ctx: &mut Context<Self>) {
+            if matches!(self.0, TakesBack(_)) && self.1.pending.take().is_some() {
+                self.store(true, ctx);
+            }
+            self.send_key(ctx);
+        }
+
+        fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
+            let any_sender = self.0 == NumbersPerPair { checks_sender_of_ack: false };
+            match (msg, self.1.pending) {
+                (Message::Key(k), pending) => {
+                    // The protocol of part (e) needs no numbers to recognise duplicates, because it meets none.
+                    if k > *self.number(from, ctx.me) || matches!(self.0, TakesBack(_)) {
+                        *self.number(from, ctx.me) = k;
+                        self.1.pending = pending.filter(|_| self.0 == ResendsForEver);
+                        self.store(true, ctx);
+                    }
+                    if self.0 != ResendsForEver {
+                        ctx.send(from, Message::Ack(k));
+                    }
+                }
+                (Message::Ack(k), Some((to, sent))) if k == sent && (from == to || any_sender) => {
+                    self.1.pending = None;
+                    self.store(false, ctx);
+                }
+                (Message::Ack(_), _) => {}
+            }
+        }
+
+        fn on_recovery(fresh: Self, saved: Saved, ctx: &mut Context<Self>) -> Self {
+            let mut phone = Variant(fresh.0, saved);
+            phone.on_start(ctx);
+            phone.on_timeout(Resend, ctx);
+            phone
+        }
+    }
+
+    /// Returns the design without guarantees, and with this many of the workload's requests.
+    fn unchecked(design: Design, requests: usize) -> Algorithm<GiveTo, Status> {
+        let node = move |n| Variant(design, Saved::default()).over(network(n));
+        Algorithm::new("Another hand-over", node, move |n| {
+            workload(n).into_iter().take(requests).collect()
+        })
+    }
+
+    fn variant(design: Design) -> Algorithm<GiveTo, Status> {
+        with_guarantees(unchecked(design, 60))
+    }
+
+    #[test]
+    fn numbers_per_pair_work_if_the_sender_of_an_ack_is_checked() {
+        variant(NumbersPerPair { checks_sender_of_ack: true }).assert_correct();
+        variant(NumbersPerPair { checks_sender_of_ack: false })
+            .assert_breaks("hand_overs_complete");
+    }
+
+    #[test]
+    fn resending_for_ever_needs_no_acks() {
+        variant(ResendsForEver).assert_correct();
+    }
+
+    #[test]
+    fn keeping_the_key_or_taking_it_back_is_unsafe() {
+        variant(HoldsUntilAcknowledged).assert_breaks("at_most_one_holder");
+        variant(TakesBack(RETRY)).faults("loss=20%").assert_breaks("at_most_one_holder");
+    }
+
+    /// The longest round trip in part (e), with a moment to spare.
+    const T: Time = 41 * MILLIS;
+
+    /// Checks safety as part (e) defines it: a phone does not hold the key while it is down.
+    fn one_holder_is_up(events: &Events<GiveTo, Status>) -> Result<(), String> {
+        let mut holders = BTreeSet::new();
+        for (_, node, event) in events.all() {
+            match event {
+                Event::Indication(Status::Holds) => holders.insert(node),
+                Event::Indication(Status::Released) | Event::Crash => holders.remove(&node),
+                _ => false,
+            };
+            if holders.len() > 1 {
+                return Err(format!("{holders:?} all hold the key"));
+            }
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn with_crash_stop_phones_safety_depends_on_the_timeout() {
+        let crash_stop = |timeout| {
+            unchecked(TakesBack(timeout), 60)
+                .faults("delay=1ms..20ms timing=synchronous:20ms crashes=1")
+                .safety("no two phones that are up hold the key", one_holder_is_up)
+        };
+        crash_stop(T).assert_correct();
+        crash_stop(10 * T).assert_correct();
+        crash_stop(T * 3 / 4).assert_breaks("one_holder_is_up");
+    }
+
+    #[test]
+    fn with_crash_recovery_phones_no_timeout_is_safe() {
+        // A single hand-over fails if only its sender crashes, and also if only its recipient does.
+        for (timeout, survivor) in [(T, 0), (T, 1), (100 * T, 0), (100 * T, 1)] {
+            let safe = move |events: &Events<GiveTo, Status>| {
+                let counts = events.correct_nodes().contains(&NodeId(survivor));
+                if counts { one_holder_is_up(events) } else { Ok(()) }
+            };
+            unchecked(TakesBack(timeout), 1)
+                .nodes(2)
+                .faults("delay=10ms timing=synchronous:20ms crashes=1 recovery until=39ms")
+                .safety("no two phones that are up hold the key", safe)
+                .assert_breaks("guarantee_1");
+        }
+    }
 }
