@@ -201,17 +201,14 @@ fn all_are_answered(events: &Events<Call, Answer>) -> Result<(), String> {
     Ok(())
 }
 
-/// The north recalls batch x, and the west checks it. Then the south recalls batch z, while the sites take turns to check
-/// it. Batch y is never recalled.
+/// The north recalls batch x, while the sites take turns to check it. Batch y is never recalled.
 fn workload(n: u32) -> Workload<Call> {
-    let check = |id| ((100 + u64::from(id) * 20) * MILLIS, NodeId(id % n), Call::Check(id, 'z'));
+    let check = |id| (u64::from(id) * 25 * MILLIS, NodeId(id % n), Call::Check(id, 'x'));
     let mut calls = vec![
         (40 * MILLIS, NodeId(1), Call::Recall(1, 'x')),
-        (75 * MILLIS, NodeId(3), Call::Check(2, 'x')),
-        (170 * MILLIS, NodeId(2), Call::Recall(3, 'z')),
-        (300 * MILLIS, NodeId(2), Call::Check(21, 'y')),
+        (200 * MILLIS, NodeId(2), Call::Check(17, 'y')),
     ];
-    calls.extend((4..=20).map(check));
+    calls.extend((2..=16).map(check));
     calls
 }
 
@@ -219,7 +216,7 @@ fn with_guarantees(algorithm: Algorithm<Call, Answer>) -> Algorithm<Call, Answer
     algorithm
         .names(&["hub", "north", "south", "west"])
         .faults(
-            "loss=30% duplicate=10% late-duplicate=10% partitions=1 crashes=2 recovery until=500ms",
+            "loss=30% duplicate=10% late-duplicate=10% partitions=1 crashes=2 recovery until=400ms",
         )
         .safety("no missed recall, and no going back", recalled_stays_recalled)
         .safety("no false alarm", no_false_alarm)
@@ -248,7 +245,7 @@ fn keeps_them_with_other_quorums_that_intersect() {
 
 #[test]
 fn survives_the_loss_of_any_site() {
-    algorithm(3, 3).faults("loss=30% crashes=1 until=500ms").assert_correct();
+    algorithm(3, 3).faults("loss=30% crashes=1 until=400ms").assert_correct();
 }
 
 /// The designs that the mark scheme accepts or penalises.
@@ -373,8 +370,27 @@ mod variants {
         Variant { rule, site, batches: BTreeMap::new(), replies: BTreeMap::new() }
     }
 
+    /// The north recalls batch x, and the west checks it. Then the south recalls batch z, while the sites take turns to check
+    /// it. Batch y is never recalled.
+    fn two_recalls(n: u32) -> Workload<Call> {
+        let check =
+            |id| ((100 + u64::from(id) * 20) * MILLIS, NodeId(id % n), Call::Check(id, 'z'));
+        let mut calls = vec![
+            (40 * MILLIS, NodeId(1), Call::Recall(1, 'x')),
+            (75 * MILLIS, NodeId(3), Call::Check(2, 'x')),
+            (170 * MILLIS, NodeId(2), Call::Recall(3, 'z')),
+            (300 * MILLIS, NodeId(2), Call::Check(21, 'y')),
+        ];
+        calls.extend((4..=20).map(check));
+        calls
+    }
+
     fn variant(rule: Rule) -> Algorithm<Call, Answer> {
-        with_guarantees(Algorithm::new("A variant", move |n| site(rule).over(network(n)), workload))
+        with_guarantees(Algorithm::new(
+            "A variant",
+            move |n| site(rule).over(network(n)),
+            two_recalls,
+        ))
     }
 
     #[test]
@@ -386,7 +402,7 @@ mod variants {
     fn a_reliable_link_may_resend_if_a_quorum_never_crashes() {
         let site = |n| site(Rule::NeverResend).over(reliable_links(n));
         with_guarantees(Algorithm::new("Over reliable links", site, workload))
-            .faults("loss=20% duplicate=10% crashes=1 recovery until=500ms")
+            .faults("loss=20% duplicate=10% crashes=1 recovery until=400ms")
             .assert_correct();
     }
 

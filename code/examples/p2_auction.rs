@@ -34,10 +34,10 @@ type Buyer = &'static str;
 const QUIET: Time = 3 * SECONDS;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Bid(Buyer, u32);
+pub(crate) struct Bid(Buyer, u32);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Notice {
+pub(crate) enum Notice {
     Accepted(Buyer, u32),
     Refused(Buyer, u32),
     Sold(Buyer, u32),
@@ -45,13 +45,13 @@ enum Notice {
 
 // ANCHOR: layer
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Command {
+pub(crate) enum Command {
     Bid(Buyer, u32),
     Close(u32),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Server {
+pub(crate) struct Server {
     price: u32,
     winner: Option<Buyer>,
     sold: bool,
@@ -104,44 +104,6 @@ impl Layer for Server {
     }
 }
 // ANCHOR_END: layer
-
-/// A command, with the server that has broadcast it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Via(NodeId, Command);
-
-/// Total order broadcast with A as a fixed leader. It tolerates no crash, but Raft's heartbeats would fill the picture.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct ThroughA(u32);
-
-impl Layer for ThroughA {
-    type Implements = TotalOrderBroadcast<Command>;
-    type Uses = FifoLink<Via>;
-    type Timer = NoTimer;
-    type Stable = ();
-    const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
-
-    fn on_request(&mut self, Broadcast { msg }: Broadcast<Command>, ctx: &mut Context<Self>) {
-        if ctx.me == names::A {
-            self.on_receive(Deliver { from: ctx.me, msg: Via(ctx.me, msg) }, ctx);
-        } else {
-            ctx.send(names::A, Via(ctx.me, msg));
-        }
-    }
-
-    fn on_receive(&mut self, received: Deliver<Via>, ctx: &mut Context<Self>) {
-        if ctx.me == names::A {
-            for follower in NodeId::all(self.0).skip(1) {
-                ctx.send(follower, received.msg.clone());
-            }
-        }
-        let Via(sender, command) = received.msg;
-        ctx.deliver(sender, command);
-    }
-
-    fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
-        fresh
-    }
-}
 
 fn one_sale(events: &Events<Bid, Notice>) -> Result<(), String> {
     let mut first = None;
@@ -207,7 +169,7 @@ fn termination(events: &Events<Bid, Notice>) -> Result<(), String> {
 }
 
 /// Bob and Cat bid at the last moment. Ann and Bob repeat their bids at other servers.
-fn workload(_nodes: u32) -> Workload<Bid> {
+pub(crate) fn workload(_nodes: u32) -> Workload<Bid> {
     let (a, b, c) = (NodeId(0), NodeId(1), NodeId(2));
     vec![
         (1_000 * MILLIS, a, Bid("Ann", 10)),
@@ -219,7 +181,7 @@ fn workload(_nodes: u32) -> Workload<Bid> {
     ]
 }
 
-fn with_guarantees(algorithm: Algorithm<Bid, Notice>) -> Algorithm<Bid, Notice> {
+pub(crate) fn with_guarantees(algorithm: Algorithm<Bid, Notice>) -> Algorithm<Bid, Notice> {
     algorithm
         .faults("delay=1ms..40ms")
         .safety("one sale", one_sale)
@@ -228,20 +190,20 @@ fn with_guarantees(algorithm: Algorithm<Bid, Notice>) -> Algorithm<Bid, Notice> 
         .liveness("every correct server answers its bids and announces the sale", termination)
 }
 
+fn algorithm() -> Algorithm<Bid, Notice> {
+    let server = |n| Server::default().over(raft_broadcast(n));
+    with_guarantees(Algorithm::new("The auction", server, workload)).faults(
+        "timing=partial:20ms@8s loss=10% duplicate=5% partitions=1 pauses=1 crashes=1 until=8s",
+    )
+}
+
 fn main() -> ExitCode {
-    let server = |n| Server::default().over(ThroughA(n).over(fifo_links(n)));
-    with_guarantees(Algorithm::new("The auction, with A as a fixed leader", server, workload))
-        .main()
+    algorithm().main()
 }
 
 #[test]
 fn keeps_its_guarantees() {
-    let server = |n| Server::default().over(raft_broadcast(n));
-    with_guarantees(Algorithm::new("The auction over Raft", server, workload))
-        .faults(
-            "timing=partial:20ms@8s loss=10% duplicate=5% partitions=1 pauses=1 crashes=1 until=8s",
-        )
-        .assert_correct();
+    algorithm().assert_correct();
 }
 
 /// The designs that the answers and the mark scheme accept or penalise.
@@ -347,7 +309,7 @@ mod variants {
     }
 
     fn variant(token: Token, copies: Copies) -> Algorithm<Bid, Notice> {
-        let server = move |n| server((token, copies)).over(ThroughA(n).over(fifo_links(n)));
+        let server = move |n| server((token, copies)).over(total_order_broadcast(n));
         // Bob also raises his own bid at the last moment, and sends both copies at once.
         let raise = |node| (6_980 * MILLIS, NodeId(node), Bid("Bob", 25));
         let bids = move |n| [&workload(n)[..5], &[raise(1), raise(2)]].concat();

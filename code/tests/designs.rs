@@ -15,6 +15,7 @@ mod examples {
     mod p1_recalls;
     mod p1_recalls_flawed;
     mod p2_auction;
+    mod p2_auction_fixed_leader;
     mod p2_auction_flawed;
     mod p3_drones;
     mod p3_drones_flawed;
