@@ -10,7 +10,8 @@ initially, and on recovery
 on request to volunteer, and on timeout
     store term ← term + 1
     phase ← Candidate(term); replied ← {me}; latest ← accepted
-    send Elect(term) to every other drone; start timer of random length
+    send Elect(term) to every other drone
+    start timer of random length, above two round trips
 
 on receiving Elect(t) from sender, if t > term
     store term ← t; send Vote(t, accepted) to sender

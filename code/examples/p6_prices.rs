@@ -18,7 +18,7 @@ function serve()                    -- also on timeout of Retry
         send Ask(now()) to the server; start timer Retry
 
 on receiving Grant(asked, p)
-    if now() < asked + LEASE        -- counted from the till's own request
+    if max(now(), expiry) < asked + LEASE   -- from the till's own request
         cached ← p; expiry ← asked + LEASE; serve()
 
 on receiving Ask(asked) from till
@@ -155,7 +155,7 @@ impl Layer for Node {
                 self.hold(ctx);
                 ctx.send(from, Message::Grant(asked, self.price));
             }
-            Message::Grant(asked, price) if now(ctx) < asked + LEASE => {
+            Message::Grant(asked, price) if now(ctx).max(self.expiry) < asked + LEASE => {
                 (self.cached, self.expiry) = (price, asked + LEASE);
                 self.serve(ctx);
             }
@@ -281,6 +281,20 @@ fn reads_locally_and_does_not_wait_needlessly() {
     Algorithm::new("Calls that do not wait", |n| Node::default().over(network(n)), calls)
         .faults("duplicate=20%")
         .liveness("the second read and the change are answered at once", answers_at_once)
+        .assert_correct();
+}
+
+#[test]
+fn an_older_grant_does_not_shorten_a_lease() {
+    // The first two reads each ask for a lease, and only the later lease covers the third read.
+    let calls = |_| [1, 11, 95].map(|at| (at * MILLIS, NodeId(1), Call::Read)).to_vec();
+    let is_local = |events: &Events<Call, Answer>| match events.all().last() {
+        Some((at, _, Event::Indication(_))) if at == 95 * MILLIS => Ok(()),
+        last => Err(format!("the run ends with {last:?}")),
+    };
+    Algorithm::new("Overtaken grants", |n| Node::default().over(network(n)), calls)
+        .faults("delay=6ms..20ms")
+        .liveness("the third read is answered at once", is_local)
         .assert_correct();
 }
 
