@@ -20,6 +20,7 @@ import { testLabs } from "./labs.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
 import { testSnippets } from "./snippets.mjs";
+import { testTimestamps } from "./timestamps.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -276,6 +277,7 @@ await testDesign({ root: ROOT, open, test, each, barriers });
 await testFigures({ open, test, each });
 await testLabs({ open, test, each, barriers });
 await testReview({ open, test, each, barriers });
+await testTimestamps({ open, test, barriers });
 
 // Last, since the server compiles the crate meanwhile.
 await test("Run prints what the snippet prints", async () => {

@@ -51,7 +51,8 @@ struct Diagram {
 pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Problem>) {
     let mut source = None;
     let mut problems = Vec::new();
-    let content = replaced(content, page, |diagram, mistake| {
+    let whole = |figure: Figure, id: &str| figure.html(id);
+    let content = replaced(content, page, whole, |diagram, mistake| {
         let source = source.get_or_insert_with(|| Source::read(project, page));
         let problem = source.locate(diagram, mistake);
         problems.push(problem.clone());
@@ -61,9 +62,10 @@ pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Probl
 }
 
 /// Replaces the blocks in a part of a page, such as the answer of a card. The ids depend on the text of the part, and
-/// mistakes are shown without their places, because [`drawn`] reports those.
+/// mistakes are shown without their places, because [`drawn`] reports those. No picture has fields to type in.
 pub(crate) fn drawn_in_part(markdown: &str) -> String {
-    replaced(markdown, markdown, |_, mistake| mistake.what.clone())
+    let plain = |figure: Figure, id: &str| Figure { form: None, ..figure }.html(id);
+    replaced(markdown, markdown, plain, |_, mistake| mistake.what.clone())
 }
 
 /// Returns the number of diagrams on these pages that can be drawn, and the mistakes in the others.
@@ -86,6 +88,7 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
 fn replaced(
     content: &str,
     owner: &str,
+    show: fn(Figure, &str) -> String,
     mut explain: impl FnMut(&Diagram, &Mistake) -> String,
 ) -> String {
     let hash: String =
@@ -94,7 +97,7 @@ fn replaced(
     for (number, diagram) in (1..).zip(diagrams(content)) {
         let id = format!("diagram-{hash}-{number}");
         let html = match (diagram.draw)(&id, &diagram.text) {
-            Ok(figure) => figure.html(&id),
+            Ok(figure) => show(figure, &id),
             Err(mistake) => {
                 let line = mistake.line.checked_sub(1).and_then(|at| diagram.text.lines().nth(at));
                 figure::complaint(&explain(&diagram, &mistake), line.unwrap_or_default())

@@ -2,9 +2,11 @@
 
 use figures::drawing::escape;
 
-/// A picture with its texts, none of which is escaped yet.
+/// A picture with its texts. The texts are not escaped yet.
 pub(super) struct Figure {
     pub(super) svg: String,
+    /// The HTML that lets the reader type into the picture.
+    pub(super) form: Option<String>,
     /// Title for screen readers.
     pub(super) title: String,
     /// The sentences below the picture; empty ones are left out.
@@ -17,6 +19,7 @@ pub(super) struct Figure {
 impl Figure {
     pub(super) fn html(&self, id: &str) -> String {
         let Figure { svg, fold, .. } = self;
+        let form = self.form.as_deref().unwrap_or_default();
         let title = escape(&self.title);
         let caption = self.caption.iter().filter(|part| !part.is_empty()).map(|part| escape(part));
         let caption = match caption.collect::<Vec<_>>().join("<br>") {
@@ -28,7 +31,7 @@ impl Figure {
         on_one_line(&format!(
             "<figure class=\"run\" id=\"{id}\">\
              <div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">{svg}</div>\
-             {caption} <details><summary>{fold}</summary> <ol>{items}</ol></details></figure>"
+             {caption} <details><summary>{fold}</summary> <ol>{items}</ol></details>{form}</figure>"
         ))
     }
 }

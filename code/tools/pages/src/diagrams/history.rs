@@ -41,6 +41,7 @@ pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistake> {
     let sentences = (0..history.operations.len()).map(|index| sentence(&history, index, &verdict));
     Ok(Figure {
         svg: sketch(id, &window(&history, &verdict, &title)),
+        form: None,
         title,
         sentences: sentences.collect(),
         caption: vec![block.caption().to_owned(), initial, verdict.words],

@@ -1,23 +1,27 @@
 //! Blocks of the kind `spacetime`: a run with one event on each line.
 
+mod ask;
 mod clocks;
 mod run;
 mod statement;
 #[cfg(test)]
 mod tests;
 
+use figures::layout::Layout;
 use figures::sketch::{Kind, Sketch};
 
 use super::figure::Figure;
 use super::lines::{Block, Mistake, listed};
 use super::names::Names;
+use ask::Ask;
 use clocks::Clocks;
 use run::Run;
 use statement::Statement;
 
-const SETTINGS: [&[&str]; 3] = [
+const SETTINGS: [&[&str]; 4] = [
     &["nodes", "processes", "participants"],
     &["clocks", "clock", "timestamps"],
+    &["ask"],
     &["caption", "title"],
 ];
 
@@ -25,24 +29,49 @@ const SETTINGS: [&[&str]; 3] = [
 pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistake> {
     let block = Block::read(text, &SETTINGS)?;
     let (sketch, clocks) = sketch(&block)?;
-    let layout = sketch.layout();
-    if layout.left_out > 0 {
-        let what = "there is no room for all labels: split the diagram, or shorten the labels";
-        return Err(Mistake::of_block(what));
-    }
+    let ask = ask(&block, &sketch)?;
     let nodes = listed(&sketch.nodes);
     let title = match block.caption() {
         "" => format!("A run of {nodes}"),
         caption => caption.to_owned(),
     };
     let description = format!("Space-time diagram, time flowing down, with {nodes} as columns.");
+    let draw = |id: &str, layout: &Layout| sketch.inline(id, layout, &title, &description);
+    let form = ask.map(|ask| ask.form(&sketch, |layout| draw(&format!("{id}-form"), layout)));
     Ok(Figure {
-        svg: sketch.inline(id, &layout, &title, &description),
+        svg: draw(id, &laid_out(&sketch)?),
+        form: form.transpose()?,
         title,
         caption: vec![block.caption().to_owned(), clocks.legend(&sketch.nodes)],
         fold: "The same run in words",
         sentences: sentences(&sketch),
     })
+}
+
+fn laid_out(sketch: &Sketch) -> Result<Layout, Mistake> {
+    let layout = sketch.layout();
+    if layout.left_out > 0 {
+        let what = "there is no room for all labels: split the diagram, or shorten the labels";
+        return Err(Mistake::of_block(what));
+    }
+    Ok(layout)
+}
+
+/// Returns the clock whose timestamps the reader is to type, if any.
+fn ask(block: &Block, sketch: &Sketch) -> Result<Option<Ask>, Mistake> {
+    let read = |value| {
+        if sketch.events.iter().any(|event| !event.stamp.is_empty()) {
+            return Err(
+                "a diagram either shows timestamps or asks for them: remove `clocks:` or `ask:`"
+                    .to_owned(),
+            );
+        }
+        if !sketch.events.iter().any(|event| is_step(event.kind)) {
+            return Err("no event has a timestamp: write a line such as `A -> B: m1`".to_owned());
+        }
+        Ask::read(value)
+    };
+    block.setting("ask").map(|line| line.read(read)).transpose()
 }
 
 /// Reads the run of a block, with its timestamps.

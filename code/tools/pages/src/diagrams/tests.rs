@@ -108,6 +108,18 @@ fn equal_blocks_have_different_ids_on_one_page_and_on_two() {
 }
 
 #[test]
+fn a_page_gets_the_form_of_a_block_that_asks_and_a_card_gets_the_plain_picture() {
+    let [plain, asking] =
+        ["", "ask: vector\n"].map(|ask| format!("```spacetime\n{ask}A -> B: m\n```\n"));
+    let fixture = Fixture::new(&[]);
+    let [plain, page] = [&plain, &asking].map(|block| drawn(fixture.project(), "a.md", block).0);
+    let (before, form) = page.split_once("<template").unwrap();
+    assert_eq!(format!("{before}{}", form.split_once("</script>").unwrap().1), plain);
+    let card = drawn_in_part(&asking);
+    assert!(card.contains("<svg") && !card.contains("<template") && !card.contains("<script"));
+}
+
+#[test]
 fn labels_names_and_captions_stay_text() {
     let text = "<b>*a*</b> &amp; {{#run x}} `c`";
     let shown = "&lt;b&gt;*a*&lt;/b&gt; &amp;amp; &#123;&#123;#run x}} `c`";
@@ -164,6 +176,7 @@ fn any_text_gives_a_picture_or_a_mistake_in_one_of_its_lines() {
         "C recovers",
         "nodes: A, B, C",
         "clocks: both",
+        "ask: vector",
         "B：数 # x",
         "A calls cas(x, 1, 2)",
         "A returns true",

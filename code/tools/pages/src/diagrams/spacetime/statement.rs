@@ -114,7 +114,9 @@ impl<'a> Statement<'a> {
 fn local<'a>(node: &'a str, text: &'a str, names: &mut Names) -> Result<Statement<'a>, String> {
     let is_clock = ["lamport", "vector"].iter().any(|clock| text.eq_ignore_ascii_case(clock));
     if is_clock && names.find(node).is_none() && quoted(node).is_none() {
-        return Err(format!("there is no setting `{node}:`; write `clocks: {text}`"));
+        return Err(format!(
+            "there is no setting `{node}:`; write `clocks: {text}` or `ask: {text}`"
+        ));
     }
     Ok(Statement::Local { node: names.mention(node)?, text: label(text)? })
 }

@@ -124,6 +124,55 @@ fn timestamps_count_the_longest_chain_and_the_past_of_each_event() {
     }
 }
 
+/// Returns the data that the script gets for a block.
+fn asked(block: &str) -> serde_json::Value {
+    let form =
+        figure("d", block).unwrap_or_else(|mistake| panic!("{block}{mistake:?}")).form.unwrap();
+    assert!(!form.contains("run-told") && !form.contains("timestamp "), "{form}");
+    serde_json::from_str(&notes::html::attributes(&form, &["data-ask"])[0]).unwrap()
+}
+
+#[test]
+fn a_form_has_a_field_and_the_causes_of_each_event_but_no_timestamp() {
+    for seed in 0..100 {
+        let author = Author::of(seed);
+        if author.steps.is_empty() {
+            continue;
+        }
+        let clock = ["lamport", "vector"][seed as usize % 2];
+        let block = author.block.replace("clocks: both", &format!("ask: {clock}"));
+        let data = asked(&block);
+        let events = data["events"].as_array().unwrap();
+        assert_eq!((data["clock"].as_str(), events.len()), (Some(clock), author.steps.len()));
+        let number = |at: usize, key: &str| events[at][key].as_u64().map(|it| it as usize);
+        for (at, step) in author.steps.iter().enumerate() {
+            let keys = events[at].as_object().unwrap().keys().map(String::as_str);
+            assert_eq!(
+                BTreeSet::from_iter(keys),
+                ["left", "node", "says", "sent", "width", "y"].into()
+            );
+            let before = (0..at).rfind(|&other| number(other, "node") == Some(step.node));
+            assert_eq!(number(at, "node"), Some(step.node), "{block}");
+            assert_eq!(
+                Vec::from_iter(before.into_iter().chain(number(at, "sent"))),
+                step.causes,
+                "{block}"
+            );
+            let above = at.checked_sub(1).and_then(|above| number(above, "y")).unwrap_or_default();
+            assert!(number(at, "y") > Some(above + 20), "a field needs 20 pixels: {block}");
+        }
+    }
+}
+
+#[test]
+fn markup_in_a_label_reaches_the_script_as_text() {
+    let label = "</template>'&amp;\"";
+    assert_eq!(
+        asked(&format!("Ask: Lamport\nA: {label}"))["events"][0]["says"],
+        format!("A: {label}")
+    );
+}
+
 #[test]
 fn every_label_is_inside_the_picture_and_covers_no_other() {
     for seed in 0..100 {
@@ -231,6 +280,11 @@ fn a_mistake_has_its_line_and_says_what_to_write() {
             ("clocks: matrix\nA: x", 1, "`clocks: vector`"),
             ("clcoks: vector\nA: x", 1, "`clocks: vector`"),
             ("clocks: vector\nclocks: lamport", 2, "twice"),
+            ("A: x\nask: both", 2, "`ask: lamport` or `ask: vector`"),
+            ("ask:\nA: x", 1, "`ask: lamport` or `ask: vector`"),
+            ("aks: vector\nA: x", 1, "`ask: vector`"),
+            ("clocks: vector\nask: vector\nA: x", 2, "remove `clocks:` or `ask:`"),
+            ("ask: vector\nA crashes", 1, "no event has a timestamp"),
         ],
     );
 }

@@ -1,0 +1,180 @@
+// Tests of the diagrams in which the reader types the timestamps: exercises 10 and 12.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const LESSON = "ch04-broadcast/4.1-logical-time";
+
+/** Returns the events and timestamps that an exercise's program prints; it runs the library's clocks. @param {number} number */
+function solution(number) {
+    const printed = readFileSync(new URL(`../golden/ex${number}.txt`, import.meta.url), "utf8");
+    const rows = [...printed.matchAll(/ ms +(\w) +(send|receive) (m\d) +(\S+)/g)];
+    assert.equal(rows.length, 18);
+    return rows.map(([, node, verb, message, time]) => ({ event: `${node} ${verb}s ${message}`, time }));
+}
+
+/** A reader who works on the diagram of one exercise. */
+class Student {
+    /** @param {Page} page @param {number} number */
+    constructor(page, number) {
+        this.page = page;
+        this.answers = solution(number);
+        this.figure = page.locator(`#exercise-${number} ~ figure`).first();
+        this.note = this.figure.locator(".stamps-note");
+        this.status = this.figure.getByRole("status");
+        this.solved = page.getByLabel(`I have solved exercise ${number}.`);
+    }
+
+    /** @param {string} event */
+    field(event) {
+        return this.figure.getByRole("textbox", { name: event });
+    }
+
+    /** Fills in the solution, with these changes. @param {Record<string, string>} [changes] */
+    async fill(changes = {}) {
+        for (const { event, time } of this.answers) await this.field(event).fill(changes[event] ?? time);
+    }
+
+    check() {
+        return this.figure.getByRole("button", { name: "Check" }).click();
+    }
+
+    /** Returns the events of the fields that match a selector. @param {string} selector */
+    async marked(selector) {
+        const names = await this.figure.locator(`${selector} > input`).evaluateAll((all) => all.map((one) => one.ariaLabel ?? ""));
+        return names.map((name) => /\w \w+ m\d/.exec(name)?.[0]);
+    }
+}
+
+/** Events, each with a wrong answer and its explanation. @type {Record<number, [string, string, RegExp][]>} */
+const MISTAKES = {
+    10: [
+        ["A sends m1", "0", /forgotten to increment A’s counter\. A’s clock starts at 0/],
+        ["A sends m2", "3", /too high\. You may have continued from another node’s counter/],
+        ["B receives m1", "1", /forgotten to increment B’s counter, or ignored the message’s timestamp\./],
+        ["A receives m7", "4", /have ignored the message’s timestamp\. A’s previous event has the timestamp 3, and the message carries 7\./],
+        ["B receives m9", "9", /too low\. You may have taken the message’s timestamp and ignored B’s own clock/],
+        ["B receives m9", "19", /added the two timestamps/],
+        ["B receives m9", "40", /too high\. B’s previous event .* takes the maximum/],
+        ["C sends m6", "six", /a single whole number/],
+        ["C sends m6", "6.5", /a single whole number/],
+    ],
+    12: [
+        ["C receives m5", "2,3,1,0", /entry for C is wrong\. You may have forgotten to increment C’s own entry\./],
+        ["C receives m5", "2,0,2,0", /entry for B is wrong\. You may have ignored the message’s timestamp\./],
+        ["C receives m5", "1,3,2,0", /entry for A is wrong\. You may have taken the message’s timestamp and ignored C’s own clock/],
+        ["C receives m5", "2,4,1,0", /entries for B and C are wrong\. You may have incremented B’s entry instead of C’s/],
+        ["A receives m7", "4,0,4,0", /merged only the sender’s entry/],
+        ["C sends m6", "0,0,3,0", /dropped what C knew/],
+        ["C sends m6", "2,3,3", /has 3 entries, but it needs 4/],
+        ["C sends m6", "2,-3,3,0", /not a vector of whole numbers/],
+    ],
+};
+
+/** Returns the fields that are too small, cut off their text, or cover something. It runs in the browser. @param {Element} figure */
+function misplaced(figure) {
+    const inputs = [...figure.querySelectorAll("input")];
+    const others = [...inputs, ...figure.querySelectorAll("svg text, .run-mark")];
+    return inputs.flatMap((input, at) => {
+        const a = input.getBoundingClientRect();
+        const mark = figure.querySelectorAll(".run-mark")[at].getBoundingClientRect();
+        const covers = (/** @type {Element} */ other) => {
+            const b = other.getBoundingClientRect();
+            // A slanting label leaves the corners of its box empty.
+            const slack = other.hasAttribute("transform") ? 3 : 0.5;
+            return other !== input && Math.min(a.right, b.right) - Math.max(a.left, b.left) > slack && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
+        };
+        return [
+            a.height < 21 && `is ${a.height} pixels high`,
+            input.scrollWidth > input.clientWidth && "cuts off its text",
+            (a.left < 0 || a.right > innerWidth) && "is off the screen",
+            (Math.abs(a.top + a.height / 2 - mark.top) > 2 || Math.max(a.left - mark.right, mark.left - a.right) > 10) && "is not at its event",
+            ...others.filter(covers).map((other) => `covers ${other.ariaLabel ?? other.textContent}`),
+        ].filter(Boolean).map((fault) => `${input.ariaLabel} ${fault}`);
+    });
+}
+
+/**
+ * @param {object} tools
+ * @param {(path: string, how?: { theme?: string, width?: number }) => Promise<{ page: Page, troubles: string[] }>} tools.open
+ * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
+ * @param {(page: Page, part?: string) => Promise<string[]>} tools.barriers
+ */
+export async function testTimestamps({ open, test, barriers }) {
+    for (const number of [10, 12]) {
+        await test(`timestamps: exercise ${number} is solved with the keyboard alone`, async () => {
+            const { page, troubles } = await open(LESSON);
+            const student = new Student(page, number);
+            const address = page.url();
+            await student.field("A sends m1").focus();
+            for (const key of ["s", "?", "/", "ArrowLeft", "ArrowRight", "ControlOrMeta+a", "Delete"]) await page.keyboard.press(key);
+            for (const [at, { time }] of student.answers.entries()) {
+                assert.equal(await student.solved.isChecked(), false);
+                const entries = time.match(/\d+/g) ?? [];
+                const ways = number === 10 ? [time, ` ${time} `] : [entries.join(), `[${entries.join(" ")}]`, `⟨${entries.join(", ")}⟩`, `<${entries.join(".")}>`, entries.join("")];
+                await page.keyboard.type(ways[at % ways.length]);
+                await page.keyboard.press(at % 2 === 0 ? "Tab" : "Enter");
+            }
+            assert.equal(await student.status.innerText(), "✓ Every timestamp is right.");
+            assert.ok(await student.solved.isChecked());
+            assert.equal(await page.locator(".progress-tick input:checked").count(), 1);
+            for (const key of ["Tab", "ArrowRight"]) await page.keyboard.press(key);
+            await page.waitForTimeout(200);
+            assert.equal(page.url(), address);
+            assert.deepEqual(troubles, []);
+        });
+
+        await test(`timestamps: exercise ${number} explains each mistake without giving the answer`, async () => {
+            const student = new Student((await open(LESSON)).page, number);
+            await student.fill();
+            for (const [event, typed, why] of MISTAKES[number]) {
+                const right = student.answers.find((answer) => answer.event === event)?.time ?? "";
+                await student.field(event).fill(typed);
+                await student.field(event).press("Enter");
+                const note = await student.note.innerText();
+                assert.match(note, why);
+                assert.match((await student.status.textContent()) ?? "", why, "a screen reader is told");
+                assert.ok(!note.replace("adds 1", "").match(/⟨.*?⟩|\d+/g)?.includes(right), note);
+                assert.deepEqual(await student.marked(":has(> [aria-invalid=true])"), [event]);
+                await student.field(event).fill(right);
+            }
+            assert.equal(await student.solved.isChecked(), false);
+        });
+    }
+
+    await test("timestamps: a mistake is told apart from the timestamps that inherit it", async () => {
+        const student = new Student((await open(LESSON)).page, 10);
+        await student.fill({ "A receives m7": "4", "A sends m8": "5", "B receives m8": "6", "B receives m9": "9", "D receives m6": "" });
+        await student.check();
+        assert.equal(await student.status.innerText(), "13 right (✓), 1 wrong (✗), 3 wrong only because of an earlier mistake (↑), 1 still to fill in.");
+        assert.deepEqual(await student.marked(":focus-within"), ["A receives m7"]);
+        assert.deepEqual(await student.marked(".stamps-cause"), ["A sends m3", "C sends m7"]);
+        await student.field("B receives m9").focus();
+        assert.match(await student.note.innerText(), /inherits the mistake at “A receives m7 from C”/);
+        await student.field("A receives m7").fill("8");
+        await student.check();
+        assert.match(await student.note.innerText(), /that you have since changed\. A’s previous event has the timestamp 8/);
+        await student.field("A receives m7").fill("");
+        await student.check();
+        assert.match(await student.note.innerText(), /^\D*depends on “A receives m7 from C”\D*$/, "the empty field’s timestamp is not revealed");
+    });
+
+    for (const [theme, width] of /** @type {const} */ ([["light", 1280], ["navy", 390]])) {
+        await test(`timestamps: the fields are at their events, cover nothing, and are not printed (${theme}, ${width} pixels)`, async () => {
+            const { page } = await open(LESSON, { theme, width });
+            for (const number of [10, 12]) {
+                const student = new Student(page, number);
+                await student.fill({ "B receives m9": "0" });
+                await student.check();
+                assert.deepEqual(await student.figure.evaluate(misplaced), []);
+                const [note, bar] = await Promise.all([student.note, student.figure.locator(".stamps-bar")].map((part) => part.boundingBox()));
+                assert.ok(note && bar && note.x >= 0 && note.x + note.width <= width && note.y + note.height <= bar.y, JSON.stringify([note, bar]));
+            }
+            assert.deepEqual(await barriers(page, ".stamps"), []);
+            await page.emulateMedia({ media: "print" });
+            assert.equal(await page.locator(".stamps :is(input, button, p):visible").count(), 0);
+            assert.equal(await page.locator(".stamps svg:visible").count(), 2);
+        });
+    }
+}
