@@ -14,6 +14,7 @@
 /**
  * @typedef {object} Task
  * @property {string} question
+ * @property {string} [note] the conventions that the question assumes
  * @property {Node[]} shows the pictures or tables that the question is about
  * @property {"one" | "order" | "some"} kind whether the answer is one of the choices, several in their order, or any number of them
  * @property {string[]} choices
@@ -23,7 +24,7 @@
  */
 
 /** Says which events the logical clocks of a question count. */
-const FRESH_EVENTS = "Only the ends of the blue arrows count as events, not requests or deliveries. A node that forwards a message first receives it and then sends it, and sending it to two nodes at once is a single event.";
+const FRESH_EVENTS = "Count only send and receive events (the ends of the arrows between nodes), not requests or deliveries. Forwarding a message is a receive event followed by a send event, and sending a message to two nodes at once is a single event.";
 
 /** A run of a lab: its engine, and the state that it is in. */
 class FreshRun {
@@ -61,12 +62,36 @@ class FreshRun {
     }
 }
 
-/** Renders a run as a picture and in words. @param {Picture} picture @param {string} name */
-function freshPicture({ svg, words }, name) {
-    const list = make("ol", {}, ...words.map(([, says]) => make("li", {}, says)));
+/**
+ * Draws a ring around an event, which is the end of an arrow or a mark on a lifeline.
+ * @param {Element} drawn @param {number} record
+ */
+function freshRing(drawn, record) {
+    // Each of these paths starts at the event, or for a request beside it.
+    const path = drawn.querySelector(`[data-end="${record}"] > .run-head, [data-index="${record}"] > :is(.run-way, .run-request)`);
+    const [x, y] = (path?.getAttribute("d")?.match(/[\d.]+/g) ?? []).map(Number);
+    const lifelines = [...drawn.querySelectorAll(".run-name")].map((name) => Number(name.getAttribute("x")));
+    const [nearest] = lifelines.sort((a, b) => Math.abs(a - x) - Math.abs(b - x));
+    const ring = labSvg(`<svg><circle class="review-ring" cx="${nearest}" cy="${y}" r="9"/></svg>`).children[0];
+    drawn.append(ring);
+    return { ring, shapes: drawn.querySelectorAll(`[data-index="${path?.parentElement?.dataset.index}"]`) };
+}
+
+/**
+ * Renders a run as a picture and in words.
+ * @param {Picture} picture @param {string} name
+ * @param {number} [asked] the record of the event that the question is about, which is circled
+ * @param {Stamped[]} [offered] events that are circled while the reader has selected them
+ */
+function freshPicture({ svg, words }, name, asked, offered = []) {
+    const drawn = labSvg(svg);
+    for (const { record, says } of offered) freshRing(drawn, record).ring.setAttribute("data-choice", says);
+    // The ring may touch a neighbouring event, so the event's own arrow and label stand out too.
+    if (asked !== undefined) freshRing(drawn, asked).shapes.forEach((shape) => shape.classList.add("review-asked"));
+    const list = make("ol", {}, ...words.map(([record, says]) => make("li", {}, says, record === asked && make("strong", {}, " (circled)"))));
     return make("figure", { class: "run" },
-        make("div", { class: "run-box", tabIndex: 0, role: "region", "aria-label": name }, labSvg(svg)),
-        make("details", {}, make("summary", {}, "The same in words"), list));
+        make("div", { class: "run-box", tabIndex: 0, role: "region", "aria-label": name }, drawn),
+        make("details", {}, make("summary", {}, "The same run in words"), list));
 }
 
 /**
@@ -80,7 +105,7 @@ function freshTable(head, rows) {
 
 /** Puts a drawing into a figure, with a table that says the same. @param {Node} drawing @param {Node} table */
 function freshFigure(drawing, table) {
-    return make("figure", { class: "run" }, make("div", { class: "run-box" }, drawing), make("details", {}, make("summary", {}, "The same as a table"), table));
+    return make("figure", { class: "run" }, make("div", { class: "run-box" }, drawing), make("details", {}, make("summary", {}, "The same data as a table"), table));
 }
 
 /** Draws a row of log entries for each node, with the acknowledged ones filled. @param {string[]} names @param {number[]} lengths */
@@ -106,7 +131,7 @@ function freshState({ lines }) {
 
 /**
  * An event of a run, with the timestamps of logical clocks: a receipt, or the sending of a message, which may go to several nodes.
- * @typedef {{ node: string, says: string, lamport: number, vector: number[] }} Stamped
+ * @typedef {{ record: number, node: string, says: string, lamport: number, vector: number[] }} Stamped
  */
 
 /** Returns the events of a run, with the timestamps that a Lamport clock and a vector clock give them. @param {View} view @returns {Stamped[]} */
@@ -115,7 +140,7 @@ function freshStamps({ nodes, picture }) {
     const events = [];
     /** The send event of each packet. @type {Map<string, Stamped>} */
     const sent = new Map();
-    for (const [, says] of picture.words) {
+    for (const [record, says] of picture.words) {
         const [, when, node, what, message, other] = /^(.*): (\w) (sends|receives) (\w+) (?:to|from) (\w)/.exec(says) ?? [];
         if (!when) continue;
         const event = `${when}: ${node} ${what} ${message}`;
@@ -126,7 +151,7 @@ function freshStamps({ nodes, picture }) {
         }
         const causes = [events.findLast((one) => one.node === node), what === "receives" && sent.get(`${message} ${other} ${node}`)].filter((one) => !!one);
         const vector = nodes.map(({ name }, i) => Math.max(0, ...causes.map(({ vector }) => vector[i])) + (name === node ? 1 : 0));
-        const stamped = { node, says: event, lamport: 1 + Math.max(0, ...causes.map(({ lamport }) => lamport)), vector };
+        const stamped = { record, node, says: event, lamport: 1 + Math.max(0, ...causes.map(({ lamport }) => lamport)), vector };
         events.push(stamped);
         if (what === "sends") sent.set(`${message} ${node} ${other}`, stamped);
     }
@@ -139,17 +164,18 @@ function freshLamport(engine, seed) {
     const events = freshStamps(run.view);
     // The first receipts are too easy.
     const late = events.filter(({ says, lamport }) => says.includes(" receives ") && lamport > 3);
-    if (late.length === 0) return null;
-    const { says, lamport } = late[seed % late.length];
+    if (late.length === 0 || new Set(events.map(({ says }) => says)).size < events.length) return null;
+    const { record, says, lamport } = late[seed % late.length];
     const [, when, node, message] = /^(.*): (\w) receives (\w+)$/.exec(says) ?? [];
     return {
-        question: `Every node has a Lamport clock, initially 0. ${FRESH_EVENTS} What is the timestamp of the event in which ${node} receives ${message} at ${when}?`,
-        shows: [freshPicture(run.view.picture, "The run")],
+        question: `Every node has a Lamport clock, initially 0. What is the timestamp of the circled event, in which ${node} receives ${message} at ${when}?`,
+        note: FRESH_EVENTS,
+        shows: [freshPicture(run.view.picture, "The run", record)],
         kind: "one",
         // The position of the correct choice varies with the seed.
         choices: [0, 1, 2, 3, 4].map((by) => String(Math.max(1, lamport - (seed % 5)) + by)),
         answer: [String(lamport)],
-        proof: [make("p", {}, "A receive event takes the maximum of the receiver’s counter and the message’s timestamp, and adds 1. These are all the timestamps:"),
+        proof: [make("p", {}, "The recipient takes the maximum of its counter and the message’s timestamp, and then adds 1. The table shows the timestamp of every event."),
             freshTable(["event", "timestamp"], events.map(({ says, lamport }) => [says, lamport]))],
         address: run.view.address,
     };
@@ -183,12 +209,13 @@ function freshVectors(engine, seed) {
     if (tasks.length === 0 || new Set(events.map(({ says }) => says)).size < events.length) return null;
     const { target, chosen, before } = tasks[seed % tasks.length];
     return {
-        question: `${FRESH_EVENTS} Which of these events happened before “${target.says}”?`,
-        shows: [freshPicture(run.view.picture, "The run")],
+        question: `Which of the events below happened before the circled event, “${target.says}”, in the sense of the happens-before relation?`,
+        note: `${FRESH_EVENTS} Each event that you select gets a dashed circle.`,
+        shows: [freshPicture(run.view.picture, "The run", target.record, chosen)],
         kind: "some",
         choices: chosen.map(({ says }) => says),
         answer: before.map(({ says }) => says),
-        proof: [make("p", {}, "An event happened before another if a path along lifelines and arrows leads there. Its vector timestamp is then no greater in any entry:"),
+        proof: [make("p", {}, "One event happened before another if a path leads from the first to the second, down the lifelines and along the arrows. In that case, no entry of the first event’s vector timestamp exceeds the corresponding entry of the second’s."),
             freshTable(["event", "vector timestamp"], [...chosen, target].map(({ says, vector }) => [says, freshVector(vector)]))],
         address: run.view.address,
     };
@@ -200,15 +227,16 @@ function freshVectorTimestamp(engine, seed) {
     const events = freshStamps(run.view);
     const late = events.filter(({ says, vector }) => says.includes(" receives ") && vector.every((entry) => entry > 0));
     if (late.length === 0 || new Set(events.map(({ says }) => says)).size < events.length) return null;
-    const { says, vector } = late[seed % late.length];
+    const { record, says, vector } = late[seed % late.length];
     const [, when, node, message] = /^(.*): (\w) receives (\w+)$/.exec(says) ?? [];
     return {
-        question: `Every node has a vector clock with entries for A, B and C, initially 0. ${FRESH_EVENTS} What is the timestamp of the event in which ${node} receives ${message} at ${when}?`,
-        shows: [freshPicture(run.view.picture, "The run")],
+        question: `Every node has a vector clock with entries for A, B and C, all initially 0. What is the timestamp of the circled event, in which ${node} receives ${message} at ${when}?`,
+        note: FRESH_EVENTS,
+        shows: [freshPicture(run.view.picture, "The run", record)],
         kind: "one",
         choices: freshVectorChoices(vector, seed),
         answer: [freshVector(vector)],
-        proof: [make("p", {}, "A receive event takes the maximum in each entry, and adds 1 to the receiver’s own. These are all the timestamps:"),
+        proof: [make("p", {}, "The recipient takes the element-wise maximum of its own vector and the message’s, and then adds 1 to its own entry. The table shows the timestamp of every event."),
             freshTable(["event", "timestamp"], events.map(({ says, vector }) => [says, freshVector(vector)]))],
         address: run.view.address,
     };
@@ -218,23 +246,25 @@ function freshVectorTimestamp(engine, seed) {
 function freshDelivered(engine, seed) {
     const run = new FreshRun(engine, "fifo-link", seed, { messages: 4 });
     const { scenes } = run.view.stages[0];
-    // A moment at which a message waits for an earlier one.
-    const moments = scenes.filter(({ waits }) => waits.length > 0);
+    // A moment after which a message waits for an earlier one. Several scenes can have the same time.
+    const moments = scenes.filter(({ node, waits, at }, i) => waits.length > 0 && scenes.findLastIndex((other) => other.node === node && other.at === at) === i);
     if (moments.length === 0) return null;
     const { node, has, waits, at } = moments[seed % moments.length];
     const name = run.view.nodes[node].name;
-    const { words, times } = run.view.picture;
-    const arrivals = words.filter(([, says], i) => says.includes(`: ${name} receives `) && times[i] <= at);
-    const choices = [...new Set(words.flatMap(([, says]) => / is asked: send (\w+)/.exec(says)?.[1] ?? []))];
-    const [prediction, last] = [run.predict(), arrivals.at(-1)];
-    if (!prediction || !last) return null;
+    const prediction = run.predict();
+    if (!prediction) return null;
+    const { words, times } = prediction.picture;
+    const last = words.findLast(([, says], i) => says.includes(`: ${name} receives `) && times[i] <= at);
+    const [, when, message] = /^(.*): \w receives (\w+)/.exec(last?.[1] ?? "") ?? [];
+    if (!last) return null;
+    const choices = [...new Set(words.flatMap(([, says]) => /: A sends (\w+) to /.exec(says)?.[1] ?? []))];
     return {
-        question: `A sends messages to ${name} over a FIFO link. Which of them has ${name} delivered just after ${last[1].split(":")[0]}?`,
-        shows: [freshPicture(prediction.picture, "The run, without the deliveries")],
+        question: `A sends messages to ${name} over a FIFO link. In the circled event, ${name} receives ${message} at ${when}. Which messages, if any, has ${name} delivered once it has handled this event?`,
+        shows: [freshPicture(prediction.picture, "The run, without the deliveries", last[0])],
         kind: "some",
         choices,
         answer: has,
-        proof: [make("p", {}, `In the buffer: ${waits.join(", ")}. A message waits there until all earlier ones have been delivered.`), freshPicture(run.view.picture, "The whole run")],
+        proof: [make("p", {}, `${name} is still holding ${new Intl.ListFormat("en-GB").format(waits)} in its buffer, because it delivers a message only after all those that A sent before it.`), freshPicture(run.view.picture, "The whole run")],
         address: run.view.address,
     };
 }
@@ -245,7 +275,7 @@ function freshCausalOrder(engine, seed) {
     const prediction = run.predict();
     if (!prediction) return null;
     return {
-        question: "In which order does B deliver the messages of this causal broadcast? Choose them one after the other.",
+        question: "The nodes use causal broadcast. In what order does B deliver the messages? Select them in that order.",
         shows: [freshPicture(prediction.picture, "The run, without the deliveries")],
         kind: "order",
         choices: prediction.choices,
@@ -259,7 +289,7 @@ function freshCausalOrder(engine, seed) {
 function freshTotalOrder(engine, seed) {
     const run = new FreshRun(engine, "lamport-total-order", seed, { messages: 2, apart: 15 });
     const stamps = run.view.picture.words.flatMap(([record, says]) => {
-        const [, node, message] = / (\w) is asked: broadcast (\w+)/.exec(says) ?? [];
+        const [, node, message] = / (\w) is asked(?::| to) broadcast (\w+)/.exec(says) ?? [];
         if (!message) return [];
         const stamp = new RegExp(`Message\\((\\d+), "${message}"\\)`).exec(freshState(run.look(record)))?.[1];
         return [[message, node, stamp ?? ""]];
@@ -267,12 +297,12 @@ function freshTotalOrder(engine, seed) {
     const prediction = run.predict();
     if (!prediction || stamps.length < 3 || stamps.some(([, , stamp]) => stamp === "")) return null;
     return {
-        question: "In this total order broadcast by Lamport clocks, the messages have the timestamps in the table. In which order does every node deliver them? Choose them one after the other.",
+        question: "The nodes use total order broadcast based on Lamport clocks, and the table shows each message’s timestamp. In what order do the nodes deliver the messages? Select them in that order.",
         shows: [freshPicture(prediction.picture, "The run, without the deliveries"), freshTable(["message", "broadcast by", "timestamp"], stamps)],
         kind: "order",
         choices: stamps.map(([message]) => message).sort(),
         answer: prediction.answer,
-        proof: [make("p", {}, "The timestamps decide, and the node names break ties. Real time does not matter."), freshPicture(run.view.picture, "The whole run")],
+        proof: [make("p", {}, "Messages are delivered in timestamp order, with ties broken by the sender’s name. The real time at which they were sent does not matter."), freshPicture(run.view.picture, "The whole run")],
         address: run.view.address,
     };
 }
@@ -280,19 +310,20 @@ function freshTotalOrder(engine, seed) {
 /** Asks which vector a message of a causal broadcast carries. @type {Fresh["ask"]} */
 function freshDependencies(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 2, senders: 3, apart: 15 });
-    const requests = run.view.picture.words.filter(([, says]) => / is asked: broadcast /.test(says));
+    const requests = run.view.picture.words.filter(([, says]) => / is asked(?::| to) broadcast /.test(says));
     const [record, says] = requests[Math.max(2, seed % requests.length)];
-    const [, node, message] = / (\w) is asked: broadcast (\w+)/.exec(says) ?? [];
+    const [, node, message] = / (\w) is asked(?::| to) broadcast (\w+)/.exec(says) ?? [];
     const [, carried] = new RegExp(`\\("${message}", PerNode\\(\\[([\\d, ]+)\\]\\)\\)`).exec(freshState(run.look(record))) ?? [];
     if (!carried) return null;
     const right = carried.split(", ").map(Number);
     return {
-        question: `${node} broadcasts ${message}. Which dependencies does the message carry, with entries for A, B and C? (Its own entry counts the messages that ${node} has broadcast before.)`,
-        shows: [freshPicture(run.view.picture, "The run")],
+        question: `The nodes use causal broadcast. In the circled event, ${node} broadcasts ${message}. Which vector of dependencies does the message carry?`,
+        note: `The entries are for A, B and C. ${node}’s own entry counts its earlier broadcasts.`,
+        shows: [freshPicture(run.view.picture, "The run", record)],
         kind: "one",
         choices: freshVectorChoices(right, seed),
         answer: [freshVector(right)],
-        proof: [make("p", {}, `${node} had delivered that many messages of the other nodes, and had broadcast that many itself.`)],
+        proof: [make("p", {}, `The entry for each other node counts the messages from that node that ${node} had delivered before the circled event. ${node}’s own entry counts the messages that it had already broadcast.`)],
         address: run.view.address,
     };
 }
@@ -339,12 +370,12 @@ function freshCandidates(engine, seed) {
     };
     const others = names.filter((name) => name !== leader);
     return {
-        question: `${leader} is the leader, and is replicating its log. Now the election timer of one follower expires, and every node receives its vote request. Which followers would win that election?`,
+        question: `${leader} is the leader and is replicating its log. Suppose that one follower’s election timer expires now, and that every node receives its vote request. Which followers would win such an election?`,
         shows: [freshFigure(labSvg(grid), freshTable(["node", "log"], names.map((name, i) => [name, logs[i].join(", ") || "empty"])))],
         kind: "some",
         choices: others,
         answer: others.filter(wins),
-        proof: [make("p", {}, "A node votes only for a candidate whose log is at least as long as its own, since the last terms are equal. A candidate needs three of five votes, and one is its own.")],
+        proof: [make("p", {}, "All entries are from the same term, so a node votes for a candidate only if the candidate’s log is at least as long as its own. A candidate needs three of the five votes, including its own.")],
         address: run.view.address,
     };
 }
@@ -366,7 +397,7 @@ function freshCommitted(engine, seed) {
         if (committed === undefined || acknowledged.length !== names.length || terms.size !== 1 || isDull) continue;
         const most = Math.max(...acknowledged);
         return {
-            question: `${leader} is the leader of five nodes, and all entries are from its current term. The filled boxes are the entries that each node has acknowledged, ${leader} included. How many entries has ${leader} committed?`,
+            question: `${leader} is the leader of a five-node cluster, and all entries are from its current term. The filled boxes show the entries that each node, including ${leader}, has acknowledged. How many entries has ${leader} committed?`,
             shows: [freshFigure(freshAcknowledged(names, acknowledged), freshTable(["node", "entries acknowledged"], names.map((name, i) => [name, acknowledged[i]])))],
             kind: "one",
             choices: Array.from({ length: most + 1 }, (_, i) => String(i)),
@@ -418,10 +449,11 @@ function freshHistory(engine, seed) {
             return box;
         })));
     const why = misfit === null
-        ? `The operations could have happened one after the other: ${order.map((/** @type {[number, number]} */ [block]) => says(blocks[block])).join(", ")}.`
-        : `Between its beginning and its end, there is no moment at which “${says(blocks[misfit])}” of client ${blocks[misfit].client + 1} could have happened.`;
+        ? `The operations could have taken effect in this order: ${order.map((/** @type {[number, number]} */ [block]) => says(blocks[block])).join(", ")}.`
+        : `Client ${blocks[misfit].client + 1}’s “${says(blocks[misfit])}” cannot have taken effect at any moment between its start and its end.`;
     return {
-        question: "Three clients use one register, initially 0. Is this history linearizable?",
+        question: "Three clients share a register whose initial value is 0. Is this history linearizable?",
+        note: "Each row shows the operations of one client, with client 1 at the top. Time runs from left to right.",
         shows: [make("div", { class: "lab-lanes" }, ...lanes)],
         kind: "one",
         choices: ["Yes", "No"],
@@ -453,5 +485,5 @@ async function freshTask({ ask, chapter }) {
         // Yields between attempts, so that the page stays responsive.
         await new Promise((resolve) => setTimeout(resolve));
     }
-    throw new Error("no run was found that is worth a question");
+    throw new Error("none of the runs that were tried was suitable");
 }

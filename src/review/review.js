@@ -117,7 +117,7 @@ class Review {
             this.choose(left, item, fresh, task);
         } catch (error) {
             const why = error instanceof Error ? error.message : String(error);
-            fill(this.box, left, make("p", {}, `This question needs a run, which cannot be made: ${why}.`), button("Ask me another time", () => this.answer(item, 3)));
+            fill(this.box, left, make("p", {}, `The run for this question could not be generated: ${why}.`), button("Ask me another time", () => this.answer(item, 3)));
         }
     }
 
@@ -137,7 +137,8 @@ class Review {
             end.after(right ? this.grades(item, 2) : this.grades(item, 1, 1));
         };
         const show = () => {
-            if (task.kind !== "some" && said.length > 0) fill(saying, `You said: ${said.join(", ")}.`);
+            for (const ring of this.box.querySelectorAll("[data-choice]")) ring.classList.toggle("review-chosen", said.includes(ring.getAttribute("data-choice") ?? ""));
+            if (task.kind !== "some" && said.length > 0) fill(saying, `Your answer: ${said.join(", ")}.`);
             if (task.kind !== "some" && said.length === task.answer.length) return judge();
             const pick = (/** @type {string} */ choice) => () => {
                 if (said.includes(choice)) said.splice(said.indexOf(choice), 1);
@@ -150,7 +151,8 @@ class Review {
                 task.kind === "some" && button("Check my answer", judge, { "data-key": "" , class: "lab-button review-done" }));
         };
         const new_ = make("small", {}, "A new run each time");
-        fill(this.box, left, new_, make("div", { class: "review-question" }, task.question), ...task.shows, saying, row, end);
+        const note = task.note && make("p", { class: "review-note" }, task.note);
+        fill(this.box, left, new_, make("div", { class: "review-question" }, task.question), note, ...task.shows, saying, row, end);
         show();
     }
 
@@ -161,7 +163,7 @@ class Review {
         const grades = REVIEW_GRADES.filter(([grade]) => grade >= from && grade <= to);
         return make("div", { class: "review-row", role: "group", "aria-label": "How well did you know it?" }, ...grades.map(([grade, name]) =>
             make("button", { type: "button", class: "lab-button", "data-grade": grade, click: () => this.answer({ id }, grade) },
-                from === to ? "Go on" : name, make("small", {}, `again in ${reviewSpan(this.schedule.when(after[grade]) - now)}`))));
+                from === to ? "Continue" : name, make("small", {}, `again in ${reviewSpan(this.schedule.when(after[grade]) - now)}`))));
     }
 
     /** @param {{ id: string }} item @param {number} grade */
@@ -182,10 +184,10 @@ class Review {
         const file = make("input", { type: "file", accept: ".json,application/json", hidden: true, "aria-label": "File with your progress", change: () => this.load(file) });
         const say = (/** @type {string} */ text) => fill(this.message, text);
         const forget = () => {
-            if (!confirm("Forget which sections you have read, which exercises you have solved, and all answers of the review?")) return;
+            if (!confirm("Delete the record of the sections you have read, the exercises you have solved and your answers in the review?")) return;
             notebookProgress.set((progress) => Object.assign(progress, notebookProgress.nothing()));
             this.asked = 0;
-            say("All of it is forgotten. The live labs still know which challenges you have met.");
+            say("Your progress has been deleted, except for the challenges that you have solved in the live labs.");
             void this.go();
         };
         return make("details", { class: "review-file" },
@@ -195,7 +197,7 @@ class Review {
             make("div", { class: "review-row" },
                 button("Save to a file", () => this.save()),
                 button("Load from a file", () => file.click()),
-                button("Forget all of it", forget)),
+                button("Delete my progress", forget)),
             file);
     }
 

@@ -39,9 +39,10 @@ function pasts(run) {
  */
 const FRESH = [
     ["fresh-fifo-delivered", "ch02-models/2.4-fifo-links", ({ question, run }) => {
-        const until = Number(/just after (\S+) ms/.exec(question)?.[1]);
-        const sent = run.flatMap((says) => /is asked: send (\w+)/.exec(says)?.[1] ?? []);
-        const received = run.flatMap((says) => (parseFloat(says) <= until && /B receives (\w+)/.exec(says)?.[1]) || []);
+        const [, message, at] = /B receives (\w+) at (\S+ ms)/.exec(question) ?? [];
+        const until = run.findLastIndex((says) => says.startsWith(`${at}: B receives ${message} `));
+        const sent = run.flatMap((says) => /A sends (\w+) to B/.exec(says)?.[1] ?? []).filter((message, at, all) => all.indexOf(message) === at);
+        const received = run.slice(0, until + 1).flatMap((says) => /B receives (\w+)/.exec(says)?.[1] ?? []);
         const missing = sent.findIndex((message) => !received.includes(message));
         return sent.slice(0, missing < 0 ? sent.length : missing);
     }],
@@ -86,6 +87,34 @@ const FRESH = [
     ["fresh-committed", "ch06-consensus/6.2-raft", ({ rows }) => [rows.map(([, length]) => length).sort((a, b) => Number(b) - Number(a))[2]]],
     ["fresh-history", "ch07-replica-consistency/7.2-linearizability"],
 ];
+
+/**
+ * Generates many questions of one kind, and returns each with its answer, the rings in its picture, and the event that the run in words
+ * calls circled. A ring is described by its node and the arrows that it touches. It runs in the browser.
+ * @param {string} id
+ */
+async function circled(id) {
+    const fresh = (0, eval)("FRESH").find((/** @type {{ id: string }} */ fresh) => fresh.id === id);
+    const engine = await /** @type {any} */ (window).labEngine(fresh.chapter);
+    const tasks = Array.from({ length: 40 }, (_, seed) => fresh.ask(engine, seed)).filter(Boolean);
+    return tasks.map(({ question, choices, answer, shows: [figure] }) => {
+        document.querySelector(".review-box")?.replaceChildren(figure);
+        const rings = [...figure.querySelectorAll(".review-ring")].map((ring) => {
+            const [x, y] = [ring.cx.baseVal.value, ring.cy.baseVal.value];
+            const node = figure.querySelector(`.run-name[x="${x}"]`)?.textContent;
+            const ends = [...figure.querySelectorAll(".run-way, .run-request")].flatMap((path) => {
+                const label = figure.querySelector(`text[data-index="${path.parentElement.dataset.index}"]`)?.textContent;
+                // A line ends inside its arrowhead, and the arrow of a request ends just before the lifeline.
+                const [starts, stops] = [0, path.getTotalLength()].map((along) => path.getPointAtLength(along)).map((at) => [at.x - x, at.y - y]);
+                if (path.matches(".run-request")) return Math.abs(starts[0]) < 20 && starts[1] === 0 ? [label.replace("broadcast", "broadcasts")] : [];
+                return Math.hypot(...starts) < 1 ? [`sends ${label}`] : Math.hypot(...stops) < 3.5 ? [`receives ${label}`] : [];
+            });
+            return { node, ends, choice: ring.dataset.choice };
+        });
+        const run = [...figure.querySelectorAll("li")].map((item) => item.firstChild.textContent);
+        return { question, run, offered: choices, answer, rings, inWords: figure.querySelector("li:has(strong)")?.textContent };
+    });
+}
 
 /** Opens another page of the notebook in the same browser. @param {Page} page @param {string} path */
 async function visit(page, path) {
@@ -244,9 +273,10 @@ export async function testReview({ open, test, each, barriers }) {
                 await choices.first().waitFor({ timeout: 120_000 });
                 assert.ok(await box.locator("svg, .lab-lanes").first().isVisible(), "the question has a diagram");
                 const rows = await box.locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent ?? "")));
-                const run = await box.locator("figure li").evaluateAll((all) => all.map((one) => one.textContent ?? ""));
+                const run = await box.locator("figure li").evaluateAll((all) => all.map((one) => one.firstChild?.textContent ?? ""));
                 const answer = solve({ question: await box.locator(".review-question").innerText(), rows, run, offered: await choices.allInnerTexts() });
                 for (const choice of answer) await choices.getByText(choice, { exact: true }).click();
+                assert.equal(await box.locator(".review-ring[data-choice]:visible").count(), id === "fresh-vectors" ? answer.length : 0);
                 const done = choices.filter({ hasText: "Check my answer" });
                 if ((await done.count()) > 0) await done.click();
                 return box.getByText(/^(✓|✗)/).innerText();
@@ -259,7 +289,7 @@ export async function testReview({ open, test, each, barriers }) {
                 /** @type {string[]} */
                 let answer = [];
                 const said = await ask(({ question, offered }) => {
-                    answer = question.includes("one after the other") ? offered.reverse() : offered.slice(-1);
+                    answer = question.includes("in that order") ? offered.reverse() : offered.slice(-1);
                     return answer;
                 });
                 answer = /The answer is: (.*)\.$/.exec(said)?.[1].split(", ") ?? answer;
@@ -270,6 +300,25 @@ export async function testReview({ open, test, each, barriers }) {
             await box.getByRole("button", { name: "Good" }).click();
             await box.getByText("The next question comes in").waitFor();
             assert.deepEqual(troubles, []);
+        }),
+    );
+
+    await each(["fresh-fifo-delivered", "fresh-lamport", "fresh-vectors", "fresh-vector-timestamp", "fresh-dependencies"], (id) =>
+        test(`review: ${id} circles the event that it asks about, and its answer is for that event`, async () => {
+            const { page } = await open("review");
+            await page.locator(".review-box").waitFor();
+            const tasks = await page.evaluate(circled, id);
+            assert.ok(tasks.length >= 5, `${tasks.length} questions`);
+            const solve = FRESH.find(([other]) => other === id)?.[2];
+            for (const { question, run, offered, answer, rings, inWords } of tasks) {
+                if (solve) assert.deepEqual(answer, solve({ question, run, offered, rows: [] }), question);
+                assert.equal(rings.filter(({ choice }) => !choice).length, 1, question);
+                for (const { node, ends, choice } of rings) {
+                    const [, at, verb, message] = /(\w) (sends|receives|broadcasts) (\w+)/.exec(choice ?? question.split("circled event")[1]) ?? [];
+                    assert.ok(node === at && ends.includes(`${verb} ${message}`), `${choice ?? question}: the ring is at ${node}, on ${ends}`);
+                    if (!choice) assert.match(inWords, new RegExp(`^${/[\d.]+ ms/.exec(question)?.[0] ?? ".*"}: ${at} .*${message}.*circled`));
+                }
+            }
         }),
     );
 
