@@ -54,7 +54,7 @@ const FRESH = [
         const carried = {};
         let before = "";
         for (const says of run) {
-            const [, when, node, what, name, other] = /^(.*): (.) (sends|receives) (.*) (?:to|from) (.)$/.exec(says) ?? [];
+            const [, when, node, what, name, other] = /^(.*): (.) (sends|receives) (\w+) (?:to|from) (.)/.exec(says) ?? [];
             if (!when) continue;
             if (what === "receives") counters[node] = Math.max(counters[node] ?? 0, carried[name + other + node]);
             // Several packets of one sending are a single event.
