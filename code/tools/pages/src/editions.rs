@@ -15,15 +15,15 @@ const NEWER: &str = "https://www.cl.cam.ac.uk/teaching/2526/ConcDisSys/";
 /// The sections that have another place in 2025/26, or none.
 const SECTIONS: &[(&str, Option<&str>)] = &[
     ("1.3", Some("section 1.4")),
-    ("2.4", Some("sections 1.3 (availability) and 2.4")),
+    ("2.4", Some("section 2.4 (with availability in 1.3)")),
     ("4.1", Some("section 3.4")),
-    ("4.2", Some("section 4.1")),
+    ("4.2", Some("section 4.1 (with the five properties in 7.1)")),
     ("4.3", Some("section 4.2")),
     ("6.1", Some("section 7.1")),
     ("6.2", Some("section 7.2")),
     ("7.1", Some("section 6.1")),
     ("7.2", Some("section 6.2")),
-    ("7.3", Some("the opening of chapter 8")),
+    ("7.3", Some("the opening of chapter 8 and section 8.1")),
     ("8.1", Some("sections 8.1 and 8.2")),
     ("8.2", None),
 ];
