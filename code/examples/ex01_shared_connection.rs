@@ -19,7 +19,7 @@ use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
     let about =
-        "Exercise 1: many requests on one connection. Of the options, --seed and --loss count.";
+        "Exercise 1: many requests on one connection. Only the options --seed and --loss apply.";
     let options = match Options::read(about) {
         Ok(options) => options,
         Err(status) => return status,

@@ -100,7 +100,7 @@ fn exercise(slow: Time) -> Result<bool, String> {
     let worlds = worlds(slow);
     let seen = worlds.iter().map(|(_, takes, script)| look(*takes, script.clone()));
     let seen = seen.collect::<Result<Vec<_>, _>>()?;
-    println!("The events at the shop until it gives up, if the request is lost:\n");
+    println!("If the request is lost, the shop sees these events before it gives up:\n");
     for (at, what) in &seen[0].trace {
         println!("   {:>3} ms  {}", at / MILLIS, short(what).replace('\\', ""));
     }
@@ -116,7 +116,7 @@ fn exercise(slow: Time) -> Result<bool, String> {
     let bytes = format!("{:?}", seen[0].trace).len() + seen[0].state.len();
     if notebook::full() {
         println!(
-            "\nIn {alike} situations, the events at the shop and its state are identical, in all {bytes} bytes."
+            "\nIn {alike} situations, the events at the shop and its state are identical, byte for byte ({bytes} bytes)."
         );
     }
     notebook::conclude(&format!(
@@ -150,7 +150,7 @@ fn short(what: &What<Text>) -> String {
         What::Receive { packet, .. } => format!("receives {}", label(packet)),
         What::SetTimer { timer, .. } => format!("sets the timer {}", label(timer)),
         What::CancelTimer { timer } => format!("cancels the timer {}", label(timer)),
-        What::Timeout { timer, .. } => format!("the timer expires: {}", label(timer)),
+        What::Timeout { timer, .. } => format!("the timer \"{}\" expires", label(timer)),
         What::Deliver { indication } => {
             format!("gets the result {}", label(indication).trim_start_matches("return "))
         }

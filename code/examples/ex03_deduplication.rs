@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
-    let about = "Exercise 3: repeated requests, dropped by the server. Of the options, --seed, --loss, --zoo and --replay count.";
+    let about = "Exercise 3: the server deduplicates repeated requests. The options --seed, --loss, --zoo and --replay apply.";
     let options = match Options::read(about) {
         Ok(options) => options,
         Err(status) => return status,
@@ -110,11 +110,11 @@ impl Findings {
         for name in ["remote-call", "remote-call-once"] {
             self.calls(&options.scenario(name)?, options)?;
         }
-        self.text += "2. The server crashes, at every point at which it can\n\n";
+        self.text += "2. The server crashes at every possible point\n\n";
         for name in ["remote-call", "remote-call-once"] {
             self.every_crash(&options.scenario(name)?)?;
         }
-        self.text += "3. Three clients, and room for the result of one\n\n";
+        self.text += "3. Three clients call, but the table has room for only one result\n\n";
         for name in ["remote-call-once", "remote-call-once-little-room"] {
             self.many_seeds(&options.scenario(name)?, options)?;
         }

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
-    let about = "Exercise 5: FIFO links for nodes that crash and come back, with a crash at every possible point.";
+    let about = "Exercise 5: FIFO links for nodes that crash and recover, with a crash at every possible point.";
     let options = match Options::read(about) {
         Ok(options) => options,
         Err(status) => return status,
@@ -30,7 +30,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
         return Ok(status);
     }
     if options.network_was_asked_for() || options.nodes.is_some() {
-        return Err("exercise 5 crashes two nodes on a calm network: --loss, --duplicate, --faults and --nodes say nothing here".to_string());
+        return Err("exercise 5 crashes two nodes on a fault-free network: --loss, --duplicate, --faults and --nodes do not apply".to_string());
     }
     if options.messages.is_some_and(|messages| messages > 10) {
         return Err("exercise 5 tries every crash: --messages takes 1 to 10".to_string());
@@ -98,9 +98,9 @@ fn compare(names: &[&str], options: &Options) -> Result<ExitCode, String> {
         links.push(runs);
     }
     let Some((scenario, run)) = failing else {
-        let kept = "Every link keeps its guarantees, wherever the crash occurs.";
+        let kept = "Every link's guarantees hold, wherever the crash occurs.";
         let conclusion = if options.mutant.is_some() { notebook::MUTANT_SURVIVES } else { kept };
-        notebook::conclude_without("every point of a crash", conclusion);
+        notebook::conclude_without("every crash point", conclusion);
         return Ok(ExitCode::SUCCESS);
     };
     let must_survive = scenario.model.nodes == Nodes::CrashRecovery;

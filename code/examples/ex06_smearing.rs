@@ -134,7 +134,7 @@ fn message(latency: i64, at: i64) {
         _ => format!("{:+} h from the leap second", at / HOURS),
     };
     println!("\n\nA message takes {} ms, sent {when}:", ms(latency, 1));
-    println!("receipt minus sending, each by the clock of its own node, in ms\n");
+    println!("receive time minus send time, each read from the local clock, in ms\n");
     println!("{:>34} {}", "sender (below), receiver", names(10));
     for (name, sender) in CLOCKS {
         let measured = |receiver: Leap| receiver.shows(at + latency) - sender.shows(at);
@@ -145,7 +145,9 @@ fn message(latency: i64, at: i64) {
 /// For how long effects seem to come before their causes. Returns the greatest number of the table.
 fn trouble(latency: i64) -> i64 {
     let longest = Cell::new(0);
-    println!("\n\nFor how long such a message seems to arrive before it was sent, in hours\n");
+    println!(
+        "\n\nNumber of hours during which such a message seems to arrive before it was sent\n"
+    );
     println!("{:>34} {}", "sender (below), receiver", names(10));
     for (name, sender) in CLOCKS {
         let hours = |receiver: Leap| {

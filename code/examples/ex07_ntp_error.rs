@@ -17,7 +17,7 @@ Exercise 7: how wrong the NTP estimate can be, for a given delay.
 Usage: cargo book exercise 7 [OPTION…]
 
 Options:
-  --delay MS    time in flight of request and answer together (10)
+  --delay MS    total network delay of the request and the response (10)
   --splits N    number of ways to split this time between the two (10)
   --full        print every detail, without the conclusion
   --help        this text";
@@ -62,7 +62,7 @@ fn number(parser: &mut Parser, name: &str, least: u64, most: u64) -> Result<u64,
 }
 
 fn print(delay: Time, splits: u64) {
-    println!("Request and answer take {} ms together.", ms(delay as i64));
+    println!("The request and the response take {} ms in total.", ms(delay as i64));
     println!("The client is {} ms behind the server.\n", ms(BEHIND as i64));
     println!(" request   answer    delta    theta    error      (ms)");
     let mut worst = 0;

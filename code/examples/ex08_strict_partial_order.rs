@@ -18,16 +18,16 @@ pub(crate) fn main() -> ExitCode {
     println!("In the possible drawings, as proved:");
     let mut possible = Claims::new(all.iter().filter(|it| it.can_happen));
     possible.claim("nothing happens before itself", |it| it.before.is_irreflexive());
-    possible.claim("a -> b and b -> c give a -> c", |it| it.before.is_transitive());
+    possible.claim("a -> b and b -> c imply a -> c", |it| it.before.is_transitive());
     possible.claim("a -> b excludes b -> a", |it| it.before.is_asymmetric());
     // ANCHOR_END: claims
 
     println!(
-        "\nIn the impossible drawings, in which messages in a circle would arrive before they are sent:"
+        "\nIn the impossible drawings, in which a cycle of messages makes one arrive before it is sent:"
     );
     let mut impossible = Claims::new(all.iter().filter(|it| !it.can_happen));
     impossible.claim("something happens before itself", |it| !it.before.is_irreflexive());
-    impossible.claim("a -> b and b -> c give a -> c", |it| it.before.is_transitive());
+    impossible.claim("a -> b and b -> c imply a -> c", |it| it.before.is_transitive());
 
     println!("\nFalse versions of the statement, each with the smallest counterexample:");
     let mut drawn = Claims::new(&all);

@@ -17,7 +17,7 @@ pub(crate) fn main() -> ExitCode {
     let mut claims = Claims::new(all.iter().filter(|it| it.can_happen));
     println!("In the possible drawings, as proved:");
     // ANCHOR: claims
-    claims.claim("of two events exactly one: a -> b, b -> a, a || b", |it| {
+    claims.claim("exactly one of a -> b, b -> a and a || b holds", |it| {
         let concurrent = it.before.concurrent();
         let ways = |a, b| [it.before.holds(a, b), it.before.holds(b, a), concurrent.holds(a, b)];
         pairs(it).all(|(a, b)| ways(a, b).into_iter().filter(|&holds| holds).count() == 1)
@@ -39,7 +39,7 @@ pub(crate) fn main() -> ExitCode {
 
 fn mutants(claims: &mut Claims) {
     println!("\nFalse versions of the statement, each with the smallest counterexample:");
-    claims.mutant("concurrent is transitive: a || b and b || c give a || c", plain, |it| {
+    claims.mutant("concurrent is transitive: a || b and b || c imply a || c", plain, |it| {
         is_transitive_between_three(&it.before.concurrent())
     });
     claims.mutant("events at nodes without a message between them are concurrent", plain, |it| {

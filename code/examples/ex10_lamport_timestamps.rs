@@ -19,7 +19,7 @@ pub(crate) fn main() -> ExitCode {
 fn conclusion(run: &Practice<u64>) -> String {
     let is_less = |a: usize, b: usize| run.stamps.times[a] < run.stamps.times[b];
     if run.pairs().any(|(a, b)| run.before.holds(a, b) && !is_less(a, b)) {
-        return "An event has no greater timestamp than one that happened before it, so the clock has a bug.".into();
+        return "An event's timestamp is not greater than that of an event that happened before it, so the clock has a bug.".into();
     }
     let rule = "Whenever a -> b, the timestamp of a is less than that of b.";
     match run.pairs().find(|&(a, b)| is_less(a, b) && !run.before.holds(a, b)) {

@@ -22,7 +22,7 @@ pub(crate) fn main() -> ExitCode {
     println!(
         "In the possible drawings, as proved, for the order by timestamp and then by name of the node:"
     );
-    claims.claim("a -> b gives L(a) < L(b)", |it| {
+    claims.claim("a -> b implies L(a) < L(b)", |it| {
         let times = times(Lamport::new(), it);
         it.before.pairs().into_iter().all(|(a, b)| times[a] < times[b])
     });

@@ -10,7 +10,7 @@ const PAIRS: [[&str; 2]; 3] =
     [["send m2", "send m3"], ["send m3", "send m5"], ["send m5", "send m9"]];
 
 pub(crate) fn main() -> ExitCode {
-    let about = "Exercise 13: what Lamport and vector timestamps tell about pairs of events.";
+    let about = "Exercise 13: what Lamport and vector timestamps tell us about pairs of events.";
     let file = match notebook::stamps::options(about) {
         Ok(file) => file,
         Err(status) => return status,
@@ -77,18 +77,18 @@ fn print_counts(numbers: &Practice<u64>, vectors: &Practice<VectorTime>) {
     println!("  happens-before    {causal:>3} ordered, {:>3} concurrent", all - causal);
     println!("  vectors           {less:>3} ordered, {:>3} incomparable", all - less);
     println!(
-        "  Lamport           {:>3} with different numbers: one direction is excluded, no more",
+        "  Lamport           {:>3} with different timestamps: only one direction is ruled out",
         all - equal
     );
     println!(
         "                        ({causal} of them ordered, {} concurrent)",
         all - equal - causal
     );
-    println!("                    {equal:>3} with equal numbers: certainly concurrent");
+    println!("                    {equal:>3} with equal timestamps: certainly concurrent");
     let found =
         if less == causal { format!("all {}", all - less) } else { (all - less).to_string() };
     notebook::conclude(&format!(
         "Vector timestamps identify {found} concurrent pairs. Lamport timestamps identify only the {equal} pairs \
-         with equal numbers, and never prove that one event happened before another."
+         with equal timestamps, and never prove that one event happened before another."
     ));
 }

@@ -122,7 +122,7 @@ fn scheduling() -> Vec<Outcome> {
             "logical",
             false,
             &format!(
-                "it computes, sends nothing, and the clock stays at {}: it is never stopped",
+                "it sends nothing, so the clock stays at {} and the process is never stopped",
                 counted[0]
             ),
         ),
@@ -140,7 +140,7 @@ fn disk() -> Vec<Outcome> {
     let steps = at_a(&[asked, answered]);
     let judge = |clock, readings: &[Time]| {
         let took = span(readings[0], readings[1]);
-        let verdict = if took < 1_000 { "in time" } else { "given up" };
+        let verdict = if took < 1_000 { "in time" } else { "timed out" };
         outcome(clock, took < 1_000, &format!("the answer took {took} ms: {verdict}"))
     };
     let silent = stamps(&Lamport::new(), &at_a(&[asked]), &step);
@@ -151,7 +151,7 @@ fn disk() -> Vec<Outcome> {
             "logical",
             false,
             &format!(
-                "if the disk is dead, nothing happens and the clock stays at {}: no timeout ever",
+                "if the disk is dead, nothing happens and the clock stays at {}, so it never times out",
                 silent[0]
             ),
         ),
@@ -185,8 +185,8 @@ fn files() -> Vec<Outcome> {
     );
     let judge = |clock, built_first: Option<Ordering>| {
         let (good, says) = match built_first {
-            Some(Ordering::Less) => (true, "older: build it again"),
-            _ => (false, "not older: it is not built again, and the change is missing"),
+            Some(Ordering::Less) => (true, "older, so it is rebuilt"),
+            _ => (false, "not older, so it is not rebuilt and lacks the change"),
         };
         outcome(clock, good, says)
     };
@@ -238,7 +238,7 @@ fn updates() -> Vec<Outcome> {
         "Database, one update after the other: B wrote x = 1 and told A; A wrote x = 2 over it. A's clock is 20 s behind",
     );
     let last_wins = |clock, first: Option<Ordering>| match first {
-        Some(Ordering::Less) => outcome(clock, true, "x = 2: the later update stays"),
+        Some(Ordering::Less) => outcome(clock, true, "x = 2: the later update wins"),
         _ => outcome(clock, false, "x = 1: the later update is lost"),
     };
     let mut outcomes = vec![
@@ -258,14 +258,10 @@ fn updates() -> Vec<Outcome> {
         Some(Ordering::Equal) => outcome(
             clock,
             false,
-            "equal timestamps: the names of the nodes decide, and one update is lost without notice",
+            "equal timestamps: the node names break the tie, and one update is silently lost",
         ),
-        Some(Ordering::Less) => {
-            outcome(clock, false, "x = 2: the update of B is lost without notice")
-        }
-        Some(Ordering::Greater) => {
-            outcome(clock, false, "x = 1: the update of A is lost without notice")
-        }
+        Some(Ordering::Less) => outcome(clock, false, "x = 2: B's update is silently lost"),
+        Some(Ordering::Greater) => outcome(clock, false, "x = 1: A's update is silently lost"),
     };
     outcomes.push(kept("vector", first_and_last(&Vector::new(2), &apart)));
     outcomes.push(kept("Lamport", first_and_last(&Lamport::new(), &apart)));

@@ -18,7 +18,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 const HELP: &str = "\
-Exercise 15: which broadcast implies which, looked up in all small executions.
+Exercise 15: which broadcast implies which, checked in all small executions.
 Options:
   --nodes N      greatest number of nodes, 1 to 4 (default 3)
   --messages N   greatest number of messages, 1 to 4 (default 3); 4 with 3 nodes takes several minutes

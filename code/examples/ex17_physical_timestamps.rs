@@ -78,7 +78,9 @@ fn number(parser: &mut Parser, name: &str, least: u64, most: u64) -> Result<u64,
 // ANCHOR: print
 fn print(options: Options) -> Result<(), String> {
     let Options { writes, every, .. } = options;
-    println!("{writes} writes, one every {every} ms, each acknowledged. So many are lost:\n");
+    println!(
+        "{writes} writes, one every {every} ms, all acknowledged. The table shows how many are lost:\n"
+    );
     println!("clocks differ by   time of day   logical timestamps");
     let mut rows = Vec::new();
     for skew in [0, 1, 5, 10, 20, 50, 100, 500] {

@@ -1,4 +1,4 @@
-//! Exercise 18: three logs of Raft. A run that leads to them, the entries that may be committed, the nodes that can be
+//! Exercise 18: three Raft logs. A run that leads to them, the entries that may be committed, the nodes that can be
 //! elected, and how the logs become equal again.
 
 use distsys::draw::svg;
@@ -27,7 +27,7 @@ pub(crate) fn main() -> ExitCode {
 }
 
 const HELP: &str = "\
-Exercise 18: three logs of Raft.
+Exercise 18: three Raft logs.
 
 Options:
   --svg FILE       draw the run that leads to them into FILE
@@ -55,7 +55,7 @@ fn options() -> Result<Option<PathBuf>, lexopt::Error> {
 fn exercise() -> Result<(), String> {
     let file = options().map_err(|error| error.to_string())?;
     let past = puzzle::past()?;
-    println!("(a) A course of events that leads to these logs\n");
+    println!("(a) A sequence of events that leads to these logs\n");
     print_logs(&past);
     println!("\nAs in the exercise: {}", yes(puzzle::is_reached(&past)));
     println!("\n(b) The possible commit lengths\n");

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 
 pub(crate) fn main() -> ExitCode {
     let options = match Options::read(
-        "Exercise 19: the ABD register, with one writer. A sets, the others get; all three are replicas.",
+        "Exercise 19: the ABD register, with one writer. A writes and the other nodes read; all three are replicas.",
     ) {
         Ok(options) => options,
         Err(status) => return status,
@@ -46,8 +46,8 @@ fn scenes(scenario: &Scenario, options: &Options) -> Vec<Scene> {
     let late = [B, C].map(|to| (packet(to), Fate::After(vec![150 * MILLIS])));
     let script = Script { fates: late.into(), ..Script::default() };
     vec![
-        Scene { title: "A sets, the others get", run: run.clone() },
-        Scene { title: "Two replicas receive the first set late", run: run.with_script(script) },
+        Scene { title: "A writes, and the other nodes read", run: run.clone() },
+        Scene { title: "Two replicas receive the first write late", run: run.with_script(script) },
     ]
 }
 

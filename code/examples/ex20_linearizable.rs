@@ -136,7 +136,7 @@ fn exercise() -> Result<ExitCode, String> {
             println!("Without {}: {without}.", name(&object, &misfit));
         }
         conclusion = format!(
-            "The history is not linearizable, because `{}` of client {} cannot take effect at any moment between its \
+            "The history is not linearizable, because `{}` by client {} cannot take effect at any moment between its \
              call and its return. Without this operation, the history is {without}.",
             object.words(&misfit.call, misfit.result.as_ref()),
             misfit.op.client
@@ -161,7 +161,7 @@ fn print_verdict_from_zero(history: &[Op]) {
 fn follow(object: &CasRegister<u8>, history: &[Op]) {
     if full() {
         println!(
-            "At the end of each operation: all possible values of x, each with the open operations that have\ntaken effect already\n"
+            "At the end of each operation: all possible values of x, each with the pending operations that have\nalready taken effect\n"
         );
     } else {
         println!("time  operation that returns       possible values of x afterwards");

@@ -46,11 +46,8 @@ fn scenes(scenario: &Scenario, options: &Options) -> Result<Vec<Scene>, String> 
             title: "All at once, and no message is late",
             run: run.clone().with("changes", 1).with("apart", 0).with_script(Script::calm()),
         },
-        Scene { title: "Now and then", run: run.clone().with("apart", 45) },
-        Scene {
-            title: "While the network is cut in two",
-            run: run.with("apart", 60).with_faults(cut),
-        },
+        Scene { title: "Occasional writes", run: run.clone().with("apart", 45) },
+        Scene { title: "During a network partition", run: run.with("apart", 60).with_faults(cut) },
     ])
 }
 

@@ -81,7 +81,7 @@ fn the_conclusion_follows_the_run() {
     concludes(
         "ex04",
         &["--zoo", "fifo-if-for-while", "--seed", "1", "--messages", "1"],
-        "keeps every",
+        "satisfies every",
     );
     concludes("ex08", &["--events", "1"], "too small to refute");
     concludes("ex15", &["--messages", "1"], "do not confirm");

@@ -13,7 +13,10 @@ const VIOLATIONS: [(&str, &[&str]); 10] = [
     ("R7.8-available", &["return v0"]),
     ("byzantine-three", &["decide to attack", "decide to retreat"]),
     ("commit-early-votes", &["commit T1", "abort T1"]),
-    ("commit-wait-clock-outside", &["commit at t = 14, saw no x", "commit at t = 10, saw no y"]),
+    (
+        "commit-wait-clock-outside",
+        &["commit at t = 14, read x = none", "commit at t = 10, read y = none"],
+    ),
     ("durable-at-least-once", &["deliver alfa"]),
     ("quorums-found", &["return 1", "return nothing"]),
     ("rpc-charged-twice", &["charges the card"]),

@@ -32,7 +32,7 @@ class LabEngine {
         } catch (error) {
             // The memory of the crashed module is useless.
             this.exports = this.started();
-            throw new Error("The lab stumbled over this; it is as it was before.", { cause: error });
+            throw new Error("The lab could not do that, so nothing has changed.", { cause: error });
         }
         const text = new TextDecoder().decode(new Uint8Array(memory.buffer, answer(), length));
         const { ok, error } = JSON.parse(text);

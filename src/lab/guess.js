@@ -19,7 +19,7 @@ class LabGuess {
         if (state.interventions?.length) return undefined;
         const messages = controls.find(({ name }) => name === "messages");
         const next = messages?.values[messages.values.indexOf(messages.value) + 1];
-        return next && button(`Let there be ${next} messages`, () => this.lab.do({ Parameter: ["messages", Number(next)] }), { "data-key": "another" });
+        return next && button(`Use ${next} messages`, () => this.lab.do({ Parameter: ["messages", Number(next)] }), { "data-key": "another" });
     }
 
     /** @param {View} view @returns {(Node | string)[]} */

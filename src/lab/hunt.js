@@ -17,7 +17,7 @@ class LabHunt {
     tools({ state }) {
         const { twins, title, subject } = this.lab.about;
         const options = /** @type {[string, string][]} */ ([
-            [subject, `${title}, as it should be`],
+            [subject, `${title}, without a bug`],
             ...twins.map(({ name, bug }) => [name, bug]),
         ]);
         const own = state.run.subject;
@@ -27,7 +27,7 @@ class LabHunt {
             this.lab.do({ Scenario: name });
         });
         pick.querySelector("select")?.setAttribute("data-key", "twin");
-        const invitation = mutant ? "This bug shows only in some runs. Provoke it yourself, or ask for a counterexample." : "";
+        const invitation = mutant ? "This bug shows only in some runs. Try to trigger it yourself, or ask for a counterexample." : "";
         this.told = make("span", { class: "lab-news", role: "status" }, this.news || invitation);
         return [
             // A builder's own code has no broken variants.

@@ -61,7 +61,7 @@ class Lab {
         this.message = make("p", { class: "lab-message", role: "alert" });
         this.stages = make("div", { class: "lab-stages" });
         this.board = make("div", { class: "lab-board" });
-        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Takes back what you did last (Ctrl+Z)", disabled: true });
+        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Undo your last action (Ctrl+Z)", disabled: true });
         this.hands = new LabHands(this);
         this.panels = new LabPanels(this);
         this.time = new LabTime(this);
@@ -399,7 +399,7 @@ class Lab {
         actions.forEach((action) => this.do(action));
         const hadMoved = actions.includes("LetGo") && (hand?.moves?.length ?? 0) > this.movesTakenOver;
         this.movesTakenOver = mode === "hand" ? this.view.state.hand?.moves?.length ?? 0 : 0;
-        if (hadMoved && this.message.textContent === "") this.say("Your moves as the network are set aside. Undo brings them back.");
+        if (hadMoved && this.message.textContent === "") this.say("Your moves as the network have been cleared. Undo restores them.");
         // The button may be far below the picture that it changes.
         if (this.root.getBoundingClientRect().top < -200) this.root.scrollIntoView({ behavior: "instant" });
     }

@@ -13,7 +13,7 @@ class LabPanels {
         this.detail = make("div", { class: "lab-detail" });
         const all = make("input", { type: "checkbox", change: () => void lab.do({ Everything: all.checked }, "keep") });
         this.all = all;
-        this.layers = make("label", { title: "Acknowledgements, heartbeats, and all that is sent again" }, all, " Show everything");
+        this.layers = make("label", { title: "Acknowledgements, heartbeats and retransmissions" }, all, " Show everything");
         this.share = this.shared();
         this.seed = make("input", {
             type: "number",
@@ -66,7 +66,7 @@ class LabPanels {
         const key = (/** @type {string} */ name) => ({ "data-key": name, "aria-label": name, title: name });
         return make(
             "span",
-            { class: "lab-seeds", title: "Each seed is another run; the same seed is always the same run." },
+            { class: "lab-seeds", title: "Each seed gives a different run, and the same seed always gives the same run." },
             make("span", {}, "seed"),
             button("‹", () => this.go(seed() - 1), key("Previous seed")),
             this.seed,
@@ -168,7 +168,7 @@ class LabPanels {
                 lab.root.dataset.chapter !== "own" && button("Copy terminal command", () => copy(command())),
                 button("SVG", save("svg", `${lab.name}.svg`)),
                 button("JSON", save("json", `${lab.name}.json`)),
-                button("ShiViz", save("shiviz", `${lab.name}.log`), { title: "A log that ShiViz draws, a viewer of distributed runs" }),
+                button("ShiViz", save("shiviz", `${lab.name}.log`), { title: "A log for ShiViz, a viewer for distributed executions" }),
                 told,
             ),
         );
@@ -200,6 +200,6 @@ function labValue(value) {
 
 /** @param {string} name */
 function labName(name) {
-    const names = /** @type {Record<string, string>} */ ({ aimed: "faults that strike leaders", plan: "set of changes" });
+    const names = /** @type {Record<string, string>} */ ({ aimed: "faults aimed at leaders", plan: "set of changes" });
     return names[name] ?? name.replaceAll("-", " ").replaceAll("_", " ");
 }

@@ -75,7 +75,7 @@ class LabPuzzle {
             type: "button",
             class: "lab-block",
             "data-key": `block-${index}`,
-            title: "Double-click, or press Enter, for another value",
+            title: "Double-click or press Enter to change the value",
             keydown: (/** @type {KeyboardEvent} */ event) => this.key(event, block),
             dblclick: () => this.other(block),
         }, name());
@@ -147,8 +147,8 @@ class LabPuzzle {
             fill(
                 this.says,
                 misfit === null
-                    ? `Linearizable: as if they happened one after the other, ${steps}.`
-                    : `Not linearizable: between its beginning and its end there is no moment at which “${labOperation(this.blocks[misfit])}” could have happened.`,
+                    ? `Linearizable: the operations could have taken effect one at a time, ${steps}.`
+                    : `Not linearizable: “${labOperation(this.blocks[misfit])}” could not have taken effect at any moment between its start and its end.`,
             );
             this.says.classList.toggle("lab-broken", !linearizable);
         } catch (error) {

@@ -51,7 +51,7 @@ class LabStage {
         });
         this.element = make("figure", { class: "stage", "aria-label": title },
             title && make("figcaption", {}, title),
-            draw("svg", { viewBox: `0 0 ${LAB_STAGE.width} ${this.height}`, role: "group", "aria-label": "The nodes, and what travels between them" },
+            draw("svg", { viewBox: `0 0 ${LAB_STAGE.width} ${this.height}`, role: "group", "aria-label": "The nodes and the packets in flight" },
                 ...this.links(), ...this.nodes, this.packets));
     }
 
@@ -246,10 +246,10 @@ function labState(name, { is, role, term, has, committed, waits, doubts = [] }) 
     if (is === "down") return `${name} is down.`;
     const list = (/** @type {string[]} */ words) => words.join(", ");
     // Results are sentences of their own; messages have names.
-    const did = has.some((word) => word.includes(" ")) ? "Its last results" : "It has delivered";
+    const did = has.some((word) => word.includes(" ")) ? "Its latest results" : "It has delivered";
     return [
         `${name} is ${is === "paused" ? "paused" : role ? `a ${role} in term ${term ?? 0}` : "up"}.`,
-        committed !== null ? (has.length > 0 ? `Its log ends with ${list(has)}, and ${committed} of its entries are committed.` : "Its log is empty.")
+        committed !== null ? (has.length > 0 ? `Its log ends with ${list(has)}, and its commit length is ${committed}.` : "Its log is empty.")
             : has.length > 0 && `${did}: ${list(has)}.`,
         waits.length > 0 && `It holds back ${list(waits)}.`,
         doubts.length > 0 && `It waits for the decision on ${list(doubts)}.`,

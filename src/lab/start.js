@@ -61,7 +61,7 @@ class LabStart {
         const { time } = this;
         const focused = this.place.contains(document.activeElement);
         if (packet < 0 || trips[packet].lost || this.frame === undefined) return;
-        if (!this.show(`${this.fates.slice(0, packet)}x`)) return this.tell("This network loses three packets at most. Play again, and lose others.");
+        if (!this.show(`${this.fates.slice(0, packet)}x`)) return this.tell("This network loses at most three packets. Play again, and drop different ones.");
         const trip = this.run.stage.trips[packet];
         trip.stops = (time - trip.leaves) / LAB_WAY;
         this.stage?.at(time);
@@ -95,8 +95,8 @@ class LabStart {
         this.frame = undefined;
         this.player.textContent = "▶ Play again";
         const lost = this.fates.includes("x");
-        if (charged > 1) this.tell(`✗ The customer has paid ${["", "", "twice", "three times"][charged] ?? `${charged} times`}. Can a memory of requests help?`, "start-bad");
-        else this.tell(`✓ The customer has paid once${lost ? ", although packets were lost" : ". Play again, and lose a packet"}.`, "start-good");
+        if (charged > 1) this.tell(`✗ The customer has paid ${["", "", "twice", "three times"][charged] ?? `${charged} times`}. Would deduplicating requests help?`, "start-bad");
+        else this.tell(`✓ The customer has paid once${lost ? ", although packets were lost" : ". Play again, and drop a packet"}.`, "start-good");
     }
 
     /** @param {string} says @param {string} [mood] */

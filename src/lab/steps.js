@@ -27,7 +27,7 @@ class LabTime {
             button(text, () => this.step(by), { "aria-label": name, title: name });
         this.player = button("▶ Play", () => (this.plays() ? this.pause() : this.playOrReplay()), { class: "lab-button lab-play" });
         this.bar = make("div", { class: "lab-time", role: "group", "aria-label": "Time" },
-            this.player, step("◂", "One event back", -1), step("▸", "One event on", 1), this.slider, this.told);
+            this.player, step("◂", "One event back", -1), step("▸", "One event forward", 1), this.slider, this.told);
         // A system that never rests should not run where nobody watches.
         new IntersectionObserver(([{ isIntersecting }]) => isIntersecting || this.pause()).observe(lab.root);
     }

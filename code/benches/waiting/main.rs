@@ -152,7 +152,7 @@ fn own_pages(
             EXAMPLE,
             wrong,
             "&& !(self.marked[from])",
-            "This run keeps every guarantee",
+            "This run satisfies every guarantee",
         ),
     ];
     for (name, file, old, new, shown) in edits {

@@ -124,7 +124,7 @@ pub(crate) fn print(
 fn others(played: &[(Scene, Report)], chosen: usize) -> String {
     let others = (1..).zip(played).filter(|(number, _)| *number != chosen + 1);
     let line = |(number, (scene, report)): (usize, &(Scene, Report))| {
-        let verdict = if is_bad(report) { "goes wrong, too" } else { "keeps every guarantee" };
+        let verdict = if is_bad(report) { "also fails" } else { "satisfies every guarantee" };
         format!("--scene {number} ({}) {verdict}.\n", scene.title)
     };
     others.map(line).collect()
@@ -161,7 +161,7 @@ fn verdicts(report: &Report) -> String {
                 text += &format!("        {}\n", violation.explanation);
             }
             None if is_bad(report) => {}
-            None => text += &format!("kept    {}\n", guarantee.says),
+            None => text += &format!("holds   {}\n", guarantee.says),
         }
     }
     text.extend(report.error.iter().map(|error| format!("ERROR   {error}\n")));
@@ -177,16 +177,16 @@ fn outcome(report: &Report, options: &Options) -> String {
         }
         (None, Some(_)) => "This run cannot be finished.".to_owned(),
         (None, None) if options.mutant.is_some() => MUTANT_SURVIVES.to_owned(),
-        (None, None) => "This run keeps every guarantee.".to_owned(),
+        (None, None) => "This run satisfies every guarantee.".to_owned(),
     };
     if !report.promised && is_bad(report) {
-        text += " The faults of the run are outside the algorithm's model, so it promises nothing here.";
+        text += " The faults of the run are outside the algorithm's model, so its guarantees do not apply.";
     }
     text
 }
 
 /// The conclusion if `--zoo` and `--seed` were given, and nothing went wrong.
-pub const MUTANT_SURVIVES: &str = "The broken variant keeps every guarantee with this seed. Without --seed, the \
+pub const MUTANT_SURVIVES: &str = "The broken variant satisfies every guarantee with this seed. Without --seed, the \
                                    program searches for a run in which it fails.";
 
 /// Draws the top layer of the run, and points at the events that show a violation.

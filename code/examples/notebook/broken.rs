@@ -26,7 +26,7 @@ pub(crate) fn caught(mutant: &'static Mutant) -> Result<Scene, String> {
     scenario(mutant)?;
     let seeds = 100;
     let Some((run, _)) = mutant.hunt(seeds)? else {
-        return Err(format!("{} kept its guarantees with {seeds} seeds", mutant.name));
+        return Err(format!("{} broke no guarantee with {seeds} seeds", mutant.name));
     };
     let (run, _) = mutant.smallest(&run)?;
     Ok(Scene { title: mutant.bug, run })

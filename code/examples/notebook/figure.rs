@@ -36,7 +36,7 @@ pub(crate) fn write_if_wanted(
     let stop = if title.ends_with(['.', '!', '?', ':']) { "" } else { "." };
     let mut caption = format!("{title}{stop} {}", style.as_drawn(&verdict(report)));
     if is_cut {
-        caption += " Only the beginning of the run is drawn.";
+        caption += " Later events are not shown.";
     }
     let violation = report.broken().into_iter().flat_map(|(_, violation)| &violation.records);
     let marked = violation.map(|&it| it as usize).filter(|&it| it < trace.records.len()).collect();
@@ -79,6 +79,6 @@ fn verdict(report: &Report) -> String {
         }
         (None, Some(error)) => format!("This run cannot be finished: {error}"),
         (None, None) if report.verdicts.is_empty() => String::new(),
-        (None, None) => "This run keeps every guarantee.".to_owned(),
+        (None, None) => "This run satisfies every guarantee.".to_owned(),
     }
 }

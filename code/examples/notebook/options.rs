@@ -51,7 +51,7 @@ Options:
   --svg FILE       draw the run (the first that breaks a guarantee, or else the first) into FILE
   --full           print every detail, without the conclusion
   --help           this text
-Exit status: 0 if all guarantees were kept, 1 if one was broken, 2 if the options are wrong.";
+Exit status: 0 if all guarantees hold, 1 if one is broken, 2 if the options are wrong.";
 
 /// Options that a program has beyond those of the exercises.
 pub(crate) trait MoreOptions {
@@ -170,7 +170,7 @@ impl Options {
             Some(scenario) => scenario,
             None => broken::scenario(Mutant::named(given)?)?,
         };
-        let scene = |run| Scene { title: "The run that was given", run };
+        let scene = |run| Scene { title: "The replayed run", run };
         show(&scenario, runs.into_iter().map(scene).collect(), self, |_| ()).map(Some)
     }
 
@@ -210,7 +210,7 @@ impl Options {
 pub(crate) fn runs_in_file(file: &Path) -> Result<Vec<Run>, String> {
     let name = file.display();
     let text = shell::read_text(file).map_err(|e| format!("cannot read {name}: {e}"))?;
-    let runs = runs_in(&text).map_err(|e| format!("{name} is no run: {e}"))?;
+    let runs = runs_in(&text).map_err(|e| format!("{name} is not a run: {e}"))?;
     if runs.is_empty() { Err(format!("{name} holds no run")) } else { Ok(runs) }
 }
 

@@ -108,7 +108,7 @@ impl Scope {
     /// Prints how many drawings there are of each size.
     fn print_counts(&self, all: &[Small]) {
         println!("All ways to draw events on lines and messages between them:\n");
-        println!("  nodes  events  drawings  that can happen  up to renaming of nodes");
+        println!("  nodes  events  drawings         possible  up to renaming of nodes");
         let mut classes = 0;
         for nodes in 1..=self.nodes {
             for size in nodes as usize..=self.events {

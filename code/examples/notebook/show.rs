@@ -103,7 +103,7 @@ pub fn picture(report: &Report, style: &Style) -> String {
     }
     let mut text = terminal(&trace, colour_wanted(), style);
     if all > LONG {
-        text += &format!("… and {} events more (--json has them all)\n", all - SHOWN);
+        text += &format!("… and {} more events (--json lists them all)\n", all - SHOWN);
     }
     text
 }
@@ -128,14 +128,14 @@ pub fn print_verdicts(report: &Report) {
 pub fn verdicts(report: &Report) -> String {
     let mut lines = Vec::new();
     for (guarantee, violation) in &report.verdicts {
-        let word = if violation.is_some() { "BROKEN" } else { "kept" };
+        let word = if violation.is_some() { "BROKEN" } else { "holds" };
         lines.push(format!("{word:<8}{:<32} {}", guarantee.name, guarantee.says));
         lines.extend(violation.iter().map(|it| format!("        {}", it.explanation)));
     }
     lines.extend(seen(report));
     lines.extend(report.error.iter().map(|error| format!("ERROR   {error}")));
     if !report.promised {
-        let note = "(The faults of this run are not in the model of the algorithm, so it guarantees nothing here.)";
+        let note = "(The faults of this run are outside the algorithm's model, so its guarantees do not apply.)";
         lines.push(note.to_owned());
     }
     lines.into_iter().map(|line| line + "\n").collect()

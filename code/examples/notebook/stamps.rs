@@ -97,7 +97,7 @@ impl<T: Value> Practice<T> {
             let (node, name) = (self.stamps.events[event].node, &self.names[event]);
             println!("  {at:>2} ms    {node}     {name:<10}  {}", show(time));
         }
-        println!("\n  message  on it       received with");
+        println!("\n  message  sent with   received with");
         for message in 1..=9 {
             let of = |what: &str| {
                 self.time(&format!("{what} m{message}")).map_or_else(String::new, &show)

@@ -107,9 +107,9 @@ fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
     Ok(match [excuse(scenario, run, Kind::Safety)?, excuse(scenario, run, Kind::Liveness)?] {
         [Some(reason), _] => format!("No guarantee applies to this run: {reason}."),
         [None, Some(reason)] => {
-            format!("All safety guarantees are kept. Progress is not judged: {reason}.")
+            format!("All safety guarantees hold. Progress is not judged: {reason}.")
         }
-        [None, None] => "All guarantees are kept.".to_string(),
+        [None, None] => "All guarantees hold.".to_string(),
     })
 }
 

@@ -41,7 +41,7 @@ const KINDS: [(&str, &[&str], i32); 11] = [
         1,
     ),
     // The program of a project runs a correct link, which has no leader.
-    ("nothing", &["\nAll guarantees are kept.\n"], 0),
+    ("nothing", &["\nAll guarantees hold.\n"], 0),
     ("memory", &["took more than 1 GB of memory"], 1),
     ("chance", &["same run went differently the second time", "A `HashMap` and a `HashSet` do"], 1),
     ("loop", &["computed without end"], 1),
@@ -238,13 +238,17 @@ fn forgiven(test: &str) -> bool {
 
 fn judged(test: &str) -> bool {
     let lossy = ["--faults", "loss=80%"];
-    says(again("raft", test).arg("--text"), &["\nAll guarantees are kept.\n"], 0)
+    says(again("raft", test).arg("--text"), &["\nAll guarantees hold.\n"], 0)
         && says(
             again("raft", test).args(lossy),
-            &["All safety guarantees are kept. Progress is not"],
+            &["All safety guarantees hold. Progress is not"],
             0,
         )
-        && says(again("leaderless", test).arg("--text"), &["no node leads", "(raft::progress)"], 1)
+        && says(
+            again("leaderless", test).arg("--text"),
+            &["there is no leader", "(raft::progress)"],
+            1,
+        )
         && says(again("two leaders", test).args(lossy), &["(raft::election_safety)"], 1)
 }
 
@@ -289,5 +293,5 @@ fn replayed(test: &str) -> bool {
     let file = project(test).with_extension("json");
     let bytes: Vec<u8> = run.encode_utf16().flat_map(u16::to_le_bytes).collect();
     fs::write(&file, bytes).expect("it can be written");
-    says(again("nothing", test).arg("--replay").arg(file), &["All guarantees are kept."], 0)
+    says(again("nothing", test).arg("--replay").arg(file), &["All guarantees hold."], 0)
 }

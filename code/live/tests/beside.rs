@@ -40,7 +40,7 @@ fn draw(name: &str, caption: &str, trace: &Trace<Text>) {
 fn the_worked_solution_buffers_what_an_unbuffered_link_delivers() {
     let mine = with_a_late_message(Unbuffered::new().over(Direct::new()));
     let worked = with_a_late_message(Fifo::new(2).over(Direct::new()));
-    draw("your-code.html", "Your code: B delivers m3 before m2, which is late.", &mine);
-    let caption = "The worked solution: B buffers m3 until m2 arrives.";
+    draw("your-code.html", "With your code, B delivers m3 before m2, which arrives late.", &mine);
+    let caption = "With the worked solution, B buffers m3 until m2 arrives.";
     draw("your-code-worked.html", caption, &worked);
 }

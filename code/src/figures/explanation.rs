@@ -1,10 +1,11 @@
 //! Rewrites the explanation of a violation for a caption or a lab, with words for values and few digits.
 
 use crate::label::label;
+use crate::wording::reworded;
 use std::collections::BTreeSet;
 
 /// Phrases of explanations that name a value by its variant, and what a caption says instead.
-const PHRASES: [(&str, &str); 12] = [
+const PHRASES: [(&str, &str); 14] = [
     ("`", ""),
     ("\\\"", ""),
     ("decides on ", "decides to "),
@@ -15,22 +16,16 @@ const PHRASES: [(&str, &str); 12] = [
     (" off: Slew", " off, and slewed"),
     (" off: Step", " off, and stepped"),
     (" off: Panic", " off, and panicked"),
+    (" ms node ", " ms, node "),
+    (" ms the ", " ms, the "),
     ("{'", "{"),
     ("': ", " = "),
-];
-
-/// Phrases of the linearizability checker, which scripts may rely on, with the wording of the lessons.
-const WORDING: [(&str, &str); 4] = [
-    ("there is no place for ", "there is no valid linearization point for "),
-    (" of client ", " by client "),
-    ("At no time between its call and its return could it have this result. ", ""),
-    ("the state can only be ", "the value must be "),
 ];
 
 /// Returns the explanation as a reader would write it.
 pub fn in_words(explanation: &str) -> String {
     let replace = |text: String, (old, new): &(&str, &str)| text.replace(old, new);
-    let mut text = PHRASES.iter().chain(&WORDING).fold(explanation.to_string(), replace);
+    let mut text = PHRASES.iter().fold(reworded(explanation), replace);
     if explanation.contains("{'") {
         text = text.replace(", '", ", ");
     }

@@ -86,6 +86,8 @@ pub mod transcript;
 pub mod tree;
 #[cfg(feature = "pages")]
 pub mod waiting;
+#[cfg(any(feature = "runs", feature = "histories"))]
+mod wording;
 
 #[cfg(feature = "runs")]
 pub use clock_label::clock_label;

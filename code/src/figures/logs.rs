@@ -57,7 +57,7 @@ impl Log {
 
     /// Describes the log in words, for readers who cannot see the picture.
     fn describe(&self) -> String {
-        let entries = self.entries.iter().map(|(msg, term)| format!("{msg} of term {term}"));
+        let entries = self.entries.iter().map(|(msg, term)| format!("{msg} from term {term}"));
         let entries = entries.collect::<Vec<_>>().join(", ");
         let committed = self.commit_length.map_or(String::new(), |n| format!("; {n} committed"));
         let entries = if entries.is_empty() { "nothing".to_string() } else { entries };
@@ -218,7 +218,7 @@ fn with_legend(
 ) -> (Canvas, (i32, i32)) {
     if logs.iter().any(|log| log.commit_length.is_some()) {
         draw_mark(&mut canvas, MARGIN, MARGIN + 20, bottom + 12);
-        let legend = "committed; the colour is the term";
+        let legend = "committed (each term has a colour)";
         canvas.text((MARGIN + 28, bottom + 13), "run-start run-time", legend);
         (right, bottom) = (right.max(MARGIN + 28 + text_width(legend)), bottom + 20);
     }

@@ -66,7 +66,7 @@ fn edit(value: &Printed) -> Option<String> {
             let character = value.first(&|it| it.form() == Form::Quoted)?;
             Some(format!("insert {} at {at}", short(character)))
         }
-        "Delete" if is_position => Some(format!("delete what is at {at}")),
+        "Delete" if is_position => Some(format!("delete position {at}")),
         "Delete" => Some(format!("delete at {at}")),
         _ => None,
     }

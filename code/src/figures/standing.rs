@@ -88,7 +88,7 @@ fn role(facts: &[Fact]) -> Option<(Standing, Option<u64>)> {
 fn caption(now: Standing, term: Option<u64>) -> Option<String> {
     let term = term?;
     Some(match now {
-        Standing::Leader => format!("leads term {term}"),
+        Standing::Leader => format!("leader, term {term}"),
         Standing::Candidate => format!("candidate, term {term}"),
         Standing::Plain | Standing::InDoubt => format!("term {term}"),
     })

@@ -42,7 +42,7 @@ impl<'a> Narrator<'a> {
         let mut sentences = Vec::new();
         for index in 0..self.story.trace.records.len() {
             if let Some(fold) = self.story.folds.get(&index) {
-                let text = format!("the same happens {}", fold.text());
+                let text = format!("this repeats {}", fold.text());
                 sentences.push(Sentence { index: fold.first, text });
             }
             if !self.story.hidden.contains(&index) {
@@ -63,15 +63,15 @@ impl<'a> Narrator<'a> {
         let record = self.story.trace.records.get(index)?;
         let node = self.name(record.node);
         Some(match &record.what {
-            What::Request { request, .. } => format!("{node} is asked: {}", self.label(request)),
+            What::Request { request, .. } => format!("{node} {}", asked(self.label(request))),
             What::Send { id, packet } => {
                 format!("{node} sends {} to {}", self.content(packet), self.name(id.to))
             }
             What::Duplicate { id } => {
-                format!("the network makes a copy of {}", self.packet(index, *id))
+                format!("the network duplicates {}", self.packet(index, *id))
             }
             What::Lose { id, why } => {
-                format!("{} is lost ({})", self.packet(index, *id), self.why(*id, *why))
+                format!("{} {}", self.packet(index, *id), self.loss(*id, *why))
             }
             What::Receive { id, packet } => self.receipt(index, *id, packet),
             What::Deliver { indication } => self.delivery(index, indication),
@@ -79,12 +79,16 @@ impl<'a> Narrator<'a> {
                 let (from, to) = (self.name(id.from), self.name(id.to));
                 let packet = self.content(packet);
                 let forgery = forgery_text(*forgery);
-                format!("the packet from {from} to {to} goes on {forgery}: {packet}")
+                format!("the packet from {from} to {to} is replaced by {packet} ({forgery})")
             }
             What::Cut { to } => format!("the link from {node} to {} is cut", self.name(*to)),
             What::Heal { to } => format!("the link from {node} to {} is healed", self.name(*to)),
             What::Facts { .. } if self.story.turns.contains_key(&index) => {
-                format!("{node}: {}", self.story.turns[&index].says.as_ref()?)
+                match self.story.turns[&index].says.as_ref()?.split_once(", ") {
+                    Some(("leader", term)) => format!("{node} becomes the leader in {term}"),
+                    Some((role, term)) => format!("{node} becomes a {role} in {term}"),
+                    None => format!("{node} is in {}", self.story.turns[&index].says.as_ref()?),
+                }
             }
             what => return self.tell_of_node(&node, what),
         })
@@ -96,12 +100,12 @@ impl<'a> Narrator<'a> {
         Some(match what {
             What::Store { changes } if show.stores => {
                 let changes: Vec<_> =
-                    changes.iter().map(|change| self.label(bare(change))).collect();
+                    changes.iter().map(|change| quoted(self.label(bare(change)))).collect();
                 format!("{node} stores {}", changes.join(", "))
             }
             What::Timeout { timer, .. } if show.timers => match self.label(bare(timer)) {
-                name if name.parse::<u64>().is_ok() => format!("{node}'s timer {name} expires"),
-                name => format!("{node}'s timer expires: {name}"),
+                name if name.parse::<u64>().is_ok() => format!("timer {name} expires at {node}"),
+                name => format!("the timer \"{name}\" expires at {node}"),
             },
             What::Choose { choice } if show.choices => {
                 format!(
@@ -112,22 +116,22 @@ impl<'a> Narrator<'a> {
             What::Facts { facts } if show.facts => format!("{node}: {}", facts_text(facts)),
             What::Crash { after_effects: None, .. } => format!("{node} crashes"),
             What::Crash { after_effects: Some(0), .. } => {
-                format!("{node} crashes before any effect of this event")
+                format!("{node} crashes before this event has any effect")
             }
             What::Crash { after_effects: Some(n), .. } => {
-                format!("{node} crashes after {} of this event", counted(*n as usize, "effect"))
+                format!("{node} crashes during this event, after {n} of its effects")
             }
             What::Recover => format!("{node} recovers"),
             What::Pause => format!("{node} pauses"),
             What::Resume => format!("{node} resumes"),
             What::Slow { lag: 0 } => format!("{node} is back to normal speed"),
             What::Slow { lag } => format!("{node} slows down by {}", ms(*lag)),
-            What::Clock { clock } => format!("the clock of {node} is {}", clock_text(*clock)),
+            What::Clock { clock } => format!("the clock at {node} is {}", clock_text(*clock)),
             What::Betray => format!("{node} turns traitor"),
-            What::Aim => format!("the next fault strikes the leader, {node}"),
+            What::Aim => format!("the next fault hits the leader, {node}"),
             What::Endless => {
                 format!(
-                    "the layers of {node} keep each other busy without end: the run is in error"
+                    "the run fails, because the layers of {node} call each other in an endless loop"
                 )
             }
             _ => return None,
@@ -143,8 +147,12 @@ impl<'a> Narrator<'a> {
         quoted(self.label(self.story.shown(packet)))
     }
 
+    /// Returns the name of a node within a sentence, with an article if it is a common noun.
     fn name(&self, node: NodeId) -> String {
-        self.style.name(node)
+        const NOUNS: &str = "broker client coordinator hub leader lock monitor pier server service shop station store till";
+        let name = self.style.name(node);
+        let is_noun = NOUNS.split(' ').any(|noun| name.rsplit(' ').next() == Some(noun));
+        if is_noun && !name.starts_with("the ") { format!("the {name}") } else { name }
     }
 
     /// Describes a packet, such as `the packet m1 from A to B`.
@@ -159,13 +167,13 @@ impl<'a> Narrator<'a> {
         matches!(self.story.trace.records[index].what, What::Duplicate { .. })
     }
 
-    fn why(&self, id: PacketId, why: Loss) -> String {
+    fn loss(&self, id: PacketId, why: Loss) -> String {
         match why {
-            Loss::Network => "by the network".to_string(),
-            Loss::Cut => "link cut".to_string(),
-            Loss::Down => format!("{} is down", self.name(id.to)),
-            Loss::Dropped => "dropped by hand".to_string(),
-            Loss::Adversary => "kept by the adversary".to_string(),
+            Loss::Network => "is lost".to_string(),
+            Loss::Cut => "is lost because the link is cut".to_string(),
+            Loss::Down => format!("is lost because {} is down", self.name(id.to)),
+            Loss::Dropped => "is dropped".to_string(),
+            Loss::Adversary => "is intercepted by the adversary".to_string(),
         }
     }
 
@@ -174,7 +182,7 @@ impl<'a> Narrator<'a> {
         let (node, from) = (self.name(id.to), self.name(id.from));
         let fate = match self.story.held_until(index) {
             Some(_) => " and buffers it",
-            None if self.story.never.contains(&index) => ", and never delivers it",
+            None if self.story.never.contains(&index) => ", but never delivers it",
             None => "",
         };
         format!("{node} receives {copy}{} from {from}{fate}", self.content(packet))
@@ -186,14 +194,23 @@ impl<'a> Narrator<'a> {
         let mut text = format!("{node} {}", predicate(&label));
         let Some(held) = self.story.held.get(&index) else { return text };
         let since = self.times.ms(self.story.trace.records[held.received].at);
-        text += &format!(", buffered since {since}");
+        text += ", which has been waiting";
         if let Some(What::Deliver { indication }) =
             held.awaited.map(|awaited| &self.story.trace.records[awaited].what)
         {
             let label = self.label(indication);
             text += &format!(" for {}", label.strip_prefix("deliver ").unwrap_or(&label));
         }
-        text
+        format!("{text} since {since}")
+    }
+}
+
+/// Returns the predicate for a request with this label, such as `is asked to broadcast m1`.
+fn asked(label: String) -> String {
+    const VERBS: &str = "add append attack begin broadcast call charge delete deposit get insert pay propose put read remove retreat save send set write";
+    match VERBS.split(' ').any(|verb| label.split(' ').next() == Some(verb)) {
+        true => format!("is asked to {label}"),
+        false => format!("gets the request \"{label}\""),
     }
 }
 
@@ -202,9 +219,8 @@ fn predicate(label: &str) -> String {
     const VERBS: &str = "abort charge commit decide deliver execute marshal refund restore return suspect unmarshal";
     let (verb, rest) = label.split_at(label.find(' ').unwrap_or(label.len()));
     match verb {
-        "attacks" | "charges" | "dispatches" | "finds" | "goes" | "shows" | "stays" | "waits" => {
-            label.to_string()
-        }
+        "attacks" | "charges" | "continues" | "dispatches" | "finds" | "shows" | "stays"
+        | "waits" => label.to_string(),
         "aborted" => "aborts".to_string(),
         "called" => label.replacen("called", "calls", 1),
         "ready" => format!("is {label}"),
@@ -269,7 +285,7 @@ pub(crate) fn clock_text(clock: LocalClock) -> String {
     let rough =
         |off: u64| ms(if off < 1_000_000 { off } else { (off + 50_000) / 100_000 * 100_000 });
     let offset = match clock.offset {
-        0 => "right".to_string(),
+        0 => "correct".to_string(),
         off if off > 0 => format!("{} ahead", rough(off.unsigned_abs())),
         off => format!("{} behind", rough(off.unsigned_abs())),
     };

@@ -20,15 +20,14 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.2",
         title: "a reply overtakes its question",
-        caption: "m1 is A's \"the moon is made of cheese\", and m2 is B's \"no, it isn't\". C receives the reply first, \
+        caption: "A says \"the moon is made of cheese\" (m1), and B replies \"no, it isn't\" (m2). C receives the reply first, \
                   because m1 is delayed.",
         play: || Played::new(moon().text(), Style::default()),
     },
     CourseRun {
         id: "R3.3",
         title: "the same run with physical timestamps",
-        caption: "B's clock is 20 ms behind. B receives m1 before it sends m2, and yet m2 gets the earlier timestamp. C \
-                  cannot restore the order by sorting.",
+        caption: "Run R3.3 adds physical timestamps, and B's clock is 20 ms behind. B receives m1 before it sends m2, yet m2 gets the earlier timestamp, so C cannot restore the order by sorting.",
         play: || {
             Played::new(
                 without_requests(&dated_moon().text()),
@@ -39,7 +38,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.4",
         title: "the happens-before relation",
-        caption: "Follow the lines downwards and the arrows forwards. From a, you can reach b, c, d and f. No path leads \
+        caption: "To see which events happen after a given event, follow the lines downwards and the arrows forwards. From a, you can reach b, c, d and f. No path leads \
                   from e to a, b, c or d, or from any of them to e.",
         play: || {
             Played::new(named(&events(false, Lamport::new()), &NAMES, |_| String::new()), bare())
@@ -48,15 +47,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.5",
         title: "light cones",
-        caption: "Space runs from left to right, and time runs downwards. Light travels along the slanted lines. a and b \
-                  happen at the same time and far apart, so neither can influence the other, but both can influence c.",
+        caption: "Space runs from left to right, and time runs downwards. The slanted lines are the paths of light, and form a light cone below each event. Events a and b happen at the same time and far apart, so neither can influence the other, but both can influence c.",
         play: light_cones,
     },
     CourseRun {
         id: "R4.1",
         title: "Lamport timestamps",
-        caption: "Each event is labelled with its timestamp, and each message carries the timestamp of its send event. \
-                  At c, B's counter was 0, but m1 carries 2, so c gets 3.",
+        caption: "Each event is labelled with its Lamport timestamp, and each message carries the timestamp of its send event. Before c, B's counter is 0, but m1 carries 2, so c gets 3.",
         play: || {
             let text = |time: &u64| format!(" = {time}");
             Played::new(named(&events(true, Lamport::new()), &NAMES, text), stamped())
@@ -65,8 +62,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.2",
         title: "vector timestamps",
-        caption: "Each timestamp counts the events of A, B and C in the event's causal past. The timestamp of f counts two \
-                  events of A, although A sent nothing to C, because m2 carried this count from B.",
+        caption: "In run R4.2 each vector timestamp counts the events at A, B and C in the event's causal past. The timestamp of f counts two events at A, although A sent nothing to C, because m2 carried this count from B.",
         play: || {
             let text = |time: &VectorTime| format!(" = {time}");
             Played::new(named(&events(true, Vector::new(3)), &NAMES, text), stamped())

@@ -13,11 +13,10 @@ use simulator::{Fate, Script, TraceOf, WorldOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R3.1",
     title: "an exchange with a time server",
-    caption: "Timestamps are in seconds past 09:50. The client waits for 15 ms, of which the server spends 5 ms \
+    caption: "The client waits 15 ms for the time server's response, of which the server spends 5 ms \
               processing, so the \
               two messages together took δ = 10 ms. The client assumes that the response took half of this time, and \
-              concludes that it is θ = 40 ms behind. Here the request and the response took the same amount of time, so the estimate is \
-              exact.",
+              concludes that it is θ = 40 ms behind. Here the request and the response took the same amount of time, so the estimate is exact. (Timestamps are in seconds past 09:50.)",
     play: exchange,
 }];
 

@@ -11,8 +11,7 @@ use simulator::{Fault, Script, TraceOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R7.1",
     title: "two-phase commit",
-    caption: "The client executes T1 on A and B, and then asks the coordinator to commit it. In phase 1, the \
-              coordinator asks them to prepare, and both vote yes. In phase 2, it sends them its decision.",
+    caption: "The client executes T1 on A and B, and then asks the coordinator to commit it. In phase 1, the coordinator asks A and B to prepare, and both vote yes. In phase 2, it sends them its decision.",
     play: || Played::new(two_phase().text(), drawn()),
 }];
 

@@ -19,7 +19,7 @@ pub fn week() -> Plot {
     let curve = Quartz { curve_ppb: 35, ..Quartz::drifting(0) };
     let warm = Computer { quartz: curve, swing: 400, ..Computer::drifting(0) };
     let asking = Computer::drifting(50).polling(hour);
-    let y = Axis::new("ahead of true time, in seconds").with_decimals(3);
+    let y = Axis::new("offset from true time (s)").with_decimals(3);
     Plot::new("A week with and without a time server", Axis::new("days").with_decimals(3), y)
         .line("50 ppm", of(Computer::drifting(50)))
         .line("−20 ppm", of(Computer::drifting(-20)))
@@ -35,9 +35,9 @@ pub fn corrections() -> Plot {
         points(&errors, SECONDS, 100 * MICROS as i64)
     };
     let alone = Computer::drifting(50).errors(900 * SECONDS, SECONDS);
-    let (x, y) = (Axis::new("seconds"), Axis::new("ahead of true time, in ms").with_decimals(1));
+    let (x, y) = (Axis::new("seconds"), Axis::new("offset from true time (ms)").with_decimals(1));
     Plot::new("Clock error over 15 minutes", x, y)
         .line("100 ms ahead: slewed", of(100))
         .line("150 ms behind: stepped", of(-150))
-        .line("never synchronises", points(&alone, SECONDS, 100 * MICROS as i64))
+        .line("never synchronised", points(&alone, SECONDS, 100 * MICROS as i64))
 }

@@ -52,7 +52,7 @@ pub struct CourseRun {
     pub id: &'static str,
     /// Title.
     pub title: &'static str,
-    /// One or two sentences that say what to look at.
+    /// Sentences that say what to look at. They name the run if a page refers to it by its name.
     pub caption: &'static str,
     /// Plays the run.
     pub play: fn() -> Played,
@@ -103,10 +103,9 @@ impl CourseRun {
         let Played { trace, style, picture } = (self.play)();
         let violation = VIOLATIONS.iter().find(|it| it.0 == self.id).map_or(&[][..], |it| it.1);
         let style = figures::figure::marking(&trace, &style, violation);
-        let caption = format!("{}, {}: {}", self.id, self.title, self.caption);
         picture.map_or_else(
-            || figure(self.id, &caption, &trace, &style),
-            |svg| framed(self.id, &svg, &caption),
+            || figure(self.id, self.caption, &trace, &style),
+            |svg| framed(self.id, &svg, self.caption),
         )
     }
 }

@@ -14,22 +14,21 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.7",
         title: "a client does not see its own write",
-        caption: "One replica is enough for each operation. The write reaches only B, and the read reaches only A, so \
+        caption: "Each operation waits for only one replica. The write reaches only B, and the read reaches only A, so \
                   the client reads the stale value v0.",
         play: || Played::new(any_one_will_do().text(), style(&["client", "A", "B"])),
     },
     CourseRun {
         id: "R5.8",
         title: "a quorum of two out of three",
-        caption: "B and C acknowledge the write, and A and B answer the read. B is in both quorums. Its response has \
+        caption: "Run R5.8 uses quorums of two out of three: B and C acknowledge the write, and A and B answer the read. B is in both quorums, and its response has \
                   the greater timestamp, so the client reads v1.",
         play: || Played::new(two_of_three().text(), style(NAMES)),
     },
     CourseRun {
         id: "R5.9",
         title: "read repair",
-        caption: "A responds with the stale value v0, and C does not respond. The client sends v1 to both of them, with \
-                  its original timestamp t1.",
+        caption: "A responds with the stale value v0, and C does not respond. The client repairs both replicas by sending them v1 with its original timestamp, t1.",
         play: || Played::new(read_repair().text(), style(NAMES)),
     },
 ];

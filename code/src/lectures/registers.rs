@@ -26,8 +26,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.3",
         title: "one client after another",
-        caption: "The write ends before the reads start, so both reads must return v1. It makes no difference that \
-                  client 2 has never heard of the write.",
+        caption: "In run R7.3 the write ends before the reads start, so both reads must return v1, even though client 2 knows nothing about the write.",
         play: || boxes("R7.3", &real_time()),
     },
     CourseRun {
@@ -40,7 +39,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.5",
         title: "quorum reads are not linearizable (message view)",
-        caption: "Client 2 receives responses from A and B, and returns v1. Client 3 starts later, but receives \
+        caption: "In run R7.5 client 2 receives responses from A and B, and returns v1. Client 3 starts later, but receives \
                   responses from B and C, which do not have v1 yet, so it returns v0. (Requests marked with a red \
                   cross are lost.)",
         play: || played(&plain_quorums(), NAMES),
@@ -48,15 +47,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.6",
         title: "quorum reads are not linearizable (client view)",
-        caption: "The same run, as the clients see it. Client 2 returns v1 before client 3 starts, and client 3 \
-                  returns v0.",
+        caption: "R7.6 shows the same run as the clients see it. Client 2 returns v1 before client 3 starts, yet client 3 returns the older value v0.",
         play: || boxes("R7.6", &plain_quorums()),
     },
     CourseRun {
         id: "R7.7",
         title: "writing back on a read",
-        caption: "Client 2 receives two different values. Before it returns v1, it sends v1 to B and C, and waits \
-                  until a majority has it, so client 3 also returns v1.",
+        caption: "Client 2 receives two different values. Before it returns v1, it writes v1 back to B and C, and waits until a majority has it, so client 3 also returns v1.",
         play: || played(&write_back(), NAMES),
     },
 ];
@@ -233,7 +230,7 @@ pub fn write_back() -> RegisterTrace {
 pub(super) const AVAILABILITY: &[CourseRun] = &[CourseRun {
     id: "R7.8",
     title: "two ways to handle a partition",
-    caption: "C cannot reach A and B. A and B are a majority, so their operations complete. C's read has to wait \
+    caption: "A partition separates C from A and B. Because A and B form a majority, their operations complete, but C's read has to wait \
               until the partition heals.",
     play: || played(&linearizable_store(), &["A", "B", "C"]),
 }];

@@ -16,8 +16,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.1",
         title: "a retried request is counted twice",
-        caption: "Both increments arrive, because only the acknowledgements are lost. The database counts one like \
-                  twice.",
+        caption: "The acknowledgements are lost, so the client retries. Both increments arrive, and the database counts the same like twice.",
         play: || Played::new(retried_increment().text(), likes_style(&["client", "DB"])),
     },
     CourseRun {
@@ -30,27 +29,27 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.3a",
         title: "a removal reaches only one replica",
-        caption: "The client adds x at both replicas, but its removal reaches only A. In the end, B has x and A does \
+        caption: "In run R5.3a the client adds x at both replicas, but its request to remove x reaches only A. In the end, B has x and A does \
                   not.",
         play: || Played::new(still_there().text(), likes_style(NAMES)),
     },
     CourseRun {
         id: "R5.3b",
         title: "an addition reaches only one replica",
-        caption: "The client adds x, but only B receives the request. In the end, B has x and A does not, as in R5.3a.",
+        caption: "In run R5.3b the client adds x, but only B receives the request. In the end, B has x and A does not, as in R5.3a.",
         play: || Played::new(not_yet_here().text(), likes_style(NAMES)),
     },
     CourseRun {
         id: "R5.4",
         title: "tombstones",
-        caption: "Each write carries a timestamp. Only A receives the removal, and it stores a tombstone with the \
+        caption: "Each write carries a timestamp. Only A receives the request to remove x, and stores a tombstone with the \
                   greater timestamp t2.",
         play: || Played::new(tombstone().text(), drawn(NAMES)),
     },
     CourseRun {
         id: "R5.5",
         title: "anti-entropy",
-        caption: "A and B discover that their records for x differ, and both keep the one with the greater timestamp, \
+        caption: "During anti-entropy, A and B discover that their records for x differ, and both keep the one with the greater timestamp, \
                   which is the tombstone.",
         play: || Played::new(reconciled().text(), drawn(&["A", "B"])),
     },

@@ -14,7 +14,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R1.1",
         title: "a request to a web server",
-        caption: "The client sends a request, and waits until the response arrives.",
+        caption: "The client sends a request to a web server, and waits until the response arrives.",
         play: web_request,
     },
     CourseRun {
@@ -26,7 +26,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R1.3",
         title: "inside a remote call",
-        caption: "The shop calls a function that runs on another node. The call looks local, but it consists of two messages, m1 and m2.",
+        caption: "The shop calls a function that runs on another node. The call looks local, but the RPC client and server turn it into two messages, m1 and m2.",
         play: inside,
     },
 ];
@@ -163,7 +163,7 @@ impl Layer for Participant {
                 let status = PaymentStatus { success, transaction, error: None };
                 ctx.send(A, Passed::Return(status));
             }
-            _ => ctx.indicate(Does("goes on")),
+            _ => ctx.indicate(Does("continues")),
         }
     }
 

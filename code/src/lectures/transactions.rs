@@ -19,15 +19,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.5",
         title: "a causal dependency via a user",
-        caption: "A user sees the result of T1 at A, and therefore starts T2 at B. No message goes from A to B. B's \
-                  clock is 6 ms behind, so T2 gets the smaller timestamp.",
+        caption: "A user sees the result of T1 at A, and therefore starts T2 at B. No message passes from A to B, and B's clock is 6 ms behind, so T2 gets the smaller timestamp.",
         play: || Played::new(through_a_person().text(), style()),
     },
     CourseRun {
         id: "R8.6",
         title: "commit wait",
-        caption: "An orange bar shows which times are possible, as far as the node can tell. T1 takes the latest one, \
-                  t = 16. It ends when 16 is the earliest possible time, so 16 is certainly in the past. T2 starts later \
+        caption: "Each orange bar is a node's uncertainty interval, which contains the true time. T1 takes the latest possible time, t = 16, as its timestamp, and waits until 16 is certainly in the past. T2 starts later \
                   at B, and gets t = 24.",
         play: || {
             let clocks = WAITING.to_vec();
@@ -37,8 +35,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.7",
         title: "how a clock's uncertainty grows",
-        caption: "Every 30 seconds, a node queries a time server. In between, it assumes that its clock drifts by 200 \
-                  ppm. This clock drifts by only 60 ppm, so the real error stays below the bound.",
+        caption: "The node queries a time server every 30 seconds. In between, its uncertainty grows, because it assumes a drift of up to 200 ppm. This clock drifts by only 60 ppm, so the actual error stays below the bound.",
         play: || {
             let trace = sawtooth();
             let picture = Some(uncertainty(&trace).inline("R8.7-plot"));
@@ -117,9 +114,9 @@ pub fn uncertainty(trace: &TraceOf<Intervals>) -> Plot {
             error.push((tenths, hundredths(middle.abs_diff(EPOCH + record.at))));
         }
     }
-    let x = Axis::new("time in seconds").with_decimals(1).at_least(0, 900);
+    let x = Axis::new("time (s)").with_decimals(1).at_least(0, 900);
     let y = Axis::new("milliseconds").with_decimals(2).at_least(0, 800);
-    Plot::new("How far off a clock may be", x, y).line("may be off", told).line("is off", error)
+    Plot::new("Clock uncertainty over time", x, y).line("bound", told).line("actual error", error)
 }
 
 /// Returns a time in hundredths of a millisecond, rounded.

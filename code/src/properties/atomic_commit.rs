@@ -41,7 +41,10 @@ where
             continue;
         }
         if commits.asked.get(&tx).is_none_or(|asked| asked.record > place.record) {
-            return Err(place.violates(&format!("committed {tx:?} unasked"), &[]));
+            return Err(place.violates(
+                &format!("committed {tx:?}, although no client had asked to commit it"),
+                &[],
+            ));
         }
         let voted = |node| commits.ready(node, tx).is_some_and(|it| it.record < place.record);
         if let Some(node) = commits.participants(tx).find(|&node| !voted(node)) {
@@ -61,8 +64,8 @@ where
     let commits = Commits::of(trace);
     for (place, event) in &commits.told {
         let (tx, again) = match *event {
-            CommitEvent::Ready(tx) => (tx, "voted on what was over"),
-            CommitEvent::Ended(tx, _) => (tx, "ended once more"),
+            CommitEvent::Ready(tx) => (tx, "voted on a transaction that had already ended"),
+            CommitEvent::Ended(tx, _) => (tx, "ended a transaction twice"),
             CommitEvent::Decided(..) | CommitEvent::WasOver(..) => continue,
         };
         let earlier = commits.ended(place.node, tx).filter(|it| it.record < place.record);
@@ -86,8 +89,9 @@ where
         if let Some(ready) = last
             && commits.crashes_between(place.node, ready.record, place.record)
         {
-            let what =
-                format!("committed {tx:?}, and had not said since its crash that it was ready");
+            let what = format!(
+                "committed {tx:?} without having reported since its crash that it was ready"
+            );
             return Err(place.violates(&what, &[ready.record]));
         }
     }
@@ -141,8 +145,9 @@ where
         let arrived = votes.map(|vote| vote.at + PROMPT).max().unwrap_or(0);
         let counted = trace.records.partition_point(|record| record.at <= arrived) as u64 - 1;
         if is_needless && commits.is_alone(tx, counted.min(place.record)) {
-            let what =
-                format!("aborted {tx:?}, for which all had voted yes, and nothing was wrong");
+            let what = format!(
+                "aborted {tx:?}, although all participants had voted yes and there was no fault"
+            );
             return Err(place.violates(&what, &[]));
         }
     }
@@ -168,7 +173,8 @@ where
             && has_arrived(trace, *began, asked.record)
             && commits.is_alone(tx, place.record)
         {
-            let what = format!("aborted {tx:?}, though nothing was wrong and its keys were free");
+            let what =
+                format!("aborted {tx:?}, although there was no fault and its keys were not locked");
             return Err(place.violates(&what, &[began.record]));
         }
     }
@@ -237,9 +243,9 @@ where
             if takes_part && commits.ended(node, tx).is_none() {
                 let what = match event {
                     CommitEvent::Ready(_) => {
-                        format!("voted yes on {tx:?}, and never heard the end")
+                        format!("voted yes on {tx:?}, but never learned the outcome")
                     }
-                    _ => format!("knew the end of {tx:?}, of which {node} never heard"),
+                    _ => format!("knew the outcome of {tx:?}, but {node} never learned it"),
                 };
                 return Err(place.violates(&what, &[]));
             }

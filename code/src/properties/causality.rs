@@ -20,7 +20,7 @@ where
         None => Ok(()),
         Some(event) => {
             let node = stamps.events[event].node;
-            let explanation = format!("something happened at node {node} and got no timestamp");
+            let explanation = format!("an event at node {node} got no timestamp");
             Err(Violation { explanation, records: vec![stamps.records[event]] })
         }
     }
@@ -53,7 +53,7 @@ where
     let named = |(event, time): (usize, &T)| (time.clone(), stamps.events[event].node);
     for (a, b) in stamps.pairs() {
         if named(a) == named(b) {
-            return Err(stamps.violation(a, b, "so nothing tells them apart"));
+            return Err(stamps.violation(a, b, "so they cannot be told apart"));
         }
         if before.holds(a.0, b.0) && named(a) > named(b) {
             return Err(stamps.violation(a, b, "although the first happened before the second"));

@@ -118,7 +118,10 @@ where
                 let now = difference(time_of_day, monotonic);
                 let before = *ahead.entry(record.node).or_insert(now);
                 if before != now {
-                    return wrong(format!("had its time of day jump by {}", signed(now - before)));
+                    return wrong(format!(
+                        "saw its time-of-day clock jump by {}",
+                        signed(now - before)
+                    ));
                 }
             }
             _ => {}

@@ -37,7 +37,11 @@ where
             (it.instance, &it.value) == (one.instance, &one.value) && it.record < one.record
         };
         if !view.proposed.iter().any(names) {
-            return Err(one.violates("decided", "which no node had proposed there", &[]));
+            return Err(one.violates(
+                "decided",
+                "which no node had proposed in that instance",
+                &[],
+            ));
         }
     }
     Ok(())
@@ -52,7 +56,11 @@ where
     let mut seen = BTreeSet::new();
     for one in &view.decided {
         if !seen.insert((one.node, one.instance)) {
-            return Err(one.violates("decided", "and it had decided there before", &[]));
+            return Err(one.violates(
+                "decided",
+                "but it had already decided in that instance",
+                &[],
+            ));
         }
     }
     Ok(())
@@ -72,7 +80,7 @@ where
         |node, instance| view.decided.iter().any(|it| (it.node, it.instance) == (node, instance));
     for one in proposed.chain(&view.decided) {
         if let Some(node) = view.correct.iter().find(|&&node| !has(node, one.instance)) {
-            let what = format!("and node {node} never decided there");
+            let what = format!("but node {node} never decided in that instance");
             return Err(one.violates("proposed or decided", &what, &[]));
         }
     }

@@ -78,9 +78,7 @@ pub fn turns<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -> Verdict {
         if !in_turn {
             let (at, node) = (ms(record.at), record.node);
             return Err(Violation {
-                explanation: format!(
-                    "at {at} node {node} says {indication:?}, which it had said already"
-                ),
+                explanation: format!("at {at} node {node} reports {indication:?} twice in a row"),
                 records: vec![index],
             });
         }

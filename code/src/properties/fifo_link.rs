@@ -121,8 +121,7 @@ impl<M: Value> Link<M> {
         let missing = &self.sent[missing];
         Violation {
             explanation: format!(
-                "at {} node {to} delivered {:?} from {from}, but {from} had sent {:?} before it, which was not yet \
-                 delivered",
+                "at {} node {to} delivered {:?} from {from} before {:?}, which {from} had sent earlier",
                 ms(got.at),
                 got.msg,
                 missing.msg

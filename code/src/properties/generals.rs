@@ -57,7 +57,9 @@ pub fn decision<V: Terms<Indication = Decide>>(trace: &Trace<V>) -> Verdict {
     let undecided = |node: &NodeId| !decisions.contains_key(node) && !faulty.contains(node);
     match NodeId::all(trace.nodes).find(undecided) {
         Some(node) => Err(Violation {
-            explanation: format!("node {node} is honest and has not decided when the run ends"),
+            explanation: format!(
+                "node {node} is honest, but has not decided by the end of the run"
+            ),
             records: Vec::new(),
         }),
         None => Ok(()),

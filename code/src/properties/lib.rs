@@ -94,3 +94,13 @@ pub enum Kind {
     /// has ended.
     Liveness,
 }
+
+/// Writes how often something happened: `once`, `twice` or `3 times`.
+#[allow(dead_code, reason = "not every topic counts")]
+fn times(count: usize) -> String {
+    match count {
+        1 => "once".to_string(),
+        2 => "twice".to_string(),
+        _ => format!("{count} times"),
+    }
+}

@@ -57,7 +57,7 @@ where
     let missing = |it: &&(NodeId, u64, u64)| !done.contains(&(it.0, it.1));
     match asked.iter().find(missing) {
         Some((client, number, record)) if down.is_empty() => {
-            let explanation = format!("request {number} of node {client} is never done");
+            let explanation = format!("request {number} from node {client} never completes");
             Err(Violation { explanation, records: vec![*record] })
         }
         _ => Ok(()),

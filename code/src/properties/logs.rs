@@ -87,7 +87,7 @@ impl<'a> State<'a> {
 
 /// Describes an entry in words, such as `"m1" of term 2`.
 pub(crate) fn spelled(entry: &Entry) -> String {
-    format!("{} of term {}", entry.message, entry.term)
+    format!("{} from term {}", entry.message, entry.term)
 }
 
 /// Lists the messages of entries: `"m1", "m2"`, or `nothing`.

@@ -151,7 +151,7 @@ where
         Some(node) => {
             let at = ms(get.invoked.at);
             let explanation = format!(
-                "after the get of {at}, nodes A and {node} still do not have the same in {key}"
+                "after the get at {at}, nodes A and {node} still have different values for {key}"
             );
             Err(Violation { explanation, records: vec![get.invoked.position] })
         }

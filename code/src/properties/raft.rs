@@ -122,7 +122,7 @@ pub fn committed_stays<V: Terms>(trace: &Trace<V>) -> Verdict {
         if !is_lost && kept != before.committed() {
             return Err(Violation {
                 explanation: format!(
-                    "node {} had committed {}, and at {} its log has {} in their place",
+                    "node {} had committed {}, but at {} its log has {} instead",
                     moment.node,
                     listed(before.committed()),
                     ms(now.at),

@@ -81,7 +81,7 @@ where
                 };
                 if sent.by == got.from && is_overtaken {
                     let explanation = format!(
-                        "node {} broadcast {:?} before {:?}, and node {node} delivered {2:?} first",
+                        "node {} broadcast {:?} before {:?}, but node {node} delivered {2:?} first",
                         sent.by, sent.msg, got.msg
                     );
                     return Err(Violation { explanation, records: vec![sent.record, got.record] });
@@ -111,7 +111,7 @@ where
             }
             if may_miss == 0 {
                 let explanation =
-                    format!("{:?} is committed, and node {node} never delivers it", sent.msg);
+                    format!("{:?} is committed, but node {node} never delivers it", sent.msg);
                 return Err(Violation { explanation, records: vec![sent.record] });
             }
             may_miss -= 1;

@@ -33,7 +33,8 @@ where
         return Ok(());
     }
     if end.last_led + LONG < end.at {
-        let explanation = format!("a majority is up, but no node leads after {}", ms(end.last_led));
+        let explanation =
+            format!("a majority is up, but there is no leader after {}", ms(end.last_led));
         return Err(Violation { explanation, records: Vec::new() });
     }
     let Some((leader, since)) = end.leader().filter(|(_, since)| since + LONG < end.at) else {
@@ -44,7 +45,7 @@ where
     for (record, node, msg) in &end.broadcast {
         if !end.paused.contains(node) && !known.contains(&**msg) {
             let explanation = format!(
-                "node {leader} leads since {since}, and {msg}, which {node} broadcast, is not in its log"
+                "node {leader} has been the leader since {since}, but its log lacks {msg}, which {node} broadcast"
             );
             return Err(Violation { explanation, records: vec![*record] });
         }
@@ -56,7 +57,7 @@ where
         let state = &end.states[&node];
         if state.committed() != &log[..] {
             let explanation = format!(
-                "node {leader} leads since {since} and has {} entries, and in the end {} are committed at node {node}",
+                "node {leader} has been the leader since {since} and its log has length {}, but the commit length at node {node} is still {} at the end",
                 log.len(),
                 state.committed().len()
             );
@@ -85,7 +86,7 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
         {
             return Err(Violation {
                 explanation: format!(
-                    "node {node} learns at {} that it has lost the election of term {}, and yet stands again at {}",
+                    "node {node} learns at {} that it has lost the election in term {}, yet starts another one at {}",
                     ms(then.at),
                     then.term,
                     ms(now.at)
@@ -97,7 +98,7 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
             if stands && !moment.keeps_log() && comes_from_leader(trace, moment) {
                 return Err(Violation {
                     explanation: format!(
-                        "node {node} copies a leader's log at {}, and still stands in term {}",
+                        "node {node} copies a leader's log at {}, but is still a candidate in term {}",
                         ms(now.at),
                         now.term
                     ),
@@ -140,7 +141,7 @@ impl<'a> Calm<'a> {
             return Ok(());
         }
         let explanation = format!(
-            "nothing has gone wrong, there has been a leader since {}, and at {} node {} still begins term {}",
+            "there has been a leader since {} and no fault has occurred, yet at {} node {} starts term {}",
             ms(leader.at),
             ms(now.at),
             moment.node,

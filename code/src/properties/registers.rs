@@ -97,8 +97,11 @@ where
         it.returned.map_or(!fell(it.invoked.position), |returned| returned.at > it.invoked.at)
     });
     late.map_or(Ok(()), |it| {
-        let explanation =
-            format!("{} starts at {}, and has to wait", call(&it.call), ms(it.invoked.at));
+        let explanation = format!(
+            "{} starts at {} and does not return immediately",
+            call(&it.call),
+            ms(it.invoked.at)
+        );
         Err(Violation { explanation, records: vec![it.invoked.position] })
     })
 }

@@ -46,10 +46,15 @@ where
         if copies.len() > sent {
             return Err(Violation {
                 explanation: format!(
-                    "node {node} delivered {:?} from {} more times than it was broadcast ({} against {sent})",
+                    "node {node} delivered {:?} from {} {}, but it was {}",
                     got.msg,
                     got.from,
-                    copies.len()
+                    crate::times(copies.len()),
+                    if sent == 0 {
+                        "never broadcast".to_string()
+                    } else {
+                        format!("broadcast only {}", crate::times(sent))
+                    }
                 ),
                 records: copies,
             });
@@ -117,7 +122,7 @@ pub(crate) fn agreement_with<M: Value>(
         if let Some(node) = view.correct().find(|&node| !view.has(node, number)) {
             return Err(Violation {
                 explanation: format!(
-                    "node {by} delivered {:?} from {} at {}, and node {node} never did",
+                    "node {by} delivered {:?} from {} at {}, but node {node} never did",
                     got.msg,
                     got.from,
                     ms(got.at)

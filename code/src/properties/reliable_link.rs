@@ -48,9 +48,14 @@ where
             if copies.len() > sent {
                 return Err(Violation {
                     explanation: format!(
-                        "node {to} delivered {:?} from {from} more times than it was sent ({} against {sent})",
+                        "node {to} delivered {:?} from {from} {}, but it was {}",
                         delivered.msg,
-                        copies.len()
+                        crate::times(copies.len()),
+                        if sent == 0 {
+                            "never sent".to_string()
+                        } else {
+                            format!("sent only {}", crate::times(sent))
+                        }
                     ),
                     records: copies,
                 });
@@ -115,8 +120,13 @@ fn undelivered<M: Value>(from: NodeId, to: NodeId, msg: &M, sent: usize, got: us
         (1, 0) => {
             format!("node {from} sent {msg:?} to {to}, and the run ended before {to} delivered it")
         }
+        (_, 0) => {
+            format!("node {from} sent {msg:?} to {to} {sent} times, but {to} never delivered it")
+        }
         _ => format!(
-            "node {from} sent {msg:?} to {to} {sent} times, but {to} delivered only {got} of them"
+            "node {from} sent {msg:?} to {to} {}, but {to} delivered it only {}",
+            crate::times(sent),
+            crate::times(got)
         ),
     }
 }

@@ -33,11 +33,11 @@ where
         let (says, mut records) = match commits[&leader].get(position) {
             Some((first, there, _)) if (first, *there) == (name, data) => continue,
             Some((first, there, record)) => (format!("T{first} and {there:?}"), vec![*record]),
-            None => ("nothing yet".to_string(), vec![]),
+            None => ("no transaction".to_string(), vec![]),
         };
         records.push(index);
         let explanation = format!(
-            "at {at} node {node} commits T{name} at position {}, reaching the state {data:?}; node {leader}, which committed first, has {says} at that position",
+            "at {at} node {node} commits T{name} at position {}, reaching the state {data:?}, but node {leader}, which committed first, has {says} at that position",
             position + 1
         );
         return Err(Violation { explanation, records });

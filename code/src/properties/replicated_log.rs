@@ -71,12 +71,14 @@ where
                     appended.remove(place);
                     continue;
                 }
-                format!("the log has {msg:?} more often than node {from} has appended it")
+                format!("the log has {msg:?} more often than node {from} appended it")
             }
             What::Deliver { indication: LogEvent::Restore { length, state } }
                 if !states.contains(&(length, state)) =>
             {
-                format!("node {node} restores a state that no node was given for {length} entries")
+                format!(
+                    "node {node} restores a state that no node was given for log length {length}"
+                )
             }
             _ => continue,
         };
@@ -125,7 +127,7 @@ where
                 let Some(&(first, needed)) = begun.get(op) else { continue };
                 if reached[node] < needed {
                     let explanation = format!(
-                        "node {node} reads after entry {}, and entry {needed} was delivered before it was asked to",
+                        "node {node} reads after entry {}, although entry {needed} was delivered before the read began",
                         reached[node]
                     );
                     return Err(Violation { explanation, records: vec![first, index] });
@@ -188,7 +190,8 @@ where
     open.retain(|(_, node, _)| down.is_empty() && members.contains(node));
     for (index, node, call) in open {
         if let Some(asked) = missing(call, &removable) {
-            let explanation = format!("node {node} was asked {asked}, and that never ends");
+            let explanation =
+                format!("node {node} was asked {asked}, but the request never completes");
             return Err(Violation { explanation, records: vec![index] });
         }
     }
@@ -247,7 +250,7 @@ where
         let State { log, record, .. } = &last[node];
         if let Some(entry) = log.iter().take(length as usize).find(|entry| !entry.is_replaced()) {
             let explanation = format!(
-                "node {node} was given the state after {length} entries, and still has {entry} of them"
+                "node {node} was given the state at log length {length}, but its log still holds {entry}"
             );
             return Err(Violation { explanation, records: vec![index, *record] });
         }
@@ -266,7 +269,10 @@ pub fn short_log<V: Terms>(trace: &Trace<V>) -> Verdict {
         if kept <= MOST {
             return Ok(());
         }
-        let explanation = format!("node {} keeps {kept} committed entries in its log", moment.node);
+        let explanation = format!(
+            "node {} does not compact its log, which holds {kept} committed entries",
+            moment.node
+        );
         Err(Violation { explanation, records: vec![now.record] })
     })
 }

@@ -90,7 +90,8 @@ where
             }
             What::Deliver { indication: Applied { from, update, .. } } => {
                 if !asked.contains(&(*from, update)) {
-                    let what = format!("at {at} node {node} applies {update:?} as of node {from}");
+                    let what =
+                        format!("at {at} node {node} applies {update:?} as if from node {from}");
                     return broken(format!("{what}, which had not asked for it"));
                 }
                 if !applied.insert((node, *from, update)) {
@@ -117,7 +118,7 @@ where
             if let Some(update) = updates.iter().find(|it| !theirs.contains(it)) {
                 let (by, update) = update;
                 let explanation = format!(
-                    "node {node} has applied {update:?} of {by}, and node {other} never does"
+                    "node {node} has applied {update:?} from {by}, but node {other} never does"
                 );
                 return Err(Violation { explanation, records: Vec::new() });
             }

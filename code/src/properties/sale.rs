@@ -17,7 +17,7 @@ pub fn goods_are_paid<V: Terms<Indication = Done>>(trace: &Trace<V>) -> Verdict 
             let at = ms(record.at);
             return Err(Violation {
                 explanation: format!(
-                    "at {at}: {indication:?}, and the goods are sent but not paid"
+                    "at {at}: {indication:?}, so the goods are dispatched without being paid for"
                 ),
                 records: vec![index],
             });
@@ -64,9 +64,16 @@ pub fn settlement<V: Terms<Request = Order, Indication = Done>>(trace: &Trace<V>
             accounts.get(&number).copied().unwrap_or_default();
         let (paid, over) = (charged > refunded, dispatched + called_off > 0);
         if !over || paid != (dispatched > 0) {
+            let done = |what, count| match count {
+                0 => format!("never {what}"),
+                _ => format!("{what} {}", crate::times(count as usize)),
+            };
             return Err(Violation {
                 explanation: format!(
-                    "when the run ends, order {number} has these totals: charges {charged}, refunds {refunded}, dispatches {dispatched}"
+                    "in the end, order {number} was {}, {} and {}",
+                    done("charged", charged),
+                    done("refunded", refunded),
+                    done("dispatched", dispatched)
                 ),
                 records: vec![index],
             });

@@ -146,7 +146,7 @@ where
         let is_empty = maps.finally[by].get(key).is_none_or(Vec::is_empty);
         if is_empty && !maps.removed.contains(key) {
             let explanation = format!(
-                "node {by} set {key:?} to {}, and in the end it has nothing there",
+                "node {by} set {key:?} to {}, but in the end it has no value for that key",
                 plain(value)
             );
             return Err(Violation { explanation, records: vec![*record] });
@@ -155,9 +155,11 @@ where
             let held = held.get(key).into_iter().flatten();
             if let Some(old) = held.into_iter().find(|it| saw.contains(it)) {
                 let (old, new) = (plain(old), plain(value));
-                let explanation = format!(
-                    "node {by} changed {key:?} from {old} to {new}, but node {node} ends up with {old}"
-                );
+                let change = match new.as_str() {
+                    "nothing" => format!("removed the value {old} from {key:?}"),
+                    _ => format!("changed {key:?} from {old} to {new}"),
+                };
+                let explanation = format!("node {by} {change}, but node {node} ends up with {old}");
                 return Err(Violation { explanation, records: vec![*record] });
             }
         }

@@ -61,7 +61,7 @@ pub fn own_edits<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>)
                 if *now != wanted {
                     let [before, wanted] = [before, wanted].map(String::from_iter);
                     let explanation = format!(
-                        "at {} node {node} had {before:?} and was asked to {}, which makes {wanted:?}; it shows {text:?}",
+                        "at {} node {node} had {before:?} and was asked to {}, which should give {wanted:?}, but it shows {text:?}",
                         ms(*at),
                         describe(edit)
                     );
@@ -125,9 +125,9 @@ pub fn nothing_lost<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<
     for (node, text) in &finally {
         let lost = inserted.difference(&deleted).find(|&&value| !text.contains(value));
         let back = gone.iter().find(|&&value| text.contains(value));
-        let wrong = lost.map(|value| format!("no node deleted {value:?}, but it is not there"));
-        let wrong =
-            wrong.or_else(|| back.map(|value| format!("{value:?} was deleted, but it is there")));
+        let wrong = lost.map(|value| format!("no node deleted {value:?}, but it is missing"));
+        let wrong = wrong
+            .or_else(|| back.map(|value| format!("{value:?} was deleted, but is still present")));
         if let Some(wrong) = wrong {
             let explanation = format!("in the end node {node} shows {text:?}: {wrong}");
             return Err(Violation { explanation, records: Vec::new() });

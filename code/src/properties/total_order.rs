@@ -53,7 +53,7 @@ where
         if let Some((a, b)) = both.find(|(a, b)| (a.from, &a.msg) != (b.from, &b.msg)) {
             return Err(Violation {
                 explanation: format!(
-                    "after the same beginning, node {one} delivered {:?} from {} at {}, and node {other} {:?} from {} \
+                    "after delivering the same messages, node {one} delivered {:?} from {} at {}, and node {other} {:?} from {} \
                      at {}",
                     a.msg,
                     a.from,

@@ -95,12 +95,16 @@ where
         };
         let what = match (&it.call, &it.result) {
             (_, Some(TxResult::Aborted)) if !operations.iter().any(meets) => {
-                "aborts, although no other one uses its keys".to_string()
+                "aborts, although no other transaction uses its keys".to_string()
             }
             (Tx::Snapshot { at: Some(asked), .. }, Some(TxResult::Committed { at, .. }))
                 if at != asked =>
             {
-                format!("asks for the time {}, and gets {}", of_day(*asked), of_day(*at))
+                format!(
+                    "asks for a snapshot at {}, but gets timestamp {}",
+                    of_day(*asked),
+                    of_day(*at)
+                )
             }
             _ => continue,
         };
@@ -164,7 +168,7 @@ fn reads_what_it_asked_for(it: &Op, read: &BTreeMap<Key, Option<u64>>) -> Verdic
         keys => keys.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
     };
     let (asked, got) = (names(asked.iter().collect()), names(read.keys().collect()));
-    let explanation = format!("a transaction asks for {asked}, and gets the values of {got}");
+    let explanation = format!("a transaction asks for {asked}, but gets the values of {got}");
     Err(Violation { explanation, records: positions(&[it]) })
 }
 
@@ -207,7 +211,7 @@ pub fn interval_holds_true_time<V: Terms<Indication = Reading>>(trace: &Trace<V>
         let right = EPOCH + record.at;
         if right < earliest || right > latest {
             let explanation = format!(
-                "at {} the clock of {} says that it is from {} to {}",
+                "at {} the clock of {} reports that the time is between {} and {}",
                 ms(record.at),
                 record.node,
                 of_day(earliest),

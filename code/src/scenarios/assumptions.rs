@@ -27,7 +27,7 @@ impl Run {
             if kind == Kind::Safety && !is_forged { links.min(Links::FairLoss) } else { links };
         let needs_time = kind == Kind::Liveness || assumed.timing == Timing::Synchronous;
         Ok(if links > assumed.links {
-            Some("the links are worse than the algorithm assumes")
+            Some("the links are less reliable than the algorithm assumes")
         } else if failures > assumed.nodes {
             Some("nodes fail in a way that the algorithm need not tolerate")
         } else if needs_time && timing > assumed.timing && !self.is_timely(nodes, assumed.timing) {

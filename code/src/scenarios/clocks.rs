@@ -59,7 +59,7 @@ const PARAMETERS: &[Parameter] = &[
     parameter!(requests = 4 in 1..=100, "how many requests each server gets in a round"),
     parameter!(work = 5 in 0..=1_000, "how many milliseconds a server takes to answer"),
     parameter!(reads = 6 in 1..=10_000, "how many times A reads its clock"),
-    parameter!(every = 300 in 1..=1_000_000, "how many milliseconds lie between two readings"),
+    parameter!(every = 300 in 1..=1_000_000, "milliseconds between two readings"),
 ];
 
 /// Lets A read its clock at regular intervals.

@@ -220,11 +220,12 @@ fn sentence(value: &Printed) -> Option<String> {
 const NODES: Parameter = parameter!(nodes = 4 in 3..=26, "how many nodes");
 const TRANSACTIONS: Parameter =
     parameter!(transactions = 2 in 1..=100, "how many transactions the client makes");
-const GAP: Parameter = parameter!(gap = 15 in 0..=10_000, "how many milliseconds lie between the beginnings of two transactions");
+const GAP: Parameter =
+    parameter!(gap = 15 in 0..=10_000, "milliseconds between the beginnings of two transactions");
 const WORK: Parameter = parameter!(work = 30 in 0..=10_000, "how many milliseconds after its beginning a transaction is to be committed");
 const KEYS: Parameter =
-    parameter!(keys = 2 in 1..=26, "how many keys there are: fewer make more conflicts");
-const CONTENDED: Parameter = parameter!(contended = 1 in 0..=1, "1: all transactions write the same key at the first participant; 0: they never meet");
+    parameter!(keys = 2 in 1..=26, "how many keys there are; fewer keys cause more conflicts");
+const CONTENDED: Parameter = parameter!(contended = 1 in 0..=1, "1: all transactions write the same key at the first participant; 0: they never conflict");
 const REST: Parameter = parameter!(rest = 0 in 0..=60_000, "how many milliseconds later the second half of the transactions begins");
 const MIXED: Parameter = parameter!(mixed = 0 in 0..=1_000, "1 or more: the seed from which the clients, participants and writes are drawn");
 const TIMEOUT: Parameter =

@@ -78,7 +78,7 @@ fn proposal(value: &Printed) -> Option<String> {
     // In a numbered packet of a lower layer, the proposal is a further pair.
     let proposed = Some(proposed).filter(|it| it.form() != Form::Tuple)?;
     let proposed = proposed.first(&|it| it.form() == Form::Quoted)?;
-    Some(format!("{verb}{} for {}", short(proposed), instance.text()))
+    Some(format!("{verb}{} (instance {})", short(proposed), instance.text()))
 }
 
 /// Builds the scenario of total order broadcast over consensus, which is itself over a total order
@@ -170,8 +170,8 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=26, "how many nodes"),
     parameter!(instances = 2 in 1..=1_000, "how many decisions are made"),
     parameter!(proposers = 0 in 0..=26, "how many nodes propose something; 0: all"),
-    parameter!(apart = 4 in 0..=1_000, "how many milliseconds lie between a node's proposals"),
-    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late, far below"),
+    parameter!(apart = 4 in 0..=1_000, "milliseconds between a node's proposals"),
+    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late from the broadcast below"),
 ];
 
 /// Lets each proposer propose a word in each instance, one after the other.

@@ -96,7 +96,7 @@ pub fn style() -> Style {
 fn stamp_label(text: &str) -> String {
     label_by(text, &|value: &Printed| match (value.name(), value.parts()) {
         ("Stamped", _) => Some(value.field("time")?.text().to_string()),
-        ("Send", [to, msg]) => Some(format!("send to {}: {}", short(to), short(msg))),
+        ("Send", [to, msg]) => Some(format!("send {} to {}", short(msg), short(to))),
         _ => None,
     })
 }
@@ -104,8 +104,8 @@ fn stamp_label(text: &str) -> String {
 /// Parameters of a run of a logical clock.
 pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=26, "how many nodes"),
-    parameter!(messages = 4 in 1..=100, "how often each node does something: sends a message, as a rule"),
-    parameter!(pattern = 1 in 0..=1_000_000, "which steps are local and which send to whom: any number is another pattern"),
+    parameter!(messages = 4 in 1..=100, "how many steps each node takes; most steps send a message"),
+    parameter!(pattern = 1 in 0..=1_000_000, "which steps are local and which send to whom: each number gives a different pattern"),
 ];
 
 /// Lets each node take a step every 7 ms, which the pattern chooses.

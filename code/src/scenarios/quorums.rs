@@ -105,11 +105,11 @@ pub fn style(names: &[&str]) -> Style {
 /// Parameters of a run of quorums.
 pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 3..=9, "how many nodes"),
-    parameter!(operations = 4 in 1..=50, "how many operations each node is asked for"),
+    parameter!(operations = 4 in 1..=50, "how many operations each node is asked to perform"),
     parameter!(writers = 0 in 0..=9, "how many nodes set; all others only get. 0: all set and get"),
     parameter!(turns = 0 in 0..=1, "1: one node sets at a time, the last one first"),
-    parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
-    parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
+    parameter!(gap = 40 in 0..=10_000, "milliseconds between the operations of a node"),
+    parameter!(apart = 10 in 0..=10_000, "milliseconds between the first operations of two nodes"),
     parameter!(last_get = 0 in 0..=100_000, "after how many milliseconds A gets once more; 0: it does not"),
     KEYS,
 ];

@@ -170,9 +170,9 @@ fn swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
 /// Parameters of a run of registers.
 pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=9, "how many nodes"),
-    parameter!(operations = 3 in 1..=50, "how many operations each node is asked for"),
-    parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
-    parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
+    parameter!(operations = 3 in 1..=50, "how many operations each node is asked to perform"),
+    parameter!(gap = 40 in 0..=10_000, "milliseconds between the operations of a node"),
+    parameter!(apart = 10 in 0..=10_000, "milliseconds between the first operations of two nodes"),
 ];
 
 /// Number of registers.

@@ -220,15 +220,19 @@ fn style() -> Style {
     let label = |text: &str| {
         let words = [
             ("Call B ", "call "),
-            ("Executed ", "execute for "),
+            ("Executed ", "execute "),
             ("Caller ", ""),
-            ("err timed out", "time-out"),
+            ("err timed out", "timeout"),
             ("err Unknown", "result unknown"),
             ("ok ", "receipt "),
             ("–, ", ""),
             ("Re", "re"),
         ];
-        words.iter().fold(label(text), |text, (from, to)| text.replace(from, to))
+        let text = words.iter().fold(label(text), |text, (from, to)| text.replace(from, to));
+        match text.split(' ').collect::<Vec<_>>()[..] {
+            ["execute", client, call, result] => format!("execute {client}'s {call} → {result}"),
+            _ => text,
+        }
     };
     Style { label, ..Style::default() }
 }
@@ -238,8 +242,8 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 2 in 2..=26, "how many nodes: B is the server, all others call"),
     parameter!(calls = 4 in 1..=10_000, "how many calls each client makes"),
     parameter!(words = 0 in 0..=26, "how many different calls a client makes; 0: all differ"),
-    parameter!(gap = 60 in 0..=10_000, "how many milliseconds lie between two calls of a client"),
-    parameter!(takes = 1 in 0..=10_000, "how many milliseconds of work each letter of a call makes"),
+    parameter!(gap = 60 in 0..=10_000, "milliseconds between two calls of a client"),
+    parameter!(takes = 1 in 0..=10_000, "milliseconds of work for each letter of a call"),
     parameter!(retry = 50 in 30..=10_000, "after how many milliseconds a client tries again"),
 ];
 
@@ -251,7 +255,9 @@ fn workload(parameters: &Parameters) -> Result<Vec<(Time, NodeId, Call<Word>)>, 
     let (n, calls) = (parameters.nodes(), parameters.get("calls"));
     let requests = calls * (u64::from(n) - 1);
     if requests > MOST_REQUESTS {
-        return Err(format!("that makes {requests} calls, and a run has {MOST_REQUESTS} at most"));
+        return Err(format!(
+            "that makes {requests} calls, but a run can have at most {MOST_REQUESTS}"
+        ));
     }
     let mut workload = Vec::new();
     for number in 0..calls {

@@ -95,9 +95,9 @@ fn guarantees() -> Vec<Property<Transactions>> {
 
 const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=5, "how many nodes"),
-    parameter!(operations = 4 in 1..=50, "how many transactions each node is asked for"),
-    parameter!(gap = 60 in 0..=10_000, "how many milliseconds lie between the transactions of a node"),
-    parameter!(apart = 9 in 0..=10_000, "how many milliseconds lie between the first transactions of two nodes"),
+    parameter!(operations = 4 in 1..=50, "how many transactions each node is asked to perform"),
+    parameter!(gap = 60 in 0..=10_000, "milliseconds between the transactions of a node"),
+    parameter!(apart = 9 in 0..=10_000, "milliseconds between the first transactions of two nodes"),
     parameter!(kind = 0 in 0..=6, "what the transactions are: 0 for all kinds, 1 to 6 for one"),
 ];
 

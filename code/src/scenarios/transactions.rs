@@ -105,9 +105,9 @@ fn sentence(value: &Printed) -> Option<String> {
         _ if has("Snapshot") => format!("snapshot of {}", set("keys")),
         _ if has("Aborted") => "aborted".to_string(),
         Some(at) if has("Committed") && set("read").is_empty() => format!("commit at {at}"),
-        Some(at) if has("Committed") => format!("commit at {at}, saw {}", set("read")),
+        Some(at) if has("Committed") => format!("commit at {at}, read {}", set("read")),
         Some(at) if has("Read") => format!("{} at {at}?", set("keys")),
-        _ if value.name() == "Waited" => "wait is over".to_string(),
+        _ if value.name() == "Waited" => "commit wait".to_string(),
         _ if has("Lock") => format!("lock {}", locked(value.find("Lock")?)),
         _ if has("Prepare") => "prepare".to_string(),
         _ if has("End") => match value.find("End")?.part(1)?.inside("Some") {
@@ -146,7 +146,7 @@ fn stamp(at: &Printed) -> Option<String> {
 fn values(collection: &Printed) -> String {
     let item = |it: &Printed| match it.key() {
         "" => short(it),
-        key if it.name() == "None" => format!("no {}", label(key)),
+        key if it.name() == "None" => format!("{} = none", label(key)),
         key => format!("{} = {}", label(key), short(it)),
     };
     collection.parts().iter().map(item).collect::<Vec<_>>().join(", ")
@@ -154,10 +154,10 @@ fn values(collection: &Printed) -> String {
 
 const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=3, "how many nodes"),
-    parameter!(operations = 4 in 1..=50, "how many transactions each node is asked for"),
-    parameter!(gap = 30 in 0..=10_000, "how many milliseconds lie between the transactions of a node"),
-    parameter!(apart = 9 in 0..=10_000, "how many milliseconds lie between the first transactions of two nodes"),
-    parameter!(snapshots = 3 in 0..=10, "one in so many transactions is a snapshot; 0 for none"),
+    parameter!(operations = 4 in 1..=50, "how many transactions each node is asked to perform"),
+    parameter!(gap = 30 in 0..=10_000, "milliseconds between the transactions of a node"),
+    parameter!(apart = 9 in 0..=10_000, "milliseconds between the first transactions of two nodes"),
+    parameter!(snapshots = 3 in 0..=10, "N: one in N transactions is a snapshot; 0: none is"),
     parameter!(mixed = 0 in 0..=1_000, "1 or more: the seed from which the keys of transactions and the times of snapshots are drawn"),
 ];
 

@@ -53,7 +53,7 @@ impl Run {
         }
         if menu.network.loss > MOST_LOSS && menu.network.loss < Rate::percent(100) {
             return Err(
-                "a network that loses more than 90% and not all is hardly ever over: lose less"
+                "a run that loses more than 90% of its packets, but not all, hardly ever ends: lower the loss rate"
                     .to_string(),
             );
         }
@@ -138,7 +138,7 @@ fn check_knob(knob: Knob) -> Result<(), String> {
             Err(format!("{name}: {time} ns is more than a day: too late for a run"))
         }
         Value::Delay(Delay::Uniform(least, most)) if *least > *most => {
-            Err(format!("a delay from {least} to {most} is never"))
+            Err(format!("a delay from {least} to {most} is an empty range"))
         }
         Value::Delay(Delay::Fixed(time) | Delay::Uniform(_, time) | Delay::HeavyTailed(time))
         | Value::Synchrony(

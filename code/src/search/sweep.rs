@@ -91,7 +91,7 @@ impl Sweep {
             return Err("these are shards of different sweeps".to_string());
         }
         if let Some(twice) = self.shards.intersection(&other.shards).next() {
-            return Err(format!("shard {twice}/{} is there twice", self.of));
+            return Err(format!("shard {twice}/{} occurs twice", self.of));
         }
         self.shards.extend(other.shards);
         self.runs += other.runs;

@@ -72,7 +72,7 @@ impl Tally {
         if missing.is_empty() {
             return Ok(());
         }
-        Err(format!("in {} runs there was never: {}", self.runs, missing.join(", ")))
+        Err(format!("none of the {} runs had: {}", self.runs, missing.join(", ")))
     }
 }
 

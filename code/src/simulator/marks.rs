@@ -26,11 +26,11 @@ macro_rules! situations {
 situations! {
     LOST "packet lost" "The network lost a packet.";
     DUPLICATE "duplicate received" "A copy of a packet arrived after the packet.";
-    DUPLICATE_AFTER_DELIVERY "duplicate after delivery" "A copy arrived of a packet whose arrival had led to a delivery.";
+    DUPLICATE_AFTER_DELIVERY "duplicate after delivery" "A copy of a packet arrived after the original had led to a delivery.";
     LATE_DUPLICATE "late duplicate" "A copy arrived after later packets of its link.";
     STALE_DUPLICATE "stale duplicate" "A copy arrived more than a second after the packet.";
     OVERTAKEN "packet overtaken" "A packet arrived after a later one of its link.";
-    HELD_UP "packet held up" "A packet was in flight ten times as long as half of all packets at most.";
+    HELD_UP "packet held up" "A packet's delay was more than ten times the median.";
     CUT "packet lost to a cut" "A packet was sent on a link that was cut.";
     ONE_WAY "one direction cut" "A link was cut while its other direction was open.";
     BOTH_WAYS "both directions cut" "A link was cut while its other direction was cut, too.";
@@ -39,26 +39,26 @@ situations! {
     FLAPPING "link cut again" "A link was cut a third time or more.";
     CRASH "crash" "A node crashed between two events.";
     CRASH_WITHIN "crash within an event" "A node crashed before it had carried out all effects of an event.";
-    STORE_LOST "crash before a store" "What a node was about to write to stable storage was lost.";
-    STORED_NOT_SENT "crash between store and send" "A node had written to stable storage what it could not tell any more.";
-    DELIVERED_NOT_STORED "crash between deliver and store" "A node had delivered what it could not write down any more.";
-    TORN_WRITE "torn write" "Only the beginning of what a node was writing was written.";
-    RECOVERY "recovery" "A node came back.";
-    CRASH_IN_RECOVERY "crash in recovery" "A node crashed while it was coming back.";
+    STORE_LOST "crash before a store" "A node crashed just before writing to stable storage.";
+    STORED_NOT_SENT "crash between store and send" "A node crashed after writing to stable storage, but before sending.";
+    DELIVERED_NOT_STORED "crash between deliver and store" "A node crashed after delivering, but before writing to stable storage.";
+    TORN_WRITE "torn write" "Only the first part of a write reached stable storage.";
+    RECOVERY "recovery" "A node recovered.";
+    CRASH_IN_RECOVERY "crash in recovery" "A node crashed while it was recovering.";
     FORMER_LIFE "packet to a former life" "A packet arrived whose receiver had crashed since it was sent.";
     LAST_WORDS "packet from a former life" "A packet arrived whose sender had crashed since it was sent.";
-    LOST_AT_DEAD "packet to a dead node" "A packet came to a node that was down.";
+    LOST_AT_DEAD "packet to a dead node" "A packet reached a node that was down.";
     PAUSE "pause" "A node stopped for a while.";
-    ZOMBIE "packet after a pause" "A node that had paused sent something as it went on.";
+    ZOMBIE "packet after a pause" "A node sent a packet as it resumed after a pause.";
     SLOW "slow node" "A node became slow.";
     CLOCK "wrong clock" "A clock was off or drifted.";
     CLOCK_STEP "clock step" "A clock jumped.";
     TAMPERED "tampered packet received" "A packet arrived that was not what its sender had sent.";
-    SPOOFED "spoofed packet received" "A packet arrived that named another sender than its own.";
+    SPOOFED "spoofed packet received" "A packet arrived with a forged sender.";
     TRAITOR "packet from a traitor" "A packet of a Byzantine node arrived.";
-    AIMED "fault aimed at the leader" "A fault struck a node because it led.";
-    LEADER_CRASHED "leader crashed" "A node crashed that said it led.";
-    TWO_LEADERS "two leaders at once" "Two nodes said that they led.";
+    AIMED "fault aimed at the leader" "A fault hit a node because it was the leader.";
+    LEADER_CRASHED "leader crashed" "A node that claimed to be the leader crashed.";
+    TWO_LEADERS "two leaders at once" "Two nodes claimed to be the leader.";
     STALE_REPLY "stale reply to a re-elected leader" "A packet arrived at a leader that had led in an earlier term when it was sent.";
 }
 

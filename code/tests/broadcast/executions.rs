@@ -84,7 +84,7 @@ const STRICT: [(&str, &str, &str, &str); 6] = [
         "3",
         "FifoBroadcast",
         "CausalBroadcast",
-        "This run is FIFO, but not causal: A delivers the answer m2 before its own question m1.",
+        "This run is FIFO, but not causal: A delivers the reply m2 before its own message m1.",
     ),
     (
         "4",
@@ -142,7 +142,7 @@ fn if_a_node_may_crash_fifo_total_is_causal_only_with_the_prefix_property() {
         }
     }
     assert_eq!((all, broken), (252, 6));
-    let caption = "B answers m1 with m2, and crashes. A delivers the answer before its own question. The run \
+    let caption = "B replies to m1 with m2, and then crashes. A delivers the reply before its own message m1. The run \
                    nevertheless satisfies FIFO order, and no two nodes deliver both messages in different orders.";
     golden::check_run("ex15-crash", caption, &first.unwrap().picture().text(), &Style::default());
 }

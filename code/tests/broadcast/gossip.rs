@@ -109,8 +109,8 @@ fn somebody_is_missed_as_often_as_the_theory_says() {
     let runs = effort::seeds(200, 2_000);
     let mut plot = Plot::new(
         "How often gossip misses a node",
-        Axis::new("fan-out: nodes that each node forwards to"),
-        Axis::new("runs that miss a node, in per cent").with_decimals(1).at_least(0, 1_000),
+        Axis::new("fan-out"),
+        Axis::new("runs in which some node is not reached (%)").with_decimals(1).at_least(0, 1_000),
     );
     let mut table = String::from(
         "| nodes | packets lost | fan-out | packets per message | runs that miss a node | exact probability | rule of thumb |\n\
@@ -133,8 +133,7 @@ fn somebody_is_missed_as_often_as_the_theory_says() {
     plot = plot.dots("simulated", dots);
     if effort::usual() {
         golden::check("gossip.md", &table);
-        let caption = "The lines are computed exactly, and each circle represents 200 simulated runs. A slightly larger fan-out \
-                       makes a missed node much rarer. Packet loss has the same effect as a smaller fan-out.";
+        let caption = "The lines are computed exactly, and each circle represents 200 simulated runs. A slightly larger fan-out makes it much less likely that a node is missed. Packet loss has the same effect as a smaller fan-out.";
         golden::check("gossip-plot.html", &plot.figure("gossip-plot", caption));
     }
 }

@@ -39,7 +39,7 @@ const picture = (/** @type {Locator} */ box) => box.evaluate(async (root) => {
 
 /** Takes a step, after which a lab offers all its controls, and unfolds "More". @param {Locator} box */
 const more = (box) => box.evaluate((root) => {
-    if (!root.matches(".lab-begun")) root.querySelector("[aria-label='One event on']").click();
+    if (!root.matches(".lab-begun")) root.querySelector("[aria-label='One event forward']").click();
     root.querySelector(".lab-more").open = true;
 });
 
@@ -141,7 +141,7 @@ const ABILITIES = {
     },
     "hands: a node crashes at the moment that is shown, and undo brings it back": async (box) => {
         await box.getByLabel("Event", { exact: true }).press("Home");
-        for (let i = 0; i < 3; i += 1) await click(box, "One event on");
+        for (let i = 0; i < 3; i += 1) await click(box, "One event forward");
         const before = await picture(box);
         await box.getByRole("button", { name: "Node A" }).click();
         await box.getByRole("button", { name: "Crash it" }).click();
@@ -234,7 +234,7 @@ export async function testLabs({ open, test, each, barriers }) {
                 await page.locator(`#${await box.getAttribute("id")}.lab-live`).waitFor();
             }
             await page.emulateMedia({ reducedMotion: "reduce" });
-            await page.locator("[aria-label='One event on']").evaluateAll((all) => all.forEach((step) => step.click()));
+            await page.locator("[aria-label='One event forward']").evaluateAll((all) => all.forEach((step) => step.click()));
             for (const theme of ["light", "navy"]) {
                 await page.evaluate((theme) => document.documentElement.classList.replace("light", theme), theme);
                 assert.deepEqual(await barriers(page, ".lab-live"), [], theme);
@@ -481,7 +481,7 @@ export async function testLabs({ open, test, each, barriers }) {
         const sizes = [];
         for (let part = 0; part < 12; part += 1) {
             await visitor.toEnd();
-            await visitor.press("One event on");
+            await visitor.press("One event forward");
             await picture(box);
             sizes.push(await box.locator("*").count());
         }
@@ -500,7 +500,7 @@ export async function testLabs({ open, test, each, barriers }) {
         const { box } = await lab(RAFT, "raft");
         await more(box);
         await click(box, "Break it");
-        for (const [bug, says] of /** @type {[string, RegExp][]} */ ([["a deposed leader does not start its election timer", /^✗ .*no node leads/], ["a node acknowledges entries that are only in its memory", /^✗ /]])) {
+        for (const [bug, says] of /** @type {[string, RegExp][]} */ ([["a deposed leader does not start its election timer", /^✗ .*there is no leader/], ["a node acknowledges entries that are only in its memory", /^✗ /]])) {
             await box.getByLabel("which bug").selectOption(await box.locator("option", { hasText: bug }).getAttribute("value"));
             await click(box, "Find a counterexample");
             await box.locator(".lab-culprit").getByText(says).waitFor();
@@ -510,7 +510,7 @@ export async function testLabs({ open, test, each, barriers }) {
         const { box } = await lab(BROADCASTS, "reliable-broadcast");
         await more(box);
         await click(box, "Predict");
-        await click(box, "Let there be 2 messages");
+        await click(box, "Use 2 messages");
         assert.ok((await box.getByRole("group", { name: "Answers" }).getByRole("button").count()) >= 2);
     };
     special["on a phone, the whole width of Raft's diagram is seen"] = async () => {

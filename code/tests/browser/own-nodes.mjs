@@ -102,7 +102,7 @@ await test("your nodes: the page draws the nodes of the project, and shows their
         assert.ok(await box.locator(view).first().isVisible(), view);
         assert.ok((await box.locator(view).first().locator("text", { hasText: /^[A-C]$/ }).count()) >= 2, `${view} names the nodes`);
     }
-    await click(box, "One event on");
+    await click(box, "One event forward");
     await box.locator(".lab-detail summary").click();
     assert.match(await box.locator(".lab-detail pre").innerText(), /Unbuffered \{\s*sent: \d/);
 });

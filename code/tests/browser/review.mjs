@@ -40,7 +40,7 @@ function pasts(run) {
 const FRESH = [
     ["fresh-fifo-delivered", "ch02-models/2.4-fifo-links", ({ question, run }) => {
         const until = Number(/just after (\S+) ms/.exec(question)?.[1]);
-        const sent = run.flatMap((says) => /is asked: send (\w+)/.exec(says)?.[1] ?? []);
+        const sent = run.flatMap((says) => /is asked to send (\w+)/.exec(says)?.[1] ?? []);
         const received = run.flatMap((says) => (parseFloat(says) <= until && /B receives (\w+)/.exec(says)?.[1]) || []);
         const missing = sent.findIndex((message) => !received.includes(message));
         return sent.slice(0, missing < 0 ? sent.length : missing);

@@ -61,7 +61,7 @@ const live = (page) => page.locator("[data-program].lab-live").first().waitFor({
 await test("the lab runs the example, and its address keeps a change", `${url}write.html`, async (box, page) => {
     await live(page);
     assert.match(await box.locator("figure.run").innerText(), /Marker/);
-    await box.getByRole("button", { name: "One event on" }).click();
+    await box.getByRole("button", { name: "One event forward" }).click();
     const crashes = box.getByLabel(/crashes/).first();
     await crashes.selectOption("2");
     await page.waitForURL(/#lab=run-/);
@@ -94,7 +94,7 @@ await test("the server draws the course's scenarios, and refuses an unknown name
 });
 
 await test("a published page has the figure and no lab", pathToFileURL(join(TARGET, "book/write.html")).href, async (box) => {
-    assert.match(await box.locator("figcaption").innerText(), /keeps every guarantee/);
+    assert.match(await box.locator("figcaption").innerText(), /satisfies every guarantee/);
     assert.equal(await box.getAttribute("data-chapter"), null);
 });
 

@@ -38,7 +38,7 @@ export class Visitor {
     async stepTo(sentence) {
         const last = await this.box.evaluate((root, source) => {
             const told = () => root.querySelector(".lab-told")?.textContent ?? "";
-            const step = /** @type {HTMLElement} */ (root.querySelector("[aria-label='One event on']"));
+            const step = /** @type {HTMLElement} */ (root.querySelector("[aria-label='One event forward']"));
             let steps = 0;
             do step.click();
             while (!new RegExp(source).test(told()) && (steps += 1) < 300);

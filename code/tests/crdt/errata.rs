@@ -102,8 +102,8 @@ fn between_two_equal_positions_one_delete_removes_two_characters() {
     let trace = playing(literal::Text::new().over(causal!()), &requests, &script);
     assert_eq!([A, B].map(|node| finally(&trace, node)), ["b", "b"]);
     let why = shared_text::own_edits(&trace).unwrap_err().explanation;
-    assert!(why.contains("which makes \"xb\"; it shows \"b\""), "{why}");
-    let caption = "a and b have the same position, 0.5. A inserts x between them, so x also gets position 0.5, and \
+    assert!(why.contains("which should give \"xb\", but it shows \"b\""), "{why}");
+    let caption = "The characters a and b have the same position, 0.5. A inserts x between them, so x also gets position 0.5, and \
                    the same identifier as a. When B deletes a, x disappears with it.";
     golden::check_run("text-equal-positions", caption, &trace.text(), &style());
     let repaired = playing(Text::new().over(causal!()), &requests, &script);

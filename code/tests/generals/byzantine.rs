@@ -135,8 +135,7 @@ fn three_generals_do_not() {
     assert_eq!((runs.len(), failures.len()), (21, 4));
     let (order, lies) = failures[0].clone();
     let trace = play(oral(3, 1), 3, order, lies);
-    let caption = "The commander A tells both lieutenants to attack. B, the traitor, tells C that A said retreat. C has \
-                   heard each plan once, and cannot know who is lying. Ties are resolved in favour of retreat, so C \
+    let caption = "The commander A tells both lieutenants to attack. B, the traitor, tells C that A ordered a retreat. C has heard each order once, and cannot know who is lying. Ties are resolved in favour of retreat, so C \
                    retreats, although \
                    the honest commander told it to attack.";
     golden::check_run("byzantine-three", caption, &as_sent(trace).text(), &style());

@@ -34,8 +34,7 @@ fn a_shop_asks_again_until_it_knows() {
     let answer = PacketId { from: PAYMENTS, to: SHOP, ordinal: 1, copy: 0 };
     let trace = order(false, [(answer, Fate::Lost)]);
     assert_eq!(done(&trace), [Done::Charged(1), Done::Dispatched(1)]);
-    let caption = "The response is lost, so the shop retries. The payments service has already charged the card. It \
-                   confirms the payment without charging the card again.";
+    let caption = "The response is lost, so the shop retries. The payments service has already charged the card, so it confirms the payment without charging it again.";
     golden::check_run("sale-asks-again", caption, &trace.text(), &trade_style());
 }
 

@@ -130,7 +130,7 @@ fn of_three_attacks_a_plain_link_withstands_none_and_an_authenticated_one_all() 
         |packet: &Sealed<Word>, _: &mut Draws| Sealed { msg: more(&packet.msg), ..packet.clone() };
     let sealed = attacked(sealed(), more);
     assert_eq!(received(&sealed), [(A, "pay C 10".to_string())]);
-    let caption = "B checks the MACs. The check fails for both the modified message and the forged sender, and B \
+    let caption = "B checks the MACs. The check fails for the modified message and for the one with the forged sender, and B \
                    ignores the replay of message 3.";
     let style = Style { layers: Layers::Packets, ..Style::default() };
     golden::check_run("adversary-sealed", caption, &sealed.text(), &style);

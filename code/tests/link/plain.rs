@@ -127,8 +127,7 @@ fn at_most_once_skips_what_a_crash_at_the_boundary_hits() {
     let report = crash_at_the_boundary("fifo-link-at-most-once", 1);
     assert_eq!(delivered_words(&report), ["bravo"]);
     assert!(report.broken().is_none() && report.promised);
-    let caption =
-        "At most once: B records that it has delivered alfa, crashes, and never delivers it.";
+    let caption = "With at-most-once delivery, B records that it has delivered alfa, crashes, but never delivers it.";
     golden::check_run("durable-at-most-once", caption, &report.trace, &Style::default());
 }
 
@@ -137,7 +136,7 @@ fn at_least_once_repeats_what_a_crash_at_the_boundary_hits() {
     let report = crash_at_the_boundary("fifo-link-at-least-once", 1);
     assert_eq!(delivered_words(&report), ["alfa", "alfa", "bravo"]);
     assert!(report.broken().is_none() && report.promised);
-    let caption = "At least once: B delivers alfa, crashes before recording the delivery, and delivers it again.";
+    let caption = "With at-least-once delivery, B delivers alfa, crashes before recording the delivery, and delivers it again.";
     golden::check_run("durable-at-least-once", caption, &report.trace, &Style::default());
 }
 

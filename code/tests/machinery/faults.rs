@@ -112,8 +112,8 @@ fn cell(tally: &Tally, mark: Option<&str>) -> String {
     let beyond = tally.runs - tally.promised;
     let (_, worst) = tally.broken_runs;
     match (beyond, worst) {
-        (0, _) => format!("{seen}kept"),
-        (_, 0) => format!("{seen}(kept)"),
+        (0, _) => format!("{seen}hold"),
+        (_, 0) => format!("{seen}(hold)"),
         (_, worst) => format!("{seen}*broken in {worst}*"),
     }
 }
@@ -175,7 +175,7 @@ fn a_mark_that_is_required_and_never_seen_is_an_error_that_names_it() {
     assert_eq!(tally.require(&[LOST]), Ok(()));
     assert_eq!(
         tally.require(&[LOST, TORN_WRITE, PAUSE]),
-        Err("in 6 runs there was never: torn write, pause".to_string())
+        Err("none of the 6 runs had: torn write, pause".to_string())
     );
     assert!(tally.require(&["unicorn"]).unwrap_err().contains("no mark \"unicorn\""));
     let told = tally.to_string();

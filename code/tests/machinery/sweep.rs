@@ -29,7 +29,7 @@ fn in_shards(options: &[&str]) -> (bool, String) {
     let files: Vec<_> = files.iter().map(|file| file.to_str().unwrap()).collect();
     let merged = sweep(&[&["--merge"], files.as_slice()].concat()).unwrap();
     let twice = sweep(&["--merge", files[0], files[0]]).unwrap_err();
-    assert_eq!(twice, "shard 1/3 is there twice");
+    assert_eq!(twice, "shard 1/3 occurs twice");
     let (_, part) = sweep(&["--merge", files[2]]).unwrap();
     assert!(part.ends_with("without these shards of 3: 1, 2\n"), "{part}");
     merged

@@ -87,9 +87,9 @@ fn is_near(share: f64, chance: f64, runs: u64) -> bool {
 
 fn empty_plot() -> Plot {
     Plot::new(
-        "How often a quorum is up",
-        Axis::new("chance that a replica is faulty, in per cent"),
-        Axis::new("operations that end, in per cent").with_decimals(1).at_least(0, 1_000),
+        "Availability of a quorum",
+        Axis::new("probability that a replica is faulty (%)"),
+        Axis::new("operations that complete (%)").with_decimals(1).at_least(0, 1_000),
     )
 }
 

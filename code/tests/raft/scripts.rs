@@ -168,20 +168,19 @@ fn figure_8_of_the_paper() {
         entries(&after),
         ["A:  (0)", "B: e1/2 (0)", "C: e1/2 (0)", "D: e1/2 (0)", "E: e1/2 (0)"]
     );
-    let caption = |when: &str| format!("Figure 8 from the paper: {when}.");
-    for (name, logs, when) in [
+    for (name, logs, caption) in [
         (
             "raft-figure-8-before",
             &before,
-            "A is the leader in term 3, and its entry from term 1 is on four of five nodes",
+            "As in figure 8 of the paper, A is the leader in term 3, and its entry from term 1 is on four of five nodes.",
         ),
         (
             "raft-figure-8-after",
             &after,
-            "A has crashed, E is the leader in term 4, and its entry has replaced A's",
+            "Later, A has crashed, E is the leader in term 4, and its entry has replaced A's.",
         ),
     ] {
-        golden::check(&format!("{name}.html"), &logs_figure(name, &caption(when), logs));
+        golden::check(&format!("{name}.html"), &logs_figure(name, caption, logs));
     }
 }
 
@@ -231,12 +230,13 @@ fn figure_7_of_the_paper() {
         world.nodes().map(|node| Log::of(&node.to_string(), &facts(node))).collect()
     };
     world.run_until(MILLIS).unwrap();
-    let caption = "Before: A is about to win the election for term 8. B to G have logs (a) to (f) of figure 7.";
+    let caption =
+        "A is about to win the election for term 8. B to G have logs (a) to (f) of figure 7.";
     let before = logs_figure("raft-figure-7-before", caption, &logs(&world));
     golden::check("raft-figure-7-before.html", &before);
     world.run_until(2_000 * MILLIS).unwrap();
     let after = logs(&world);
-    let caption = "After: A is the leader in term 8, and has broadcast one message. All logs are now identical to A's.";
+    let caption = "A has become the leader in term 8, and has broadcast one message. All logs are now identical to A's.";
     golden::check("raft-figure-7-after.html", &logs_figure("raft-figure-7-after", caption, &after));
     for log in &after {
         assert_eq!(log.entries, after[0].entries);

@@ -66,7 +66,7 @@ fn cost(differing: u32) -> (u64, u64) {
         What::Store { changes } => changes.len() as u32,
         _ => 0,
     });
-    assert_eq!(written.sum::<u32>(), differing, "B takes over what it has missed");
+    assert_eq!(written.sum::<u32>(), differing, "B adopts the records that it has missed");
     (packets, bytes as u64)
 }
 
@@ -91,13 +91,13 @@ fn reconciling_costs_in_proportion_to_the_difference() {
     };
     let most = i64::from(*differing.last().unwrap());
     let plot = Plot::new(
-        "What it costs to reconcile two replicas",
-        Axis::new("keys that differ, of 1,000"),
+        "The cost of reconciling two replicas",
+        Axis::new("keys that differ (out of 1,000)"),
         Axis::new("bytes").at_least(0, 2 * all as i64),
     )
-    .line("tree of hashes", points(|cost| cost.1))
-    .line("everything, both ways", vec![(0, 2 * all as i64), (most, 2 * all as i64)]);
-    let caption = "The cost of comparing two replicas with 1,000 records each, if one replica has missed some writes. A \
+    .line("Merkle tree", points(|cost| cost.1))
+    .line("all records, both ways", vec![(0, 2 * all as i64), (most, 2 * all as i64)]);
+    let caption = "The lines show how many bytes two replicas with 1,000 records each exchange if one of them has missed some writes. A \
                    hash counts as 8 bytes, and a record as 24.";
     golden::check("merkle-plot.html", &plot.figure("merkle-plot", caption));
 }

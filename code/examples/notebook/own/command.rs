@@ -28,7 +28,7 @@ Options:
   --until MS       draw only the first MS milliseconds; the verdicts are those of the whole run
   --caption TEXT   caption of the picture, for {{#run}} on a page
   --help           this text
-Exit status: 0 if all guarantees were kept, 1 if one was broken, 2 if the options are wrong or the code panics.";
+Exit status: 0 if all guarantees hold, 1 if one is broken, 2 if the options are wrong or the code panics.";
 
 /// The options that exercises lack.
 #[derive(Default)]

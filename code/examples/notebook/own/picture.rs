@@ -23,7 +23,7 @@ pub(super) fn picture(report: &Report, style: &Style) -> String {
     }
     lines.insert(0, drawn.header);
     if end < drawn.events.len() || trace.records.len() < report.trace.records.len() {
-        lines.push("… the run goes on (--json has all events)".to_owned());
+        lines.push("… the run continues (--json lists all events)".to_owned());
     }
     lines.join("\n") + "\n"
 }

@@ -20,7 +20,7 @@ const QUESTIONS: &[Question] = &[
     },
     Question {
         guarantees: &["raft::log_matching"],
-        ask: "Two logs agree on an entry, and not on what comes before it. Which request did the follower take over, and did it compare everything that was in it?",
+        ask: "Two logs agree on an entry, and not on what comes before it. Which request did the follower accept, and did it compare everything that was in it?",
     },
     Question {
         guarantees: &["raft::leader_completeness"],
@@ -88,7 +88,7 @@ const QUESTIONS: &[Question] = &[
     },
     Question {
         guarantees: &["reliable_broadcast::validity", "total_order::validity_without_crash"],
-        ask: "The node has broadcast the message, and never delivers it. What does it wait for?",
+        ask: "The node has broadcast the message, but never delivers it. What does it wait for?",
     },
     Question {
         guarantees: &["reliable_broadcast::agreement", "total_order::agreement_without_crash"],

@@ -57,7 +57,7 @@ pub(crate) const RAFT: Template = Template {
         ),
         (
             "on_log_request",
-            "If this is the leader of your term, follow it. If the entries before the suffix are the same in your log, take over the suffix, and say how many entries you share with the leader now. Otherwise refuse.",
+            "If this is the leader of your term, follow it. If the entries before the suffix are the same in your log, adopt the suffix, and say how many entries you share with the leader now. Otherwise refuse.",
         ),
         (
             "follow",

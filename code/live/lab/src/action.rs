@@ -221,7 +221,7 @@ impl State {
 
     /// When the packet that this record is about arrives; if it does not, soon after it was sent.
     fn arrival(&self, record: usize, chapter: &Chapter) -> Result<Time, String> {
-        let way = self.look(record, chapter)?.packet.ok_or("this is no packet")?;
+        let way = self.look(record, chapter)?.packet.ok_or("this is not a packet")?;
         Ok(way.arrives.unwrap_or(way.sent + LATER))
     }
 
@@ -244,7 +244,8 @@ impl State {
     fn send_on(&mut self, record: usize, at: &[Time], chapter: &Chapter) -> Result<(), String> {
         let place = self.place(record, chapter)?;
         let record = place.played.trace.records.get(place.record);
-        let packet = record.and_then(|record| packet(&record.what)).ok_or("this is no packet")?;
+        let packet =
+            record.and_then(|record| packet(&record.what)).ok_or("this is not a packet")?;
         let id = EventId::Packet(packet);
         if let Some(hand) = &mut self.hand
             && place.played.pending.iter().any(|event| event.id == id)

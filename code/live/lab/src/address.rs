@@ -17,8 +17,8 @@ impl State {
     /// Reads the text that [`address`](State::address) returns. The error explains any other text.
     pub fn from_address(address: &str, chapter: &Chapter) -> Result<State, String> {
         let (_, code) = address.split_once(':').ok_or("it names no lab")?;
-        let bytes = decoded(code).ok_or("it is cut off, or changed")?;
-        let text = String::from_utf8(bytes).map_err(|_| "it is cut off, or changed")?;
+        let bytes = decoded(code).ok_or("it is truncated or has been altered")?;
+        let text = String::from_utf8(bytes).map_err(|_| "it is truncated or has been altered")?;
         State::read(&text, chapter)
     }
 }

@@ -59,8 +59,7 @@ pub struct Outcome {
     pub near: Option<&'static str>,
 }
 
-const LUCK: &str =
-    "That happens with these settings anyway. Choose Start again, and bring it about yourself.";
+const LUCK: &str = "With these settings, that happens without your help. Choose Start again, and cause it yourself.";
 
 impl State {
     /// Returns the challenges that this run meets or nearly meets. Only the correct algorithm counts.

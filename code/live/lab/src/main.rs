@@ -37,7 +37,7 @@ fn show(address: &str) -> Result<bool, String> {
     println!("{}", terminal(&played.trace, std::io::stdout().is_terminal(), &scenario.style));
     for (guarantee, violation) in &played.verdicts {
         match violation {
-            None => println!("kept    {}", guarantee.says),
+            None => println!("holds   {}", guarantee.says),
             Some(violation) => {
                 println!("BROKEN  {}\n        {}", guarantee.says, violation.explanation)
             }

@@ -140,7 +140,7 @@ impl State {
         let now = ended.clone().unwrap_or(world.now());
         let trouble = match records > player.most {
             true => Some(format!(
-                "This run is too long for a page, and was broken off after {events} events."
+                "This run is too long for a page, and was stopped after {events} events."
             )),
             false => ended.err(),
         };

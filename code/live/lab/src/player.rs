@@ -80,7 +80,8 @@ impl<'a> Player<'a> {
             if records > MOST_RECORDS_IN_EPOCHS {
                 return Err("This run has become too long for a page. Start again.".to_string());
             }
-            player.world = player.world.abridged().ok_or("this run cannot go on without end")?;
+            player.world =
+                player.world.abridged().ok_or("this run cannot continue indefinitely")?;
         }
         if since > begun {
             CHECKPOINT

@@ -102,7 +102,7 @@ impl State {
                 "it is changed: {}",
                 error.to_string().split(" at line ").next().unwrap_or_default()
             ),
-            false => "it is cut off, or changed".to_string(),
+            false => "it is truncated or has been altered".to_string(),
         })?;
         state.check(chapter)?;
         Ok(state)

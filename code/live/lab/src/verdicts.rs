@@ -67,13 +67,11 @@ pub(crate) fn judged(
             }
         }
         match result {
-            None => judged("open", Some("judged when the run is over".to_string()), None),
+            None => judged("open", Some("checked when the run is over".to_string()), None),
             Some(None) => judged("kept", None, Some(if is_liveness { end } else { 0 })),
-            Some(Some(_)) if played.assumptions.rule_out(guarantee) => judged(
-                "open",
-                Some("only about runs in which nothing goes wrong".to_string()),
-                None,
-            ),
+            Some(Some(_)) if played.assumptions.rule_out(guarantee) => {
+                judged("open", Some("applies only to runs without faults".to_string()), None)
+            }
             Some(Some(violation)) => {
                 let explanation = match lab.typed {
                     // These explanations quote what the reader has typed.

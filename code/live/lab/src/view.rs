@@ -75,7 +75,7 @@ impl Picture {
     fn of(prefix: &str, trace: &Trace<Text>, style: &Style) -> Self {
         let svg::Live { svg, heights, words } = svg::live(prefix, trace, style);
         let told = |text: String| match style.goes_on {
-            true => text.replace(", and never delivers it", ", and has not delivered it yet"),
+            true => text.replace(", but never delivers it", ", but has not delivered it yet"),
             false => text,
         };
         let words: Vec<_> = words.into_iter().map(|it| (it.index, told(it.text))).collect();
@@ -214,7 +214,7 @@ impl State {
 }
 
 fn notes(played: &Played) -> Vec<String> {
-    let idles = "From here on, the nodes only retransmit what has not been acknowledged.";
+    let idles = "From here on, the nodes only retransmit unacknowledged messages.";
     let notes = [(played.idles, idles), (played.is_interleaved, INTERLEAVED)];
     let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string());
     notes.chain(played.trouble.clone()).collect()
@@ -253,7 +253,7 @@ fn pending(event: &PendingEvent, trace: &Trace<Text>, style: &Style) -> Pending 
             let timer = timer_name(timer, style).unwrap_or_else(|| "next timer".to_string());
             format!("{}: the {timer} expires", name(*node))
         }
-        (EventId::Request(_), Some(node)) => format!("{} is asked: {what}", name(node)),
+        (EventId::Request(_), Some(node)) => format!("{} gets the request \"{what}\"", name(node)),
         (_, Some(node)) => format!("{}: {what}", name(node)),
         (_, None) => what,
     };

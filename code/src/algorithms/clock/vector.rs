@@ -10,7 +10,7 @@
 //!
 //! **How it works**: a timestamp has an entry for each node, which says how many events of
 //! that node are known. A node counts its own events in its own entry, sends all entries
-//! along with every message, and takes over higher entries from the messages it receives.
+//! along with every message, and adopts higher entries from the messages it receives.
 //!
 //! **Source**: notes, section 4.1 (A08).
 //!

@@ -101,7 +101,7 @@ pub enum Packet<V> {
     Get(OpId, Key),
     /// Replica to client: this is the value.
     Answer(OpId, Stamped<V>),
-    /// Client to replica: take over this value, unless you have a newer one.
+    /// Client to replica: adopt this value, unless you have a newer one.
     Set(OpId, Key, Stamped<V>),
     /// Replica to client: I have that value, or a newer one.
     Ok(OpId),
@@ -143,7 +143,7 @@ pub struct RegisterState<V> {
 pub enum RegisterWrite<V> {
     /// The writer has used this number.
     Numbered(Timestamp),
-    /// The replica takes over this value.
+    /// The replica adopts this value.
     Has(Key, Stamped<V>),
 }
 // ANCHOR_END: state

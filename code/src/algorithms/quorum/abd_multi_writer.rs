@@ -86,7 +86,7 @@ pub struct RegisterState<V> {
 pub enum RegisterWrite<V> {
     /// A set has used this number.
     Numbered(u64),
-    /// The replica takes over this value.
+    /// The replica adopts this value.
     Has(Key, Stamped<V>),
 }
 

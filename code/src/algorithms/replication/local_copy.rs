@@ -29,12 +29,12 @@ on request to read key
 on request to write value to key
     time ← time + 1
     send Update(key, (time, me), value) to every other node
-    take_over(key, (time, me), value)
+    adopt(key, (time, me), value)
 
 on receiving Update(key, stamp, value)
-    take_over(key, stamp, value)
+    adopt(key, stamp, value)
 
-function take_over(key, stamp, value)      -- last writer wins
+function adopt(key, stamp, value)          -- last writer wins
     time ← max(time, the number in stamp)
     if key is not in copy, or stamp > copy[key].stamp
         copy[key] ← (stamp, value)
@@ -79,8 +79,8 @@ impl<V: Value> LocalCopy<V> {
     }
 
     // ANCHOR: take_over
-    /// Takes over a write, unless the copy has one with a greater timestamp.
-    fn take_over(&mut self, Update { key, stamp, value }: Update<V>) {
+    /// Adopts a write, unless the copy has one with a greater timestamp.
+    fn adopt(&mut self, Update { key, stamp, value }: Update<V>) {
         self.time = self.time.max(stamp.0);
         if self.copy.get(&key).is_none_or(|(known, _)| stamp > *known) {
             self.copy.insert(key, (stamp, value));
@@ -110,7 +110,7 @@ impl<V: Value> Layer for LocalCopy<V> {
                 for node in NodeId::all(self.nodes).filter(|&node| node != me) {
                     ctx.send(node, update.clone());
                 }
-                self.take_over(update);
+                self.adopt(update);
                 RegisterResult::Done
             }
         };
@@ -123,7 +123,7 @@ impl<V: Value> Layer for LocalCopy<V> {
         Deliver { msg: update, .. }: Deliver<Update<V>>,
         _: &mut Context<Self>,
     ) {
-        self.take_over(update);
+        self.adopt(update);
     }
     // ANCHOR_END: handlers
 

@@ -4,6 +4,7 @@ use super::layout::{Layout, Metrics, Placed};
 use super::text::text;
 use super::{Bar, Place, Window};
 use crate::drawing::{COLOURS, escape, identifier, text_width};
+use crate::wording::reworded;
 
 /// Styles of pictures of histories, in addition to those of runs. `runs.css` has the same rules for
 /// pages.
@@ -43,7 +44,7 @@ pub fn figure(id: &str, caption: &str, window: &Window) -> String {
         "<figure class=\"run\" id=\"{id}\">\n\
          <div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">\n\
          {}</div>\n<figcaption>{caption}</figcaption>\n\
-         <details>\n<summary>The same as text</summary>\n<pre>{}</pre>\n</details>\n</figure>\n",
+         <details>\n<summary>The same history as text</summary>\n<pre>{}</pre>\n</details>\n</figure>\n",
         picture(&id, window, Medium::Page),
         lines.join("\n")
     )
@@ -72,14 +73,14 @@ enum Medium {
 /// Returns the verdict and the meaning of the dots, in lines of this width.
 fn explanation(window: &Window, width: i32) -> Vec<String> {
     let numbers = match window.bars.iter().any(|bar| matches!(bar.place, Place::Before(..))) {
-        true => "The numbers are an order that explains the others.",
+        true => "The numbered dots show a valid order in which these operations could take effect.",
         false => "",
     };
     let earlier = match window.bars.iter().any(|bar| bar.place == Place::Earlier) {
-        true => "A dot without a number took effect before them.",
+        true => "An operation whose dot has no number took effect earlier.",
         false => "",
     };
-    (window.summary.lines().chain(numbers.lines()).chain(earlier.lines()))
+    (reworded(&window.summary).lines().chain(numbers.lines()).chain(earlier.lines()))
         .flat_map(|line| wrap(line, width))
         .collect()
 }

@@ -43,7 +43,7 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
         What::Clock { clock } => (short(&clock_text(*clock)), Look::Note),
         What::Forge { forgery, .. } => (short(&forgery_text(*forgery)), Look::Fault),
         What::Betray => ("turns traitor".to_string(), Look::Fault),
-        What::Endless => ("endless: error".to_string(), Look::Fault),
+        What::Endless => ("endless loop".to_string(), Look::Fault),
         _ => return None,
     })
 }
@@ -94,7 +94,7 @@ pub(super) fn links_text(story: &Story, style: &Style, records: &[usize]) -> Str
         && links.len() as u64 == all
         && let Some(node) = NodeId::all(story.trace.nodes).find(touches)
     {
-        let verb = if verb == "cut" { "cut off" } else { "connected again" };
+        let verb = if verb == "cut" { "cut off" } else { "reconnected" };
         return cut(&format!("{} {verb}", style.name(node)), style.width);
     }
     let mut parts = Vec::new();

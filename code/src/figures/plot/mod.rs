@@ -225,10 +225,10 @@ impl Plot {
             [line.points.first(), line.points.last(), highest].map(|it| it.map(point));
         let said =
             |words: &str, point: Option<String>| point.map(|point| format!("{words} {point}"));
-        let said = [said("from", first), said("to", last), said("at most", highest)];
+        let said = [said("from", first), said("to", last), said("with a maximum of", highest)];
         let said: Vec<_> = said.into_iter().flatten().collect();
         let (y, x) = (&self.y.label, &self.x.label);
-        format!("{}, {y} by {x}: {}", line.name, said.join(", "))
+        format!("{}, {y} against {x}: {}", line.name, said.join(", "))
     }
 
     fn axes(&self, along: &Scale, up: &Scale) -> String {

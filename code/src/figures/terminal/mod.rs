@@ -45,7 +45,7 @@ fn lines(story: &Story, colour: bool, style: &Style) -> Lines {
             continue;
         }
         if let Some(fold) = story.folds.get(&index) {
-            events.push((fold.first, format!("{:wide$}  the same happens {}", "", fold.text())));
+            events.push((fold.first, format!("{:wide$}  this repeats {}", "", fold.text())));
         }
         let line = grid.step(story, index);
         let Some(words) = teller.tell(index) else { continue };

@@ -27,11 +27,11 @@ pub fn explain_of<K: Value, V: Value>(
     match verdict {
         ConsistencyVerdict::Kept => {
             let s = if accesses.len() == 1 { "" } else { "s" };
-            format!("{guarantee}: of {} operation{s} none says otherwise\n", accesses.len())
+            format!("{guarantee}: no violation in {} operation{s}\n", accesses.len())
         }
         ConsistencyVerdict::NotDecided(lack) => lack.explain(""),
         ConsistencyVerdict::Broken(steps) => {
-            let mut text = format!("not {guarantee}: these cannot all be\n");
+            let mut text = format!("not {guarantee}: these operations contradict each other\n");
             for step in steps {
                 text += &format!("  {}\n", wording.sentence(step));
             }
@@ -68,11 +68,11 @@ impl<K: Value, V: Value> Wording<'_, K, V> {
                 )
             }
             (Why::SawNothing, &[_, read]) => {
-                format!("So client {} could not read nothing.", called(read))
+                format!("So client {} should have read a value.", called(read))
             }
             (_, accesses) => {
                 let did: Vec<String> = accesses.iter().map(|&index| self.did(index)).collect();
-                format!("Client {client} {}, which nobody wrote.", did.join(" and "))
+                format!("Client {client} {}, which no client wrote.", did.join(" and "))
             }
         }
     }

@@ -28,27 +28,26 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.3",
         title: "FIFO broadcast",
-        caption: "m1 is delayed on its way to C, so C delivers m2 first. FIFO broadcast allows this, because m1 and m2 come \
+        caption: "In run R4.3 the network delays m1 on its way to C, so C delivers m2 first. FIFO broadcast allows this, because m1 and m2 come \
                   from different nodes.",
         play: || played(&fifo()),
     },
     CourseRun {
         id: "R4.4",
         title: "causal broadcast",
-        caption: "Every node delivers m1 first, because m2 and m3 were broadcast by nodes that had already delivered m1. \
-                  m2 and m3 may be delivered in either order.",
+        caption: "Run R4.4 uses causal broadcast. Every node delivers m1 first, because m2 and m3 were broadcast by nodes that had already delivered m1. Since m2 and m3 are concurrent, they may be delivered in either order.",
         play: || played(&causal()),
     },
     CourseRun {
         id: "R4.5",
         title: "total order broadcast, one possible order",
-        caption: "All nodes deliver m1, m2 and m3 in this order. A holds back its own message m3 until m2 has arrived.",
+        caption: "Run R4.5 uses total order broadcast, and all nodes deliver m1, then m2, then m3. A holds back its own message m3 until m2 has arrived.",
         play: || played(&total_order(M2_FIRST)),
     },
     CourseRun {
         id: "R4.6",
         title: "total order broadcast, another order",
-        caption: "The nodes broadcast the same messages, but now all of them deliver m3 before m2. This time, B holds \
+        caption: "In run R4.6 the nodes broadcast the same messages, but now all of them deliver m3 before m2. This time, B holds \
                   back its own message m2 until m3 has arrived.",
         play: || played(&total_order(M3_FIRST)),
     },
@@ -64,15 +63,14 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.8",
         title: "eager reliable broadcast",
-        caption: "A node that receives m1 for the first time forwards it to the other two nodes. This takes six packets, of \
+        caption: "With eager reliable broadcast, a node that receives m1 for the first time forwards it to the other two nodes. This takes six packets, of \
                   which only two reach a node that does not yet have m1.",
         play: || played(&eager()),
     },
     CourseRun {
         id: "R4.9",
         title: "gossip",
-        caption: "Each of the 30 nodes sends the message to three others, once. A solid line leads to a node that does \
-                  not have it yet, a dashed line to one that does. After five rounds, every node has the message.",
+        caption: "When one of the 30 nodes first receives the message, it forwards it to three others. A solid line leads to a node that does not have the message yet, and a dashed line to one that does. After five rounds, every node has the message.",
         play: gossip::play,
     },
 ];

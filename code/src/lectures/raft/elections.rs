@@ -14,8 +14,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.1",
         title: "a leader cut off by a partition",
-        caption: "Node 1 is elected leader of term 1. Then it is cut off, and the other nodes elect node 2 for term 2. \
-                  Node 1 cannot find out about this and continues to act as the leader of term 1, but no node responds.",
+        caption: "Node 1 is elected leader of term 1. Then a partition cuts it off, and the other nodes elect node 2 in term 2. Node 1 is unaware of this and continues to act as the leader of term 1, but no node responds.",
         play: || {
             let names = ["node 1", "node 2", "node 3"].map(String::from).to_vec();
             Played::new(roles(partitioned().text()), Style { names, ..in_words() })
@@ -24,9 +23,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.2",
         title: "two round trips for each decision",
-        caption: "Raft's messages are paraphrased here. A quorum first accepts the leader of term 1, and then the \
-                  next message. The leader delivers this message, and tells its followers in its next request. The \
-                  faint arrows announce the leader and show that it is alive.",
+        caption: "The leader needs two round trips to a quorum: one to be elected in term 1, and one to have the message m accepted. It then delivers m, and tells its followers to do the same. The faint arrows are heartbeats, and the labels paraphrase Raft's messages.",
         play: || Played::new(later(two_rounds().text(), BEGIN), asking()),
     },
 ];
@@ -43,7 +40,7 @@ pub fn in_words() -> Style {
             "VoteRequest" => "vote for me?",
             "VoteResponse" if packet.find("true").is_some() => "yes",
             "VoteResponse" => "no",
-            "LogRequest" => "I lead",
+            "LogRequest" => "heartbeat",
             _ => "ok",
         })
     };
@@ -111,7 +108,7 @@ fn asking() -> Style {
             "VoteResponse" => "yes",
             "LogRequest" if packet.find_field("msg").is_some() => "deliver m next in term 1?",
             "LogRequest" if number(packet, "leader_commit") == Some(1) => "now deliver m",
-            "LogRequest" => "I lead",
+            "LogRequest" => "heartbeat",
             _ if number(packet, "ack") == Some(1) => "okay",
             _ => "ok",
         })

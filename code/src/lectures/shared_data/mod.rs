@@ -23,8 +23,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.1",
         title: "two changes to one calendar entry",
-        caption: "While A and B cannot reach each other, A changes the title and B the time. Once the messages have \
-                  arrived, both nodes have both changes.",
+        caption: "While A and B cannot reach each other, A changes the title of a calendar entry and B changes its time. Once the messages have arrived, both nodes have both changes.",
         play: || played(&calendar()),
     },
     CourseRun {
@@ -37,15 +36,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.3",
         title: "operational transformation",
-        caption: "The same edits. Node A inserts \"D\" at index 3 instead of 2, because its own \"A\" has shifted \
-                  every index by one. Now both nodes show \"ABCD\".",
+        caption: "The edits are the same, but node A now transforms B's edit: it inserts \"D\" at index 3 instead of 2, because its own \"A\" has shifted every index by one. Both nodes end up with \"ABCD\".",
         play: || played(&transformed()),
     },
     CourseRun {
         id: "R8.4",
         title: "a text CRDT",
-        caption: "Both nodes start with \"BC\": \"B\" has the position 0.5, and \"C\" has 0.75. \"A\" gets the \
-                  midpoint of 0 and 0.5, and \"D\" the midpoint of 0.75 and 1.",
+        caption: "Both nodes start with \"BC\": \"B\" is at position 0.5, and \"C\" at 0.75. The new characters go halfway between their neighbours: \"A\" between 0 and 0.5, and \"D\" between 0.75 and 1.",
         play: || played(&positions()),
     },
 ];

@@ -197,9 +197,9 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=26, "how many nodes"),
     parameter!(messages = 2 in 1..=1_000, "how many messages each sender broadcasts"),
     parameter!(senders = 0 in 0..=26, "how many nodes broadcast; 0: all"),
-    parameter!(apart = 2 in 0..=1_000, "how many milliseconds lie between a node's messages"),
-    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late, where another broadcast stands below"),
-    parameter!(fan_out = 2 in 1..=25, "how many others a node tells: for gossip only"),
+    parameter!(apart = 2 in 0..=1_000, "milliseconds between a node's messages"),
+    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late, if the layer below is another broadcast"),
+    parameter!(fan_out = 2 in 1..=25, "the fan-out (for gossip only)"),
 ];
 
 /// Maximum number of deliveries in a run.
@@ -217,7 +217,9 @@ where
     let senders = parameters.some_nodes("senders");
     let deliveries = messages * u64::from(senders) * u64::from(n);
     if deliveries > MOST {
-        return Err(format!("that makes {deliveries} deliveries, and a run has {MOST} at most"));
+        return Err(format!(
+            "that makes {deliveries} deliveries, but a run can have at most {MOST}"
+        ));
     }
     let mut workload = Vec::new();
     for i in 0..messages {

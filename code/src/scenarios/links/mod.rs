@@ -259,7 +259,7 @@ fn nodes<N: Clone>(parameters: &Parameters, build: impl Fn(u32) -> N) -> Vec<N> 
 /// Parameters of a run of a link.
 pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 2 in 2..=26, "how many nodes"),
-    parameter!(messages = 5 in 1..=10_000, "how many messages each sender sends to each receiver, a round"),
+    parameter!(messages = 5 in 1..=10_000, "how many messages each sender sends to each receiver per round"),
     parameter!(everyone = 0 in 0..=1, "0: only A sends; 1: every node sends to every other"),
     parameter!(rounds = 1 in 1..=1_000, "how many rounds, at least 300 ms apart"),
     parameter!(words = 0 in 0..=26, "how many different messages there are on a link; 0: all differ"),
@@ -286,7 +286,7 @@ pub(super) fn workload(
     let requests = parameters.get("rounds") * messages * links;
     if requests > MOST_REQUESTS {
         return Err(format!(
-            "that makes {requests} requests, and a run has {MOST_REQUESTS} at most"
+            "that makes {requests} requests, but a run can have at most {MOST_REQUESTS}"
         ));
     }
     let mut workload = Vec::new();

@@ -68,9 +68,9 @@ where
 
 const OF_STORE: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=9, "how many nodes"),
-    parameter!(operations = 3 in 1..=50, "how many operations each node is asked for"),
-    parameter!(gap = 40 in 0..=10_000, "how many milliseconds lie between the operations of a node"),
-    parameter!(apart = 10 in 0..=10_000, "how many milliseconds lie between the first operations of two nodes"),
+    parameter!(operations = 3 in 1..=50, "how many operations each node is asked to perform"),
+    parameter!(gap = 40 in 0..=10_000, "milliseconds between the operations of a node"),
+    parameter!(apart = 10 in 0..=10_000, "milliseconds between the first operations of two nodes"),
     parameter!(keys = 1 in 1..=26, "how many keys"),
     parameter!(sessions = 0 in 0..=1, "1: each node has one client, so the gap must be long enough for an operation to end"),
 ];
@@ -188,7 +188,7 @@ fn log_guarantees<S: Value>() -> Vec<Property<ReplicatedLog<Word, S>>> {
 const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 5 in 4..=5, "how many nodes"),
     parameter!(messages = 6 in 1..=50, "how many messages each node appends"),
-    parameter!(gap = 1_300 in 700..=10_000, "how many milliseconds lie between the messages of a node"),
+    parameter!(gap = 1_300 in 700..=10_000, "milliseconds between the messages of a node"),
 ];
 
 /// Lets all nodes append and read in turn, and compact the log now and then. Several nodes request

@@ -120,8 +120,8 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 1..=9, "how many nodes"),
     parameter!(messages = 2 in 1..=100, "how many messages each sender broadcasts"),
     parameter!(senders = 0 in 0..=9, "how many nodes broadcast; 0: all"),
-    parameter!(gap = 400 in 0..=10_000, "how many milliseconds lie between the messages of a node"),
-    parameter!(apart = 50 in 0..=10_000, "how many milliseconds lie between the first messages of two nodes"),
+    parameter!(gap = 400 in 0..=10_000, "milliseconds between the messages of a node"),
+    parameter!(apart = 50 in 0..=10_000, "milliseconds between the first messages of two nodes"),
     parameter!(late = 0 in 0..=100_000, "after how many milliseconds each sender broadcasts once more; 0: it does not"),
 ];
 

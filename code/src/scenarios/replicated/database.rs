@@ -76,7 +76,7 @@ const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 4 in 3..=9, "how many nodes"),
     parameter!(followers = 1 in 1..=7, "how many of them are followers; A leads, and the others are clients"),
     parameter!(transactions = 2 in 1..=50, "how many transactions each client asks for"),
-    parameter!(apart = 15 in 0..=1_000, "how many milliseconds lie between those of a client"),
+    parameter!(apart = 15 in 0..=1_000, "milliseconds between a client's transactions"),
 ];
 
 /// Lets the clients request their transactions one after the other. Transactions take different

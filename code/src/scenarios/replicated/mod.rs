@@ -224,10 +224,10 @@ fn short_label(text: &str) -> String {
 /// Parameters of a run of a state machine.
 pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=26, "how many nodes"),
-    parameter!(updates = 2 in 1..=50, "how many updates each node is asked for"),
-    parameter!(askers = 0 in 0..=26, "how many nodes are asked for updates; 0: all"),
-    parameter!(apart = 12 in 0..=1_000, "how many milliseconds lie between a node's updates"),
-    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late, where another broadcast stands below"),
+    parameter!(updates = 2 in 1..=50, "how many updates each node is asked to perform"),
+    parameter!(askers = 0 in 0..=26, "how many nodes are asked to perform updates; 0: all"),
+    parameter!(apart = 12 in 0..=1_000, "milliseconds between a node's updates"),
+    parameter!(own_late = 0 in 0..=1, "1: a node's own messages come back to it late, if the layer below is another broadcast"),
 ];
 
 /// Asks each node for its updates, one after the other.

@@ -64,7 +64,7 @@ pub(super) fn changes<A>(
     let told = number * u64::from(changers) * u64::from(n);
     if told > MOST {
         return Err(format!(
-            "that makes {told} changes at all nodes, and a run has {MOST} at most"
+            "that makes {told} changes at all nodes, but a run can have at most {MOST}"
         ));
     }
     let mut workload = Vec::new();

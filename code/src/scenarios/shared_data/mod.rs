@@ -39,7 +39,7 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=26, "how many nodes"),
     parameter!(changes = 2 in 1..=200, "how many changes each node makes"),
     parameter!(changers = 0 in 0..=26, "how many nodes make changes; 0: all"),
-    parameter!(apart = 15 in 0..=1_000, "a node's changes fall into so many milliseconds for each"),
+    parameter!(apart = 15 in 0..=1_000, "milliseconds between a node's changes, on average"),
     parameter!(plan = 0 in 0..=1_000_000, "which changes are made"),
 ];
 

@@ -50,7 +50,7 @@ fn post(value: &Printed) -> Option<String> {
     let post = value.find_struct("Post")?;
     let likers: Vec<_> = post.field("likers")?.parts().iter().map(short).collect();
     Some(match post.field("count")?.number::<i64>()? {
-        0 if likers.is_empty() => "nobody likes it".to_string(),
+        0 if likers.is_empty() => "no likes".to_string(),
         0 => format!("liked by {}", likers.join(", ")),
         count => count.to_string(),
     })

@@ -98,8 +98,8 @@ pub fn style(names: &[&str]) -> Style {
 /// Parameters of a run of a store.
 const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=9, "how many nodes"),
-    parameter!(writes = 3 in 1..=50, "how many writes each node is asked for"),
-    parameter!(apart = 40 in 0..=10_000, "how many milliseconds lie between a node's writes"),
+    parameter!(writes = 3 in 1..=50, "how many writes each node is asked to perform"),
+    parameter!(apart = 40 in 0..=10_000, "milliseconds between a node's writes"),
     parameter!(keys = 1 in 1..=26, "how many keys there are"),
     parameter!(again = 0 in 0..=100_000, "after how many milliseconds B writes each key once more; 0: it does not"),
     parameter!(reads = 0 in 0..=100_000, "after how many milliseconds each node reads each key; 0: it does not"),

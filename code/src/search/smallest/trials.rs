@@ -53,7 +53,7 @@ impl<'a> Trials<'a> {
         let mut world = scenario.open(run)?;
         let over = run.finish(&mut *world).is_ok();
         if world.breaks(guarantee, over).is_none() {
-            return Err(format!("this run of {} keeps {guarantee}", scenario.name));
+            return Err(format!("this run of {} satisfies {guarantee}", scenario.name));
         }
         Ok(Trials {
             scenario,

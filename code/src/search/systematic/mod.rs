@@ -51,12 +51,12 @@ impl fmt::Display for RunChange {
             RunChange::Packet(packet, Fate::Lost) => write!(f, "{packet} is lost"),
             RunChange::Packet(packet, Fate::After(times) | Fate::At(times)) => {
                 let times: Vec<_> = times.iter().map(|&time| ms(time)).collect();
-                let comes = if times.len() == 1 { "is late and comes" } else { "comes" };
+                let comes = if times.len() == 1 { "is delayed and arrives" } else { "arrives" };
                 write!(f, "{packet} {comes} at {}", times.join(" and at "))
             }
             RunChange::Crash(node, event, done, back) => {
-                write!(f, "{node} crashes after {done} effects of {event}")?;
-                back.map_or(Ok(()), |back| write!(f, ", back {} later", ms(back)))
+                write!(f, "{node} crashes during {event}, after {done} of its effects")?;
+                back.map_or(Ok(()), |back| write!(f, ", and recovers {} later", ms(back)))
             }
         }
     }

@@ -21,6 +21,7 @@ fn concurrent_is_not_transitive_and_this_is_the_smallest_execution_that_shows_it
         }
     }
     let trace = drawn(2, &events, |_| String::new()).unwrap();
-    let caption = "a is concurrent with c, and c is concurrent with b, but a happens before b.";
+    let caption =
+        "Event a is concurrent with c, and c is concurrent with b, but a happens before b.";
     golden::check_run("ex09-not-transitive", caption, &trace, &Style::default());
 }

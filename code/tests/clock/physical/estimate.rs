@@ -44,7 +44,7 @@ fn an_exchange_whose_ways_differ_is_drawn_with_its_wrong_estimate() {
     let trace = ntp_exchange(9 * MILLIS, MILLIS);
     let (estimate, _) = estimated(&trace);
     assert_eq!((estimate.delay, estimate.skew), (10 * MILLIS, 44 * MILLIS as i64));
-    let caption = "The clocks and the delay δ are the same as in R3.1, but now the request takes 9 ms and the response 1 ms. \
+    let caption = "The clocks and the delay δ are the same as before, but now the request takes 9 ms and the response 1 ms. \
                    The client still assumes 5 ms for each. It concludes that it is 44 ms behind, although it is only 40 ms \
                    behind.";
     golden::check_run("ntp-asymmetric", caption, &trace.text(), &exchange_style());

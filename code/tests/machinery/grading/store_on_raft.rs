@@ -61,7 +61,7 @@ fn explained(replica: fn(u64) -> Stale) -> (&'static Template, Explained) {
 #[test]
 fn a_store_is_explained_by_its_own_events_not_by_packets_of_raft() {
     let (_, Explained { shown, .. }) = explained(|_| Stale::default());
-    for part in ["is asked: set x to ", "  →  append (x, ", "gets: deliver x, ", "  →  return ok"]
+    for part in ["is asked to set x to ", "  →  append (x, ", "gets: deliver x, ", "  →  return ok"]
     {
         assert!(shown.terminal.contains(part), "{part:?} is missing:\n{}", shown.terminal);
     }

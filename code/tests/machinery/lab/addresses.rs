@@ -25,9 +25,9 @@ fn nonsense_is_refused_with_a_reason() {
     let refused =
         |address: &str| State::from_address(address, chapter).expect_err("it is nonsense");
     assert_eq!(refused("fifo-link"), "it names no lab");
-    assert_eq!(refused(&whole.replace('e', "%")), "it is cut off, or changed");
+    assert_eq!(refused(&whole.replace('e', "%")), "it is truncated or has been altered");
     for end in whole.len() - 40..whole.len() - 1 {
-        assert_eq!(refused(&whole[..end]), "it is cut off, or changed");
+        assert_eq!(refused(&whole[..end]), "it is truncated or has been altered");
     }
     let error = |text: &str| State::read(text, chapter).expect_err("it is nonsense");
     let text = serde_json::to_string(&state).expect("plain data");
@@ -81,7 +81,7 @@ fn no_address_keeps_a_page_busy() {
             let (events, records) = (played.events, played.records);
             assert!(events.max(records) < MOST, "{}, {menu}: {events} events", lab.name);
             let told = state.view("x", chapter).expect("it can be shown").notes.join(" ");
-            assert_eq!(told.contains("was broken off after"), played.trouble.is_some(), "{told}");
+            assert_eq!(told.contains("was stopped after"), played.trouble.is_some(), "{told}");
         }
         let mut state = State::of(lab);
         state.run.faults = "flapping=10000".parse().expect("a menu");

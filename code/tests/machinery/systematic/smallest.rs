@@ -109,8 +109,7 @@ fn a_run_of_ten_thousand_records_gets_small_for_the_price_of_some_sixty_such_run
         );
         if mutant == "fifo-if-for-while" {
             golden::check("smallest.json", &(serde_json::to_string_pretty(&small).unwrap() + "\n"));
-            let caption = "Only two of 2,000 messages are left, and one of ten late packets: alfa. \
-                           B never delivers bravo.";
+            let caption = "Shrinking leaves two of the 2,000 messages and one of the ten delays: alfa arrives late, and B never delivers bravo.";
             let figure = figure("smallest", caption, &report.trace, &scenario.style);
             golden::check("smallest.html", &figure);
         }
@@ -234,7 +233,7 @@ fn nothing_can_be_left_out_of_the_smallest_run() {
 fn a_run_that_keeps_its_guarantee_cannot_be_made_smaller() {
     let (scenario, guarantee) = scenario("fifo-on-arrival");
     let kept = shrink(&scenario, &Run::new(&scenario, 0).with("messages", 1), guarantee);
-    assert!(kept.unwrap_err().contains("keeps fifo_link::order"));
+    assert!(kept.unwrap_err().contains("satisfies fifo_link::order"));
 }
 
 /// Returns a scenario of three puppets, with B as the leader from 5 ms on, and the guarantee that

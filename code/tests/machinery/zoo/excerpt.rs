@@ -129,7 +129,7 @@ impl Excerpt {
             }
         }
         if self.trace.records.len() < all {
-            self.left_out = " The rest of the run is omitted.";
+            self.left_out = " Later events are not shown.";
         }
         self.conflict.retain(|&index| index < self.trace.records.len());
         self

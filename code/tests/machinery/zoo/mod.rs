@@ -85,7 +85,7 @@ fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
             let mut style = style(&original, &part);
             if let Some((_, from)) = CROPPED.iter().find(|it| it.0 == mutant.name) {
                 style.only = &golden::during(&part.trace, &(*from..=u64::MAX)) | &style.marked;
-                caption = format!("{bug}. {what_came}. The start of the run is omitted.");
+                caption = format!("{bug}. {what_came}. Earlier events are not shown.");
             }
             let figure = figure(&name, &caption, &part.trace, &style);
             golden::check(&format!("{name}.html"), &figure);

@@ -25,11 +25,11 @@ fn the_logs_of_exercise_18_are_reached() {
         "ex18-logs.html",
         &distsys::draw::logs::figure(
             "ex18-logs",
-            "The three logs at the end of this run.",
+            "The nodes end the run with these three logs.",
             &puzzle::logs(&past),
         ),
     );
-    let caption = "One execution that leads to the three logs. A cross marks a lost packet. Heartbeats and \
+    let caption = "This execution leads to the three logs. A cross marks a lost packet. Heartbeats and \
                    acknowledgements are not drawn.";
     let omit = |flight: &Flight| flight.id.from == flight.id.to || (style().quiet)(flight.packet);
     golden::check_run(

@@ -53,7 +53,7 @@ fn no_election_ends_while_the_adversary_does_not_want_it() {
 #[test]
 fn two_rounds_of_the_adversary_look_alike() {
     let (trace, _) = keep_electing(world(3, &[]), 2).unwrap();
-    let caption = "Two failed elections. All three nodes become candidates before they hear from each other. Each of \
+    let caption = "Two elections fail in a row. All three nodes become candidates before they hear from each other. Each of \
                    them votes for itself, and so refuses to vote for the others. (These responses are not shown.) \
                    When all packets \
                    have arrived, all nodes are in the next term, and the same thing can happen again.";

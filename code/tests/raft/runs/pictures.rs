@@ -42,11 +42,10 @@ fn what_a_leader_does_not_have_goes() {
     let after: Vec<Log> = logs(&repair().unwrap()).split_off(1);
     let html = figure(
         "raft-truncation-before",
-        "Before: B's and C's logs match only in their first two entries.",
+        "Before the repair, B's and C's logs match only in their first two entries.",
         &before,
     );
-    let caption = "After: B is the leader in term 4. C has truncated its log, dropping m7, which no other node had and which \
-                   was never committed, and has copied m5 and m6.";
+    let caption = "B is now the leader in term 4. C has truncated its log and copied m5 and m6. The entry that it dropped, m7, was on no other node and was never committed.";
     golden::check("raft-truncation.html", &(html + &figure("raft-truncation", caption, &after)));
 }
 

@@ -9,7 +9,7 @@ use tests::{effort, golden};
 
 /// All possible changes of role, with their causes.
 const CHANGES: &[(&str, &str, &str)] = &[
-    ("follower", "candidate", "has heard from no leader for a while"),
+    ("follower", "candidate", "has not heard from a leader for a while"),
     ("candidate", "leader", "has the votes of a quorum"),
     ("candidate", "follower", "sees a higher term, or hears from the leader of its own term"),
     ("leader", "follower", "sees a higher term"),

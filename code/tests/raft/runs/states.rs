@@ -53,11 +53,11 @@ fn figure_8_step_by_step() {
         (530, "A is the leader in term 1, and copies a1 only to B.", &[]),
         (
             1_030,
-            "A has crashed and recovered. C and D elect E, which appends e1 but copies it to no node.",
+            "A has crashed and recovered. C and D elect E, which appends e1 but does not replicate it.",
             &[],
         ),
         (1_460, "A is elected in term 3, and copies a1 to C and D. It does not commit a1.", &[]),
-        (2_130, "A crashes again. E is elected in term 4, and replaces a1 by e1.", &[]),
+        (2_130, "A crashes again. E is elected in term 4, and replaces a1 with e1.", &[]),
     ];
     let caption = "Four of five nodes have the entry a1, and yet it is overwritten. No node has delivered it.";
     let last = draw("raft-figure-8", caption, &trace, &told);
@@ -137,7 +137,7 @@ fn bug_3_elects_no_leader() {
         ),
     ];
     let caption =
-        "Only C could win, but it is only ever a candidate in terms in which A has already voted.";
+        "Only C could win, but whenever it becomes a candidate, A has already voted in that term.";
     let last = draw("raft-bug-3", caption, &run_of("raft-refusal-keeps-term"), &told);
     assert_eq!([last[0].term, last[2].term], [Some(40), Some(39)]);
 }

@@ -109,7 +109,7 @@ fn a_leader_is_known_by_its_lifeline_until_it_crashes() {
     let layout = Layout::of(&pen.trace, &Style::default());
     let span = layout.spans.iter().find(|span| span.kind == leads).unwrap();
     assert!(span.bottom < layout.height - 20, "it ends at the crash");
-    assert!(layout.labels.iter().any(|label| label.text == "leads term 1"));
+    assert!(layout.labels.iter().any(|label| label.text == "leader, term 1"));
     assert_eq!(spans(&pen.trace, &Style::default(), leads).len(), 1);
 }
 

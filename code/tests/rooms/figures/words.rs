@@ -16,14 +16,14 @@ fn the_transcript_tells_what_was_buffered_and_for_what() {
     assert_eq!(
         told,
         [
-            "0 ms: A is asked: send m1 to B",
+            "0 ms: A is asked to send m1 to B",
             "0 ms: A sends \"m1, 0\" to B",
-            "2 ms: A is asked: send m2 to B",
+            "2 ms: A is asked to send m2 to B",
             "2 ms: A sends \"m2, 1\" to B",
             "8 ms: B receives \"m2, 1\" from A and buffers it",
             "12 ms: B receives \"m1, 0\" from A",
             "12 ms: B delivers m1",
-            "12 ms: B delivers m2, buffered since 8 ms for m1",
+            "12 ms: B delivers m2, which has been waiting for m1 since 8 ms",
         ]
     );
 }
@@ -49,7 +49,7 @@ fn what_a_crash_wiped_out_was_not_buffered() {
     pen.deliver(6, B, A, "m2");
     let told = transcript(&pen.trace, &whole());
     let last = &told.last().unwrap().text;
-    assert_eq!(last, "6 ms: B delivers m2, buffered since 5 ms for m1");
+    assert_eq!(last, "6 ms: B delivers m2, which has been waiting for m1 since 5 ms");
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn a_message_that_never_is_delivered_is_told_where_it_came_first() {
         told.filter(|text| text.contains("never")).collect()
     };
     let seen = told(&stuck());
-    assert_eq!(seen, ["8 ms: B receives \"Data 2: m2, 2\" from A, and never delivers it"]);
+    assert_eq!(seen, ["8 ms: B receives \"Data 2: m2, 2\" from A, but never delivers it"]);
     for (name, trace) in all() {
         assert_eq!(told(&trace), [""; 0], "{name}");
     }
@@ -83,7 +83,7 @@ fn what_is_said_never_to_be_delivered_was_sent_by_request_and_is_not_delivered_l
     let told = transcript(&pen.trace, &whole());
     let never: Vec<_> = told.iter().filter(|told| told.text.contains("never")).collect();
     assert_eq!(never.len(), 1, "{told:#?}");
-    assert_eq!(never[0].text, "1 ms: C receives m1 from A, and never delivers it");
+    assert_eq!(never[0].text, "1 ms: C receives m1 from A, but never delivers it");
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn the_same_word_from_two_senders_is_told_apart() {
     pen.deliver(3, B, A, "m1");
     pen.deliver(3, B, A, "m2");
     let told = transcript(&pen.trace, &whole());
-    assert!(told.last().unwrap().text.contains("buffered since 2 ms"), "{told:#?}");
+    assert!(told.last().unwrap().text.contains("since 2 ms"), "{told:#?}");
 }
 
 #[test]
@@ -193,14 +193,14 @@ fn the_terminal_view_shows_an_overtaking_as_a_crossing() {
     let seen = terminal(&fifo(), false, &whole());
     let wanted = "
        A         B
- 0 ms  ○         │    A is asked: send m1 to B
+ 0 ms  ○         │    A is asked to send m1 to B
  0 ms  ├──╮      │    A sends \"m1, 0\" to B
- 2 ms  ○  │      │    A is asked: send m2 to B
+ 2 ms  ○  │      │    A is asked to send m2 to B
  2 ms  ├──┼─╮    │    A sends \"m2, 1\" to B
  8 ms  │  │ ╰───▶│    B receives \"m2, 1\" from A and buffers it
 12 ms  │  ╰─────▶│    B receives \"m1, 0\" from A
 12 ms  │         ●    B delivers m1
-12 ms  │         ●    B delivers m2, buffered since 8 ms for m1
+12 ms  │         ●    B delivers m2, which has been waiting for m1 since 8 ms
 ";
     assert_eq!(seen, wanted.trim_start_matches('\n'));
 }

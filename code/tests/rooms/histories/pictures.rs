@@ -89,7 +89,7 @@ fn a_linearizable_history_is_drawn_with_its_points() {
     let pending = operation(3, CasCall::Write(2), None, 30, None);
     let operations =
         [write(1, 1, 1, 40), read(2, 1, 2, 20), pending, read(2, 2, 45, 50), read(1, 2, 46, 60)];
-    let caption = "The dots show an order that explains all results. The write of client 3 has not ended, but it has \
+    let caption = "The dots show an order that is consistent with all results. Client 3's write has not completed, but it has \
                    taken effect, because client 2 reads 2.";
     drawn("history-in-order", caption, &Cas::holding(0), &operations);
 }
@@ -110,7 +110,7 @@ fn what_took_effect_earlier_is_not_drawn_as_open() {
     let (svg, text) = (svg(&window), text(&window));
     assert!(svg.contains("write 1 → ?: took effect earlier, never returned"), "{svg}");
     assert!(svg.contains("write 2 → ?: may or may not take effect, never returned"), "{svg}");
-    assert!(svg.contains("A dot without a number took effect before them."), "{svg}");
+    assert!(svg.contains("An operation whose dot has no number took effect earlier."), "{svg}");
     assert!(text.contains("client 1    ├─●──"), "{text}");
 }
 
@@ -122,7 +122,7 @@ fn a_run_of_a_register_without_write_back_is_drawn() {
     });
     let (history, verdict) = found.unwrap();
     let window = window(&Register::holding(0), &history.operations, &verdict);
-    let caption = "The clients of a register with quorums, in which a read does not write back the value that it returns.";
+    let caption = "These clients use a quorum register whose reads do not write back the value that they return.";
     golden::check("history-no-write-back.html", &figure("history-no-write-back", caption, &window));
     golden::check("history-no-write-back.txt", &text(&window));
 }

@@ -65,7 +65,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "eager-no-relay" breaks "reliable_broadcast::agreement": "a node does not pass on the messages that it receives, so a crash of the broadcaster can split the group",
             - "            if node != ctx.me {"
             + "            if node != ctx.me && named.sender == ctx.me {";
-        "eager-name-without-sender" breaks "reliable_broadcast::validity": "a node remembers only the numbers of messages, so it takes message 0 of one node for message 0 of another",
+        "eager-name-without-sender" breaks "reliable_broadcast::validity": "a node remembers only the numbers of messages, so it mistakes one node's message 0 for another's",
             - "self.seen.insert((named.sender, named.number))"
             + "self.seen.insert((NodeId(0), named.number))";
         "eager-own-not-remembered" breaks "reliable_broadcast::no_duplication": "the broadcaster does not remember its own message, and delivers it again when another node passes it on",
@@ -78,7 +78,7 @@ const MUTANTS: &[Mutant] = mutants! {
     }
 
     /// A message comes";
-        "eager-sender-is-the-last-hop" breaks "reliable_broadcast::no_creation": "the receiver takes the node that passed the message on for the node that broadcast it",
+        "eager-sender-is-the-last-hop" breaks "reliable_broadcast::no_creation": "the receiver mistakes the node that forwarded the message for the node that broadcast it",
             - "    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {"
             + "    fn on_receive(&mut self, Deliver { msg, from }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         let msg = Named { sender: from, ..msg };";
@@ -91,7 +91,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "gossip-same-twice" breaks "gossip::relay": "a node may choose the same node twice, and then passes the message on to too few others",
             - "ctx.send(others.remove(choice), named.clone());"
             + "ctx.send(others[choice], named.clone());";
-        "gossip-seen-by-hop" breaks "reliable_broadcast::no_duplication": "the receiver takes a message for new whenever it comes from another node, and delivers it again",
+        "gossip-seen-by-hop" breaks "reliable_broadcast::no_duplication": "the receiver treats a message as new whenever it comes from another node, and delivers it again",
             - "    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);"
             + "    fn on_receive(&mut self, Deliver { msg, from }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
@@ -101,7 +101,7 @@ const MUTANTS: &[Mutant] = mutants! {
             self.seen.remove(&(msg.sender, msg.number));
             self.receive(msg, ctx);
         }";
-        "gossip-one-name" breaks "reliable_broadcast::validity": "a node gives all its messages the same name, so every node takes the second one for a copy of the first",
+        "gossip-one-name" breaks "reliable_broadcast::validity": "a node gives all its messages the same ID, so every node mistakes the second one for a copy of the first",
             - "        self.send_seq += 1;
 "
             + "";
@@ -110,7 +110,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "fifo-broadcast-on-arrival" breaks "fifo_broadcast::order": "the receiver delivers each message on arrival, and ignores the numbers",
             - "self.buffer.iter().position(|(sender, seq, _)| *seq == self.delivered[*sender])"
             + "if self.buffer.is_empty() { None } else { Some(0) }";
-        "fifo-broadcast-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more of them are due",
+        "fifo-broadcast-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more are ready to be delivered",
             - "while let Some(next) = self.next() {"
             + "if let Some(next) = self.next() {";
         "fifo-broadcast-one-counter" breaks "reliable_broadcast::agreement": "the receiver has one counter for all broadcasters, and waits for numbers that no message has",
@@ -153,7 +153,7 @@ const MUTANTS: &[Mutant] = mutants! {
             let (sender, _, msg) = self.buffer.remove(next);
             ctx.deliver(sender, msg);
         }";
-        "causal-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more of them are due",
+        "causal-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more are ready to be delivered",
             - "while let Some(next) = self.next() {"
             + "if let Some(next) = self.next() {";
     }
@@ -205,10 +205,10 @@ const MUTANTS: &[Mutant] = mutants! {
         "lamport-order-old-acknowledgement" breaks "total_order::validity_without_crash": "a node acknowledges with the timestamp of its own last broadcast, which is too low to release the message",
             - "ctx.broadcast(Stamped::<M>::Ack(self.time));"
             + "ctx.broadcast(Stamped::<M>::Ack(self.heard[ctx.me]));";
-        "lamport-order-clock-not-raised" breaks "total_order::validity_without_crash": "a node counts what it receives, but does not raise its clock to the timestamp that comes, so its acknowledgement may be too low to release the message",
+        "lamport-order-clock-not-raised" breaks "total_order::validity_without_crash": "a node counts what it receives, but does not raise its clock to the incoming timestamp, so its acknowledgement may be too low to release the message",
             - "        self.time = self.time.max(stamp) + 1;"
             + "        self.time += 1;";
-        "lamport-order-own-at-once" breaks "reliable_broadcast::no_duplication": "a node delivers its own message at once, and again when its turn comes",
+        "lamport-order-own-at-once" breaks "reliable_broadcast::no_duplication": "a node delivers its own message at once, and again in timestamp order",
             - "        self.time += 1;
         ctx.broadcast(Stamped::Message(self.time, msg));"
             + "        self.time += 1;

@@ -29,7 +29,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "ntp-no-delay" breaks "clock_sync::half_the_delay": "the client ignores that the answer took some time to arrive",
             - "self.t3.saturating_add_signed(self.delay() / 2)"
             + "self.t3";
-        "ntp-wrong-sign" breaks "clock_sync::half_the_delay": "the client calculates how far the server is behind, instead of how far it is behind itself",
+        "ntp-wrong-sign" breaks "clock_sync::half_the_delay": "the client calculates how far the server is behind, instead of how far its own clock is behind",
             - "        difference(self.server_time(), self.t4)"
             + "        difference(self.t4, self.server_time())";
         "ntp-believes-one-server" breaks "clock_sync::error_is_bounded": "the client trusts the first server that responds, and does not compare it with the others",
@@ -40,7 +40,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "            None => {}";
     }
     in "clock/discipline.rs" of "ntp" {
-        "discipline-wrong-sign" breaks "clock_sync::error_is_bounded": "the node corrects its clock in the wrong direction, so a clock that is behind falls back even further",
+        "discipline-wrong-sign" breaks "clock_sync::error_is_bounded": "the node corrects its clock in the wrong direction, so a clock that is behind falls even further behind",
             - "                let correction = self.clock.correct(counter, skew);"
             + "                let correction = self.clock.correct(counter, -skew);";
         "discipline-always-slews" breaks "clock_sync::correction_by_the_rule": "the node slews every skew, however large, which would take twelve weeks for an hour",
@@ -66,7 +66,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        Some(error + drift(age) + self.clock.to_slew(counter).unsigned_abs())"
             + "        let _ = age;
         Some(error + self.clock.to_slew(counter).unsigned_abs())";
-        "discipline-forgets-what-is-left" breaks "clock_sync::error_is_bounded": "the node claims that its clock is right while it is still being slewed",
+        "discipline-forgets-what-is-left" breaks "clock_sync::error_is_bounded": "the node claims that its clock is correct while it is still being slewed",
             - "        Some(error + drift(age) + self.clock.to_slew(counter).unsigned_abs())"
             + "        Some(error + drift(age))";
     }

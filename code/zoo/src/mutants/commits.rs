@@ -37,7 +37,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "two-phase-one-vote-too-many" breaks "atomic_commit::commits_when_calm": "the coordinator waits for one vote more than there are participants",
             - "if voters.len() == self.kept.log[&tx].0.len() {"
             + "if voters.len() == self.kept.log[&tx].0.len() + 1 {";
-        "two-phase-timeout-commits" breaks "atomic_commit::validity": "the coordinator commits when its timeout runs out, as if a missing vote were a yes",
+        "two-phase-timeout-commits" breaks "atomic_commit::validity": "the coordinator commits when its timeout expires, as if a missing vote were a yes",
             - "            Timer::Votes(tx) => self.decide(tx, Outcome::Abort, ctx),"
             + "            Timer::Votes(tx) => self.decide(tx, Outcome::Commit, ctx),";
         "two-phase-doubt-aborts" breaks "atomic_commit::agreement": "a participant that has voted yes aborts when it hears nothing for a while",
@@ -172,7 +172,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "ft-votes-for-all" breaks "atomic_commit::commits_when_calm": "a node votes no on behalf of every participant, suspected or not",
             - "        for &node in self.suspected.intersection(replicas) {"
             + "        for &node in replicas {";
-        "ft-no-ignored" breaks "atomic_commit::termination_while_ordered": "a node ignores a no, and goes on waiting for a yes from every participant",
+        "ft-no-ignored" breaks "atomic_commit::termination_while_ordered": "a node ignores a no vote, and keeps waiting for a yes from every participant",
             - "        } else {
             self.end(tx, Outcome::Abort, ctx);
         }"
@@ -180,7 +180,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "ft-majority" breaks "atomic_commit::validity": "a node commits as soon as a majority has voted yes",
             - "            if *commit_votes == replicas {"
             + "            if commit_votes.len() > replicas.len() / 2 {";
-        "ft-decides-again" breaks "atomic_commit::once": "a node goes on counting votes on a transaction that is decided",
+        "ft-decides-again" breaks "atomic_commit::once": "a node keeps counting votes on a transaction that is decided",
             - "commit_votes.contains(&of) || self.decided.contains(&tx) {"
             + "commit_votes.contains(&of) {";
         "ft-locks-freed-early" breaks "atomic_commit::isolation": "a node releases its locks when it votes yes, not when the transaction is over",

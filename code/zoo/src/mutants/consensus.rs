@@ -29,7 +29,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "consensus-every-delivery" breaks "consensus::integrity": "a node decides every time that a proposal is delivered, not only the first time",
             - "        if self.decided.insert(instance) {"
             + "        if self.decided.insert(instance) || self.decided.contains(&instance) {";
-        "consensus-first-of-others" breaks "consensus::uniform_agreement": "a node ignores its own proposals, and decides the first one of another node",
+        "consensus-first-of-others" breaks "consensus::uniform_agreement": "a node ignores its own proposals, and decides the first proposal from another node",
             - "    fn on_receive(&mut self, Deliver { msg, .. }: Deliver<(Instance, V)>, ctx: &mut Context<Self>) {
         let (instance, value) = msg;
         if self.decided"
@@ -58,7 +58,7 @@ const MUTANTS: &[Mutant] = mutants! {
         self.propose(ctx);"
             + "            self.next += 1;
         }";
-        "position-proposed-twice" breaks "reliable_broadcast::no_duplication": "a node also proposes its message for the next position, to be on the safe side, and the message can win both",
+        "position-proposed-twice" breaks "reliable_broadcast::no_duplication": "a node proposes its message for the next position as well, so the message can win both positions",
             - "            ctx.request(Propose { instance: self.next, value });"
             + "            ctx.request(Propose { instance: self.next, value: value.clone() });
             ctx.request(Propose { instance: self.next + 1, value });";

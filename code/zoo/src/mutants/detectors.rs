@@ -32,18 +32,18 @@ const MUTANTS: &[Mutant] = mutants! {
         }
 "
             + "";
-        "detector-any-heartbeat" breaks "failure_detector::strong_completeness": "the detector takes a heartbeat of one node as a sign that all nodes are alive",
+        "detector-any-heartbeat" breaks "failure_detector::strong_completeness": "the detector takes a heartbeat from one node as a sign that all nodes are alive",
             - "        self.wait_for(from, ctx);"
             + "        for node in self.others(ctx.me) {
             self.wait_for(node, ctx);
         }";
-        "detector-says-it-again" breaks "failure_detector::turns": "the detector goes on watching a node that it suspects, and suspects it again",
+        "detector-says-it-again" breaks "failure_detector::turns": "the detector keeps watching a node that it suspects, and suspects it again",
             - "                ctx.indicate(Suspicion::Suspect(node));"
             + "                ctx.indicate(Suspicion::Suspect(node));
                 self.wait_for(node, ctx);";
     }
     in "detector/heartbeat.rs" of "failure-detector" {
-        "detector-never-restores" breaks "failure_detector::eventual_strong_accuracy": "the detector never takes a suspicion back",
+        "detector-never-restores" breaks "failure_detector::eventual_strong_accuracy": "the detector never withdraws a suspicion",
             - "            ctx.indicate(Suspicion::Restore(from));"
             + "            self.suspected.insert(from);";
         "detector-fixed-timeout" breaks "failure_detector::eventual_strong_accuracy": "the detector does not wait longer after a false suspicion",

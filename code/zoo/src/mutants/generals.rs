@@ -20,13 +20,13 @@ const PLACES: &[Place] = &[
 
 const MUTANTS: &[Mutant] = mutants! {
     in "generals/oral.rs" of "oral-messages" {
-        "oral-believes-the-commander" breaks "generals::agreement": "a general does what the commander told it, and ignores what the other generals report",
+        "oral-believes-the-commander" breaks "generals::agreement": "a general simply obeys the commander, and ignores what the other generals report",
             - "me => self.obtained(me, &[FIRST]),"
             + "_ => self.heard.get(&vec![FIRST]).copied().unwrap_or(Plan::Retreat),";
         "oral-believes-the-others" breaks "generals::obedience": "a general counts what the others report, but not what it heard itself",
             - "majority(std::iter::once(told).chain(reports))"
             + "majority(reports)";
-        "oral-any-name" breaks "generals::obedience": "a general does not check that a report comes from the general whose name it carries",
+        "oral-any-name" breaks "generals::obedience": "a general does not check that a report really comes from the general named in it",
             - " && path.last() == Some(&from)"
             + "";
         "oral-waits-for-the-commander" breaks "generals::decision": "a general does not decide unless the commander has told it something",
@@ -49,7 +49,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            orders.insert(number, phase);"
             + "            orders.insert(number, phase);
             ctx.indicate(Done::Dispatched(number));";
-        "sale-just-gives-up" breaks "sale::settlement": "the shop gives an order up when no answer arrives, and does not ask for a refund",
+        "sale-just-gives-up" breaks "sale::settlement": "the shop abandons an order when no answer arrives, and does not ask for a refund",
             - "Phase::Charging { patience: 0, .. } => *phase = Phase::Refunding,"
             + "Phase::Charging { patience: 0, .. } => {
                 *phase = Phase::Settled;

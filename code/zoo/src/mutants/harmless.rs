@@ -14,12 +14,12 @@ pub(super) const BROADCASTS: Topic =
 
 const TWO_PHASE: &[Mutant] = mutants! {
     in "commit/two_phase.rs" of "two-phase-commit" {
-        "commit-tells-participants-first" breaks "": "tells the participants before the client: the decision is on disk by then",
+        "commit-tells-participants-first" breaks "": "the coordinator tells the participants before the client: the decision is on disk by then",
             - "        ctx.indicate(CommitEvent::Decided(tx, outcome));
         self.tell(tx, ctx);"
             + "        self.tell(tx, ctx);
         ctx.indicate(CommitEvent::Decided(tx, outcome));";
-        "commit-votes-yes-again" breaks "": "repeats its vote when it is asked again: one vote counts once",
+        "commit-votes-yes-again" breaks "": "a participant repeats its vote when it is asked again: each vote counts only once",
             - "        if self.has_voted(tx) {
             return;"
             + "        if self.has_voted(tx) {
@@ -27,7 +27,7 @@ const TWO_PHASE: &[Mutant] = mutants! {
                 ctx.send(from, Packet::Vote(tx, true));
             }
             return;";
-        "commit-asks-the-last-first" breaks "": "asks the participants in the other order",
+        "commit-asks-the-last-first" breaks "": "the coordinator asks the participants in reverse order",
             - "        for node in participants {
             ctx.send(node, Packet::Prepare(tx));"
             + "        for node in participants.into_iter().rev() {
@@ -37,14 +37,14 @@ const TWO_PHASE: &[Mutant] = mutants! {
 
 const ANTI_ENTROPY: &[Mutant] = mutants! {
     in "replication/anti_entropy.rs" of "anti-entropy" {
-        "anti-entropy-sends-everything" breaks "": "sends all its records in the place of hashes: that is more to send, and ends in the same",
+        "anti-entropy-sends-everything" breaks "": "a replica sends all its records instead of hashes: this costs more, but has the same result",
             - "            self.send_hashes(other, Part::default(), ctx);"
             + "            let all = self.records.clone().into_iter().collect();
             ctx.send(other, Packet::Ours(Part::default(), all));";
-        "anti-entropy-answers-with-everything" breaks "": "answers with all it has in a part, also with what the other one has",
+        "anti-entropy-answers-with-everything" breaks "": "a replica responds with all its records in a part, including those that the other replica already has",
             - "records_in(&self.records, &part).filter(differs);"
             + "records_in(&self.records, &part);";
-        "anti-entropy-writes-twice" breaks "": "sends each write twice: the second changes nothing",
+        "anti-entropy-writes-twice" breaks "": "a node sends each write twice: the second copy changes nothing",
             - "                    ctx.send(node, Packet::Write(key.clone(), record.clone()));"
             + "                    ctx.send(node, Packet::Write(key.clone(), record.clone()));
                     ctx.send(node, Packet::Write(key.clone(), record.clone()));";
@@ -53,7 +53,7 @@ const ANTI_ENTROPY: &[Mutant] = mutants! {
 
 const MAPS: &[Mutant] = &[Mutant {
     name: "state-map-broadcasts-changes",
-    bug: "broadcasts only what has changed of its state: what comes is merged all the same",
+    bug: "a node broadcasts only the part of its state that has changed: the receivers merge it as usual",
     module: "crdt/state_map.rs",
     old: "                self.tell(key, ctx);
                 ctx.broadcast(self.values.clone());",
@@ -66,12 +66,12 @@ const MAPS: &[Mutant] = &[Mutant {
 
 const ORDERS: &[Mutant] = mutants! {
     in "broadcast/causal.rs" of "causal-broadcast" {
-        "causal-delivers-the-newest-first" breaks "": "delivers, of several whose turn has come, the one that came last",
+        "causal-delivers-the-newest-first" breaks "": "when several messages are ready, a node first delivers the one that arrived last",
             - "        self.buffer.iter().position(|(_, deps, _)| {"
             + "        self.buffer.iter().rposition(|(_, deps, _)| {";
     }
     in "broadcast/lamport_order.rs" of "lamport-total-order" {
-        "lamport-order-counts-what-it-sends" breaks "": "never looks at the timestamps that come, and counts only what it sends: since it acknowledges every message, it has counted all messages in the end",
+        "lamport-order-counts-what-it-sends" breaks "": "a node ignores incoming timestamps and counts only the messages that it sends: since it acknowledges every message, it eventually counts them all",
             - "        self.time = self.time.max(stamp) + 1;
 "
             + "";

@@ -30,7 +30,7 @@ const PLACES: &[Place] = &[
 
 const MUTANTS: &[Mutant] = mutants! {
     in "link/fifo.rs" of "fifo-link" {
-        "fifo-higher-number" breaks "fifo_link::order": "the receiver delivers every number that is higher than the last one, and drops the messages that were overtaken",
+        "fifo-higher-number" breaks "fifo_link::order": "the receiver delivers any message with a higher number than the last one, and drops the messages that were overtaken",
             - "        self.buffer.insert((from, number), msg);
         while let Some(msg) = self.buffer.remove(&(from, self.next_received[from])) {
             ctx.deliver(from, msg);
@@ -53,7 +53,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        if number == self.next_received[from] {
             self.buffer.insert((from, number), msg);
         }";
-        "fifo-if-for-while" breaks "reliable_link::delivery": "the receiver delivers at most one message per arrival, even if more of them are due",
+        "fifo-if-for-while" breaks "reliable_link::delivery": "the receiver delivers at most one message per arrival, even if more are ready to be delivered",
             - "while let Some(msg) = self.buffer.remove("
             + "if let Some(msg) = self.buffer.remove(";
         "fifo-one-counter-sending" breaks "reliable_link::delivery": "the sender has one counter for all receivers, so each receiver waits for numbers that went to other nodes",
@@ -101,7 +101,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "retransmit-same-incarnation" breaks "reliable_link::delivery": "a node keeps its old incarnation after a recovery, so the receiver mistakes its new messages for old ones",
             - "Retransmit { incarnation: restarts.0 + 1, ..fresh }"
             + "Retransmit { incarnation: 0, ..fresh }";
-        "retransmit-any-ack" breaks "reliable_link::delivery": "the sender takes an acknowledgement from before its crash for that of a new message",
+        "retransmit-any-ack" breaks "reliable_link::delivery": "the sender mistakes an acknowledgement from before its crash for the acknowledgement of a new message",
             - "Packet::Ack { incarnation, number } if incarnation == self.incarnation => {"
             + "Packet::Ack { incarnation, number } if incarnation <= self.incarnation => {";
         "retransmit-restarts-in-memory" breaks "reliable_link::delivery": "a node that recovers does not store this fact, so it uses the same incarnation again after a second crash",
@@ -165,7 +165,7 @@ const MUTANTS: &[Mutant] = mutants! {
         for msg in ready {
             ctx.deliver(from, msg);
         }";
-        "durable-silent-return" breaks "fifo_link::delivery_after_recovery": "a node that recovers does not tell the other nodes, so they do not send again what it had only buffered",
+        "durable-silent-return" breaks "fifo_link::delivery_after_recovery": "a node that recovers does not tell the other nodes, so they do not resend the messages that it had only buffered",
             - "            ctx.send(other, Packet::Back(node.kept.last_delivered(other)));
 "
             + "";

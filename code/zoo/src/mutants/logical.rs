@@ -28,10 +28,10 @@ const MUTANTS: &[Mutant] = mutants! {
         "lamport-increment-first" breaks "causality::consistent": "the receiver increments its counter first and takes the maximum afterwards, so the receive event can get the same timestamp as the send event",
             - "self.t = self.t.max(t) + 1;"
             + "self.t = (self.t + 1).max(t);";
-        "lamport-no-increment" breaks "causality::consistent": "the receiver takes the maximum but does not count the receipt, so the receipt can get the same timestamp as the sending",
+        "lamport-no-increment" breaks "causality::consistent": "the receiver takes the maximum but does not increment it, so the receive event can get the same timestamp as the send event",
             - "self.t = self.t.max(t) + 1;"
             + "self.t = self.t.max(t);";
-        "lamport-no-maximum" breaks "causality::consistent": "the receiver ignores the timestamp on the message, so the receipt may not get a greater timestamp than the sending",
+        "lamport-no-maximum" breaks "causality::consistent": "the receiver ignores the timestamp on the message, so the receive event may not get a greater timestamp than the send event",
             - "self.t = self.t.max(t) + 1;"
             + "let _ = t;
         self.t += 1;";
@@ -42,7 +42,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "                self.t += 1;
                 ctx.indicate(Stamped { time: self.t, event: Happened::Local });"
             + "                ctx.indicate(Stamped { time: self.t, event: Happened::Local });";
-        "lamport-stamp-before-increment" breaks "causality::consistent": "the sender puts its timestamp on the message before it counts the sending, so the receipt can get the same timestamp as the sending",
+        "lamport-stamp-before-increment" breaks "causality::consistent": "the sender puts its timestamp on the message before it increments its counter, so the receive event can get the same timestamp as the send event",
             - "                self.t += 1;
                 ctx.send(to, (self.t, msg.clone()));"
             + "                ctx.send(to, (self.t, msg.clone()));
@@ -76,7 +76,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        self.t.merge(&t);
         self.t.0[ctx.me] += 1;"
             + "        self.t.merge(&t);";
-        "vector-counts-for-sender" breaks "causality::characterises": "the receiver counts the receipt in the entry of the sender instead of its own",
+        "vector-counts-for-sender" breaks "causality::characterises": "the receiver increments the sender's entry instead of its own",
             - "        self.t.merge(&t);
         self.t.0[ctx.me] += 1;"
             + "        self.t.merge(&t);
@@ -90,7 +90,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "vector-overwritten" breaks "causality::consistent": "the receiver replaces its own vector by the one on the message, and forgets what it knew itself",
             - "        self.t.merge(&t);"
             + "        self.t = t;";
-        "vector-any-entry-less" breaks "causality::characterises": "the comparison calls one of two incomparable vectors the lesser one, so concurrent events seem to be ordered",
+        "vector-any-entry-less" breaks "causality::characterises": "the comparison treats one of two incomparable vectors as smaller, so concurrent events seem to be ordered",
             - "            (false, false) => None,"
             + "            (false, false) => Some(Ordering::Less),";
         "vector-stale-dropped" breaks "causality::told": "the receiver drops a message whose vector contains nothing new",

@@ -20,7 +20,7 @@ const PLACES: &[Place] = &[
 
 const MUTANTS: &[Mutant] = mutants! {
     in "quorum/read_write.rs" of "quorum" {
-        "quorum-write-done-at-once" breaks "quorums::read_after_write": "a set ends as soon as the client has asked the replicas, before any of them has the value",
+        "quorum-write-done-at-once" breaks "quorums::read_after_write": "a set completes as soon as the client has asked the replicas, before any of them has the value",
             - "        self.phases.insert(op, phase);
         self.ask(op, ctx);"
             + "        let sets = matches!(phase, Phase::Writing(..));
@@ -68,7 +68,7 @@ const MUTANTS: &[Mutant] = mutants! {
         if self.replica.take_if_newer(key, &pair) {
             ctx.store(RegisterWrite::Has(key, pair));
         }";
-        "quorum-clock-in-memory" breaks "quorums::read_after_write": "the clock of the client never advances, so all its sets have the same timestamp, and only the first one counts",
+        "quorum-clock-in-memory" breaks "quorums::read_after_write": "the client's clock never advances, so all its sets have the same timestamp, and only the first one counts",
             - "self.clock += 1;
                 ctx.store(RegisterWrite::Clock(self.clock));
                 let stamp = Timestamp(self.clock, ctx.me.0);
@@ -106,7 +106,7 @@ const MUTANTS: &[Mutant] = mutants! {
     ) {
         self.clock = 0;
 ";
-        "quorum-clock-not-read" breaks "quorums::read_after_write": "a get does not advance the clock of the client, so its next set can get a smaller timestamp than the value that it has read",
+        "quorum-clock-not-read" breaks "quorums::read_after_write": "a get does not advance the client's clock, so its next set can get a smaller timestamp than the value that it has read",
             - "            self.clock = newest.stamp.0;
             ctx.store(RegisterWrite::Clock(self.clock));"
             + "";
@@ -121,14 +121,14 @@ const MUTANTS: &[Mutant] = mutants! {
             ctx.store(RegisterWrite::Clock(self.clock));
         }
 ";
-        "quorum-acknowledges-only-news" breaks "registers::termination": "a replica does not answer if its own value is newer, so the client can wait for ever",
+        "quorum-acknowledges-only-news" breaks "registers::termination": "a replica does not answer if its own value is newer, so the client can wait forever",
             - "            ctx.store(RegisterWrite::Has(key, pair));
         }
         ctx.send(from, Packet::Ok(op));"
             + "            ctx.store(RegisterWrite::Has(key, pair));
             ctx.send(from, Packet::Ok(op));
         }";
-        "quorum-asks-once" breaks "registers::termination": "a client does not repeat its requests, so it waits for ever if packets are lost",
+        "quorum-asks-once" breaks "registers::termination": "a client does not repeat its requests, so it waits forever if packets are lost",
             - "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         self.ask(op, ctx);"
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
@@ -149,7 +149,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            self.repair(op, key, &newest, &answers, ctx);"
             + "            let newest = answers.values().next().cloned().unwrap_or_default();
             self.repair(op, key, &newest, &answers, ctx);";
-        "repair-none" breaks "quorums::repaired": "the client does not repair anything, so an outdated replica stays outdated",
+        "repair-none" breaks "quorums::repaired": "the client does not repair anything, so a stale replica stays stale",
             - "        if self.repairs {
             self.repair(op, key, &newest, &answers, ctx);
         }

@@ -18,13 +18,13 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-vote-in-memory" breaks "raft::election_safety": "a node forgets its vote when it crashes, and may then vote for a second candidate in the same term",
             - "let mut node = Raft { current_term, voted_for, log,"
             + "let mut node = Raft { current_term, voted_for: None, log,";
-        "raft-term-in-memory" breaks "raft::election_safety": "a node forgets its term in a crash, and may then vote again in a term in which it has already voted",
+        "raft-term-in-memory" breaks "raft::election_safety": "a node forgets its term when it crashes, and may then vote again in a term in which it has already voted",
             - "let mut node = Raft { current_term, voted_for, log,"
             + "let mut node = Raft { current_term: 0, voted_for: None, log,";
-        "raft-commit-length-in-memory" breaks "reliable_broadcast::no_duplication": "a node forgets in a crash how many entries are committed, and delivers them all a second time",
+        "raft-commit-length-in-memory" breaks "reliable_broadcast::no_duplication": "a node that crashes forgets how many entries are committed, and delivers them all a second time",
             - "commit_length, waiting, ..fresh }"
             + "commit_length: 0, waiting, ..fresh }";
-        "raft-waiting-in-memory" breaks "raft::fifo": "a node forgets in a crash which messages it has broadcast, and gives a new message a number that it has already used",
+        "raft-waiting-in-memory" breaks "raft::fifo": "a node that crashes forgets which messages it has broadcast, and gives a new message a number that it has already used",
             - "commit_length, waiting, ..fresh }"
             + "commit_length, waiting: VecDeque::new(), ..fresh }";
     }
@@ -35,14 +35,14 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-vote-not-reset" breaks "raft::progress": "a node keeps its vote when a new term begins, so it never votes for another candidate",
             - "        self.vote(term, None, ctx);"
             + "        self.vote(term, self.voted_for, ctx);";
-        "raft-stays-leader" breaks "raft::election_safety": "a leader adopts a higher term and goes on leading, now in a term for which it was not elected",
+        "raft-stays-leader" breaks "raft::election_safety": "a leader adopts a higher term but remains the leader, now in a term for which it was not elected",
             - "            ctx.set_timer(Timer::Election, ELECTION);
         }
         self.current_role = Role::Follower;"
             + "            return;
         }
         self.current_role = Role::Follower;";
-        "raft-deposed-leader-sleeps" breaks "raft::progress": "a deposed leader does not start its election timer, so it waits for ever if it hears from no new leader",
+        "raft-deposed-leader-sleeps" breaks "raft::progress": "a deposed leader does not start its election timer, so it waits forever if it hears from no new leader",
             - "            ctx.set_timer(Timer::Election, ELECTION);
         }
         self.current_role = Role::Follower;"
@@ -121,7 +121,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-counts-votes" breaks "raft::election_safety": "a candidate counts votes instead of voters, so its own vote counts twice",
             - "            self.votes_received.insert(voter);"
             + "            self.votes_received.insert(NodeId(voter.0 + 100 + self.votes_received.len() as u32));";
-        "raft-half-is-enough" breaks "raft::election_safety": "a candidate takes the votes of half of the nodes, rounded down, for a quorum, so two candidates can win",
+        "raft-half-is-enough" breaks "raft::election_safety": "a candidate treats the votes of half of the nodes, rounded down, as a quorum, so two candidates can win",
             - "if self.votes_received.len() >= self.quorum() {"
             + "if self.votes_received.len() >= self.nodes().count() / 2 {";
         "raft-counts-old-votes" breaks "raft::election_safety": "a candidate also counts votes that it received for an earlier term",

@@ -30,7 +30,7 @@ pub(super) const PLACES: &[Place] = &[
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/beyond/options.rs" of "raft-options" {
         // Options.
-        "raft-sent-is-acknowledged" breaks "raft::committed_is_kept": "the leader takes entries for acknowledged as soon as it has sent them",
+        "raft-sent-is-acknowledged" breaks "raft::committed_is_kept": "the leader treats entries as acknowledged as soon as it has sent them",
             - "                self.sent_length[follower] = end;"
             + "                self.sent_length[follower] = end;
                 self.acked_length[follower] = end;";
@@ -44,13 +44,13 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-pre-vote-led-for-ever" breaks "raft::progress": "a node does not notice that its leader has fallen silent, and so refuses every pre-vote",
             - "        self.beyond.is_led = false;"
             + "        self.beyond.is_led &= true;";
-        "raft-pre-vote-keeps-low-term" breaks "raft::progress": "a node ignores the higher term in a refusal of its pre-vote, and goes on asking for a term that is over",
+        "raft-pre-vote-keeps-low-term" breaks "raft::progress": "a node ignores the higher term in a refusal of its pre-vote, and keeps asking for votes in a stale term",
             - "        } else if !granted && term > self.current_term {"
             + "        } else if !granted && term > self.current_term && self.beyond.is_led {";
     }
     in "raft/beyond/reads.rs" of "raft-members" {
         // Reads.
-        "raft-reads-from-one" breaks "replicated_log::fresh_reads": "a read trusts a node that says it leads, without asking a quorum, although another leader may have been elected",
+        "raft-reads-from-one" breaks "replicated_log::fresh_reads": "a read trusts a node that claims to be the leader, without asking a quorum, although another leader may have been elected",
             - "    (2 * members.iter().filter(agrees).count() > members.len()).then_some(*length)"
             + "    members.iter().any(|node| agrees(&node)).then_some(*length)";
         "raft-reads-too-early-in-a-term" breaks "replicated_log::fresh_reads": "a new leader answers reads before it has committed an entry of its own term, when it may not know all committed entries",
@@ -93,10 +93,10 @@ const MUTANTS: &[Mutant] = mutants! {
             ctx.send(node, Packet::VoteRequest(request));";
     }
     in "raft/beyond/members.rs" of "raft-members" {
-        "raft-two-changes-at-once" breaks "replicated_log::one_log": "the leader changes the members again before the previous change is committed, so two quorums may share no node",
+        "raft-two-changes-at-once" breaks "replicated_log::one_log": "the leader changes the membership again before the previous change is committed, so two quorums may share no node",
             - "        if !self.leads_for_sure() || !self.is_settled() || is_made(change, &members) {"
             + "        if !self.leads_for_sure() || is_made(change, &members) {";
-        "raft-changes-too-early-in-a-term" breaks "replicated_log::one_log": "a new leader changes the members before it has committed an entry of its own term, as the first published version did",
+        "raft-changes-too-early-in-a-term" breaks "replicated_log::one_log": "a new leader changes the membership before it has committed an entry of its own term, as the first published version did",
             - "        if !self.leads_for_sure() || !self.is_settled() || is_made(change, &members) {"
             + "        if self.raft.current_role != Role::Leader || !self.is_settled() || is_made(change, &members) {";
     }

@@ -13,7 +13,7 @@ const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/election.rs" of "raft" {
         // One that leads already must not count them: it would begin to lead once more, and forget that it
         // has its own entries itself.
-        "raft-late-votes-count" breaks "": "a node that is no longer a candidate still counts votes: this does no harm, because another node has a quorum and leads",
+        "raft-late-votes-count" breaks "": "a node that is no longer a candidate still counts votes: this does no harm, because another node has a quorum and is the leader",
             - "if self.current_role == Role::Candidate && term"
             + "if self.current_role != Role::Leader && term";
         "raft-acknowledged-at-first" breaks "": "a new leader assumes that its followers have acknowledged its whole log: it commits that only together with a new entry, and by then they have",
@@ -30,7 +30,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        let leader_commit = leader_commit.min(self.length());";
     }
     in "raft/course/mod.rs" of "raft" {
-        "raft-leader-ignores-higher-term" breaks "": "a leader goes on leading when a response names a higher term: the node with that term will stand for election",
+        "raft-leader-ignores-higher-term" breaks "": "a leader does not step down when a response has a higher term: the node with that term will stand for election",
             - "        let higher_term = msg.term().filter(|&term| term > self.current_term);"
             + "        let is_ignored =
             self.current_role == Role::Leader && matches!(msg, Packet::LogResponse(_));

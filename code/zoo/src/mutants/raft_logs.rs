@@ -36,7 +36,7 @@ const MUTANTS: &[Mutant] = mutants! {
             self.follow"
             + "        if term == self.current_term && self.current_role != Role::Candidate {
             self.follow";
-        "raft-old-leader-heard" breaks "raft::committed_is_kept": "a follower accepts entries from the leader of an older term, and may lose committed entries to them",
+        "raft-old-leader-heard" breaks "raft::committed_is_kept": "a follower accepts entries from the leader of an older term, and may overwrite committed entries with them",
             - "if term == self.current_term && log_ok {"
             + "if log_ok {";
         "raft-prefix-term-not-checked" breaks "raft::log_matching": "a follower checks only whether its log is long enough, and appends entries after others that the leader does not have",
@@ -61,7 +61,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            self.append_entries(prefix_len, leader_commit, suffix, ctx);"
             + "            self.append_entries(prefix_len, leader_commit, suffix, ctx);
             let ack = ack.max(self.length());";
-        "raft-refuses-and-commits" breaks "raft::committed_stays": "a follower refuses a request because the logs differ, and still commits as many entries as the leader",
+        "raft-refuses-and-commits" breaks "raft::committed_stays": "a follower rejects a request because the logs differ, but still commits as many entries as the leader",
             - "        } else {
             LogResponse { term: self.current_term, ack: 0, success: false }"
             + "        } else {
@@ -100,10 +100,10 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        if leader_commit > self.commit_length {"
             + "        if leader_commit > self.commit_length && prefix_len > self.length() {";
         // Part 8.
-        "raft-never-backs-off" breaks "raft::progress": "the leader sends the same entries again after a refusal, so it never finds out where the two logs agree",
+        "raft-never-backs-off" breaks "raft::progress": "the leader sends the same entries again after a rejection, so it never finds out where the two logs agree",
             - "            progress.sent_length -= 1;"
             + "            progress.sent_length -= 0;";
-        "raft-refusal-counts" breaks "raft::committed_is_kept": "the leader takes a refusal for an acknowledgement, and commits entries that the follower does not have",
+        "raft-refusal-counts" breaks "raft::committed_is_kept": "the leader treats a rejection as an acknowledgement, and commits entries that the follower does not have",
             - "        if success && ack >= progress.acked_length {"
             + "        let ack = if success { ack } else { self.log.len() as u64 };
         if ack >= progress.acked_length {";

@@ -92,7 +92,7 @@ const MUTANTS: &[Mutant] = mutants! {
             answers.insert(from, pair);
         }
 ";
-        "abd-answers-mixed" breaks "registers::linearizable": "a client counts the acknowledgement of any operation for the operation that is open",
+        "abd-answers-mixed" breaks "registers::linearizable": "a client counts an acknowledgement of any operation towards its current operation",
             - "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
 "
             + "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
@@ -153,13 +153,13 @@ const MUTANTS: &[Mutant] = mutants! {
         "copy-last-message-wins" breaks "registers::convergence_without_crash": "a node adopts every update that arrives, even if it has a newer one",
             - "        if self.copy.get(&key).is_none_or(|(known, _)| stamp > *known) {"
             + "        if stamp.0 > 0 {";
-        "copy-no-name" breaks "registers::convergence_without_crash": "timestamps lack the node's name, so when two writes have the same number, each node keeps its own",
+        "copy-no-name" breaks "registers::convergence_without_crash": "timestamps omit the node's name, so when two writes have the same counter, each node keeps its own value",
             - "|(known, _)| stamp > *known)"
             + "|(known, _)| stamp.0 > known.0)";
         "copy-set-never-returns" breaks "registers::returns_at_once": "a set takes effect, but never returns",
-            - "                self.take_over(update);
+            - "                self.adopt(update);
                 RegisterResult::Done"
-            + "                self.take_over(update);
+            + "                self.adopt(update);
                 return;";
     }
 };

@@ -40,7 +40,7 @@ const PLACES: &[Place] = &[
 
 const MUTANTS: &[Mutant] = mutants! {
     in "replication/state_machine.rs" of "state-machine" {
-        "machine-own-at-once" breaks "replicated_state::one_order": "a replica applies its own updates at once, but those of other replicas on delivery, so each replica has its own order",
+        "machine-own-at-once" breaks "replicated_state::one_order": "a replica applies its own updates at once, but those of other replicas on delivery, so the replicas apply updates in different orders",
             - "        ctx.broadcast(update);
     }
 
@@ -78,7 +78,7 @@ const MUTANTS: &[Mutant] = mutants! {
         }
         self.state.apply(&update);
         ctx.indicate(";
-        "machine-expires" breaks "replicated_state::same_updates_same_state": "each replica looks at its own clock to decide whether an update has expired, and clocks differ",
+        "machine-expires" breaks "replicated_state::same_updates_same_state": "each replica uses its own clock to decide whether an update has expired, but the clocks differ",
             - "        self.state.apply(&update);"
             + "        if ctx.clock().monotonic < 20 * MILLIS {
             self.state.apply(&update);
@@ -93,7 +93,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "Applied { from: ctx.me, update,";
     }
     in "replication/state_machine.rs" of "state-machine-reliable" {
-        "machine-hurries" breaks "replicated_state::convergence": "each replica looks at its own clock to decide whether an update comes too late, and then ignores it",
+        "machine-hurries" breaks "replicated_state::convergence": "each replica uses its own clock to decide whether an update comes too late, and then ignores it",
             - "        self.state.apply(&update);
 "
             + "        if ctx.clock().monotonic > 20 * MILLIS {

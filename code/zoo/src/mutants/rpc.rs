@@ -79,7 +79,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "dedup-stores-when-done" breaks "rpc::at_most_once": "the server stores a call when the work is done, not when it begins, so a crash in between makes it do the work twice",
             - "            self.store(DedupWrite::Started(caller), ctx);"
             + "            self.table.apply(DedupWrite::Started(caller));";
-        "dedup-only-the-last" breaks "rpc::at_most_once": "the server takes every number except the last one for new, so it executes a late copy of an older request again",
+        "dedup-only-the-last" breaks "rpc::at_most_once": "the server treats every number except the last one as new, so it executes a late copy of an older request again",
             - "last.is_none_or(|last| caller > last)"
             + "last.is_none_or(|last| caller != last)";
         "dedup-silent" breaks "rpc::termination_if_server_up": "the server ignores a repeated request, so a client whose first response was lost never gets one",
@@ -132,7 +132,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "Message::Response(None, result.clone())";
     }
     in "rpc/framing.rs" of "framed-link" {
-        "framing-piece-is-message" breaks "reliable_link::delivery": "the receiver throws away the rest of a piece when a message ends in it, as if every piece began with a new message",
+        "framing-piece-is-message" breaks "reliable_link::delivery": "the receiver throws away the rest of a chunk when a message ends in it, as if every chunk began with a new message",
             - "        self.bytes.drain(..HEADER + length);"
             + "        self.bytes.clear();";
         "framing-one-message-a-piece" breaks "reliable_link::delivery": "the receiver looks for only one message in each chunk, even if the chunk contains several",
@@ -141,7 +141,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "            ctx.deliver(from, msg);
             return;
 ";
-        "framing-length-of-all" breaks "reliable_link::delivery": "the receiver takes the length for that of the whole frame, including the four bytes of the length itself",
+        "framing-length-of-all" breaks "reliable_link::delivery": "the receiver assumes that the length covers the whole frame, including the four bytes of the length itself",
             - "self.bytes.drain(..HEADER + length);"
             + "self.bytes.drain(..length);";
     }

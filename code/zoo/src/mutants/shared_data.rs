@@ -45,7 +45,7 @@ const MUTANTS: &[Mutant] = mutants! {
             self.values.insert(key.clone(), (t, value));
         }"
             + "        self.values.insert(key.clone(), (t, value));";
-        "map-ties-by-arrival" breaks "shared_map::convergence": "timestamps are compared without the nodes' names, so of two equal ones the later arrival wins",
+        "map-ties-by-arrival" breaks "shared_map::convergence": "timestamps are compared without the nodes' names, so the later arrival wins a tie",
             - "|(earlier, _)| *earlier < t)"
             + "|(earlier, _)| earlier.0 <= t.0)";
         "map-clock-not-raised" breaks "shared_map::overwritten": "a node counts only its own updates, so its next timestamp may be smaller than one that it has seen",
@@ -126,7 +126,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "type Uses = crate::service::ReliableBroadcast<TextChange>;";
     }
     in "transform/server_order.rs" of "transformation" {
-        "transformation-mine-first" breaks "shared_text::convergence_without_crash": "the rule for two insertions at the same place ignores names, so each node puts a different one first",
+        "transformation-mine-first" breaks "shared_text::convergence_without_crash": "the rule for two insertions at the same index ignores names, so each node puts a different one first",
             - "        (*op, *other) = (transform(*op, *other), transform(*other, *op));"
             + "        let nobody = |it: Operation| match it {
             Operation::Insert(i, value, _) => Operation::Insert(i, value, NodeId(0)),
@@ -138,10 +138,10 @@ const MUTANTS: &[Mutant] = mutants! {
         };
         let (one, two) = (nobody(*op), nobody(*other));
         (*op, *other) = (name(transform(one, two), *op), name(transform(two, one), *other));";
-        "transformation-not-rewritten" breaks "shared_text::convergence_without_crash": "a node applies the edits of other nodes without rewriting their places",
+        "transformation-not-rewritten" breaks "shared_text::convergence_without_crash": "a node applies the edits of other nodes without transforming their indexes",
             - "            rewrite(&mut op, &mut self.pending);"
             + "";
-        "transformation-no-total-order" breaks "shared_text::convergence_without_crash": "the broadcast gives FIFO order only, so each node rewrites the edits in a different order",
+        "transformation-no-total-order" breaks "shared_text::convergence_without_crash": "the broadcast gives FIFO order only, so each node transforms the edits in a different order",
             - "type Uses = FifoTotalOrderBroadcast<Edited>;"
             + "type Uses = crate::service::FifoBroadcast<Edited>;";
         "transformation-own-edit-twice" breaks "shared_text::convergence_without_crash": "a node applies its own edit again when the broadcast delivers it",
@@ -153,7 +153,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "Operation::Insert((index as usize).min(self.text.len().saturating_sub(1)), value, ctx.me)";
     }
     in "crdt/fugue.rs" of "sequence" {
-        "sequence-in-order-of-arrival" breaks "shared_text::one_order": "characters that were typed after the same character stand in the order in which they arrive",
+        "sequence-in-order-of-arrival" breaks "shared_text::one_order": "characters that were typed after the same character appear in the order in which they arrive",
             - "    pub fn apply(&mut self, change: TreeChange) {
 "
             + "    pub fn apply(&mut self, change: TreeChange) {
@@ -169,13 +169,13 @@ const MUTANTS: &[Mutant] = mutants! {
             other => other,
         };
 ";
-        "sequence-no-tombstones" breaks "shared_text::nothing_lost": "a deleted character leaves nothing behind, so the characters that hang on it lose their place",
+        "sequence-no-tombstones" breaks "shared_text::nothing_lost": "a deleted character leaves no tombstone, so its children in the tree lose their place",
             - "self.elements.entry(Some(id)).and_modify(|element| element.value = None);"
             + "self.elements.insert(Some(id), Element::default());";
         "sequence-deleted-comes-back" breaks "shared_text::convergence": "the broadcast is not causal, so a character comes back if its insertion arrives after its deletion",
             - "type Uses = CausalBroadcast<TreeChange>;"
             + "type Uses = crate::service::ReliableBroadcast<TreeChange>;";
-        "sequence-always-to-the-right" breaks "shared_text::own_edits": "a new character always hangs to the right of the one before it, even if other characters hang there",
+        "sequence-always-to-the-right" breaks "shared_text::own_edits": "a new character always becomes a right child of the one before it, even if that character already has right children",
             - "        if self.elements[&order[before]].right.is_empty() {
             return TreeChange::Insert { id, parent: order[before], side: Side::Right, value };
         }

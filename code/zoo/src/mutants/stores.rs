@@ -60,13 +60,13 @@ const MUTANTS: &[Mutant] = mutants! {
         "entropy-never-compares" breaks "shared_map::convergence": "the replicas never compare their records, so a write that was lost on the way stays lost",
             - "            self.send_hashes(other, Part::default(), ctx);"
             + "            let _ = other;";
-        "entropy-not-on-what-it-has" breaks "shared_map::overwritten": "a node ignores the stored timestamp when it writes, so its write may get no greater one, and is lost",
+        "entropy-not-on-what-it-has" breaks "shared_map::overwritten": "a node ignores the stored timestamp when it writes, so its write may not get a greater timestamp, and is then lost",
             - "                let record = own.write(ctx.me, ctx.clock().latest, value);"
             + "                let _ = own;
                 let record = R::default().write(ctx.me, ctx.clock().latest, value);";
     }
     in "replication/timestamped.rs" of "anti-entropy" {
-        "last-writer-no-name" breaks "shared_map::convergence": "timestamps lack the writer's name, so two writes can tie and the replicas keep different values",
+        "last-writer-no-name" breaks "shared_map::convergence": "timestamps omit the writer's name, so two writes can tie, and the replicas keep different values",
             - "stamp: (self.stamp.0 + 1, me), value }"
             + "stamp: (self.stamp.0 + 1, NodeId(0)), value }";
         "last-writer-first-wins" breaks "shared_map::overwritten": "a replica keeps the record with the smaller timestamp, so later writes are lost",

@@ -20,7 +20,7 @@ const PLACES: &[Place] = &[
 
 const MUTANTS: &[Mutant] = mutants! {
     in "spanner/commit_wait.rs" of "commit-wait" {
-        "commit-no-wait" breaks "transactions::external_consistency": "a transaction commits at once, without waiting until its timestamp is past",
+        "commit-no-wait" breaks "transactions::external_consistency": "a transaction commits at once, without waiting until its timestamp is in the past",
             - "        ctx.set_timer(Waited, wait..wait + 1);"
             + "        let _ = wait;
         self.commit(ctx);";
@@ -38,7 +38,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        let Some((update, _, read)) = self.committing.take() else { return };
         let at = ctx.clock().latest.max(self.last + 1);
         self.last = at;";
-        "commit-lock-free-early" breaks "transactions::stamped_while_open": "an update that still waits commits as soon as the next one arrives",
+        "commit-lock-free-early" breaks "transactions::stamped_while_open": "an update that is still waiting commits as soon as the next one arrives",
             - "        if self.committing.is_some() {
             return;
         }"
@@ -59,7 +59,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "snapshot-each-its-own-time" breaks "transactions::in_timestamp_order": "each node reads the snapshot as of its own time",
             - "        let values = self.versions.read(question.at, question.keys);"
             + "        let values = self.versions.read(ctx.clock().latest, question.keys);";
-        "snapshot-of-the-early-end" breaks "transactions::external_consistency": "a snapshot of the present is as of the earliest time of the interval, so it can miss a finished transaction",
+        "snapshot-of-the-early-end" breaks "transactions::external_consistency": "a snapshot of the present uses the earliest time of the interval, so it can miss a finished transaction",
             - "        let at = at.unwrap_or(ctx.clock().latest);"
             + "        let at = at.unwrap_or(ctx.clock().earliest);";
         "snapshot-left-parked" breaks "registers::termination_without_crash": "a node forgets the snapshots that wait for an update when the update commits",
@@ -113,7 +113,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            Self::tell(&update.shards, &Command::End(tx, None), ctx);
 "
             + "";
-        "spanner-no-wait" breaks "transactions::stamped_while_open": "the coordinator commits at once, without waiting until the timestamp is past",
+        "spanner-no-wait" breaks "transactions::stamped_while_open": "the coordinator commits at once, without waiting until the timestamp is in the past",
             - "            ctx.set_timer(Waited(tx), wait..wait + 1);"
             + "            let _ = wait;
             Self::tell(&update.shards, &Command::End(tx, Some(update.at)), ctx);";

@@ -23,7 +23,7 @@ const LINKS: &[Mutant] = mutants! {
         self.last_sent[to] += 1;";
     }
     in "link/retransmit.rs" of "reliable-link" {
-        "retransmit-lowest-is-old" breaks "is_new": "the receiver takes the lowest number that is missing for one that it has had",
+        "retransmit-lowest-is-old" breaks "is_new": "the receiver treats the lowest missing number as already received",
             - "let new = number >= self.base &&"
             + "let new = number > self.base &&";
     }
@@ -50,7 +50,7 @@ const BROADCASTS: &[Mutant] = mutants! {
 
 const REGISTERS: &[Mutant] = mutants! {
     in "quorum/abd.rs" of "abd" {
-        "abd-ends-twice" breaks "end": "an operation that has ended goes on counting acknowledgements",
+        "abd-ends-twice" breaks "end": "an operation that has ended keeps counting acknowledgements",
             - "        self.phases.remove(&op);
 "
             + "";
@@ -72,7 +72,7 @@ const STORES: &[Mutant] = mutants! {
         ctx.set_timer(Compare, self.every..2 * self.every);"
             + "            self.send_hashes(other, Part::default(), ctx);
         }";
-        "anti-entropy-looks-at-what-is-equal" breaks "on_hashes": "a replica looks closer where the hashes are equal",
+        "anti-entropy-looks-at-what-is-equal" breaks "on_hashes": "a replica descends into the parts whose hashes are equal",
             - "if hash_of(&self.records, &part) == *theirs {"
             + "if hash_of(&self.records, &part) != *theirs {";
     }
@@ -85,7 +85,7 @@ const SHARED_DATA: &[Mutant] = mutants! {
             + "                let t = (self.clock, NodeId(0));";
     }
     in "crdt/multi_value_map.rs" of "multi-value-map" {
-        "multi-value-keeps-what-is-replaced" breaks "on_receive": "a node drops the values that stay, and keeps those that are replaced",
+        "multi-value-keeps-what-is-replaced" breaks "on_receive": "a node drops the current values, and keeps those that were replaced",
             - "values.retain(|earlier, _| !replaces.contains(earlier));"
             + "values.retain(|earlier, _| replaces.contains(earlier));";
     }
@@ -98,7 +98,7 @@ const COMMITS: &[Mutant] = mutants! {
             ctx.set_timer("
             + "        if false {
             ctx.set_timer(";
-        "two-phase-never-decides" breaks "on_recovery": "a coordinator that recovers leaves undecided what it had not decided",
+        "two-phase-never-decides" breaks "on_recovery": "a coordinator that recovers never decides the transactions that were undecided",
             - "                None => node.decide(tx, Outcome::Abort, ctx),"
             + "                None => {}";
         "two-phase-waits-for-votes" breaks "on_commit": "the coordinator waits for the votes without a timeout",
@@ -129,10 +129,10 @@ const RAFT: &[Mutant] = mutants! {
         }";
     }
     in "raft/course/log.rs" of "raft" {
-        "raft-last-term-for-the-prefix" breaks "replicate_log": "the leader sends the term of its last entry in the place of that before the suffix",
+        "raft-last-term-for-the-prefix" breaks "replicate_log": "the leader sends the term of its last entry instead of the term of the entry before the suffix",
             - "            prefix_term: self.last_term(prefix_len),"
             + "            prefix_term: self.last_term(self.length()),";
-        "raft-forgets-all-that-waits" breaks "commit": "a node that commits anything forgets all its own messages that wait",
+        "raft-forgets-all-that-waits" breaks "commit": "a node that commits anything forgets all its own pending messages",
             - "        self.waiting.drain(..own.min(self.waiting.len()));"
             + "        self.waiting.clear();";
         "raft-same-number-again" breaks "next_number": "the next number of a node is that of its last message",

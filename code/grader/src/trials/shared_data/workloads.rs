@@ -15,7 +15,7 @@ const fn parameter(name: &'static str, default: u64, most: u64, about: &'static 
 const RANDOM: [Parameter; 4] = [
     parameter("random", 0, 1_000, "how many random requests replace the usual ones"),
     parameter("mix", 0, 1_000_000, "which random requests are made"),
-    parameter("gap", 10, 10_000, "how many milliseconds lie between them, on average"),
+    parameter("gap", 10, 10_000, "milliseconds between them, on average"),
     parameter("values", 0, 1_000, "how many different values they have; 0: all differ"),
 ];
 const OF_MAPS: [Parameter; 2] = [

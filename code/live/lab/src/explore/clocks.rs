@@ -12,11 +12,11 @@ use distsys::node::{MICROS, MILLIS, SECONDS};
 /// A clock that drifts, and asks a server for the time now and then.
 pub(crate) const SYNCHRONISED: Explorer = Explorer {
     name: "clock-sync",
-    title: "A clock that drifts, and is corrected",
+    title: "Correcting a clock that drifts",
     sliders: &[
         Slider { name: "drift", unit: "ppm", least: -200, most: 200, step: 10, start: 50 },
-        Slider { name: "first error", unit: "ms", least: -400, most: 400, step: 10, start: 60 },
-        Slider { name: "asks every", unit: "s", least: 10, most: 600, step: 10, start: 120 },
+        Slider { name: "initial error", unit: "ms", least: -400, most: 400, step: 10, start: 60 },
+        Slider { name: "syncs every", unit: "s", least: 10, most: 600, step: 10, start: 120 },
         Slider { name: "asymmetry", unit: "ms", least: -100, most: 100, step: 5, start: 0 },
     ],
     show: synchronised,
@@ -49,7 +49,7 @@ fn synchronised(values: &[i64]) -> Scene {
     let plot = Plot::new(
         "Clock error over time",
         Axis::new("seconds"),
-        Axis::new("milliseconds ahead").with_decimals(1).at_least(-50, 50),
+        Axis::new("offset from true time (ms)").with_decimals(1).at_least(-50, 50),
     );
     let steps = match steps {
         0 => "It was slewed but never stepped.".to_string(),
@@ -64,10 +64,10 @@ fn synchronised(values: &[i64]) -> Scene {
     }
 }
 
-/// A leap second, hidden in different ways.
+/// Hiding a leap second in different ways.
 pub(crate) const LEAP_SECOND: Explorer = Explorer {
     name: "leap-second",
-    title: "A leap second, hidden",
+    title: "Hiding a leap second",
     sliders: &[
         Slider {
             name: "the clock",
@@ -88,20 +88,24 @@ fn leap(values: &[i64]) -> Scene {
     let (leap, says) = match how {
         0 => (
             Leap::Step,
-            "The clock shows the last second of the day twice: it goes back.".to_string(),
+            "The clock steps back, so it shows the last second of the day twice.".to_string(),
         ),
         1 => (Leap::Stop, "The clock stops for a second.".to_string()),
         2 => {
             let seconds = hours.unsigned_abs() * 3_600;
             // In tenths, rounded.
             let ppm = (10_000_000 + seconds / 2) / seconds;
-            let says =
-                format!("For {hours} hours the clock is {}.{} ppm slow.", ppm / 10, ppm % 10);
+            let says = format!(
+                "The clock absorbs the leap second by running {}.{} ppm slow for {hours} hours.",
+                ppm / 10,
+                ppm % 10
+            );
             (Leap::Linear { before: half, after: half }, says)
         }
         _ => (
             Leap::Cosine { before: half, after: half },
-            "It slows down gently, and speeds up gently.".to_string(),
+            "The clock slows down gradually, and then gradually returns to its normal rate."
+                .to_string(),
         ),
     };
     let minute = 60 * SECONDS as i64;

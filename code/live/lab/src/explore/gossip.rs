@@ -56,20 +56,24 @@ fn show(values: &[i64]) -> Scene {
     }
     let know = heard.iter().filter(|heard| heard.round as i64 <= round).count();
     let new = heard.iter().filter(|heard| heard.round as i64 == round && round > 0).count();
-    let rings = if new > 0 { format!(", {new} just now (the green rings)") } else { String::new() };
+    let rings = if new > 0 {
+        format!(", {new} of them in the latest round (green rings)")
+    } else {
+        String::new()
+    };
     let rounds = if round == 1 { "round" } else { "rounds" };
     let have = if know == 1 { "has" } else { "have" };
     let all = heard.len();
     let last = heard.iter().map(|heard| heard.round).max().unwrap_or(0);
     let never = if all < nodes as usize {
-        format!(", and {} will never receive it", nodes as usize - all)
+        format!(", and never reaches {} of the nodes", nodes as usize - all)
     } else {
         String::new()
     };
     let end = match last {
-        0 => "Every packet of the first node is lost".to_string(),
-        last if last as i64 > round => format!("It spreads until round {last}"),
-        last => format!("It stopped spreading in round {last}"),
+        0 => "The message is lost on every link from the first node".to_string(),
+        last if last as i64 > round => format!("It keeps spreading until round {last}"),
+        last => format!("It stops spreading in round {last}"),
     };
     Scene {
         svg: svg + "</svg>",

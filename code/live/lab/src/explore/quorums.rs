@@ -52,7 +52,9 @@ fn show(values: &[i64]) -> Scene {
     };
     let (write, read) = (up(writes), up(reads));
     let says = if writes == reads {
-        format!("{meet} Both need {writes} of {n} replicas, and are available {write} of the time.")
+        format!(
+            "{meet} Reads and writes both need {writes} of {n} replicas, and are available {write} of the time."
+        )
     } else {
         format!(
             "{meet} Writes need {writes} of {n} replicas, and are available {write} of the time. Reads need {reads}, and are available {read} of the time."

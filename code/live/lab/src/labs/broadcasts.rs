@@ -60,7 +60,7 @@ const CAUSAL: Lab = Lab {
         name: "causal-held-back",
         says: "Make a node buffer a message until its dependency arrives.",
         hint: "b1 depends on a1. Keep a1 away from C for a while, and remember that B passes a1 on, too.",
-        learnt: "A message waits until the node has delivered everything that its vector counts, and no longer.",
+        learnt: "A node buffers a message only until it has delivered every message that the vector counts.",
         by_settings: false,
         progress: held_back,
     }],
@@ -96,8 +96,8 @@ const TOTAL: Lab = Lab {
     goals: &[Goal {
         name: "total-not-by-time",
         says: "Make the nodes deliver a message before one that was broadcast earlier.",
-        hint: "Timestamps count events, not milliseconds, and a tie goes to A. Broadcast at B, and then at A before the news arrives.",
-        learnt: "All nodes agree on one order, but it need not be that of real time. Concurrent broadcasts may go either way.",
+        hint: "Timestamps count events, not milliseconds, and a tie goes to A. Broadcast at B, and then at A before B's message arrives.",
+        learnt: "All nodes agree on one order, but it need not be the real-time order. Concurrent broadcasts may be ordered either way.",
         by_settings: false,
         progress: out_of_time,
     }],
@@ -125,7 +125,7 @@ const RELIABLE: Lab = Lab {
         name: "reliable-survives",
         says: "Crash the sender so that only one node hears from it. Does the other node still deliver?",
         hint: "Packets in flight still arrive after a crash. Pause, drop one of them, and then crash A.",
-        learnt: "One correct node that has the message is enough, because it passes the message on. With direct broadcast, the other would wait for ever.",
+        learnt: "One correct node that has the message is enough, because it passes the message on. With direct broadcast, the other node would wait forever.",
         by_settings: false,
         progress: survives,
     }],
@@ -174,7 +174,7 @@ fn out_of_time(state: &State, played: &Played) -> Progress {
             _ => {}
         }
     }
-    let why = "So far, messages are delivered in the order of real time. The later message needs the smaller timestamp, or must win a tie.";
+    let why = "So far, messages are delivered in real-time order. The later message needs the smaller timestamp, or must win a tie.";
     Progress::of(met, &[(state.is_directed(), why)])
 }
 
@@ -202,7 +202,7 @@ fn survives(_: &State, played: &Played) -> Progress {
         &[
             (
                 !deliveries.is_empty(),
-                "Every node that delivered has heard from the sender itself. Packets that were in flight at the crash still arrive.",
+                "Every node that delivered the message received it directly from the sender. Packets that were in flight at the crash still arrive.",
             ),
             (
                 !orphans.is_empty(),

@@ -41,9 +41,9 @@ const TEXT: Lab = Lab {
     menu: "none",
     goals: &[Goal {
         name: "text-apart",
-        says: "Disconnect an editor, type in both, and connect it again.",
-        hint: "Clear the box \u{201c}connected\u{201d} of one editor first.",
-        learnt: "Each editor accepted edits on its own. Once they were connected again, both converged to the same text, with every character in it.",
+        says: "Disconnect an editor, type in both, and then reconnect it.",
+        hint: "First untick \u{201c}connected\u{201d} for one of the editors.",
+        learnt: "Each editor accepted edits on its own. Once they were reconnected, both converged to the same text, with every character in it.",
         by_settings: false,
         progress: apart,
     }],
@@ -77,7 +77,7 @@ const MAP: Lab = Lab {
     asks: asks::MAPS,
     goals: &[Goal {
         name: "map-split",
-        says: "Set the title at both replicas while their link is cut, and then heal it. Which title stays?",
+        says: "Set the title at both replicas while their link is cut, and then heal it. Which title wins?",
         hint: "Select the link to cut it. Then select each node in turn.",
         learnt: "Both replicas accepted a write, and both converged to the one with the greater timestamp. The other write is silently lost.",
         by_settings: false,
@@ -92,7 +92,8 @@ fn apart(state: &State, played: &Played) -> Progress {
     let typists = state.typed.as_ref().map_or(0, |typed| typed.typists_apart(faults).len());
     let is_together = played.over && played.texts.iter().all(|text| *text == played.texts[0]);
     let last = indications(played).last().map(|(record, ..)| record);
-    let why = "Only one editor was changed while they were apart, so there was nothing to merge.";
+    let why =
+        "Only one editor was changed while they were disconnected, so there was nothing to merge.";
     Progress::of(last.filter(|_| typists > 1 && is_together), &[(typists == 1 && is_together, why)])
 }
 
@@ -117,8 +118,7 @@ fn split(state: &State, played: &Played) -> Progress {
     let is_healed = !is_cut && any(played, |what| matches!(what, What::Heal { .. }));
     let has_converged = is_healed && played.over && !played.goes_on;
     let apart = "Both replicas have accepted a write that the other has not seen. Heal the link.";
-    let alone =
-        "You did not set the title at both replicas during the cut, so there was no conflict.";
+    let alone = "You did not set the title at both replicas while the link was cut, so there was no conflict.";
     let met = last.filter(|_| conflict && has_converged);
     Progress::of(met, &[(is_cut && conflict, apart), (is_healed && !conflict, alone)])
 }

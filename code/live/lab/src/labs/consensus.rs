@@ -70,7 +70,7 @@ const RAFT: Lab = Lab {
         },
         Goal {
             name: "raft-overwritten",
-            says: "Make a node lose an entry of its log.",
+            says: "Make a node lose an entry from its log.",
             hint: "A leader that is cut off still appends what it is asked to broadcast. Give the new leader a message too, and then reconnect the old one.",
             learnt: "The new leader overwrote an entry that was never committed. No node had delivered it, so no guarantee is broken. Its sender forwards the message again, so it returns in a later term.",
             by_settings: false,
@@ -112,7 +112,7 @@ fn second_leader(state: &State, played: &Played) -> Progress {
             (has_no_majority(played), NO_MAJORITY),
             (
                 is_struck && scenes.iter().any(leads),
-                "Only one node has been the leader so far. It stays for as long as the others hear its heartbeats.",
+                "Only one node has been the leader so far. It remains the leader for as long as the other nodes receive its heartbeats.",
             ),
         ],
     )

@@ -61,14 +61,14 @@ const LAMPORT: Lab = Lab {
 
 const VECTOR: Lab = Lab {
     name: "vector-clock",
-    caption: "Each node counts how many events it knows about at every node.",
+    caption: "Each node keeps a vector that counts the events it knows about, with one entry per node.",
     scenario: "vector-clock",
     rivals: &["lamport-clock"],
     goals: &[Goal {
         name: "vector-through-another",
         says: "Raise A's entry in C's vector, without a message from A to C.",
         hint: "Select A, and send a message to B. What does B's next message carry?",
-        learnt: "A message carries everything that its sender has heard of. C's vector now counts an event of A, so that event happened before C's.",
+        learnt: "A message carries its sender's whole vector. C's vector now counts an event at A, so that event happened before C's.",
         by_settings: false,
         progress: through_another,
     }],

@@ -25,7 +25,7 @@ const MENU: &str = "delay=10ms timing=synchronous:15ms";
 
 pub(super) const TWO_GENERALS: Lab = Lab {
     name: "two-generals",
-    caption: "The generals confirm each other's messages, and each attacks only if it has received every message it expects.",
+    caption: "The generals acknowledge each other's messages, and each attacks only if it has received every message it expects.",
     scenario: "two-generals",
     parameters: &[("messages", &[1, 2, 3, 4, 5, 6], 3)],
     faults: &[("loss", &["0%", "20%", "40%"])],
@@ -36,8 +36,8 @@ pub(super) const TWO_GENERALS: Lab = Lab {
         Goal {
             name: "generals-alone",
             says: "Drop one message, so that one army attacks alone.",
-            hint: "Select a messenger on the way, and choose Drop. Which message does nobody confirm?",
-            learnt: "The sender of the last message cannot know whether it arrived. It sees the same in both runs, so it attacks in both.",
+            hint: "Select a message in flight, and choose Drop. Which message is never acknowledged?",
+            learnt: "The sender of the last message cannot know whether it arrived. Both runs look the same to it, so it attacks in both.",
             by_settings: false,
             progress: |_, played| alone(played, true),
         },
@@ -45,7 +45,7 @@ pub(super) const TWO_GENERALS: Lab = Lab {
             name: "generals-more-messages",
             says: "Give the generals five or six messages. Can you still make one army attack alone?",
             hint: "Change the number of messages below. There is still a last one.",
-            learnt: "More confirmations only move the problem to a later message. No finite exchange solves it.",
+            learnt: "More acknowledgements only move the problem to a later message. No finite exchange solves it.",
             by_settings: false,
             progress: |state, played| {
                 alone(played, state.run.parameters.get("messages") >= Some(&5))
@@ -69,7 +69,7 @@ fn alone(played: &Played, counts: bool) -> Progress {
             ),
             (
                 is_struck,
-                "That stopped a general. The problem arises even if both stay well: capture a messenger instead.",
+                "That stopped a general. The problem arises even if neither general fails: capture a messenger instead.",
             ),
             (
                 staying == 2,

@@ -344,7 +344,7 @@ impl Lab {
             picture += &framed(
                 &format!("{id}-board"),
                 &board,
-                "The state of each node at the end of this run.",
+                "The boxes show the state of each node at the end of this run.",
             );
         }
         Ok(format!(

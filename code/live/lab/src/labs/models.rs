@@ -49,7 +49,7 @@ const FIFO_LINK: Lab = Lab {
     goals: &[
         Goal {
             name: "fifo-held-back",
-            says: "Make B receive a message that it may not deliver yet.",
+            says: "Make B receive a message that it must not deliver yet.",
             hint: "Pause while the packets are in flight. Select the first one, and drop or delay it.",
             learnt: "B buffers a message until all earlier ones have been delivered. The link below retransmits, so they arrive in the end.",
             by_settings: false,
@@ -86,7 +86,7 @@ const RELIABLE_LINK: Lab = Lab {
     goals: &[Goal {
         name: "link-twice",
         says: "Make B receive the same message twice, without duplicating a packet.",
-        hint: "A cannot tell whether its message was lost, or something else.",
+        hint: "A cannot tell whether it was the message that was lost. What else could have been?",
         learnt: "A lost or late acknowledgement makes A retransmit. B recognises the number of the message, and delivers it only once.",
         by_settings: false,
         progress: twice,
@@ -161,7 +161,7 @@ fn twice(_: &State, played: &Played) -> Progress {
             ),
             (
                 any(played, |what| matches!(what, What::Lose { .. })),
-                "No message reached B twice. A retransmits only what it has no acknowledgement for.",
+                "No message reached B twice. A retransmits only unacknowledged messages.",
             ),
         ],
     )
@@ -179,7 +179,7 @@ fn wrong_suspicion(_: &State, played: &Played) -> Progress {
         &[
             (
                 !suspicions.is_empty(),
-                "That suspicion is right, because the node has crashed. How can a node be up and yet silent?",
+                "That suspicion is correct, because the node has crashed. How can a node be up and yet silent?",
             ),
             (
                 any(played, |what| matches!(what, What::Lose { .. } | What::Resume)),

@@ -70,7 +70,7 @@ const TWO_PHASE: Lab = Lab {
             name: "commit-aborts",
             says: "Make a transaction abort although every participant votes yes.",
             hint: "The coordinator can only count the votes that reach it. Select the client to start another transaction.",
-            learnt: "A transaction commits only if the coordinator has a yes from all when it decides. It aborts if a vote is late, or if it recovers from a crash without a stored decision.",
+            learnt: "A transaction commits only if the coordinator has a yes from every participant when it decides. It aborts if a vote is late, or if it recovers from a crash without a stored decision.",
             by_settings: false,
             progress: aborts,
         },

@@ -47,7 +47,7 @@ const QUORUM: Lab = Lab {
     goals: &[
         Goal {
             name: "quorum-one-down",
-            says: "Crash a replica. Can a write still finish?",
+            says: "Crash a replica. Can a write still complete?",
             hint: "The run begins with a few reads and writes of its own. Select a node to crash it, and another one to write a value.",
             learnt: "It can. Two of three replicas are a quorum, and the client does not wait for the third.",
             by_settings: false,
@@ -57,7 +57,7 @@ const QUORUM: Lab = Lab {
             name: "quorum-stale-answer",
             says: "Make a stale replica answer a read of your own. What does the read return?",
             hint: "Let a replica miss a write. Then recover it, and read. To be sure that its answer counts, crash a different replica first.",
-            learnt: "The newest value. The read quorum shares a replica with the write quorum, and the client takes the answer with the greatest timestamp.",
+            learnt: "It returns the newest value. The read quorum shares a replica with the write quorum, and the client takes the answer with the greatest timestamp.",
             by_settings: false,
             progress: stale_answer,
         },

@@ -38,7 +38,7 @@ const COMMIT_WAIT: Lab = Lab {
         name: "wait-wrong-clock",
         says: "Give a transaction a smaller timestamp than one that ended before it began.",
         hint: "Commit wait trusts the clocks. Select a node, set its clock ahead, and write there. When that write has ended, write at another node.",
-        learnt: "The first node believed its clock to be better than it was, so it did not wait long enough. Spanner guarantees nothing for such a clock.",
+        learnt: "The first node believed its clock to be more accurate than it was, so it did not wait long enough. Spanner guarantees nothing for such a clock.",
         by_settings: false,
         progress: |state, played| {
             let why = match played.assumptions.safety {
@@ -46,7 +46,7 @@ const COMMIT_WAIT: Lab = Lab {
                     "The order still holds. A write at the node with the fast clock must end before one at another node begins."
                 }
                 None => {
-                    "Every clock is within its uncertainty, and then commit wait always keeps the order."
+                    "Every clock is within its uncertainty, so commit wait preserves the order."
                 }
             };
             let met = violation(played, "transactions::external_consistency");

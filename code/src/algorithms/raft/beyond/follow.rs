@@ -38,7 +38,7 @@ impl<M: Value> Raft<M> {
         }
     }
 
-    /// Part 7: takes over `suffix`, which follows the first `prefix_len` entries in the leader's
+    /// Part 7: adopts `suffix`, which follows the first `prefix_len` entries in the leader's
     /// log.
     fn append_entries(
         &mut self,

@@ -236,7 +236,7 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: log_request
 
     // ANCHOR: append_entries
-    /// Part 7: takes over `suffix`, which follows the first `prefix_len` entries in the leader's log.
+    /// Part 7: adopts `suffix`, which follows the first `prefix_len` entries in the leader's log.
     fn append_entries(
         &mut self,
         prefix_len: u64,

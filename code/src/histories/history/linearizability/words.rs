@@ -28,6 +28,9 @@ pub fn explain_of<S: Sequential>(
             let (all, placed) = (operations.len(), order.len());
             match all - placed {
                 0 if all == 1 => "linearizable: 1 operation can be placed in one order\n".into(),
+                0 if all == 2 => {
+                    "linearizable: both operations can be placed in one order\n".into()
+                }
                 0 => format!("linearizable: all {all} operations can be placed in one order\n"),
                 left => {
                     let [s, others] = [all, left].map(|count| if count == 1 { "" } else { "s" });
@@ -39,7 +42,7 @@ pub fn explain_of<S: Sequential>(
         }
         Linearizability::NotLinearizable(rejection) => {
             why_not(object, operations, rejection, client)
-                + "All that returned before it can be explained, for example by this order:\n"
+                + "The operations that returned before it have a valid order, for example:\n"
                 + &order_in_words(object, operations, &rejection.order, client)
         }
         Linearizability::NotDecided(undecided) => not_decided(undecided),

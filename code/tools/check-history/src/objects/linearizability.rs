@@ -180,6 +180,7 @@ fn kept(history: &History, order: &[Placed], options: &Options) -> Judgement {
     let all = history.count();
     let words = |placed| match all - placed {
         0 if all == 1 => "linearizable: 1 operation can be placed in one order\n".to_string(),
+        0 if all == 2 => "linearizable: both operations can be placed in one order\n".into(),
         0 => format!("linearizable: all {all} operations can be placed in one order\n"),
         left => format!(
             "linearizable: {placed} of {} can be placed in one order; {} never returned and need not have taken effect\n",

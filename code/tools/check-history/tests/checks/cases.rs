@@ -27,7 +27,7 @@ fn a_process_with_a_name_is_a_client() {
     };
     let [good, stale] = ["1", "null"].map(|value| write.to_string() + &read(value));
     all(&[
-        ("register", &good, 0, "linearizable: all 2 operations"),
+        ("register", &good, 0, "linearizable: both operations"),
         (
             "register",
             &stale,
@@ -35,7 +35,7 @@ fn a_process_with_a_name_is_a_client() {
             "not linearizable: there is no place for `read → nil` of client reader\n",
         ),
         ("register --consistency causal", &stale, 0, "causally consistent"),
-        ("register", &good.replace("\"writer\"", "0"), 0, "linearizable: all 2 operations"),
+        ("register", &good.replace("\"writer\"", "0"), 0, "linearizable: both operations"),
         (
             "register",
             ":writer :invoke :write 1\n:writer :ok :write 1\n0 :invoke :read\n0 :ok :read nil",
@@ -72,7 +72,7 @@ fn json_may_have_more_fields_and_be_an_array() {
                  {\"process\":1,\"type\":\"ok\",\"f\":\"read\",\"value\":null}]";
     let slip = counter.replace("\"value\":2}", "\"vale\":2}");
     all(&[
-        ("counter", counter, 0, "linearizable: all 2 operations can be placed in one order"),
+        ("counter", counter, 0, "linearizable: both operations can be placed in one order"),
         (
             "register",
             array,

@@ -247,7 +247,7 @@ fn messages_reports_and_copies_in_a_log_are_skipped() {
         "Linearizable prefix was:\n1 :invoke :read 7\n:nemesis :info :stop nil",
         &copy,
     ] {
-        expect("register", &format!("{LOGGED}{lines}\n"), 0, "all 2 operations");
+        expect("register", &format!("{LOGGED}{lines}\n"), 0, "both operations");
     }
     let stale = "INFO [jepsen.worker] jepsen.util - 1 :invoke :read nil\n\u{feff}1 :ok :read 2";
     expect("register", &format!("{LOGGED}{stale}"), 1, "`read → 2`");

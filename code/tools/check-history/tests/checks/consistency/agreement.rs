@@ -91,8 +91,7 @@ fn agrees(name: &str, check: impl Fn(&Accesses) -> bool, brute: impl Fn(&Accesse
     // Neither verdict is rare.
     assert!((samples / 10..samples * 19 / 20).contains(&kept), "{kept} of {samples} are kept");
     if effort::usual() {
-        let text =
-            format!("{name}: {samples} histories compared, the guarantee is kept in {kept}\n");
+        let text = format!("{name}: {samples} histories compared, the guarantee holds in {kept}\n");
         golden::check(&format!("agreement-{}.txt", name.replace(' ', "-")), &text);
     }
 }

@@ -110,7 +110,8 @@ fn agrees(store: Store, level: Level) {
         let level =
             if level == Level::Serializable { "serializable" } else { "strictly serializable" };
         let store = if store == Store::Lists { "lists" } else { "registers" };
-        let text = format!("{store}, {level}: {samples} histories compared, {fine} of them are\n");
+        let text =
+            format!("{store}, {level}: {samples} histories compared, {fine} of them satisfy it\n");
         golden::check(&format!("{name}.txt"), &text);
     }
 }

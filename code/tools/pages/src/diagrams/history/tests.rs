@@ -180,7 +180,7 @@ fn the_diagrams_of_exercise_20_agree_with_its_program() {
     }
     assert!(printed.contains("not linearizable: there is no place for `get → 2` of client 2"));
     assert!(printed.contains("the state can only be 4."));
-    let words = "get(x) → 2 of client 2 cannot take effect at any point. Just before it returns, x can only be 4.";
+    let words = "get(x) → 2 by client 2 cannot take effect at any point. Just before it returns, x can only be 4.";
     assert!(solution.caption[2].contains(words));
     // The program's picture has a line of bars for each client, with `●4` for the fourth point.
     let points = printed.split('●').skip(1).map(|after| &after[..1]);

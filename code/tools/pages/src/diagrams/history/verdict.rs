@@ -119,7 +119,7 @@ fn rejected(
     let misfit = &history.operations[rejection.operation];
     let (label, client) = (misfit.label(), history.client_of(misfit));
     let mut words = format!(
-        "The history is not linearizable: {label} of {client} cannot take effect at any point."
+        "The history is not linearizable: {label} by {client} cannot take effect at any point."
     );
     if let [Value(only)] = &rejection.states[..]
         && only != ANOTHER
@@ -129,7 +129,8 @@ fn rejected(
     }
     if !rejection.order.is_empty() {
         let on = if keys > 1 { format!(" on {key}") } else { String::new() };
-        words += &format!(" The numbered points explain the operations{on} up to then.");
+        words +=
+            &format!(" The numbered points show a valid order for the operations{on} up to then.");
     }
     let mut places = places(history, &rejection.order);
     places[rejection.operation] = Place::Nowhere;
