@@ -166,7 +166,7 @@ fn a_run_can_be_replayed_from_a_file() {
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output).contains("BROKEN  reliable_link::delivery"), "{}", text(&output));
     assert_eq!(refused.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("is no run"));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("is not a run"));
 }
 
 #[test]

@@ -30,11 +30,18 @@ pub(crate) struct Narrator<'a> {
     pub(crate) story: &'a Story<'a>,
     pub(crate) style: &'a Style,
     pub(crate) times: Times,
+    /// Turns the name of a node into its form within a sentence.
+    mention: fn(String) -> String,
 }
 
 impl<'a> Narrator<'a> {
     pub(crate) fn of(story: &'a Story<'a>, style: &'a Style) -> Self {
-        Narrator { story, style, times: Times::of(story.trace) }
+        Narrator { mention: with_article, ..Narrator::terse(story, style) }
+    }
+
+    /// Creates a narrator for the short lines of a terminal, where names have no articles.
+    pub(crate) fn terse(story: &'a Story<'a>, style: &'a Style) -> Self {
+        Narrator { story, style, times: Times::of(story.trace), mention: |name| name }
     }
 
     /// Returns the sentences for all relevant records, in order.
@@ -68,7 +75,10 @@ impl<'a> Narrator<'a> {
                 format!("{node} sends {} to {}", self.content(packet), self.name(id.to))
             }
             What::Duplicate { id } => {
-                format!("the network duplicates {}", self.packet(index, *id))
+                format!(
+                    "the network duplicates {}",
+                    self.packet(index, PacketId { copy: 0, ..*id })
+                )
             }
             What::Lose { id, why } => {
                 format!("{} {}", self.packet(index, *id), self.loss(*id, *why))
@@ -76,18 +86,22 @@ impl<'a> Narrator<'a> {
             What::Receive { id, packet } => self.receipt(index, *id, packet),
             What::Deliver { indication } => self.delivery(index, indication),
             What::Forge { id, forgery, packet } => {
-                let (from, to) = (self.name(id.from), self.name(id.to));
-                let packet = self.content(packet);
-                let forgery = forgery_text(*forgery);
-                format!("the packet from {from} to {to} is replaced by {packet} ({forgery})")
+                format!(
+                    "the packet from {} to {} is replaced by {} ({})",
+                    self.name(id.from),
+                    self.name(id.to),
+                    self.content(packet),
+                    forgery_text(*forgery)
+                )
             }
             What::Cut { to } => format!("the link from {node} to {} is cut", self.name(*to)),
             What::Heal { to } => format!("the link from {node} to {} is healed", self.name(*to)),
             What::Facts { .. } if self.story.turns.contains_key(&index) => {
-                match self.story.turns[&index].says.as_ref()?.split_once(", ") {
+                let says = self.story.turns[&index].says.as_ref()?;
+                match says.split_once(", ") {
                     Some(("leader", term)) => format!("{node} becomes the leader in {term}"),
                     Some((role, term)) => format!("{node} becomes a {role} in {term}"),
-                    None => format!("{node} is in {}", self.story.turns[&index].says.as_ref()?),
+                    None => format!("{node} is in {says}"),
                 }
             }
             what => return self.tell_of_node(&node, what),
@@ -103,10 +117,9 @@ impl<'a> Narrator<'a> {
                     changes.iter().map(|change| quoted(self.label(bare(change)))).collect();
                 format!("{node} stores {}", changes.join(", "))
             }
-            What::Timeout { timer, .. } if show.timers => match self.label(bare(timer)) {
-                name if name.parse::<u64>().is_ok() => format!("timer {name} expires at {node}"),
-                name => format!("the timer \"{name}\" expires at {node}"),
-            },
+            What::Timeout { timer, .. } if show.timers => {
+                format!("the timer \"{}\" expires at {node}", self.label(bare(timer)))
+            }
             What::Choose { choice } if show.choices => {
                 format!(
                     "{node} draws a random number below {} and gets {}",
@@ -130,9 +143,7 @@ impl<'a> Narrator<'a> {
             What::Betray => format!("{node} turns traitor"),
             What::Aim => format!("the next fault hits the leader, {node}"),
             What::Endless => {
-                format!(
-                    "the run fails, because the layers of {node} call each other in an endless loop"
-                )
+                format!("the layers of {node} call each other endlessly, so the run fails")
             }
             _ => return None,
         })
@@ -147,24 +158,15 @@ impl<'a> Narrator<'a> {
         quoted(self.label(self.story.shown(packet)))
     }
 
-    /// Returns the name of a node within a sentence, with an article if it is a common noun.
     fn name(&self, node: NodeId) -> String {
-        const NOUNS: &str = "broker client coordinator hub leader lock monitor pier server service shop station store till";
-        let name = self.style.name(node);
-        let is_noun = NOUNS.split(' ').any(|noun| name.rsplit(' ').next() == Some(noun));
-        if is_noun && !name.starts_with("the ") { format!("the {name}") } else { name }
+        (self.mention)(self.style.name(node))
     }
 
     /// Describes a packet, such as `the packet m1 from A to B`.
     fn packet(&self, index: usize, id: PacketId) -> String {
         let what = self.story.flight(index).map_or(String::new(), |f| quoted(self.label(f.packet)));
-        let copy =
-            if id.copy > 0 && !self.is_copying(index) { "the copy of" } else { "the packet" };
+        let copy = if id.copy > 0 { "the copy of" } else { "the packet" };
         format!("{copy} {what} from {} to {}", self.name(id.from), self.name(id.to))
-    }
-
-    fn is_copying(&self, index: usize) -> bool {
-        matches!(self.story.trace.records[index].what, What::Duplicate { .. })
     }
 
     fn loss(&self, id: PacketId, why: Loss) -> String {
@@ -205,6 +207,13 @@ impl<'a> Narrator<'a> {
     }
 }
 
+/// Puts an article before a name that is a common noun.
+fn with_article(name: String) -> String {
+    const NOUNS: &str = "broker client coordinator hub leader lock monitor pier server service shop station store till";
+    let is_noun = NOUNS.split(' ').any(|noun| name.rsplit(' ').next() == Some(noun));
+    if is_noun && !name.starts_with("the ") { format!("the {name}") } else { name }
+}
+
 /// Returns the predicate for a request with this label, such as `is asked to broadcast m1`.
 fn asked(label: String) -> String {
     const VERBS: &str = "add append attack begin broadcast call charge delete deposit get insert pay propose put read remove retreat save send set write";
@@ -231,7 +240,7 @@ fn predicate(label: &str) -> String {
 
 /// Puts quotation marks around a label of several words, which would otherwise mingle with the sentence around it.
 fn quoted(label: String) -> String {
-    if label.chars().any(|c| c == ' ') { format!("\"{label}\"") } else { label }
+    if label.contains(' ') { format!("\"{label}\"") } else { label }
 }
 
 /// Summarises the run in one or two sentences, for readers who cannot see the picture.

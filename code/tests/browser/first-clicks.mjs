@@ -104,7 +104,7 @@ export const FIRST_CLICKS = {
     "failure-detector": ["ch02-models/2.4-fault-tolerance", async (it) => {
         await it.act("Node A", "Crash it");
         await it.sees(".stage", /suspects A/);
-        await it.misses(/That suspicion is right/);
+        await it.misses(/That suspicion is correct/);
     }, async (it) => {
         await it.stepTo(/\d ms/);
         await it.box.getByLabel("timeout").selectOption("900");
@@ -198,7 +198,7 @@ export const FIRST_CLICKS = {
     }, async (it) => {
         await it.stepTo(/B delivers a1/);
         await it.act("Node B", "Broadcast a message");
-        await it.seesOnBoard(/A, follower, term 1: a1 of term 1, m1 of term 1; 2 committed/);
+        await it.seesOnBoard(/A, follower, term 1: a1 from term 1, m1 from term 1; 2 committed/);
         await it.act("Node A", "Expire its election timer");
         await it.sees(".stage", /candidate, term 2|leader, term 2/);
     }],

@@ -649,7 +649,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await visitor.press("Be the network");
         await visitor.press("Next event");
         await visitor.press("Explore");
-        await visitor.sees(".lab-message", /set aside/);
+        await visitor.sees(".lab-message", /have been cleared/);
     };
     special["menus say times as people do"] = async () => {
         const options = async (/** @type {string} */ path, /** @type {string} */ name) => {

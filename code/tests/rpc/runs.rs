@@ -59,7 +59,7 @@ fn a_remote_call_is_two_messages_between_two_local_calls() {
         (D, "charge"),
         (C, "marshal"),
         (B, "unmarshal"),
-        (A, "goes on"),
+        (A, "continues"),
     ];
     assert_eq!(who, steps);
 }

@@ -86,7 +86,7 @@ fn a_violation_is_shown_in_a_small_run_with_the_owner_s_messages() {
     let flawed = || over_the_network().safety("in order", ordered);
     flawed().assert_breaks("ordered");
     let said = failure(|| flawed().assert_correct());
-    assert_eq!(said.matches("A is asked").count(), 2, "two numbers are enough:\n{said}");
+    assert_eq!(said.matches("A gets the request").count(), 2, "two numbers are enough:\n{said}");
     assert!(said.contains("BROKEN  ordered") && said.contains("B got ["), "{said}");
     assert!(said.contains("op: '+' }") && said.contains("B sends Ack to A"), "{said}");
 }
@@ -94,7 +94,7 @@ fn a_violation_is_shown_in_a_small_run_with_the_owner_s_messages() {
 #[test]
 fn shrinking_keeps_the_nodes_and_the_requests_that_a_guarantee_takes_for_granted() {
     let said = failure(|| over_the_network().liveness("", all_six).assert_correct());
-    assert_eq!(said.matches("A is asked").count(), 6, "{said}");
+    assert_eq!(said.matches("A gets the request").count(), 6, "{said}");
     assert_eq!(said.matches(" is lost").count(), 1, "{said}");
     assert!(said.contains("B got 5 numbers"), "{said}");
 }

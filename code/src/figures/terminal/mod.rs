@@ -34,7 +34,7 @@ pub fn terminal_lines(trace: &Trace<Text>, colour: bool, style: &Style) -> Lines
 }
 
 fn lines(story: &Story, colour: bool, style: &Style) -> Lines {
-    let teller = Narrator::of(story, style);
+    let teller = Narrator::terse(story, style);
     let records = &story.trace.records;
     let wide = records.iter().map(|record| teller.times.ms(record.at).len()).max().unwrap_or(0);
     let mut grid = Grid::new(story, style);

@@ -36,7 +36,7 @@ fn of_links() -> Vec<(&'static str, Reader, Reader, &'static str)> {
             "detector-wrong",
             detector.strikes(500, Pause(A)),
             detector.strikes(500, Crash(A)),
-            "is right",
+            "is correct",
         ),
         (
             "generals-alone",
@@ -92,7 +92,7 @@ fn of_broadcasts() -> Vec<(&'static str, Reader, Reader, &'static str)> {
             "total-not-by-time",
             race(B, A),
             total.asks(200, B, BROADCAST).asks(400, A, BROADCAST),
-            "real time",
+            "real-time order",
         ),
         (
             "reliable-survives",

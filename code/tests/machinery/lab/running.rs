@@ -164,8 +164,8 @@ fn each_board_shows_the_state_at_the_moment_that_is_asked_for() {
         ["raft", "fifo-link", "quorum", "two-phase-commit"].map(Reader::of);
     for (reader, ms, wanted) in [
         (&raft, 600, "candidate: C"),
-        (&raft, 700, "C, leader, term 1: a1 of term 1; 1 committed"),
-        (&raft, 700, "A, follower, term 1: a1 of term 1; 0 committed"),
+        (&raft, 700, "C, leader, term 1: a1 from term 1; 1 committed"),
+        (&raft, 700, "A, follower, term 1: a1 from term 1; 0 committed"),
         (&fifo.drops(A, B, "alfa"), 20, "B has delivered nothing and buffers bravo, charlie."),
         (&Reader::of("causal-broadcast"), 500, "C has delivered a1 ⟨0,0,0⟩, b1 ⟨1,0,0⟩"),
         (

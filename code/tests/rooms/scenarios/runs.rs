@@ -116,7 +116,7 @@ fn runs_that_make_no_sense_are_refused_in_words() {
         (menu(|menu| menu.crashes = u32::MAX), "at most 10000 faults"),
         (menu(|menu| menu.until = u64::MAX), "more than a day"),
         (menu(|menu| menu.network.loss = Rate(u32::MAX)), "a chance is at most"),
-        (menu(|menu| menu.network.delay = Delay::Uniform(9, 1)), "never"),
+        (menu(|menu| menu.network.delay = Delay::Uniform(9, 1)), "empty range"),
         (menu(|menu| menu.network.delay = Delay::Fixed(u64::MAX)), "an hour"),
         (script(faults(vec![(u64::MAX, Fault::Crash(A))])), "more than a day"),
         (script(faults(vec![(0, Fault::Crash(C))])), "names node C"),

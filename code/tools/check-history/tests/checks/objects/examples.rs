@@ -96,7 +96,7 @@ fn a_map_can_delete() {
         ("map", "0 put [k 1]; 0 delete k; 1 get [k nil] -> [k 1]", 1, "`delete k` of client 0"),
         ("map", "0 append [k 1]; 0 delete k; 0 append [k 2]; 1 get [k nil] -> [k [2]]", 0, "all 4"),
         ("map --initial 7", "0 delete k; 1 get [k nil] -> [k 7]", 1, "stale-read"),
-        ("map --initial []", "0 get [k nil]; 0 put [k [1]]", 0, "all 2"),
+        ("map --initial []", "0 get [k nil]; 0 put [k [1]]", 0, "both"),
         ("map", "0 delete [k 1]", 3, "line 1: delete takes only a key, but has 1"),
     ]);
 }
