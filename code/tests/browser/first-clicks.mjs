@@ -105,7 +105,7 @@ export const FIRST_CLICKS = {
     "failure-detector": ["ch02-models/2.4-fault-tolerance", async (it) => {
         await it.act("Node A", "Crash it");
         await it.sees(".stage", /suspects A/);
-        await it.misses(/That suspicion is right/);
+        await it.misses(/That suspicion is correct/);
     }, async (it) => {
         await it.stepTo(/\d ms/);
         await it.box.getByLabel("timeout").selectOption("900");
@@ -189,7 +189,7 @@ export const FIRST_CLICKS = {
     raft: ["ch06-consensus/6.2-raft", async (it) => {
         await it.stepTo(/B delivers a1/);
         await it.act("Node C", "Crash it");
-        await it.solves(/leads term 2|leader .*term 2/);
+        await it.solves(/leader.*term 2/);
         await it.sees(".stage", /leader, term 2/);
     }, async (it) => {
         await it.stepTo(/B delivers a1/);
@@ -199,7 +199,7 @@ export const FIRST_CLICKS = {
     }, async (it) => {
         await it.stepTo(/B delivers a1/);
         await it.act("Node B", "Broadcast a message");
-        await it.seesOnBoard(/A, follower, term 1: a1 of term 1, m1 of term 1; 2 committed/);
+        await it.seesOnBoard(/A, follower, term 1: a1 from term 1, m1 from term 1; 2 committed/);
         await it.act("Node A", "Expire its election timer");
         await it.sees(".stage", /candidate, term 2|leader, term 2/);
     }],

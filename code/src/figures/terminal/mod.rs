@@ -34,7 +34,7 @@ pub fn terminal_lines(trace: &Trace<Text>, colour: bool, style: &Style) -> Lines
 }
 
 fn lines(story: &Story, colour: bool, style: &Style) -> Lines {
-    let teller = Narrator::of(story, style);
+    let teller = Narrator::terse(story, style);
     let records = &story.trace.records;
     let wide = records.iter().map(|record| teller.times.ms(record.at).len()).max().unwrap_or(0);
     let mut grid = Grid::new(story, style);
@@ -45,7 +45,7 @@ fn lines(story: &Story, colour: bool, style: &Style) -> Lines {
             continue;
         }
         if let Some(fold) = story.folds.get(&index) {
-            events.push((fold.first, format!("{:wide$}  the same happens {}", "", fold.text())));
+            events.push((fold.first, format!("{:wide$}  this repeats {}", "", fold.text())));
         }
         let line = grid.step(story, index);
         let Some(words) = teller.tell(index) else { continue };

@@ -96,7 +96,7 @@ fn a_map_can_delete() {
         ("map", "0 put [k 1]; 0 delete k; 1 get [k nil] -> [k 1]", 1, "`delete k` of client 0"),
         ("map", "0 append [k 1]; 0 delete k; 0 append [k 2]; 1 get [k nil] -> [k [2]]", 0, "all 4"),
         ("map --initial 7", "0 delete k; 1 get [k nil] -> [k 7]", 1, "stale-read"),
-        ("map --initial []", "0 get [k nil]; 0 put [k [1]]", 0, "all 2"),
+        ("map --initial []", "0 get [k nil]; 0 put [k [1]]", 0, "both"),
         ("map", "0 delete [k 1]", 3, "line 1: delete takes only a key, but has 1"),
     ]);
 }
@@ -109,8 +109,8 @@ fn a_value_of_an_unexpected_form_is_refused() {
         ("mutex", "0 acquire a; 0 release b", 3, "line 3: release has the value b"),
         ("mutex", "0 acquire a; 0 release a; 1 acquire b", 0, "all 3 operations"),
         ("mutex", "0 acquire a; 1 acquire a; 1 release b", 1, "held-twice"),
-        ("mutex", "0 acquire [a nil]; 1 acquire [b nil]", 0, "all 2 operations"),
-        ("mutex", "0 acquire -> 17; 0 release", 0, "all 2 operations"),
+        ("mutex", "0 acquire [a nil]; 1 acquire [b nil]", 0, "both operations"),
+        ("mutex", "0 acquire -> 17; 0 release", 0, "both operations"),
         ("register", "0 write 1; 1 read -> \"1\"", 3, "line 4: \"1\" is a text, but no such value"),
         ("register", "0 write 1; 1 read -> 1.0", 3, "line 4: 1.0 is a fraction"),
         ("queue", "0 dequeue -> :empty; 0 enqueue 1", 3, "line 2: :empty is a keyword"),
@@ -136,7 +136,7 @@ fn a_history_that_could_not_have_failed_does_not_pass() {
         ("register", "0 write 1", 0, "There is no read, so no result was tested."),
         ("register --allow untested", "0 write 1; 1 read !", 0, "linearizable: 1 operation can"),
         ("register", "0 write 1 !; 1 read", 2, "no write succeeded, so nothing was tested"),
-        ("register", "0 write 1 ?; 1 read -> 1", 0, "all 2 operations"),
+        ("register", "0 write 1 ?; 1 read -> 1", 0, "both operations"),
         ("register", "0 read", 0, "There is no write, so only the initial state was tested."),
         ("register", some, 0, "Nothing was tested for 2 of 3 keys"),
         ("queue", "0 enqueue 1; 1 dequeue !", 2, "no dequeue or drain succeeded"),
