@@ -122,7 +122,12 @@ type Harm = fn(&Run, &Report) -> bool;
 
 /// The harm that a crash can do.
 const HARMS: [(&str, Harm); 3] = [
-    ("break FIFO order", |_, report| report.breaks("fifo_link::order").is_some()),
+    ("reorder messages", |run, report| {
+        let mut seen = BTreeSet::new();
+        let mut sent = sent(run, report).into_iter();
+        let mut firsts = delivered(report).into_iter().filter(|word| seen.insert(word.clone()));
+        !firsts.all(|word| sent.any(|it| it == word))
+    }),
     ("lose a message", |run, report| {
         let delivered = delivered(report);
         sent(run, report).iter().any(|word| !delivered.contains(word))

@@ -289,7 +289,7 @@ function freshCausalOrder(engine, seed) {
 function freshTotalOrder(engine, seed) {
     const run = new FreshRun(engine, "lamport-total-order", seed, { messages: 2, apart: 15 });
     const stamps = run.view.picture.words.flatMap(([record, says]) => {
-        const [, node, message] = / (\w) is asked(?::| to) broadcast (\w+)/.exec(says) ?? [];
+        const [, node, message] = / (\w) is asked to broadcast (\w+)/.exec(says) ?? [];
         if (!message) return [];
         const stamp = new RegExp(`Message\\((\\d+), "${message}"\\)`).exec(freshState(run.look(record)))?.[1];
         return [[message, node, stamp ?? ""]];
@@ -310,9 +310,9 @@ function freshTotalOrder(engine, seed) {
 /** Asks which vector a message of a causal broadcast carries. @type {Fresh["ask"]} */
 function freshDependencies(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 2, senders: 3, apart: 15 });
-    const requests = run.view.picture.words.filter(([, says]) => / is asked(?::| to) broadcast /.test(says));
+    const requests = run.view.picture.words.filter(([, says]) => / is asked to broadcast /.test(says));
     const [record, says] = requests[Math.max(2, seed % requests.length)];
-    const [, node, message] = / (\w) is asked(?::| to) broadcast (\w+)/.exec(says) ?? [];
+    const [, node, message] = / (\w) is asked to broadcast (\w+)/.exec(says) ?? [];
     const [, carried] = new RegExp(`\\("${message}", PerNode\\(\\[([\\d, ]+)\\]\\)\\)`).exec(freshState(run.look(record))) ?? [];
     if (!carried) return null;
     const right = carried.split(", ").map(Number);

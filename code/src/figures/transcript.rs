@@ -10,6 +10,7 @@ use simulator::clock::LocalClock;
 use simulator::event::PacketId;
 use simulator::forge::Forgery;
 use simulator::trace::{Loss, Text, Trace, What};
+use std::collections::BTreeMap;
 
 /// One sentence of a transcript.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,10 +48,12 @@ impl<'a> Narrator<'a> {
     /// Returns the sentences for all relevant records, in order.
     pub(super) fn sentences(&self) -> Vec<Sentence> {
         let mut sentences = Vec::new();
+        // A repetition is mentioned where it begins, because other events may happen before it ends.
+        let folds: BTreeMap<_, _> = self.story.folds.values().map(|it| (it.first, it)).collect();
         for index in 0..self.story.trace.records.len() {
-            if let Some(fold) = self.story.folds.get(&index) {
+            if let Some(fold) = folds.get(&index) {
                 let text = format!("this repeats {}", fold.text());
-                sentences.push(Sentence { index: fold.first, text });
+                sentences.push(Sentence { index, text });
             }
             if !self.story.hidden.contains(&index) {
                 sentences.extend(self.sentence(index).map(|text| Sentence { index, text }));
@@ -118,7 +121,9 @@ impl<'a> Narrator<'a> {
                 format!("{node} stores {}", changes.join(", "))
             }
             What::Timeout { timer, .. } if show.timers => {
+                // A timer of the type `()` has no name.
                 format!("the timer \"{}\" expires at {node}", self.label(bare(timer)))
+                    .replace(" \"\"", "")
             }
             What::Choose { choice } if show.choices => {
                 format!(
@@ -203,7 +208,12 @@ impl<'a> Narrator<'a> {
             let label = self.label(indication);
             text += &format!(" for {}", label.strip_prefix("deliver ").unwrap_or(&label));
         }
-        format!("{text} since {since}")
+        // A node's own message waits from its request, and not from a receipt that the picture omits.
+        if self.story.hidden.contains(&held.received) {
+            text
+        } else {
+            format!("{text} since {since}")
+        }
     }
 }
 

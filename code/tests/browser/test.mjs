@@ -196,6 +196,7 @@ await test("the arrow keys scroll wide code, and do not turn the page", async ()
 
 await test("a line of code leads to a run that shows why it is there", async () => {
     const { page, troubles } = await open(PAGE);
+    await page.locator("details.solution > summary").first().click();
     await page.getByRole("button", { name: "Rust", exact: true }).first().click();
     await page.locator(".why summary:visible").first().press("Enter");
     const link = page.locator(".why [open] a").first();

@@ -26,8 +26,8 @@ fn calm<N: Node>(node: N) -> World<N> {
 #[test]
 fn what_is_delivered_first_is_decided() {
     let mut world = calm(consensus());
-    world.request_at(MILLIS, C, Propose { instance: 1, value: "lunch" });
-    world.request_at(3 * MILLIS, B, Propose { instance: 1, value: "dinner" });
+    world.request_at(MILLIS, C, Propose { instance: 1, value: "Ann" });
+    world.request_at(3 * MILLIS, B, Propose { instance: 1, value: "Bob" });
     world.run().unwrap();
     let trace = world.trace();
     let decided = trace.records.iter().filter_map(|record| match &record.what {
@@ -35,8 +35,8 @@ fn what_is_delivered_first_is_decided() {
         _ => None,
     });
     assert_eq!(decided.collect::<Vec<_>>().len(), 3);
-    let caption = "C proposes lunch, and a little later B proposes dinner. A is the leader that orders the broadcasts. \
-                   Every node decides on lunch, because it is delivered first, and ignores dinner.";
+    let caption = "C proposes Ann as the buyer, and a little later B proposes Bob. A is the leader that orders the broadcasts. \
+                   Every node decides on Ann, because that proposal is delivered first.";
     golden::check_run("consensus-by-broadcast", caption, &trace.text(), &style());
 }
 

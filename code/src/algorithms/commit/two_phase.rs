@@ -71,7 +71,7 @@ function tell(tx)                -- phase 2; also on timeout of Acks(tx)
         start timer Acks(tx)
 
 on receiving Ack(tx) from sender
-    remove sender from log[tx].waiting
+    store log[tx].waiting ← log[tx].waiting without sender
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_recovery
