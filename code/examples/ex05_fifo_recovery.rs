@@ -122,11 +122,10 @@ type Harm = fn(&Run, &Report) -> bool;
 
 /// The harm that a crash can do.
 const HARMS: [(&str, Harm); 3] = [
-    ("reorder messages", |run, report| {
+    ("reorder messages", |_, report| {
+        // A's words are in alphabetical order. A repetition counts as a duplicate, not as a reordering.
         let mut seen = BTreeSet::new();
-        let mut sent = sent(run, report).into_iter();
-        let mut firsts = delivered(report).into_iter().filter(|word| seen.insert(word.clone()));
-        !firsts.all(|word| sent.any(|it| it == word))
+        !delivered(report).into_iter().filter(|word| seen.insert(word.clone())).is_sorted()
     }),
     ("lose a message", |run, report| {
         let delivered = delivered(report);

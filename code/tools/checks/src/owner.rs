@@ -129,11 +129,11 @@ fn additions_are_in_the_tables_the_cards_and_the_chapters() {
     for part in [
         "| 11 | Rings | [11](rings/index.md) |",
         "| 12 | Other pages | [Loose](loose%20ends.md) |",
-        "| 4.4 | [My clocks](ch04-broadcast/4.4-mine.md) |",
-        "| 923 | [Ticks \\| tocks](ch04-broadcast/4.4-mine.md#exercise-923) |  | 4.4 |",
+        "| 4.5 | [My clocks](ch04-broadcast/4.4-mine.md) |",
+        "| 923 | [Ticks \\| tocks](ch04-broadcast/4.4-mine.md#exercise-923) |  | 4.5 |",
         "| 924 | [Exercise 924](loose%20ends.md#exercise-924) |  | Loose |",
         "| 925 | [Exercise 925](ch04-broadcast/4.1-logical-time.md#exercise-925) |  | 4.1 |",
-        "| **Tick** | one \\| step | [4.4](ch04-broadcast/4.4-mine.md#tick) |",
+        "| **Tick** | one \\| step | [4.5](ch04-broadcast/4.4-mine.md#tick) |",
         "### <span id=\"exercise-923\"></span>Exercise 923",
         "<details class=\"check\">\r\n<summary>What moves a <em>clock</em> like R2D2?</summary>",
     ] {
@@ -142,7 +142,7 @@ fn additions_are_in_the_tables_the_cards_and_the_chapters() {
     let cards = cards::all(copy.project(), true).unwrap();
     let card = |start: &str| cards.iter().find(|card| card.question.starts_with(start));
     let Card { section, answer, link, .. } = card("What moves a <em>clock").unwrap();
-    assert!(section == "4.4" && answer.ends_with("That is all.</p>"), "{answer}");
+    assert!(section == "4.5" && answer.ends_with("That is all.</p>"), "{answer}");
     assert!(link.starts_with("ch04-broadcast/4.4-mine.html#my-clocks"), "{link}");
     assert!(card("Is a ring round").unwrap().link.starts_with("rings/index.html"));
     assert!(

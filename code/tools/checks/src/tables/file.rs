@@ -80,7 +80,7 @@ fn is_wrong_about_the_course(block: &Block<'_>, new: &str) -> bool {
             && LESSONS.iter().any(|lesson| row.contains(lesson))
     };
     match block.name {
-        "chapters" | "sections" => false,
+        "chapters" | "sections" | "editions" => false,
         "exercises" | "glossary" => {
             let rows: Vec<_> = new.lines().map(facts).collect();
             block.text.lines().filter(is_of_the_course).any(|row| !rows.contains(&facts(row)))
