@@ -102,7 +102,7 @@ fn hours() -> i64 {
     println!(
         "\n\nHow many ms each clock has fallen behind, and the greatest difference between two clocks\n"
     );
-    println!("{:>34} {} {:>10}", "hours from the leap second", names(10), "apart");
+    println!("{:>34} {} {:>10}", "hours from the leap second", names(10), "spread");
     let mut greatest = 0;
     for hour in (-12..=12).step_by(3) {
         for (label, since) in moments(hour) {
@@ -131,9 +131,13 @@ fn moments(hour: i64) -> Vec<(String, i64)> {
 fn message(latency: i64, at: i64) {
     let when = match at {
         -1 => "just before the leap second".to_string(),
-        _ => format!("{:+} h from the leap second", at / HOURS),
+        _ => format!(
+            "{} h {} the leap second",
+            at.abs() / HOURS,
+            if at < 0 { "before" } else { "after" }
+        ),
     };
-    println!("\n\nA message takes {} ms, sent {when}:", ms(latency, 1));
+    println!("\n\nA message sent {when} takes {} ms:", ms(latency, 1));
     println!("receive time minus send time, each read from the local clock, in ms\n");
     println!("{:>34} {}", "sender (below), receiver", names(10));
     for (name, sender) in CLOCKS {

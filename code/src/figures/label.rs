@@ -109,7 +109,7 @@ impl Shortener<'_> {
             (Form::Tuple, _) => match (value.name(), self.join(value)) {
                 ("", parts) => format!("({parts})"),
                 ("Resend" | "Flush", to) => format!("{} to {to}", words(value.name())),
-                ("Silence", of) => format!("silence of {of}"),
+                ("Silence", of) => format!("timeout for {of}"),
                 (name, parts) => format!("{} {parts}", words(name)).trim_end().to_string(),
             },
             (Form::Braces, _) => self.verb(value).unwrap_or_else(|| self.fields(value)),

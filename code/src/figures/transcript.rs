@@ -137,7 +137,7 @@ impl<'a> Narrator<'a> {
                 format!("{node} crashes before this event has any effect")
             }
             What::Crash { after_effects: Some(n), .. } => {
-                format!("{node} crashes during this event, after {n} of its effects")
+                format!("{node} crashes midway, after {n} of this event's effects")
             }
             What::Recover => format!("{node} recovers"),
             What::Pause => format!("{node} pauses"),

@@ -20,7 +20,7 @@ where
         if let Some((first, _, otherwise)) = other.filter(|it| it.0.record < place.record) {
             let [this, that] = [outcome, otherwise].map(|it| format!("{it:?}").to_lowercase());
             let what = format!(
-                "decided to {this} {tx:?}, but node {} had decided to {that} it",
+                "decides to {this} {tx:?}, but node {} has already decided to {that} it",
                 first.node
             );
             return Err(place.violates(&what, &[first.record]));

@@ -197,14 +197,14 @@ fn sentence(value: &Printed) -> Option<String> {
     let outcome = if value.find("Commit").is_some() { "commit" } else { "abort" };
     let events = [
         ("Begin", "begin", ""),
-        ("Work", "do the work of", ""),
+        ("Work", "execute", ""),
         ("Prepare", "prepare", ""),
         ("Vote", vote, " to"),
         ("Decision", outcome, ""),
         ("Decided", "decide to ", outcome),
         ("Ended", outcome, ""),
         ("WasOver", "was over: ", outcome),
-        ("Ready", "ready for", ""),
+        ("Ready", "ready to commit", ""),
         ("Votes", "votes overdue for", ""),
         ("Acks", "answers overdue for", ""),
         ("Commit", "please commit", ""),

@@ -5,8 +5,7 @@ use notes::html::{self, Token};
 /// The tag with which a test begins.
 pub const OPENING: &str = "<div class=\"page-test\">";
 
-const LINE: &str =
-    "The code on this page is tested in simulated runs, which `mdbook test` repeats.";
+const LINE: &str = "`mdbook test` checks the code on this page in simulated runs.";
 
 /// Replaces the contents of each test with one line. A test that is never closed stays on the page.
 pub(crate) fn as_one_line(content: &str) -> String {

@@ -91,7 +91,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "two-phase-promise-in-memory" breaks "atomic_commit::durability": "a participant votes yes without storing anything",
             - "            self.store(CommitWrite::Ready(tx, self.workspace.writes(tx)), ctx);"
             + "            self.kept.apply(CommitWrite::Ready(tx, self.workspace.writes(tx)));";
-        "two-phase-votes-before-it-writes" breaks "atomic_commit::isolation": "a participant stores that it can commit, votes yes, and stores the writes only after that",
+        "two-phase-votes-before-it-writes" breaks "atomic_commit::isolation": "a participant records that it can commit, votes yes, and only then stores the writes",
             - "            self.store(CommitWrite::Ready(tx, self.workspace.writes(tx)), ctx);
             ctx.indicate(CommitEvent::Ready(tx));
         } else {
@@ -113,7 +113,7 @@ const MUTANTS: &[Mutant] = mutants! {
         }
 "
             + "";
-        "two-phase-votes-mixed" breaks "atomic_commit::validity": "the coordinator counts a vote for any open transaction, not for the one that it is about",
+        "two-phase-votes-mixed" breaks "atomic_commit::validity": "the coordinator counts a vote towards any open transaction, not just the one it was cast for",
             - "        let Some(voters) = self.votes.get_mut(&tx) else { return };"
             + "        let Some((&tx, voters)) = self.votes.iter_mut().next() else { return };";
         "two-phase-forgets-early" breaks "atomic_commit::termination_after_recovery": "the coordinator stops repeating a decision as soon as one participant has acknowledged it",
@@ -129,7 +129,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "            ctx.indicate(CommitEvent::Ready(tx));
             self.workspace.release(tx);
         } else {";
-        "two-phase-locks-kept" breaks "atomic_commit::commits_when_free": "a participant never releases the locks of a transaction that is over",
+        "two-phase-locks-kept" breaks "atomic_commit::commits_when_free": "a participant never releases a finished transaction's locks",
             - "        self.workspace.release(tx);
 "
             + "";

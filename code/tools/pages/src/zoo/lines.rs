@@ -136,7 +136,7 @@ fn list(
         let _ = write!(
             html,
             "<li style=\"--line: {line}\"><details name=\"why\"><summary aria-label=\"Why is line {} here?\">?</summary>\
-             <div>Why is this line here? These broken variants change it:",
+             <div>Why is this line here? See what goes wrong if it is changed:",
             line + 1
         );
         for &mutant in mutants {
