@@ -70,7 +70,8 @@ impl PrintFilter {
             // A heading links to itself.
             "a" if element.has_class("header") => return self.apply(element.children),
             "figure" => element.children.retain(|child| !is(child, "details")),
-            "g" => element.children.retain(|child| !is(child, "title")),
+            // Paper has no tooltips.
+            "g" | "text" => element.children.retain(|child| !is(child, "title")),
             // A short program is hard to read if it is split across two sheets.
             "pre" if text_of(&element.children).lines().count() <= 16 => {
                 let attributes = format!("{} data-short=\"\"", element.attributes);
