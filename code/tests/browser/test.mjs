@@ -186,6 +186,7 @@ await test("the search finds lessons first", async () => {
 await test("the arrow keys scroll wide code, and do not turn the page", async () => {
     const { page } = await open(PAGE, { width: 390 });
     const address = page.url();
+    await page.locator("details.solution > summary").first().click();
     await page.getByRole("button", { name: "Rust", exact: true }).first().click();
     const code = page.locator("pre > code[tabindex='0']:visible").first();
     await code.focus();
