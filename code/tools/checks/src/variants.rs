@@ -73,7 +73,9 @@ fn shown<'a>(
     files: &BTreeSet<&str>,
     text: &str,
 ) -> Vec<&'a str> {
-    let words = text.split(|c: char| !c.is_alphanumeric() && c != '-');
+    // A hidden link only redirects the old address of a picture.
+    let lines = text.lines().filter(|line| !line.ends_with(" hidden></a>"));
+    let words = lines.flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && c != '-'));
     let words: BTreeSet<_> = words.map(|word| word.trim_start_matches("zoo-")).collect();
     let shown = variants.filter(|(name, file)| files.contains(file) || words.contains(name));
     shown.map(|(name, _)| name).collect()
@@ -108,7 +110,7 @@ mod tests {
     fn a_lesson_shows_the_variants_of_its_files_and_those_that_it_names() {
         let variants =
             [("a-1", "a.rs"), ("b-1", "b.rs"), ("b-2", "b.rs"), ("b-3", "b.rs"), ("b-4", "b.rs")];
-        let text = "<figure id=\"zoo-b-1\"> [b](zoo.md#b-2) b-3-and-more `--zoo b-4`.";
+        let text = "<figure id=\"zoo-b-1\"> [b](zoo.md#b-2) b-3-and-more `--zoo b-4`.\n<a id=\"zoo-b-3\" hidden></a>";
         let shown = shown(variants.into_iter(), &BTreeSet::from(["a.rs"]), text);
         assert_eq!(shown, ["a-1", "b-1", "b-2", "b-4"]);
     }
