@@ -347,7 +347,7 @@ function freshLogs(engine, seed) {
     const moment = moments[seed % moments.length];
     /** @type {string[]} */
     const [grid] = engine.ask({ Board: { state: run.view.state, records: moment.record + 1 } });
-    return new Set(grid.match(/of term \d+/g)).size === 1 ? { run, names, grid, ...moment } : null;
+    return new Set(grid.match(/from term \d+/g)).size === 1 ? { run, names, grid, ...moment } : null;
 }
 
 /** Asks which nodes can win an election, and finds the answer by making each a candidate. @type {Fresh["ask"]} */
@@ -476,12 +476,21 @@ const FRESH = [
     { id: "fresh-history", page: "ch07-replica-consistency/7.2-linearizability", chapter: "register", lab: "linearizable", ask: freshHistory },
 ];
 
+/** Returns whether an arrow passes through the start of another one, so that it seems to begin there too. @param {Task} task */
+function freshIsAmbiguous({ shows }) {
+    const paths = shows.flatMap((part) => (part instanceof Element ? [...part.querySelectorAll("path.run-way")] : []));
+    const arrows = paths.map((path) => (path.getAttribute("d")?.match(/-?[\d.]+/g) ?? []).map(Number)).filter((ends) => ends.length === 4);
+    return arrows.some(([x1, y1, x2, y2]) =>
+        arrows.some(([x, y]) => Math.min(x1, x2) + 10 < x && x < Math.max(x1, x2) - 10 && Math.abs(y1 + ((y2 - y1) * (x - x1)) / (x2 - x1) - y) < 4));
+}
+
 /** Loads the engine and generates a question of this kind. @param {Fresh} fresh @returns {Promise<Task>} */
 async function freshTask({ ask, chapter }) {
     const engine = await labEngine(chapter);
     for (let tries = 0; tries < 50; tries += 1) {
         const task = ask(engine, Math.floor(Math.random() * 1e6));
-        if (task) return task;
+        // The last attempts accept any picture, rather than ask nothing.
+        if (task && (tries >= 30 || !freshIsAmbiguous(task))) return task;
         // Yields between attempts, so that the page stays responsive.
         await new Promise((resolve) => setTimeout(resolve));
     }

@@ -231,6 +231,18 @@
             figure.classList.add("stamps");
             // On the button, mdBook would take an arrow key to mean that the page should be turned.
             button.addEventListener("keydown", (event) => event.stopPropagation());
+            this.remember(`stamps ${location.pathname} ${asked.clock} ${events.map(({ says }) => says)}`);
+        }
+
+        /** Keeps the typed text under this key while the tab is open, so that it survives a reload. @param {string} key */
+        remember(key) {
+            try {
+                const saved = (sessionStorage.getItem(key) ?? "").split("\n");
+                this.inputs.forEach((input, at) => (input.value = saved[at] ?? ""));
+                this.sheet.addEventListener("input", () => sessionStorage.setItem(key, this.inputs.map(({ value }) => value).join("\n")));
+            } catch {
+                // Without browser storage, the fields start empty.
+            }
         }
 
         /** Creates the field of an event. @param {number} at */

@@ -127,7 +127,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
         const { page } = await open(LESSON);
         const get = async (/** @type {string} */ path) => (await fetch(new URL(path, page.url()))).text();
         const head = async (/** @type {string} */ path) => (await get(path)).split("</head>")[0];
-        assert.match(await head(""), /og:title" content="2\.4\.1 FIFO links">\s*<meta property="og:description" content="Two friends are chatting\./);
+        assert.match(await head(""), /og:title" content="2\.4\.1 FIFO links">\s*<meta property="og:description" content="One of our shop/);
         assert.match(await head("../index.html"), /og:description" content="Distributed systems go wrong/);
         const icon = await page.locator("link[rel=icon]").getAttribute("href");
         assert.equal(await get(icon ?? ""), readFileSync(join(root, "code/tools/book/theme/favicon.svg"), "utf8"));

@@ -122,6 +122,8 @@ export async function testTimestamps({ open, test, barriers }) {
             for (const key of ["Tab", "ArrowRight"]) await page.keyboard.press(key);
             await page.waitForTimeout(200);
             assert.equal(page.url(), address);
+            await page.reload();
+            assert.match(await student.field("A sends m1").inputValue(), /1/, "the answers survive a reload");
             assert.deepEqual(troubles, []);
         });
 
