@@ -115,7 +115,7 @@ fn a_leader_repairs_a_log() {
 
     talk(&mut run, C, &[A]);
     heartbeat(&mut run, A, &[B, C]);
-    let says = "C broadcast b, so it forwards b to the new leader. A appends b in term 4, and commits c together with it.";
+    let says = "C was the sender of b, and our version resends such a message to the new leader. A appends b in term 4, and commits c together with it.";
     let committed = step(&run, &["a1 c3 b4 |"; 3], says);
     let caption = "A backs up until C's log matches its own, and overwrites the rest. Only the uncommitted entry at \
                    index 1 is replaced.";
@@ -176,13 +176,13 @@ fn every_later_leader_has_a_committed_entry() {
 
     win(&mut run, C, &[B, E]);
     append(&mut run, 3, C, &[E]);
-    let says = "First case: C wins B's vote with the same last term and an equally long log, so it has e. It then \
+    let says = "C wins B's vote with the same last term and an equally long log, so it has e. It then \
                 appends f, and copies both entries to E.";
     let same_term = step(&run, &["e2 |", "| e2", "| e2 f4", "| x1 y1", "| e2 f4"], says);
 
     run.apply_fault(Fault::Crash(C)).unwrap();
     win(&mut run, E, &[B, D]);
-    let says = "Second case: C crashes, and E wins B's vote with a later last term. E got f from a leader that had e, \
+    let says = "Later, C crashes too, and E wins B's vote with a later last term. E got f from a leader that had e, \
                 so E has e too.";
     let later_term = step(&run, &["e2 |", "| e2", "| e2 f4", "| x1 y1", "| e2 f4"], says);
     let caption = "Every quorum includes A, B or C. Here B is the voter V, and it votes only for candidates that have e.";

@@ -31,6 +31,9 @@ const SECTIONS: &[(&str, Option<&str>)] = &[
 /// The exercises that have another number in 2025/26.
 const EXERCISES: &[(u32, u32)] = &[(18, 21), (19, 18), (20, 19), (21, 22), (22, 23)];
 
+/// The page with the exercise that is new in 2025/26.
+const NEW_EXERCISE: &str = "ch04-broadcast/4.2-delivery-order.md";
+
 /// The element with a lesson's links to the lecture.
 const LECTURE: &str = "<div class=\"lecture\">";
 
@@ -60,7 +63,9 @@ fn place_of_section(section: &str) -> String {
         Some((_, Some(theirs))) => format!("in 2021/22, and **{theirs}** in {newer}"),
         Some((_, None)) => format!("in 2021/22. The topic is **no longer taught** in {newer}"),
     };
-    format!("This page accompanies section {section} {rest}.")
+    format!(
+        "This page accompanies section {section} {rest} ([all differences](../introduction.md#editions))."
+    )
 }
 
 fn place_of_exercise(number: u32) -> String {
@@ -90,6 +95,8 @@ pub(crate) fn table(course: &Course, base: &str) -> String {
         let title = link(&exercise.title, base, &exercise.page, &format!("exercise-{ours}"));
         let _ = writeln!(table, "| {title} | exercise {ours} | exercise {theirs} |");
     }
+    let question = link("Validity and agreement", base, NEW_EXERCISE, "exercise-20-of-2025");
+    let _ = writeln!(table, "| {question} | a question in section 4.2 | exercise 20 |");
     table
 }
 
