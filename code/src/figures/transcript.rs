@@ -73,7 +73,7 @@ impl<'a> Narrator<'a> {
         let record = self.story.trace.records.get(index)?;
         let node = self.name(record.node);
         Some(match &record.what {
-            What::Request { request, .. } => format!("{node} {}", asked(self.label(request))),
+            What::Request { request, .. } => format!("{node} {}", asked(&self.label(request))),
             What::Send { id, packet } => {
                 format!("{node} sends {} to {}", self.content(packet), self.name(id.to))
             }
@@ -225,7 +225,7 @@ fn with_article(name: String) -> String {
 }
 
 /// Returns the predicate for a request with this label, such as `is asked to broadcast m1`.
-fn asked(label: String) -> String {
+fn asked(label: &str) -> String {
     const VERBS: &str = "add append attack begin broadcast call charge delete deposit get insert pay propose put read remove retreat save send set write";
     match VERBS.split(' ').any(|verb| label.split(' ').next() == Some(verb)) {
         true => format!("is asked to {label}"),
