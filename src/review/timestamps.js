@@ -215,7 +215,11 @@
             // A field is never taller than the smallest distance between two fields that are above each other.
             const gaps = events.flatMap((a, at) => events.slice(0, at).filter((b) => Math.abs(a.left - b.left) < a.width).map((b) => a.y - b.y));
             this.note = element("p", { class: "stamps-note", hidden: "", "aria-hidden": "true" });
-            this.note.addEventListener("click", () => this.explain(-1));
+            this.note.addEventListener("click", ({ clientX, clientY }) => {
+                this.explain(-1);
+                // The reader may have aimed at a field behind the note.
+                this.inputs.find((input) => input === document.elementFromPoint(clientX, clientY))?.focus();
+            });
             const style = `--across: ${width}; --down: ${height}; --room: ${Math.min(height, ...gaps)}`;
             this.sheet = element("div", { class: "stamps-sheet", style }, ...this.fields, this.note);
             this.status = element("span", { role: "status" });

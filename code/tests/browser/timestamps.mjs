@@ -174,6 +174,11 @@ export async function testTimestamps({ open, test, barriers }) {
                 assert.ok(note && bar && note.x >= 0 && note.x + note.width <= width && note.y + note.height <= bar.y, JSON.stringify([note, bar]));
             }
             assert.deepEqual(await barriers(page, ".stamps"), []);
+            const student = new Student(page, 10);
+            await student.field("A receives m7").fill("4");
+            await student.field("A receives m7").press("Enter");
+            await student.field("A sends m8").click({ force: true });
+            assert.ok(await student.field("A sends m8").evaluate((it) => it === document.activeElement), "a tap reaches a field behind the note");
             await page.emulateMedia({ media: "print" });
             assert.equal(await page.locator(".stamps :is(input, button, p):visible").count(), 0);
             assert.equal(await page.locator(".stamps svg:visible").count(), 2);
