@@ -73,7 +73,8 @@ fn ratios(targets: &[Target]) -> String {
         Some(format!("| {of} | {} | {} |\n", to.as_ref()?, number(*ratio)))
     };
     let rows: String = targets.iter().filter_map(row).collect();
-    let head = "\n| this figure | divided by | ratio |\n| --- | --- | --: |\n";
+    let head =
+        "\n| this figure | divided by | ratio, taken round by round |\n| --- | --- | --: |\n";
     if rows.is_empty() { rows } else { format!("{head}{rows}") }
 }
 
