@@ -87,7 +87,7 @@ async function test(name, body, how = { viewport: { width: 1280, height: 900 } }
 
 /** Takes a step and goes back, after which the lab offers all its controls, and unfolds "More". @param {Page} page */
 const more = (page) => page.locator(".lab-live").evaluate((root) => {
-    if (!root.matches(".lab-begun")) for (const step of ["on", "back"]) root.querySelector(`[aria-label='One event ${step}']`).click();
+    if (!root.matches(".lab-begun")) for (const step of ["forward", "back"]) root.querySelector(`[aria-label='One event ${step}']`).click();
     root.querySelector(".lab-more").open = true;
 });
 
