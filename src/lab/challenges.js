@@ -21,15 +21,23 @@ class LabChallenges {
         this.list = make("details", { class: "lab-goals" });
     }
 
-    /** Returns the first challenge that is not met yet. */
-    open() {
-        return this.lab.about.goals.find(({ name }) => !this.known.has(name));
+    /** Sets aside the challenges that the story has met for the reader. */
+    inherit() {
+        this.borrowed = new Set(this.lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name));
+        this.goal = this.open();
+        this.isMet = false;
     }
 
-    /** Returns the challenge, if the reader has come to it and the lab shows the correct algorithm. */
+    /** Returns the first challenge that is not met yet, if possible one that this run leaves to the reader. */
+    open() {
+        const open = this.lab.about.goals.filter(({ name }) => !this.known.has(name));
+        return open.find(({ name }) => !this.borrowed.has(name)) ?? open[0];
+    }
+
+    /** Returns the challenge, if the lab shows the correct algorithm. */
     current() {
         const { lab } = this;
-        return (lab.hasBegun || lab.view.texts) && (lab.mode === "play" || lab.mode === "hand") ? this.goal : undefined;
+        return lab.mode === "play" || lab.mode === "hand" ? this.goal : undefined;
     }
 
     /** Returns how the run does at that challenge. */
@@ -57,21 +65,20 @@ class LabChallenges {
         if (goal && !lab.view.outcomes.some((it) => it.name === goal.name && it.record !== null)) this.borrowed.delete(goal.name);
         const isBorrowed = goal !== undefined && this.borrowed.has(goal.name);
         if (goal && record !== undefined && !this.isMet && !isBorrowed) this.meet(goal);
-        const { goals, caption, title } = lab.about;
+        const { goals } = lab.about;
         const isMet = goal !== undefined && this.isMet;
-        refill(this.label, [goal, isMet], () => [goal ? `${isMet ? "✓ " : ""}Challenge ${goals.indexOf(goal) + 1} of ${goals.length}` : caption && title]);
-        refill(this.task, goal ?? null, () => [goal?.says ?? caption]);
+        const [count, task] = goal ? [`${isMet ? "✓ " : ""}Challenge ${goals.indexOf(goal) + 1} of ${goals.length}`, goal.says] : lab.heading();
+        refill(this.label, count, () => [[(lab.topic ?? lab.about).title, count].filter(Boolean).join(" · ")]);
+        refill(this.task, task, () => [task]);
         this.hint.hidden = !goal || isMet;
         refill(this.hint, goal ?? null, () => (goal ? [make("summary", {}, "Hint"), make("p", {}, goal.hint)] : []));
         const near = result && lab.time.now >= result.at ? result.near : null;
         const isShown = record !== undefined;
-        // The event may have scrolled out of the diagram, and then has no sentence.
-        const event = isShown && lab.view.picture.words.findLast(([index]) => index <= record && lab.view.times[index] === result?.at)?.[1];
         this.outcome.classList.toggle("lab-met", isMet || (isBorrowed && record !== undefined));
-        refill(this.outcome, [goal, isMet, isShown, event, !isMet && near], () => {
-            if (goal && isMet) return [make("p", {}, make("strong", {}, isShown ? "✓ Solved. " : "✓ Solved earlier. "), isShown && goal.learnt, event && make("small", {}, event)), this.onward()];
-            if (isBorrowed && isShown) return [make("p", {}, "This shared run meets the challenge. Choose Start again to try it yourself.", event && make("small", {}, event))];
-            return [near && make("p", {}, make("strong", {}, "Not yet. "), near)];
+        refill(this.outcome, [goal, isMet, isShown, !isMet && near], () => {
+            if (goal && isMet) return [make("p", {}, make("strong", {}, isShown ? "✓ Solved. " : "✓ Solved earlier. "), isShown && goal.learnt), this.onward()];
+            if (isBorrowed && isShown) return [make("p", {}, "This run already meets the challenge."), button("Try it yourself", () => this.retry(goal))];
+            return [near && make("p", {}, make("strong", {}, "Not yet. "), near), near && button("Try again", () => lab.startAgain())];
         });
         this.showList();
     }
@@ -85,7 +92,8 @@ class LabChallenges {
     }
 
     onward() {
-        const next = this.open();
+        const [next, { modes }] = [this.open(), this.lab];
+        if (!next && modes.bugs.length > 0) return button("Now break it", () => modes.enter("break"), { "data-key": "onward" });
         return button(next ? "Next challenge" : "Done", () => this.pick(next), { "data-key": "onward" });
     }
 
@@ -93,7 +101,7 @@ class LabChallenges {
     pick(goal) {
         this.goal = goal;
         this.isMet = false;
-        this.lab.showMoment();
+        this.lab.time.stand(this.lab.time.now);
         this.lab.keepFocus();
     }
 
@@ -117,7 +125,7 @@ class LabChallenges {
     retry(goal) {
         this.lab.startAgain();
         this.pick(goal);
-        this.lab.root.scrollIntoView({ behavior: "instant" });
+        this.lab.screen.scrollIntoView({ block: "nearest", behavior: "instant" });
     }
 }
 

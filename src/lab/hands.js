@@ -8,52 +8,36 @@ class LabHands {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        this.row = make("div", { class: "lab-row lab-hands", role: "group", "aria-label": "What can happen to it" });
+        this.menu = new LabMenu(lab);
+        this.packets = make("div", { class: "lab-row", role: "group", "aria-label": "Packets in flight" });
         /** The selection on the stage. @type {Thing | null} */
         this.thing = null;
         this.eventRow = make("div", { class: "lab-row", role: "group", "aria-label": "The selected event" });
-        /** @type {Offer[]} */
-        this.offers = [];
     }
 
-    /** @param {Thing | null} thing */
-    choose(thing) {
+    /** Offers the actions on a selection, or ends the selection. @param {Thing | null} thing @param {Element | null} [anchor] where it was selected, if not in the picture */
+    choose(thing, anchor) {
         const { lab } = this;
         this.thing = thing;
-        if (thing) {
-            lab.begin();
-            lab.time.pause();
-        }
-        this.show();
-        // Keyboard users continue with the buttons.
-        if (thing && document.activeElement?.closest(".stage, .lab-pending")) this.row.querySelector("button")?.focus({ preventScroll: true });
+        const offered = this.ofThing();
+        if (!offered) return this.menu.close();
+        lab.time.pause();
+        this.menu.open(anchor ?? lab.pictures.querySelector(`[data-thing='${JSON.stringify(thing)}']`) ?? lab.pictures, ...offered);
     }
 
-    /** Shows what can be done with the selection at the moment shown. */
+    /** Lists the packets in flight, for readers who cannot point at them. */
     show() {
-        const [name, offers] = this.ofThing() ?? this.ofNothing();
-        const hadFocus = this.row.contains(document.activeElement);
-        this.offers = offers;
-        this.lab.actors[0].select(this.thing);
-        refill(this.row, [name, offers.map(([says]) => says)], () => [
-            make(this.thing ? "strong" : "span", {}, name),
-            ...offers.map(([says], place) => button(says, () => this.offers[place][1](), { "data-key": `offer-${place}` })),
-        ]);
-        if (hadFocus && !this.row.contains(document.activeElement)) this.lab.keepFocus();
-    }
-
-    /** Lists the packets in flight, which are hard to hit while they move. @returns {[string, Offer[]]} */
-    ofNothing() {
-        const { actors, time, view } = this.lab;
-        if (actors.length > 1) return ["", []];
-        const trips = time.plays() || view.pending.length > 0 ? [] : [...actors[0].flying.keys()].filter(({ lost }) => !lost);
-        const offers = trips.slice(0, 6).map((trip) => /** @type {Offer} */ ([labTrip(view, trip), () => this.choose({ packet: trip.record })]));
-        return [offers.length > 0 ? "Select a node, a link or a packet:" : "Select a node, a link or a packet to act on it.", offers];
+        const { exhibits, time, view } = this.lab;
+        const trips = exhibits.length > 1 || time.plays() || view.pending.length > 0 ? [] : exhibits[0].stage.trips.filter(({ lost }) => !lost);
+        refill(this.packets, trips, () => trips.slice(0, 6).map((trip) => {
+            const opener = button(labTrip(view, trip), () => this.choose({ packet: trip.record }, opener));
+            return opener;
+        }));
     }
 
     /** @returns {[string, Offer[]] | undefined} */
     ofThing() {
-        const { thing, lab: { view, actors } } = this;
+        const { thing, lab: { view, exhibits } } = this;
         if (!thing) return undefined;
         const names = view.nodes.map(({ name }) => name);
         if ("node" in thing && thing.node < names.length) {
@@ -64,7 +48,7 @@ class LabHands {
         const packet = "packet" in thing ? thing.packet : undefined;
         const pending = view.pending.find(({ record }) => record === packet);
         if (pending) return [labPending(view, pending), this.ofPending(pending)];
-        const trip = [...actors[0].flying.keys()].find(({ record }) => record === packet);
+        const trip = exhibits[0].stage.trips.find(({ record }) => record === packet);
         if (trip) return [labTrip(view, trip), this.ofTrip(trip)];
         this.thing = null;
         return undefined;
@@ -95,7 +79,6 @@ class LabHands {
     /** Returns the buttons for a packet in "Be the network". @param {Pending} pending @returns {Offer[]} */
     ofPending({ id, due }) {
         const move = (/** @type {string} */ says, /** @type {unknown} */ Move) => /** @type {Offer} */ ([says, () => {
-            this.thing = null;
             this.lab.do({ Move }, "end");
         }]);
         return [move("Deliver", { Take: id }), move("Drop", { Drop: id }), move("Duplicate", { Duplicate: id }), move("Delay by 30 ms", { Delay: [id, due + 30e6] })];
@@ -107,7 +90,6 @@ class LabHands {
         if (lost) return [["Let it arrive", () => lab.do({ Arrive: [record, leaves + 10e6] }, "on")]];
         const move = (/** @type {string} */ says, /** @type {(at: number) => unknown} */ move) => /** @type {Offer} */ ([says, () => {
             const at = lab.time.now + 1;
-            this.thing = null;
             lab.do({ At: [at, move(at)] }, at);
         }]);
         return [
@@ -120,7 +102,7 @@ class LabHands {
 
     /** @param {number} node @returns {Offer[]} */
     ofNode(node) {
-        const { actors: [stage], view, about } = this.lab;
+        const { exhibits: [{ stage }], view, about } = this.lab;
         const others = view.nodes.map((_, other) => other).filter((other) => other !== node);
         const ways = (/** @type {string} */ fault, /** @type {number[]} */ peers) => (peers.length > 0 ? [{ [fault]: [[node], peers] }, { [fault]: [peers, [node]] }] : []);
         const [cut, whole] = [true, false].map((isCut) => others.filter((other) => stage.isCut([node, other]) === isCut));
@@ -133,13 +115,13 @@ class LabHands {
         const timers = stage.running(node).filter(({ says }, i, all) => all.findIndex((it) => it.says === says) === i).slice(0, 2).map(({ id, says }) => this.timed(`Expire its ${says}`,
             (at) => (view.pending.length > 0 ? { Move: { Take: id } } : { At: [at, { Delay: [id, at] }] })));
         const clocks = about.has_clocks ? [this.strike("Set its clock 200 ms ahead", { Step: [node, 200e6] })] : [];
-        return [this.strike("Crash it", { Crash: node }), this.strike("Pause it", { Pause: node }), ...apart, ...asks, ...timers, ...clocks];
+        return [...asks, ...clocks, this.strike("Crash it", { Crash: node }), this.strike("Pause it", { Pause: node }), ...apart, ...timers];
     }
 
     /** @param {[number, number]} ends @returns {Offer[]} */
     ofLink([a, b]) {
         const both = (/** @type {string} */ fault) => [{ [fault]: [[a], [b]] }, { [fault]: [[b], [a]] }];
-        return [this.lab.actors[0].isCut([a, b]) ? this.strike("Heal the link", ...both("Heal")) : this.strike("Cut the link", ...both("Cut"))];
+        return [this.lab.exhibits[0].stage.isCut([a, b]) ? this.strike("Heal the link", ...both("Heal")) : this.strike("Cut the link", ...both("Cut"))];
     }
 
     /** @param {string} says @param {...unknown} faults */

@@ -1,21 +1,14 @@
 // @ts-check
 // A lab: shows a state of the engine, and asks for the next one when a reader does something.
 
-/** @typedef {"play" | "hand" | "break" | "compare" | "predict"} Mode */
 /**
  * Where the cursor goes after an action: it plays "on" from where it is, or from a given time; it plays from the "start";
  * it stands at the "end"; or it does not change ("keep").
  * @typedef {"on" | "start" | "end" | "keep" | number} Cursor
  */
 
-/** The modes of a lab, in the order of their buttons. @type {[Mode, string][]} */
-const LAB_MODES = [
-    ["play", "Explore"],
-    ["break", "Break it"],
-    ["hand", "Be the network"],
-    ["compare", "Compare"],
-    ["predict", "Predict"],
-];
+/** The width in pixels from which a lab has room for a wide picture. */
+const LAB_WIDE = 620;
 
 class Lab {
     /**
@@ -35,33 +28,36 @@ class Lab {
         this.view = opened.view;
         /** The earlier states, each with the moment that was shown. @type {[State, number][]} */
         this.undone = [];
+        /** A builder's or an owner's code has none. */
+        this.topic = "program" in root.dataset ? undefined : LAB_TOPICS[this.name];
+        this.modes = new LabModes(this);
         /** @type {Mode} */
-        this.mode = this.modeOf(this.view.state);
-        /** Whether the reader has done anything. Until then, the lab offers little. */
-        this.hasBegun = false;
-        /** The reader's own run, while a counterexample has taken its place. @type {State | null} */
-        this.setAside = null;
-        /** The number of moves with which the reader took over the network. */
-        this.movesTakenOver = 0;
-        /** The stage, and that of the compared run. @type {LabStage[]} */
-        this.actors = [];
-        /** The number of records for which the panels were last drawn, and the events that are marked. */
-        this.drawn = { records: -1, proof: "" };
+        this.mode = this.modes.of(this.view.state);
+        /** The picture of the run, and that of the compared run. @type {LabExhibit[]} */
+        this.exhibits = [];
+        /** The events that are marked in the diagram. */
+        this.proof = "";
         this.picture = new LabPicture({
             choose: (record) => this.inspect(record, true),
             arrive: (record, at) => this.do({ Arrive: [record, at] }, "on"),
-            take: (packet) => this.hands.choose({ packet }),
+            take: (packet) => this.hands.choose({ packet }, this.picture.box),
             strike: (thing, at) => {
                 if (this.view.pending.length === 0) this.time.stand(Math.round(Math.min(at, this.time.end())));
-                this.hands.choose(thing);
+                this.hands.choose(thing, this.picture.box);
             },
         });
-        this.title = make("small", { class: "lab-broken" });
-        this.modes = make("div", { class: "lab-modes", role: "group", "aria-label": "What to do" });
+        this.diagram = make("figure", { class: "run lab-diagram" }, this.picture.box, this.picture.further);
         this.message = make("p", { class: "lab-message", role: "alert" });
-        this.stages = make("div", { class: "lab-stages" });
-        this.board = make("div", { class: "lab-board" });
-        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Undo your last action (Ctrl+Z)", disabled: true });
+        this.pictures = make("div", { class: "lab-pictures" });
+        this.sentence = make("p", { class: "lab-says", role: "status" });
+        this.screen = make("div", { class: "lab-screen" });
+        this.more = make("div", { class: "lab-more", hidden: true });
+        this.opener = button("More", () => {
+            this.unfold(!this.isUnfolded());
+            this.modes.row.scrollIntoView({ block: "nearest", behavior: "instant" });
+        }, { "aria-expanded": "false", title: "Break the algorithm, change its settings, or see the space-time diagram" });
+        this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Undo your last action (Ctrl+Z)", hidden: true });
+        this.story = new LabStory(this);
         this.hands = new LabHands(this);
         this.panels = new LabPanels(this);
         this.time = new LabTime(this);
@@ -70,37 +66,30 @@ class Lab {
         const isShared = address !== null && !opened.trouble;
         this.challenges = new LabChallenges(this, isShared);
         this.build(root);
+        this.isWide = root.clientWidth >= LAB_WIDE;
         this.show(this.view);
-        this.time.stand(this.view.texts ? this.time.end() : 0);
-        // The picture of an owner's own run may be there to show a violation.
-        if (isShared || (root.dataset.program && this.view.verdicts.some(({ verdict }) => verdict === "broken"))) this.showPoint();
+        this.open(isShared);
         if (opened.trouble) this.say(`This link cannot be opened: ${opened.trouble}. The lab starts as usual.`);
     }
 
     /** @param {HTMLElement} root */
     build(root) {
-        const { challenges, verdicts, panels: { tools, layers, rest, detail, share } } = this;
-        const again = button("Start again", () => this.startAgain(), { "data-key": "again" });
-        this.time.bar.append(make("span", { class: "lab-row lab-later" }, this.undoer, again));
-        fill(
-            root,
-            make("div", { class: "lab-head" }, make("p", {}, challenges.label, challenges.task, this.title), challenges.hint),
-            this.message,
-            this.view.texts && this.editors.box,
-            this.stages,
-            this.board,
-            this.time.bar,
-            this.hands.row,
-            challenges.outcome,
-            verdicts.status,
-            make("div", { class: "lab-foot" }, this.modes, share),
-            tools,
-            make("figure", { class: "run lab-diagram" }, this.picture.box, this.picture.further),
-            this.hands.eventRow,
-            make("details", { class: "lab-more lab-later" }, make("summary", {}, "More settings, challenges and guarantees"),
-                rest, layers, challenges.list, verdicts.list, detail),
-        );
+        const { challenges, verdicts, hands, time, panels: { tools, layers, rest, detail, share } } = this;
+        fill(this.screen,
+            make("div", { class: "lab-head" }, challenges.label, challenges.hint, challenges.task),
+            tools, this.view.texts && this.editors.box, this.pictures, this.sentence,
+            make("div", { class: "lab-bar" }, this.topic?.story && this.story.bar, time.bar, this.undoer, this.opener),
+            challenges.outcome, verdicts.harm, this.message);
+        fill(this.more,
+            make("div", { class: "lab-foot" }, this.modes.row, button("Start again", () => this.startAgain(), { "data-key": "again" })),
+            rest, time.steps, this.diagram, hands.eventRow, hands.packets, layers, verdicts.status, verdicts.list, detail, challenges.list, share);
+        fill(root, this.screen, this.more, hands.menu.element);
         root.classList.add("lab-live");
+        new ResizeObserver(() => {
+            if (this.isWide === root.clientWidth >= LAB_WIDE) return;
+            this.isWide = !this.isWide;
+            requestAnimationFrame(() => this.refresh());
+        }).observe(root);
         root.addEventListener("keydown", (event) => {
             const types = event.target instanceof HTMLTextAreaElement || event.target instanceof HTMLInputElement && event.target.type === "number";
             if (types || event.key !== "z" || !(event.ctrlKey || event.metaKey)) return;
@@ -109,12 +98,36 @@ class Lab {
         });
     }
 
-    /** Offers the first challenge and the other controls. */
-    begin() {
-        if (this.hasBegun) return;
-        this.hasBegun = true;
-        this.root.classList.add("lab-begun");
-        this.challenges.show();
+    /** Lets the lab move when the reader arrives, or else shows its point. @param {boolean} isShared */
+    open(isShared) {
+        const { topic, time, prefix } = this;
+        if (!isShared && topic?.story) {
+            this.mode = "story";
+            this.story.open();
+            time.onArrival = () => this.story.step === 0 && this.story.go(0);
+            return;
+        }
+        for (const action of (!isShared && topic?.opening) || []) this.ask({ Do: { state: this.view.state, action, prefix } });
+        if (!isShared && topic?.opening) this.challenges.inherit();
+        // An owner's page is about the diagram, and a builder needs all the tools.
+        if (!topic) this.unfold(true);
+        const stands = !topic || time.still.matches || this.view.state.typed || (isShared ? this.stop() === Infinity : topic.opensAtEnd);
+        if (stands) return this.showPoint();
+        time.reach(0);
+        time.onArrival = () => (isShared ? this.playToViolation() : time.play());
+    }
+
+    isUnfolded() {
+        return !this.more.hidden;
+    }
+
+    /** Shows or hides the modes, the settings and the diagram. @param {boolean} isOpen */
+    unfold(isOpen) {
+        this.more.hidden = !isOpen;
+        this.opener.setAttribute("aria-expanded", String(isOpen));
+        if (!isOpen || this.root.classList.contains("lab-covered")) return;
+        this.cover(null);
+        this.showMoment();
     }
 
     /**
@@ -123,6 +136,7 @@ class Lab {
      */
     do(action, cursor = "start") {
         this.editors.flush();
+        if (this.mode === "story") this.story.handOver();
         const keys = this.root.contains(document.activeElement);
         const { state } = this.view;
         const done = this.change({ Do: { state, action, prefix: this.prefix } });
@@ -136,8 +150,7 @@ class Lab {
         const before = /** @type {[State, number]} */ ([this.view.state, this.time.now]);
         if (!this.ask(question)) return false;
         this.undone = [...this.undone.slice(-99), before];
-        this.undoer.disabled = false;
-        this.begin();
+        this.undoer.hidden = false;
         this.link();
         return true;
     }
@@ -150,6 +163,7 @@ class Lab {
             return time.stand(time.end());
         }
         const { isMet } = this.challenges;
+        time.unread = 0;
         time.reach(cursor === "start" ? 0 : typeof cursor === "number" ? cursor : time.now);
         if (cursor !== "keep" && !time.isOver() && this.challenges.isMet === isMet) time.play(typeof cursor === "number" ? LAB_HOLD : 0);
     }
@@ -160,48 +174,60 @@ class Lab {
         const violations = verdicts.flatMap(({ verdict, at }) => (at !== null && (verdict === "broken" || verdict === "excused") ? [at] : []));
         const met = outcomes.findLast(({ record }) => record !== null)?.at;
         this.time.pause();
-        this.begin();
         if (pending.length > 0 || state.typed) return this.time.stand(this.time.end());
         this.time.reach(violations.length > 0 ? Math.min(...violations) : met ?? state.now ?? this.time.end());
     }
 
+    /** Returns the time at which playback stops: the end of the story's step, or the violation that a bug leads to. */
+    stop() {
+        const { mode, story, view } = this;
+        if (mode === "story") return story.steps[story.step].until;
+        const broken = mode === "break" || mode === "compare" ? view.verdicts.filter(({ verdict }) => verdict === "broken") : [];
+        return Math.min(...broken.map(({ at }) => at ?? Infinity));
+    }
+
+    /** Plays a counterexample. It has been shrunk, so its cause begins with the first event that is worth a remark. */
+    playToViolation() {
+        const { time } = this;
+        if (time.still.matches || !this.topic) return this.showPoint();
+        time.reach(this.exhibits[0].remarks[0]?.at ?? 0);
+        if (time.now < this.stop()) time.play();
+    }
+
     startAgain() {
-        const keepsSettings = this.view.state.run.subject === this.about.subject && this.challenges.borrowed.size === 0 && !this.setAside;
-        this.setAside = null;
+        const keepsSettings = this.mode !== "story" && this.view.state.run.subject === this.about.subject && this.challenges.borrowed.size === 0;
+        this.modes.setAside = null;
         this.mode = "play";
-        this.hands.thing = null;
+        this.challenges.borrowed.clear();
         this.time.pause();
-        this.time.now = 0;
-        this.do(keepsSettings ? "Restart" : "Reset", "keep");
+        this.do(keepsSettings ? "Restart" : "Reset", this.topic?.opensAtEnd ? "end" : "start");
     }
 
     undo() {
         this.editors.flush();
         const [state, now] = this.undone.pop() ?? [];
         if (!state || now === undefined) return;
-        this.mode = this.mode === "predict" ? "predict" : this.modeOf(state);
+        this.mode = this.mode === "predict" ? "predict" : this.modes.of(state);
         this.time.pause();
         this.ask({ Show: { state, prefix: this.prefix } });
         this.time.now = now;
         this.resume("keep");
         this.link();
-        this.undoer.disabled = this.undone.length === 0;
+        this.undoer.hidden = this.undone.length === 0;
         this.keepFocus();
     }
 
     /** Keeps the keyboard focus in the lab when the pressed button is removed or disabled. */
     keepFocus() {
         const { activeElement } = document;
-        if (this.root.contains(activeElement) && !activeElement?.matches(":disabled")) return;
-        const next = this.root.querySelector(".lab-pending button") ?? this.hands.row.querySelector("button") ?? this.time.player;
+        if (this.root.contains(activeElement) && !activeElement?.matches(":disabled") && activeElement?.getClientRects().length) return;
+        const next = this.root.querySelector(".lab-pending button") ?? [this.story.next, this.time.player, this.opener].find((it) => it.offsetParent);
         if (next instanceof HTMLElement) next.focus({ preventScroll: true });
     }
 
     /** Fetches the part of the run around this time. @param {number} time */
     reach(time) {
         const { state } = this.view;
-        // Records have other numbers there.
-        if (this.hands.thing && "packet" in this.hands.thing) this.hands.thing = null;
         if (!this.ask({ Do: { state, action: { Reach: Math.round(time) }, prefix: this.prefix } })) this.time.pause();
     }
 
@@ -230,49 +256,58 @@ class Lab {
     /** Shows a run. The caller then moves the cursor. @param {View} view */
     show(view) {
         this.view = view;
-        this.drawn = { records: -1, proof: "" };
+        this.root.dataset.mode = this.mode;
+        this.hands.choose(null);
         this.hands.showEvent(null, null);
         this.say("");
         this.cover(null);
-        this.picture.show(view);
-        this.showStages(view);
+        this.showExhibits(view);
         this.editors.show(view);
         this.panels.show(view);
-        this.showModes();
-        this.showTitle();
+        this.modes.show();
     }
 
     /** Shows the moment of the cursor in all views. */
     showMoment() {
-        const { time, actors, drawn } = this;
-        const { now, shown } = time;
+        const { time, exhibits } = this;
         // Compared runs share one numbering of records, so only the time identifies the moment.
-        actors.forEach((stage) => stage.at(now, actors.length === 1 ? shown : Infinity, time.still.matches));
-        const isCovered = this.root.classList.contains("lab-covered");
-        this.picture.curtain(time.isOver() || isCovered ? Infinity : now);
+        this.tell(exhibits.map((exhibit) => exhibit.at(time.now, exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
         this.challenges.show();
         this.verdicts.show();
+        if (this.root.classList.contains("lab-covered")) return this.picture.curtain(Infinity);
+        if (!this.isUnfolded()) return;
+        this.picture.curtain(time.isOver() ? Infinity : time.now);
         this.hands.show();
-        if (drawn.records !== shown && !this.board.hidden) this.showBoard(shown);
-        drawn.records = shown;
         const [violation, met] = [this.verdicts.violation(), this.challenges.record()];
-        const proof = JSON.stringify(isCovered ? [] : [violation?.name, met]);
-        if (proof === drawn.proof || isCovered) return;
-        drawn.proof = proof;
-        if (met !== undefined) this.picture.prove([met], "This meets the challenge.", true);
+        const proof = JSON.stringify([violation?.name, met]);
+        if (proof === this.proof) return;
+        this.proof = proof;
+        if (met !== undefined && !violation) this.picture.prove([met], "This meets the challenge.", true);
         else this.picture.prove(violation?.records ?? [], violation?.why ?? undefined);
-        actors[0].light(met === undefined ? undefined : this.view.owners[met]);
     }
 
-    /** Draws the state of the algorithm. @param {number} records */
-    showBoard(records) {
-        try {
-            /** @type {string[]} */
-            const pictures = this.engine.ask({ Board: { state: this.view.state, records } });
-            refill(this.board, pictures, () => pictures.map(labSvg));
-        } catch (error) {
-            this.say(String(error));
-        }
+    /** Shows the sentence below the picture, or one for each of two runs that differ. @param {ReturnType<LabExhibit["at"]>[]} remarks */
+    tell(remarks) {
+        const { story, time, exhibits, sentence } = this;
+        const usual = { says: exhibits[0].topic ? this.about.caption : time.slider.getAttribute("aria-valuetext") ?? "", tone: undefined };
+        const [one, other] = this.mode === "story" ? [{ ...usual, ...story.steps[story.step] }] : remarks.map((remark) => remark ?? usual);
+        const differ = other && other.says !== one.says;
+        sentence.ariaLive = time.plays() && this.mode !== "story" ? "off" : "polite";
+        refill(sentence, [one.says, one.tone, other?.says], () => {
+            time.unread = one === usual ? 0 : LAB_READING * one.says.length * (differ ? 1.6 : 1);
+            return (differ ? [one, other] : [one]).map(({ says, tone }, side) => make("span", { "data-tone": tone },
+                other && exhibits[0].topic && make("strong", {}, `${differ ? exhibits[side].options.title : "In both runs"}: `), says));
+        });
+    }
+
+    /** Returns the label and the headline of a lab that shows no challenge. */
+    heading() {
+        const { mode, story, about, view: { state } } = this;
+        const bug = about.twins.find(({ name }) => name === state.run.subject)?.bug;
+        if (mode === "story") return [`Step ${story.step + 1} of ${story.steps.length}`, ""];
+        if (mode === "compare") return ["Same requests, same faults", ""];
+        if (mode === "predict") return ["Predict", ""];
+        return bug ? ["Break it: choose a bug", this.exhibits[0].topic ? "" : `With a bug: ${bug}`] : ["", about.caption];
     }
 
     /**
@@ -286,9 +321,8 @@ class Lab {
             /** @type {Detail | null} */
             const detail = record === null ? null : this.engine.ask({ Look: { state: view.state, record } });
             if (record !== null && causes) {
-                this.begin();
                 time.pause();
-                hands.thing = null;
+                hands.choose(null);
                 if (record >= time.shown) time.stand(view.times[record]);
                 const says = view.picture.words.find(([index]) => index === record)?.[1];
                 fill(time.told, says && `${says}. `, make("span", { class: "lab-key-past" }, "Its past"), ", ",
@@ -303,105 +337,65 @@ class Lab {
         }
     }
 
-    /** Shows the run on a stage, and the compared run, if any, on a second stage. @param {View} view */
-    showStages({ stages, nodes, state }) {
-        const titles = stages.length > 1 ? [state.run.subject, state.beside ?? ""].map((name) => this.nameOf(name)) : [""];
-        const focused = this.stages.contains(document.activeElement) && document.activeElement?.getAttribute("aria-label");
-        // The reader cannot act on runs that are being compared.
-        const choose = (/** @type {Thing} */ thing) => stages.length === 1 && this.hands.choose(thing);
-        this.board.hidden = !this.about.has_board || stages.length > 1;
-        this.actors = stages.map((stage, side) => new LabStage(stage, nodes, titles[side], choose, !this.board.hidden));
-        fill(this.stages, ...this.actors.map(({ element }) => element));
-        const again = focused && this.stages.querySelector(`[aria-label="${CSS.escape(focused)}"]`);
-        if (again instanceof SVGElement) again.focus({ preventScroll: true });
-        this.picture.title(titles);
-        this.root.classList.toggle("lab-two", stages.length > 1);
-        this.root.classList.toggle("lab-boarded", !this.board.hidden);
+    /** Creates the picture of the run, and that of the compared run, if any. @param {View} view */
+    showExhibits(view) {
+        const { engine, about, isWide, pictures } = this;
+        const { state } = view;
+        const [subjects, isAlone] = [this.subjects(), state.beside === undefined];
+        // A topic cannot read the packets of another algorithm, nor explain a bug that it does not know.
+        const topic = subjects.every((it) => it === about.subject || this.modes.bugs.some(([bug]) => bug === it)) ? this.topic : undefined;
+        const size = !isAlone ? [360, 200] : state.typed ? (isWide ? [720, 240] : [360, 290]) : isWide ? [720, 320] : [360, 400];
+        const focused = pictures.contains(document.activeElement) && document.activeElement?.getAttribute("aria-label");
+        this.exhibits = subjects.map((subject, side) => new LabExhibit(labRun(view, engine.ask({ Records: { state, subject } }), side), topic, {
+            size,
+            title: isAlone ? "" : this.nameOf(subject),
+            // The reader cannot act on runs that are being compared.
+            choose: isAlone ? (thing) => this.hands.choose(thing) : undefined,
+            changed: () => {
+                this.time.pause();
+                this.showMoment();
+            },
+            board: about.has_board && (isAlone || topic) ? (records) => this.boardOf({ ...state, run: { ...state.run, subject } }, records) : undefined,
+        }));
+        fill(pictures, ...this.exhibits.map(({ element }) => element));
+        if (focused) this.exhibits[0].focus(focused);
+        this.root.classList.toggle("lab-two", !isAlone);
         this.root.classList.toggle("lab-typed", state.typed !== undefined);
+    }
+
+    /** Asks the engine for its picture of the algorithm's state. @param {State} state @param {number} records @returns {string[]} */
+    boardOf(state, records) {
+        try {
+            return this.engine.ask({ Board: { state, records } });
+        } catch (error) {
+            this.say(String(error));
+            return [];
+        }
+    }
+
+    /** Returns the algorithm that runs, and the one beside it. */
+    subjects() {
+        const { run, beside } = this.view.state;
+        return beside ? [run.subject, beside] : [run.subject];
     }
 
     /** Returns the display name of an algorithm or mutant. @param {string} name */
     nameOf(name) {
         const { rivals, twins, subject, title } = this.about;
-        const bug = twins.find((mutant) => mutant.name === name)?.bug;
-        return bug ? `Broken: ${bug}` : name === subject ? title : (rivals.find(([rival]) => rival === name)?.[1] ?? name);
+        const bugOf = (/** @type {string} */ name) => twins.find((mutant) => mutant.name === name)?.bug;
+        if (bugOf(name)) return this.modes.bugs.some(([bug]) => bug === name) ? "With the bug" : `Broken: ${bugOf(name)}`;
+        return name !== subject ? (rivals.find(([rival]) => rival === name)?.[1] ?? name) : this.subjects().some(bugOf) ? "Without the bug" : title;
     }
 
-    /** Hides the run behind another picture; `null` ends the hiding. @param {Picture | null} picture */
+    /** Hides the run behind another diagram; `null` ends the hiding. A diagram is drawn only where it can be seen. @param {Picture | null} picture */
     cover(picture) {
+        const neighbour = picture ? this.pictures : this.time.steps;
+        if (neighbour.nextSibling !== this.diagram) neighbour.after(this.diagram);
         this.root.classList.toggle("lab-covered", picture !== null);
-        if (picture) this.picture.show({ ...this.view, picture });
-    }
-
-    /** Names the bug of a mutant. */
-    showTitle() {
-        const { subject, twins } = this.about;
-        const own = this.view.state.run.subject;
-        refill(this.title, own, () => [own !== subject && `With a bug: ${twins.find(({ name }) => name === own)?.bug ?? own}`]);
-    }
-
-    showModes() {
-        const { asks, can_compare: canCompare } = this.about;
-        const offered = LAB_MODES.filter(([mode]) => (mode !== "predict" || asks) && (mode !== "compare" || canCompare));
-        refill(this.modes, this.mode, () => offered.map(([mode, name]) => button(name, () => this.enter(mode),
-            { class: `lab-button${mode === "break" ? "" : " lab-later"}`, "aria-pressed": mode === this.mode, "data-key": mode })));
-    }
-
-    /** Returns the mode for a state that was loaded from an address. @param {State} state @returns {Mode} */
-    modeOf({ beside, hand, run }) {
-        if (beside) return "compare";
-        if (hand && !hand.rest) return "hand";
-        return run.subject === this.about.subject ? "play" : "break";
-    }
-
-    /** Loads the mutants, which are in a separate module because most readers do not need them. */
-    async loadZoo() {
-        if ("search" in this.engine) return;
-        this.say("Loading the broken variants …");
-        this.engine = await labEngine(`${this.root.dataset.chapter}-zoo`);
-        this.about = { ...this.engine.ask({ Open: { lab: this.name, address: null, prefix: this.prefix } }).lab, goals: this.about.goals };
-        this.say("");
-    }
-
-    /** @param {Mode} mode */
-    async enter(mode) {
-        this.wanted = mode;
-        this.time.pause();
-        if ((mode === "break" || mode === "compare") && this.about.twins.length === 0) {
-            try {
-                await this.loadZoo();
-            } catch (error) {
-                return this.say(String(error));
-            }
-            // The reader has chosen another mode in the meantime.
-            if (this.wanted !== mode) return;
-        }
-        if (this.setAside && mode !== "break" && mode !== "hand") {
-            this.change({ Show: { state: this.setAside, prefix: this.prefix } });
-            this.setAside = null;
-        }
-        const { rivals, twins, subject } = this.about;
-        const { hand, beside, run } = this.view.state;
-        const broken = run.subject !== subject;
-        // At the end of a run nothing is left to decide, so the reader takes over from its beginning.
-        const shown = this.time.now > 0 && !this.time.isAtLastEvent() ? this.time.shown - 1 : null;
-        this.mode = mode;
-        this.hands.thing = null;
-        this.begin();
-        const actions = [];
-        if (beside && mode !== "compare") actions.push({ Beside: null });
-        if (!beside && mode === "compare") actions.push({ Beside: rivals[0]?.[0] ?? twins[0].name });
-        if (mode === "break" && !broken && twins.length > 0) actions.push({ Scenario: twins[0].name });
-        else if (mode !== "break" && mode !== "hand" && broken) actions.push({ Scenario: subject });
-        else if (mode !== "hand" && hand) actions.push("LetGo");
-        if (mode === "hand" && (!hand || hand.rest)) actions.push({ TakeOver: beside || hand ? null : shown });
-        if (actions.length === 0) this.refresh();
-        actions.forEach((action) => this.do(action));
-        const hadMoved = actions.includes("LetGo") && (hand?.moves?.length ?? 0) > this.movesTakenOver;
-        this.movesTakenOver = mode === "hand" ? this.view.state.hand?.moves?.length ?? 0 : 0;
-        if (hadMoved && this.message.textContent === "") this.say("Your moves as the network have been cleared. Undo restores them.");
-        // The button may be far below the picture that it changes.
-        if (this.root.getBoundingClientRect().top < -200) this.root.scrollIntoView({ behavior: "instant" });
+        if (!picture && !this.isUnfolded()) return;
+        this.proof = "";
+        this.picture.show({ ...this.view, picture: picture ?? this.view.picture });
+        this.picture.title(this.subjects().map((name) => this.nameOf(name)));
     }
 
     /** Draws the same run again, for another mode. */

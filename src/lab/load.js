@@ -5,32 +5,29 @@
     const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".lab[data-chapter]"))];
     /** The scripts that each kind of box needs. @type {[string, string[]][]} */
     const kinds = [
-        ["chapter", ["dom", "unpack", "engine"]],
-        ["lab", ["picture", "stage", "hands", "steps", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "lab"]],
+        ["chapter", ["dom", "shapes", "unpack", "engine"]],
+        ["lab", ["diagram.css", "picture", "lettering", "stage", "run", "exhibit", "menu", "hands", "steps", "story", "modes", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "lab"]],
         ["program", ["program"]],
-        ["explorer", ["explorer"]],
-        ["puzzle", ["puzzle"]],
+        ["explorer", ["explorer.css", "explorer"]],
+        ["puzzle", ["explorer.css", "puzzle"]],
     ];
-    const files = kinds.flatMap(([kind, files]) => (boxes.some((box) => kind in box.dataset) ? files : []));
-    /** @type {Promise<unknown> | undefined} */
-    let loaded;
-
-    /** @param {string} file @returns {Promise<void>} */
-    const load = (file) =>
-        new Promise((resolve, reject) => {
-            const script = document.createElement("script");
-            // The scripts must run in order, whichever downloads first.
-            script.async = false;
-            script.src = `${path_to_root}lab/${file}.js`;
-            script.onload = () => resolve();
-            script.onerror = reject;
-            document.head.append(script);
-        });
-
-    const style = document.createElement("link");
-    style.rel = "stylesheet";
-    style.href = `${path_to_root}lab/lab.css`;
-    document.head.append(style);
+    /** The scripts that topics build on, each with the labs that need it. */
+    const shared = {
+        messages: ["fifo-link", "reliable-link", "failure-detector", "reliable-broadcast", "causal-broadcast", "lamport-total-order", "quorum", "two-phase-commit"],
+        links: ["fifo-link", "reliable-link"],
+        broadcasts: ["reliable-broadcast", "causal-broadcast", "lamport-total-order"],
+        clocks: ["happens-before", "lamport-clock", "vector-clock"],
+        edits: ["text", "transformation"],
+        "raft-story": ["raft"],
+    };
+    const files = (/** @type {HTMLElement} */ { dataset }) => {
+        const { lab = "" } = dataset;
+        const topics = lab && !("program" in dataset) ? [...Object.entries(shared).flatMap(([file, labs]) => (labs.includes(lab) ? file : [])), lab] : [];
+        const own = dataset.explorer ? [`explorers/${dataset.explorer}`] : topics.map((file) => `topics/${file}`);
+        return [...kinds.flatMap(([kind, files]) => (kind in dataset ? files : [])), ...own];
+    };
+    const styled = new Promise((onload) => document.head.append(Object.assign(document.createElement("script"), { onload, src: `${path_to_root}lab/scripts.js` })))
+        .then(() => labLoad(["lab.css"]));
 
     /** The lab state in the page's address, and the name of its lab. */
     const [, address, named] = /^#lab=(([\w-]*).*)$/.exec(location.hash) ?? [];
@@ -57,7 +54,9 @@
         box.addEventListener("keydown", (event) => event.stopPropagation());
         const own = box === first ? address : null;
         try {
-            await (loaded ??= Promise.all(files.map(load)));
+            await styled;
+            // Pictures measure their labels, so they need the fonts.
+            await Promise.all([labLoad(files(box)), ...[400, 600].map((weight) => document.fonts.load(`${weight} 1em "Open Sans"`).catch(() => {}))]);
             // The state in an address may be a run of a broken variant.
             const engine = await ("program" in box.dataset ? ProgramEngine.start(box) : labEngine(own ? `${chapter}-zoo` : chapter));
             if (own) unfold(box);
@@ -71,7 +70,7 @@
             else if (box.dataset.puzzle) new LabPuzzle(box, engine);
             else new Lab(box, engine, own);
             // Leaves room for the bar at the top of the page, and does not move the text that is being read below the lab.
-            box.style.scrollMarginTop = "6.5rem";
+            box.style.scrollMarginTop = "5.2rem";
             if (own) box.scrollIntoView();
             // The browser would hold the text below in place, and push the question out of sight.
             else if (top > -1 && scrollY !== scrolled) scrollTo({ top: scrolled, behavior: "instant" });

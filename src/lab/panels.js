@@ -1,14 +1,11 @@
 // @ts-check
 // The panels around the picture of a lab.
 
-/** The number of main controls, which are always visible. */
-const LAB_FIRST = 2;
-
 class LabPanels {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        this.tools = make("div", { class: "lab-tools lab-later" });
+        this.tools = make("div", { class: "lab-tools lab-of-mode" });
         this.rest = make("div", { class: "lab-tools" });
         this.detail = make("div", { class: "lab-detail" });
         const all = make("input", { type: "checkbox", change: () => void lab.do({ Everything: all.checked }, "keep") });
@@ -34,26 +31,26 @@ class LabPanels {
     show(view) {
         this.seed.value = String(view.state.run.seed ?? 0);
         this.all.checked = view.state.everything ?? false;
-        const plays = this.lab.mode === "play";
-        refill(this.tools, plays ? view.controls : undefined, () => this.toolsOf(view));
-        refill(this.rest, [plays, view.controls], () => (plays ? [...this.controls(view).slice(LAB_FIRST), this.seeds] : []));
+        const { mode, topic } = this.lab;
+        refill(this.tools, mode === "hand" || mode === "predict" || !topic ? undefined : [mode, view.state.run.subject], () => this.toolsOf(view));
+        refill(this.rest, mode === "break" ? undefined : [mode, view.controls, view.state.beside], () => [...this.settingsOf(view), this.speed]);
     }
 
-    /** @param {View} view @returns {(Node | string)[]} */
+    /** Returns the controls that a mode needs beside the picture. @param {View} view @returns {(Node | string)[]} */
     toolsOf(view) {
-        switch (this.lab.mode) {
-            case "play":
-                return [...this.controls(view).slice(0, LAB_FIRST),
-                    button("Another run", () => this.go(Math.random() * 1e6), { "data-key": "another" }), this.speed];
-            case "hand":
-                return this.byHand(view);
-            case "break":
-                return this.hunt.tools(view);
-            case "compare":
-                return [this.rivals(view), this.seeds];
-            case "predict":
-                return this.guess.tools(view);
-        }
+        const { mode, modes, topic } = this.lab;
+        if (mode === "hand") return this.byHand(view);
+        if (mode === "predict") return this.guess.tools(view);
+        if (mode === "break" && !topic) return this.hunt.tools(view);
+        return topic && (mode === "break" || mode === "compare") ? modes.tools() : [];
+    }
+
+    /** Returns those behind "More". @param {View} view @returns {(Node | string)[]} */
+    settingsOf(view) {
+        const { mode, topic, about } = this.lab;
+        if (mode === "break" && topic) return this.hunt.tools(view);
+        if (mode === "compare" && about.rivals.length > 0) return [this.rivals(view), this.seeds];
+        return mode === "play" || mode === "story" ? [...this.controls(view), this.seeds] : [];
     }
 
     /** Shows the run with this seed. @param {number} seed */
@@ -93,9 +90,10 @@ class LabPanels {
         const { lab } = this;
         const shown = pending.filter(({ quiet }) => !quiet || state.everything);
         // Items are keyed by position, so that the keyboard focus moves to the next event once one has happened.
+        /** @type {HTMLElement[]} */
         const items = shown.map((event, place) => {
             const { id, due, record } = event;
-            const happen = () => (record === null ? void lab.do({ Move: { Take: id } }, "end") : lab.hands.choose({ packet: record }));
+            const happen = () => (record === null ? void lab.do({ Move: { Take: id } }, "end") : lab.hands.choose({ packet: record }, items[place]));
             return make("li", {}, button(labPending(view, event), happen, { "data-key": `take-${place}`, title: `due at ${milliseconds(due)}` }));
         });
         return [
@@ -111,12 +109,10 @@ class LabPanels {
 
     /** @param {View} view */
     rivals({ state }) {
-        const { rivals, twins } = this.lab.about;
-        const options = /** @type {[string, string][]} */ ([
-            ...rivals,
-            ...twins.map(({ name, bug }) => [name, `broken: ${bug}`]),
-        ]);
-        return choice("with", options, state.beside ?? "", (name) => this.lab.do({ Beside: name }));
+        const { lab } = this;
+        const { beside = "" } = state;
+        const options = new Map([[beside, lab.nameOf(beside)], ...lab.about.rivals]);
+        return choice("with", [...options], beside, (name) => lab.modes.compareWith(name));
     }
 
     /** Shows the state of an event's node before and after it. @param {Detail | null} event */
@@ -126,7 +122,7 @@ class LabPanels {
         const { node, lines } = event;
         const changed = lines.some(({ is }) => is !== "same");
         const title = `How the program stores it, before and after${changed ? "" : ": unchanged"}`;
-        const scene = lab.actors[0].states?.[lab.view.nodes.findIndex(({ name }) => name === node)];
+        const scene = lab.exhibits[0].stage.states[lab.view.nodes.findIndex(({ name }) => name === node)];
         const open = detail.querySelector("details")?.open ?? false;
         fill(detail, scene && make("p", {}, labState(node, scene)), make("details", { open }, make("summary", {}, title), this.state(lines)));
     }
@@ -159,7 +155,7 @@ class LabPanels {
         const command = () => `cargo book lab '${lab.view.address}'`;
         return make(
             "details",
-            { class: "lab-share lab-later" },
+            { class: "lab-share" },
             make("summary", {}, "Share this run"),
             make(
                 "div",

@@ -1,74 +1,72 @@
 // @ts-check
 // The stage of a lab: nodes in a circle, the packets between them, and the state of each node, at one moment of the run.
 
-/** The stage's width and a node's radius, in SVG units. */
-const LAB_STAGE = { width: 400, node: 21 };
+/** The stage's width, a node's radius and the height of a line of text, in SVG units. */
+const LAB_STAGE = { width: 360, node: 18, line: 15 };
+/** The directions in which a label can lie from its node or packet. */
+const LAB_AROUND = [[0, -1], [0, 1], [1, 0], [-1, 0], [0.7, -1], [-0.7, -1], [0.7, 1], [-0.7, 1]];
 /** The time for which a lost packet is shown, in nanoseconds: about as long as other packets are in flight. */
 const LAB_WAY = 10e6;
 
-/**
- * Creates an SVG element.
- * @param {string} tag @param {Record<string, string | number>} [attributes] @param {...(Node | string)} children
- */
-function draw(tag, attributes = {}, ...children) {
-    const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
-    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
-    element.append(...children);
-    return element;
-}
-
 class LabStage {
     /**
-     * @param {Stage} stage @param {View["nodes"]} nodes @param {string} title
-     * @param {(thing: Thing) => void} choose
-     * @param {boolean} [isTerse] whether a board shows the details of the nodes
+     * @param {Stage} stage @param {string[]} names @param {(thing: Thing) => void} [choose]
+     * @param {{ run?: LabRun, look?: StageLook | false, isTerse?: boolean }} [how] it is terse if a board shows the details of the nodes
      */
-    constructor(stage, nodes, title, choose, isTerse = false) {
+    constructor(stage, names, choose, { run, look, isTerse = false } = {}) {
         this.cuts = stage.cuts;
         this.isTerse = isTerse;
+        this.isShown = look !== false;
+        this.look = look || {};
+        this.run = /** @type {LabRun} */ (run);
         this.time = 0;
+        /** The moment for which the nodes were drawn. */
+        this.drawn = "";
         // Packets of a node to itself are not drawn.
         this.stage = { ...stage, trips: stage.trips.filter(({ from, to }) => from !== to) };
         this.choose = choose;
-        this.names = nodes.map(({ name }) => name);
-        this.height = nodes.length === 2 ? 180 : 300;
-        this.places = nodes.map((_, node) => this.placeOf(node));
-        /** @type {Map<Trip, Element>} */
+        this.names = names;
+        this.radius = this.look.radius ?? LAB_STAGE.node;
+        this.height = this.look.height ?? (look || isTerse || names.length === 2 ? 220 : 280);
+        this.places = this.look.places?.(this.run) ?? names.map((_, node) => this.placeOf(node));
+        /** The nodes' states and the packets in flight at the moment shown. @type {Scene[]} */
+        this.states = [];
+        /** @type {Trip[]} */
+        this.trips = [];
+        /** @type {Map<Trip, ReturnType<LabStage["launch"]>>} */
         this.flying = new Map();
+        /** The areas of the nodes and their texts. @type {Area[]} */
+        this.taken = [];
+        this.backdrop = draw("g");
+        this.texts = draw("g", { class: "stage-label" });
         this.packets = draw("g");
         /** The links, each with its SVG element. @type {[[number, number], Element][]} */
         this.ways = [];
-        /** The selectable circle of each node. The node's state is shown below it. */
-        this.circles = nodes.map(() => draw("circle", { r: LAB_STAGE.node }));
-        this.texts = nodes.map(() => draw("g"));
+        this.figures = names.map(() => draw("g"));
         /** The arc of each node, which shows how much is left of its next timer. */
-        this.arcs = nodes.map(() => draw("circle", { class: "stage-timer", r: LAB_STAGE.node + 6, pathLength: 100, transform: "rotate(-90)", "stroke-dasharray": "0 100" }));
-        this.nodes = nodes.map(({ name }, node) => {
-            const letter = draw("text", { class: "stage-name", y: 5, "aria-hidden": "true" }, name.length === 1 ? name : labInitial(name, this.names));
-            const button = this.handle(draw("g", {}, this.circles[node]), `Node ${name}`, { node });
-            return draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` },
-                draw("circle", { class: "stage-glow", r: LAB_STAGE.node + 12 }), this.arcs[node], button, letter, this.texts[node]);
-        });
-        this.element = make("figure", { class: "stage", "aria-label": title },
-            title && make("figcaption", {}, title),
-            draw("svg", { viewBox: `0 0 ${LAB_STAGE.width} ${this.height}`, role: "group", "aria-label": "The nodes and the packets in flight" },
-                ...this.links(), ...this.nodes, this.packets));
+        this.arcs = names.map(() => draw("circle", { class: "stage-timer", r: this.radius + 4, pathLength: 100, transform: "rotate(-90)", "stroke-dasharray": "0 100" }));
+        this.nodes = names.map((name, node) => draw("g", { class: "stage-node", transform: `translate(${this.places[node]})` },
+            this.look.hasTimers ?? !this.look.figure ? this.arcs[node] : "", this.figures[node],
+            this.handle(draw("circle", { class: "stage-target", r: this.radius + 6 }), `Node ${name}`, { node })));
+        this.element = make("div", { class: "stage" },
+            draw("svg", { class: "lab-art", viewBox: `0 0 ${LAB_STAGE.width} ${this.height}`, role: "group", "aria-label": "The nodes and the packets in flight" },
+                this.backdrop, ...this.links(), ...this.nodes, this.packets, this.texts));
     }
 
     /** Returns a node's position. Two nodes face each other; more form a circle, with the first at the top. @param {number} node */
     placeOf(node) {
         const many = this.names.length;
         const angle = (2 * Math.PI * node) / many - (many === 2 ? Math.PI : Math.PI / 2);
-        if (many === 2) return [LAB_STAGE.width / 2 + 135 * Math.cos(angle), this.height / 2 - 24].map(Math.round);
-        // The top and the bottom leave room for three lines of text.
-        const lowest = Math.cos((Math.PI * (many % 2)) / many);
-        return [LAB_STAGE.width / 2 + 132 * Math.cos(angle), 76 + (146 * (1 + Math.sin(angle))) / (1 + lowest)].map(Math.round);
+        if (many === 2) return [LAB_STAGE.width / 2 + 125 * Math.cos(angle), this.height / 2 - 12].map(Math.round);
+        // The top and the bottom leave room for text.
+        const [lowest, margin] = [Math.cos((Math.PI * (many % 2)) / many), this.height / 4];
+        return [LAB_STAGE.width / 2 + 125 * Math.cos(angle), margin - 14 + ((2 * margin + 14) * (1 + Math.sin(angle))) / (1 + lowest)].map(Math.round);
     }
 
     links() {
         const pairs = this.places.flatMap((_, i) => this.places.slice(i + 1).map((_, j) => /** @type {[number, number]} */ ([i, i + 1 + j])));
         return pairs.map((link) => {
-            const d = `M${this.places[link[0]].join(" ")}L${this.places[link[1]].join(" ")}`;
+            const d = `M${this.between(link, 0, 0)}L${this.between(link, 1, 0)}`;
             const lines = [draw("path", { class: "stage-link", d }), draw("path", { class: "stage-wide", d })];
             const way = this.handle(draw("g", {}, ...lines), `Link ${link.map((end) => this.names[end]).join("–")}`, { link });
             this.ways.push([link, way]);
@@ -78,14 +76,16 @@ class LabStage {
 
     /** Lets readers choose a part of the picture, by pointer or key. @param {Element} part @param {string} name @param {Thing} thing */
     handle(part, name, thing) {
-        for (const [attribute, value] of Object.entries({ tabindex: "0", role: "button", "aria-label": name, "data-thing": JSON.stringify(thing) })) part.setAttribute(attribute, value);
-        part.addEventListener("click", () => this.choose(thing));
-        part.addEventListener("keydown", (event) => {
-            if (!["Enter", " "].includes(/** @type {KeyboardEvent} */ (event).key)) return;
-            event.preventDefault();
-            this.choose(thing);
-        });
-        return part;
+        return this.choose ? labHandle(part, name, thing, this.choose) : part;
+    }
+
+    /** Returns a point on the way from the edge of one node to that of another. @param {number[]} link @param {number} part @param {number} aside */
+    between(link, part, aside) {
+        const [from, to] = link.map((node) => this.places[node]);
+        const [x, y] = [to[0] - from[0], to[1] - from[1]];
+        const [length, edge] = [Math.hypot(x, y), this.radius + (aside ? 10 : 0)];
+        const along = edge + part * (length - 2 * edge);
+        return [from[0] + (x * along + y * aside) / length, from[1] + (y * along - x * aside) / length];
     }
 
     /** Returns whether a link is cut in at least one direction at the moment shown. @param {[number, number]} link */
@@ -111,28 +111,14 @@ class LabStage {
         return (flying.some(({ quiet }) => !quiet) ? 110 : flying.length > 0 ? 28 : 2.5) / 1e6;
     }
 
-    /** Marks the reader's selection. @param {Thing | null} thing */
-    select(thing) {
-        const wanted = JSON.stringify(thing);
-        if (this.selected?.getAttribute("data-thing") === wanted || (!thing && !this.selected)) return;
-        this.selected?.classList.remove("stage-selected");
-        /** @type {Element | undefined} */
-        this.selected = [...this.element.querySelectorAll("[data-thing]")].find((part) => part.getAttribute("data-thing") === wanted);
-        this.selected?.classList.add("stage-selected");
-    }
-
-    /** Lights up the node at which a challenge is met. @param {number} [lit] */
-    light(lit) {
-        this.nodes.forEach((element, node) => element.classList.toggle("stage-lit", node === lit));
-    }
-
     /**
      * Shows a moment of the run.
      * @param {number} time
      * @param {number} [record] at that time, only events before this record are shown
      * @param {boolean} [still] whether animation is off, so that packets rest where they can be read
+     * @param {LabEvent[]} [past]
      */
-    at(time, record = Infinity, still = false) {
+    at(time, record = Infinity, still = false, past = []) {
         this.time = time;
         const known = this.stage.scenes.filter((scene, place) => place < this.nodes.length || (scene.at <= time && scene.record < record));
         this.arcs.forEach((arc, node) => {
@@ -141,32 +127,38 @@ class LabStage {
             const dashes = `${still ? 20 * Math.ceil(left / 20) : left.toFixed(1)} 100`;
             if (arc.getAttribute("stroke-dasharray") !== dashes) arc.setAttribute("stroke-dasharray", dashes);
         });
-        this.states = this.nodes.map((_, node) => known.findLast((scene) => scene.node === node));
-        this.states.forEach((scene) => scene && this.showNode(scene));
+        this.states = this.nodes.flatMap((_, node) => known.findLast((scene) => scene.node === node) ?? []);
         if (this.cuts.length > 0) {
             this.past = this.cuts.filter((cut) => cut.at <= time && cut.record < record);
             for (const [link, element] of this.ways) element.classList.toggle("stage-cut", this.isCut(link));
         }
-        const now = new Set(this.stage.trips.filter((trip) => trip.leaves <= time && trip.record < record && time < labVanishes(trip)));
-        this.spread([...now].filter(({ ends }) => ends === null));
-        for (const [trip, element] of this.flying) {
-            if (now.has(trip)) continue;
+        this.trips = this.stage.trips.filter((trip) => trip.leaves <= time && trip.record < record && time < labVanishes(trip));
+        if (!this.isShown) return;
+        const drawn = `${known.length} ${past.length}`;
+        if (drawn !== this.drawn) this.showNodes({ run: this.run, now: time, past, scenes: this.states });
+        this.drawn = drawn;
+        this.spread(this.trips.filter(({ ends }) => ends === null));
+        for (const [trip, { element }] of this.flying) {
+            if (this.trips.includes(trip)) continue;
             element.remove();
             this.flying.delete(trip);
         }
-        /** The labels so far. A packet close to another with the same label shows none. @type {[string, number, number][]} */
-        const labels = [];
-        for (const trip of now) {
-            const [x, y] = this.showTrip(trip, time, still);
-            const isTwin = labels.some(([says, left, top]) => says === trip.says && Math.abs(left - x) < 7 * says.length && Math.abs(top - y) < 14);
-            this.flying.get(trip)?.classList.toggle("stage-twin", isTwin);
-            if (isTwin || trip.quiet) continue;
-            const covers = (/** @type {number} */ rise) => labels.some(([says, left, top]) =>
-                Math.abs(left - x) < 3.5 * (says.length + trip.says.length) && Math.abs(top - (y - rise)) < 13);
-            // A label that would cover another one moves below its packet, or further up.
-            const rise = [0, -27, 14].find((it) => !covers(it)) ?? 0;
-            this.flying.get(trip)?.querySelector("text")?.setAttribute("y", String(-9 - rise));
-            labels.push([trip.says, x, y - rise]);
+        this.labelTrips(this.trips.map((trip) => this.showTrip(trip, time, still)));
+    }
+
+    /** Puts each label beside its packet, on the same side for as long as possible, and hides it while there is no room. @param {ReturnType<LabStage["launch"]>[]} packets */
+    labelTrips(packets) {
+        const lettering = new LabLettering(LAB_STAGE.width, this.height, this.taken);
+        const reveal = (/** @type {Element} */ text, /** @type {unknown} */ hasRoom) => text.setAttribute("visibility", hasRoom ? "visible" : "hidden");
+        for (const { letters, place } of packets) letters.forEach((text) => reveal(text, lettering.claim(labArea(text, place))));
+        lettering.taken.push(...packets.map(({ place: [x, y] }) => ({ x, y, width: 12, height: 12 })));
+        for (const packet of packets.filter(({ width }) => width > 0)) {
+            const { label, place, width, side } = packet;
+            const area = lettering.beside(place, this.look.packet ? 14 : 8, [width + 4, LAB_STAGE.line], [side, ...LAB_AROUND]);
+            reveal(label, area);
+            if (!area) continue;
+            packet.side = area.direction;
+            label.setAttribute("transform", `translate(${area.x - place[0]} ${area.y - place[1]})`);
         }
     }
 
@@ -178,18 +170,26 @@ class LabStage {
         }
     }
 
-    /** Draws a packet, and returns its position. @param {Trip} trip @param {number} time @param {boolean} still */
+    /** Creates the shapes of a packet. @param {Trip} trip */
+    launch(trip) {
+        const says = this.look.label?.(trip, this.run) ?? (trip.quiet ? "" : trip.says);
+        const label = draw("g", { class: "stage-label" }, labText(0, 4.5, says, { colour: "packet", bold: true }));
+        const body = draw("g", { class: "stage-body" },
+            ...(this.look.packet?.(trip, this.run) ?? [draw("circle", { r: trip.quiet ? 3 : 6, fill: labColour(trip.quiet ? "soft" : "packet") })]));
+        const element = draw("g", { class: "stage-packet" }, body, draw("path", { class: "stage-cross", d: "M-7 -7L7 7M-7 7L7 -7" }), label,
+            this.handle(draw("circle", { class: "stage-target", r: 13 }), `Packet ${trip.says}`, { packet: trip.record }));
+        this.packets.append(element);
+        // Packets that leave together travel side by side.
+        const lane = this.stage.trips.filter((it) => it.from === trip.from && it.to === trip.to && it.leaves === trip.leaves).indexOf(trip) % 3;
+        const side = [0, this.places[trip.from][0] < this.places[trip.to][0] ? -1 : 1];
+        return { element, label, lane, side, letters: [...body.querySelectorAll("text")], width: labWidth(says, 13, true), place: [0, 0] };
+    }
+
+    /** Moves a packet to its place. @param {Trip} trip @param {number} time @param {boolean} still */
     showTrip(trip, time, still) {
-        let element = this.flying.get(trip);
-        if (!element) {
-            const label = trip.quiet ? [] : [draw("text", { y: -9 }, trip.says)];
-            element = draw("g", { class: `stage-packet${trip.quiet ? " stage-quiet" : ""}` },
-                draw("circle", { r: trip.quiet ? 3 : 6 }), draw("path", { class: "stage-cross", d: "M-7 -7L7 7M-7 7L7 -7" }), ...label);
-            this.handle(element, `Packet ${trip.says}`, { packet: trip.record });
-            this.flying.set(trip, element);
-            this.packets.append(element);
-        }
-        const [from, to] = [this.places[trip.from], this.places[trip.to]];
+        const packet = this.flying.get(trip) ?? this.launch(trip);
+        const { element } = packet;
+        this.flying.set(trip, packet);
         // A packet for a crashed node is lost only when it arrives, because the node may recover before that.
         const isLostLater = trip.lost && trip.ends !== null && trip.ends > trip.leaves;
         const { lost, stops = isLostLater ? 0.9 : 0.5 } = trip;
@@ -197,36 +197,58 @@ class LabStage {
         const gone = isLostLater ? past >= 1 : lost && (still || past >= stops);
         element.classList.toggle("stage-lost", gone);
         const whole = gone || trip.ends === null ? stops : still ? 0.3 + 0.2 * Math.floor(3 * past) : past;
-        // The two directions run side by side, and a packet starts at the edge of its node.
-        const [x, y] = [to[0] - from[0], to[1] - from[1]];
-        const length = Math.hypot(x, y);
-        const along = (LAB_STAGE.node + whole * (length - 2 * LAB_STAGE.node)) / length;
-        const aside = 7 / length;
-        const place = [from[0] + x * along + y * aside, from[1] + y * along - x * aside];
-        element.setAttribute("transform", `translate(${place})`);
-        return place;
+        // The two directions run side by side.
+        packet.place = this.between([trip.from, trip.to], whole, 7 + 13 * packet.lane);
+        element.setAttribute("transform", `translate(${packet.place})`);
+        return packet;
+    }
+
+    /** Draws the nodes, each with its captions on the side that faces away from the packets. @param {LabMoment} moment */
+    showNodes(moment) {
+        const { look, places, radius } = this;
+        fill(this.backdrop, ...(look.backdrop?.(moment) ?? []));
+        for (const scene of moment.scenes) fill(this.figures[scene.node], ...(look.figure?.(scene.node, moment) ?? this.circle(scene)));
+        const lettering = new LabLettering(LAB_STAGE.width, this.height, [
+            ...places.map(([x, y]) => ({ x, y, width: 2 * radius + 4, height: 2 * radius + 4 })),
+            ...[...this.figures, this.backdrop].flatMap((part, node) => [...part.querySelectorAll("text")].map((text) => labArea(text, places[node]))),
+        ]);
+        fill(this.texts, ...moment.scenes.flatMap((scene) => {
+            const [x, y] = places[scene.node];
+            const outwards = (/** @type {number[]} */ [right, down]) =>
+                (right * (x - LAB_STAGE.width / 2)) / 400 + down * (places.length > 2 && y < 0.48 * this.height ? -1 : 1) - 0.6 * Math.abs(right);
+            const sides = [...LAB_AROUND].sort((a, b) => outwards(b) - outwards(a));
+            const fault = { up: "", down: "crashed", paused: "paused" }[scene.is];
+            const lines = [...(look.captions?.(scene.node, moment).slice(0, fault ? 1 : 2) ?? this.captions(scene)), fault].filter(Boolean);
+            for (; lines.length > 0; lines.shift()) {
+                const area = lettering.beside([x, y], radius + 7, [Math.max(...lines.map((it) => labWidth(it))) + 4, LAB_STAGE.line * lines.length], sides);
+                if (area) return lines.map((line, row) => labText(area.x, area.y - area.height / 2 + LAB_STAGE.line * row + 12, line, { colour: line === fault ? "bad" : "ink" }));
+            }
+            return [];
+        }));
+        this.taken = lettering.taken;
+    }
+
+    /** Draws a node that has no figure of its own. @param {Scene} scene */
+    circle({ node, is, role, doubts = [] }) {
+        const colour = is !== "up" ? "bad" : role === "candidate" || doubts.length > 0 ? "wait" : role === "leader" ? "ink" : "line";
+        const look = { fill: labColour(colour), "fill-opacity": colour === "ink" ? 1 : 0.16, stroke: labColour(colour), "stroke-width": 2 };
+        return [
+            draw("circle", { r: this.radius, ...look, "stroke-dasharray": colour === "bad" || colour === "wait" ? "5 3" : "none" }),
+            labText(0, 5, labInitial(this.names[node], this.names), { size: 14, bold: true, colour: colour === "ink" ? "paper" : "ink" }),
+        ];
     }
 
     /** @param {Scene} scene */
-    showNode({ node, is, role, term, colour, has, committed, waits, doubts = [] }) {
-        refill(this.texts[node], [is, role, term, has, committed, waits, doubts], () => {
-            this.circles[node].setAttribute("class", `stage-${role ?? (doubts.length > 0 ? "doubt" : "plain")} stage-${is}`);
-            this.nodes[node].setAttribute("style", colour ? `--stage-term: ${colour}` : "");
-            // Message names share one line, in order; sentences get a line each.
-            const told = has.some((word) => word.includes(" ")) ? has.slice(-2) : [has.join(" ")];
-            const details = committed === null ? told : [`log: ${has.join(" ") || "empty"}`, has.length > 0 && `${committed} committed`];
-            const waiting = doubts.length > 0 ? "in doubt" : waits.length > 0 && committed === null && `buffers ${waits.join(" ")}`;
-            const lines = [
-                this.names[node].length > 1 && this.names[node],
-                [role, term !== null && `term ${term}`].filter(Boolean).join(", "),
-                is !== "up" && is,
-                ...(this.isTerse ? [] : details),
-            ].flatMap((line) => line || []).slice(0, waiting ? 2 : 3);
-            const all = [...lines, ...(waiting ? [waiting] : [])];
-            // Nodes in the upper half have their text above them, where no packet travels.
-            const top = this.names.length > 2 && this.places[node][1] < 140 ? -20 - 15 * all.length : 42;
-            return all.map((line, place) => draw("text", { class: place < lines.length ? "" : "stage-waits", y: top + 15 * place }, labShort(line)));
-        });
+    captions({ node, role, term, has, committed, waits, doubts = [] }) {
+        // Message names share one line, in order; sentences get a line each.
+        const told = has.some((word) => word.includes(" ")) ? has.slice(-2) : [has.join(" ")];
+        const details = committed === null ? told : [`log: ${has.join(" ") || "empty"}`, has.length > 0 && `${committed} committed`];
+        return [
+            this.names[node].length > 1 && this.names[node],
+            [role, term !== null && `term ${term}`].filter(Boolean).join(", "),
+            doubts.length > 0 ? "in doubt" : waits.length > 0 && committed === null && `buffers ${waits.join(" ")}`,
+            ...(this.isTerse ? [] : details),
+        ].flatMap((line) => line || []).slice(0, 3).map((line) => labFitted(line, 140));
     }
 }
 
@@ -238,7 +260,7 @@ function labVanishes({ leaves, ends, lost }) {
 /** Returns the text in the circle of a node with a long name: its number, or enough letters to tell it from the others. @param {string} name @param {string[]} names */
 function labInitial(name, names) {
     const isUnique = names.filter((other) => other[0].toUpperCase() === name[0].toUpperCase()).length === 1;
-    return /\d+$/.exec(name)?.[0] ?? name[0].toUpperCase() + (isUnique ? "" : name[1]);
+    return /\d+$/.exec(name)?.[0] ?? name[0].toUpperCase() + (isUnique ? "" : name.slice(1, 2));
 }
 
 /** Describes the state of a node in sentences. @param {string} name @param {Scene} scene */
@@ -254,9 +276,4 @@ function labState(name, { is, role, term, has, committed, waits, doubts = [] }) 
         waits.length > 0 && `It holds back ${list(waits)}.`,
         doubts.length > 0 && `It waits for the decision on ${list(doubts)}.`,
     ].filter(Boolean).join(" ");
-}
-
-/** @param {string} text */
-function labShort(text) {
-    return text.length > 19 ? `${text.slice(0, 18)}…` : text;
 }

@@ -45,10 +45,8 @@ class LabStart {
         const found = this.find(fates);
         if (!found) return false;
         [this.fates, this.run] = found;
-        const names = ["shop", "payments"].map((name) => ({ name, is: /** @type {const} */ ("up"), cut: [] }));
-        this.stage = new LabStage(this.run.stage, names, "", (thing) => "packet" in thing && this.lose(thing.packet));
-        // Crops the stage to the area that two nodes need.
-        this.stage.element.querySelector("svg")?.setAttribute("viewBox", "18 24 364 112");
+        const look = { height: 112, places: () => [[50, 36], [310, 36]] };
+        this.stage = new LabStage(this.run.stage, ["shop", "payments"], (thing) => "packet" in thing && this.lose(thing.packet), { look });
         fill(this.place, this.stage.element);
         this.stage.at(0);
         return true;
@@ -124,18 +122,8 @@ function startPace({ stage: { trips } }, time) {
 void (async () => {
     const root = document.getElementById("start");
     if (!root) return;
-    const style = document.createElement("link");
-    Object.assign(style, { rel: "stylesheet", href: `${path_to_root}lab/lab.css` });
-    const looks = new Promise((resolve) => (style.onload = resolve));
-    document.head.append(style);
-    for (const name of ["dom", "stage", "generated/start-runs"]) {
-        const script = document.createElement("script");
-        script.src = `${path_to_root}lab/${name}.js`;
-        const loaded = new Promise((resolve, reject) => Object.assign(script, { onload: resolve, onerror: reject }));
-        document.head.append(script);
-        await loaded;
-    }
-    await looks;
+    await new Promise((onload) => document.head.append(Object.assign(document.createElement("script"), { onload, src: `${path_to_root}lab/scripts.js` })));
+    await labLoad(["lab.css", "dom", "shapes", "lettering", "stage", "generated/start-runs"]);
     const start = new LabStart(root);
     if (start.still.matches) return;
     const seen = new IntersectionObserver(([{ isIntersecting }]) => {

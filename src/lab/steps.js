@@ -3,6 +3,8 @@
 
 /** The milliseconds for which a lab stands still after an intervention, so that the reader can add another. */
 const LAB_HOLD = 800;
+/** The milliseconds that a reader gets for each character of a sentence. */
+const LAB_READING = 26;
 
 class LabTime {
     /** @param {Lab} lab */
@@ -20,16 +22,28 @@ class LabTime {
             type: "range",
             min: "0",
             "aria-label": "Event",
-            input: () => this.go(this.slider.valueAsNumber),
+            input: () => {
+                this.go(this.slider.valueAsNumber);
+                if (this.slider.value === this.slider.max && lab.mode !== "story" && lab.stop() <= this.end()) this.stand(lab.stop());
+            },
         });
         this.told = make("output", { class: "lab-told", "aria-live": "off" });
         const step = (/** @type {string} */ text, /** @type {string} */ name, /** @type {number} */ by) =>
             button(text, () => this.step(by), { "aria-label": name, title: name });
-        this.player = button("▶ Play", () => (this.plays() ? this.pause() : this.playOrReplay()), { class: "lab-button lab-play" });
-        this.bar = make("div", { class: "lab-time", role: "group", "aria-label": "Time" },
-            this.player, step("◂", "One event back", -1), step("▸", "One event forward", 1), this.slider, this.told);
+        this.player = button("▶ Play", () => (this.plays() ? this.pause() : this.playOrReplay()), { class: "lab-button lab-first lab-play" });
+        this.bar = make("span", { class: "lab-time", role: "group", "aria-label": "Time" }, this.player, this.slider);
+        this.steps = make("div", { class: "lab-steps" }, step("◂", "One event back", -1), step("▸", "One event forward", 1), this.told);
+        /** The milliseconds that the reader still needs for the sentence. */
+        this.unread = 0;
+        /** Starts or continues the run when the lab comes into view. @type {(() => void) | undefined} */
+        this.onArrival = undefined;
+        new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && this.onArrival?.(), { threshold: 0.6 }).observe(lab.pictures);
         // A system that never rests should not run where nobody watches.
-        new IntersectionObserver(([{ isIntersecting }]) => isIntersecting || this.pause()).observe(lab.root);
+        new IntersectionObserver((entries) => {
+            if (entries.at(-1)?.isIntersecting || !this.plays()) return;
+            this.pause();
+            this.onArrival = () => this.play();
+        }).observe(lab.root);
     }
 
     plays() {
@@ -63,7 +77,10 @@ class LabTime {
         const last = words[place - 1]?.[1] ?? "Nothing has happened yet.";
         // The sentence about a repetition has no time, and means nothing alone.
         const says = place > 1 && !/^\d/.test(last) ? `${words[place - 2][1]}; ${last}` : last;
-        if (slider.max !== String(words.length)) slider.max = String(words.length);
+        // A counterexample ends at its violation.
+        const stop = lab.mode === "story" ? Infinity : lab.stop();
+        const most = String(Math.max(place, labCount(lab.view.picture.times, stop)));
+        if (slider.max !== most) slider.max = most;
         if (slider.valueAsNumber !== place) slider.value = String(place);
         if (this.told.textContent !== says) {
             fill(this.told, says);
@@ -74,7 +91,7 @@ class LabTime {
     }
 
     label() {
-        const says = this.plays() ? "❚❚ Pause" : this.isOver() && this.lab.view.times.length > 0 ? "↻ Replay" : "▶ Play";
+        const says = this.plays() ? "❚❚ Pause" : (this.isOver() || this.now === this.lab.stop()) && this.lab.view.times.length > 0 ? "↻ Replay" : "▶ Play";
         if (this.player.textContent !== says) fill(this.player, says);
     }
 
@@ -90,12 +107,11 @@ class LabTime {
         const { lab } = this;
         const { words, times } = lab.view.picture;
         this.pause();
-        lab.begin();
         lab.hands.choose(null);
         this.stand(Math.max(times[place - 1] ?? 0, lab.view.begins), words[place]?.[0]);
         // The details of an event take longer than a step of the slider.
         clearTimeout(this.later);
-        this.later = setTimeout(() => lab.inspect(words[place - 1]?.[0] ?? null, false), 80);
+        if (lab.isUnfolded()) this.later = setTimeout(() => lab.inspect(words[place - 1]?.[0] ?? null, false), 80);
     }
 
     /** Moves by one sentence, into the next or the previous part of a long run if need be. @param {number} by */
@@ -116,7 +132,7 @@ class LabTime {
     }
 
     playOrReplay() {
-        if (this.isOver()) this.reach(0);
+        if (this.isOver() || this.now === this.lab.stop()) this.reach(0);
         this.lab.hands.choose(null);
         this.play();
     }
@@ -126,7 +142,6 @@ class LabTime {
         const { lab } = this;
         this.pause();
         clearTimeout(this.later);
-        lab.begin();
         lab.inspect(null, false);
         let before = performance.now() + hold;
         const move = (/** @type {number} */ clock) => {
@@ -135,7 +150,7 @@ class LabTime {
             const passed = Math.min(100, clock - before);
             if (passed <= 0) return;
             before = clock;
-            this.advance(passed * this.speed);
+            this.advance(passed * (lab.mode === "story" ? lab.story.speed ?? 1 : this.speed));
         };
         this.frame = requestAnimationFrame(move);
         this.label();
@@ -149,19 +164,45 @@ class LabTime {
         const isLate = this.now >= this.end() || (this.now > (begins + 2 * this.end()) / 3 && this.now > (state.now ?? 0) + 20e6);
         if (goesOn && isLate) lab.reach(this.now);
         const { times } = lab.view;
+        const stop = lab.stop() > this.now ? lab.stop() : Infinity;
+        const until = Math.min(stop, lab.challenges.next(this.now), this.readable(passed));
         let [time, left] = [this.now, passed];
-        for (let next = labCount(times, time); left > 0 && next < times.length; next = labCount(times, time)) {
-            const gap = times[next] - (times[next - 1] ?? 0);
-            const pace = Math.min(lab.actors[0].pace(time), 1800 / gap);
-            const reached = Math.min(times[next], lab.challenges.next(time), Math.ceil(time + left / pace));
-            left = reached === times[next] && reached < lab.challenges.next(time) ? left - (reached - time) * pace : 0;
+        for (let next = labCount(times, time); left > 0 && time < until && next < times.length; next = labCount(times, time)) {
+            const pace = this.pace(time, next);
+            const reached = Math.min(times[next], until, Math.ceil(time + left / pace));
+            left = reached === times[next] ? left - (reached - time) * pace : 0;
             time = reached;
         }
+        this.unread -= passed;
         this.stand(time);
-        if (time >= this.end() && (!lab.view.goes_on || isLate)) this.pause();
+        if (time >= stop || (time >= this.end() && (!lab.view.goes_on || isLate))) this.pause();
+    }
+
+    /** Returns the milliseconds that a simulated nanosecond takes before this record. @param {number} time @param {number} next */
+    pace(time, next) {
+        const { view: { times }, exhibits: [{ stage }] } = this.lab;
+        return Math.min(stage.pace(time), 1800 / (times[next] - (times[next - 1] ?? 0)));
+    }
+
+    /** Returns the milliseconds that playing up to this time takes at the usual speed. @param {number} until */
+    duration(until) {
+        const { times } = this.lab.view;
+        return times.reduce((sum, time, next) => {
+            const [from, to] = [Math.max(this.now, times[next - 1] ?? 0), Math.min(time, until)];
+            return to > from ? sum + (to - from) * this.pace(from, next) : sum;
+        }, 1);
+    }
+
+    /** Returns how far the cursor may move, so that it reaches the next remark no sooner than this one has been read. @param {number} passed */
+    readable(passed) {
+        const { lab, now, unread } = this;
+        if (lab.mode === "story") return Infinity;
+        const next = Math.min(...lab.exhibits.map(({ remarks }) => remarks.find(({ at }) => at > now)?.at ?? Infinity));
+        return unread > passed ? Math.floor(now + ((next - now) * passed) / unread) : next;
     }
 
     pause() {
+        this.onArrival = undefined;
         if (this.frame === undefined) return;
         cancelAnimationFrame(this.frame);
         this.frame = undefined;

@@ -6,7 +6,8 @@ class LabVerdicts {
     /** @param {Lab} lab */
     constructor(lab) {
         this.lab = lab;
-        this.status = make("p", { class: "lab-status", role: "status" });
+        this.status = make("p", { class: "lab-status" });
+        this.harm = make("p", { class: "lab-harm", role: "status" });
         this.list = make("ul", { class: "lab-verdicts", "aria-label": "Guarantees" });
     }
 
@@ -30,6 +31,7 @@ class LabVerdicts {
         const says = [this.summary(shown), ...notes].join(" ");
         refill(this.status, says, () => [says]);
         this.status.classList.toggle("lab-broken", shown.some(({ verdict }) => verdict === "broken"));
+        this.showHarm(shown);
         const marks = { kept: "✓", broken: "✗", excused: "✗", open: "·" };
         const item = (/** @type {Verdict} */ it) => {
             const { verdict, why } = shown.includes(it) ? it : { verdict: /** @type {const} */ ("open"), why: it.at === null ? it.why : null };
@@ -43,12 +45,22 @@ class LabVerdicts {
         refill(this.list, [view.address, shown.map(({ name, side }) => name + side)], () => view.verdicts.map(item));
     }
 
+    /** Names a broken guarantee beside the picture, unless the answer to a challenge explains it. @param {Verdict[]} shown */
+    showHarm(shown) {
+        const { exhibits, challenges } = this.lab;
+        const broken = exhibits.map((_, side) => shown.find((it) => it.side === side && it.verdict === "broken"));
+        exhibits.forEach(({ mark }, side) => refill(mark, !broken[side], () => [broken[side] && " ✗ breaks a guarantee"]));
+        const harm = exhibits.length === 1 && !challenges.outcome.hasChildNodes() && broken[0];
+        const says = harm ? `✗ This run violates the guarantee “${harm.says}”${exhibits[0].topic ? "" : `: ${harm.why}`}.` : "";
+        refill(this.harm, says, () => [says]);
+    }
+
     /** Summarises the verdicts in one line. @param {Verdict[]} shown */
     summary(shown) {
         const { view, time } = this.lab;
         const side = (/** @type {Verdict} */ { side }) => (view.state.beside === undefined ? "" : [" on the left", " on the right"][side]);
         const violation = this.violation();
-        if (violation?.verdict === "broken") return `✗ Broken${side(violation)}: ${violation.says}. Here, ${violation.why}.`;
+        if (violation?.verdict === "broken") return `✗ The guarantee “${violation.says}” is broken${side(violation)}. Here, ${violation.why}.`;
         if (violation) return `This does not hold${side(violation) || " here"}: ${violation.says}. Here, ${violation.why}.`;
         const open = shown.find(({ verdict }) => verdict === "open");
         // After a rewind, the fault that suspends a guarantee may still lie ahead.
