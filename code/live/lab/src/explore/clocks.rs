@@ -1,126 +1,103 @@
 //! Clocks that drift and are corrected, and a leap second as clocks show it.
 
-use super::{Explorer, Scene, Slider};
-use distsys::clock::discipline::correction;
-use distsys::clock::quartz::{Oscillator, Quartz};
-use distsys::clock::smear::{HOUR, Leap};
+use super::{Explorer, Facts, Scene, Slider, nothing};
+use distsys::clock::quartz::{Oscillator, Quartz, TUNED_FOR};
+use distsys::clock::smear::Leap;
 use distsys::clock::{Correction, Disciplined};
 use distsys::draw::Plot;
 use distsys::draw::plot::Axis;
 use distsys::node::{MICROS, MILLIS, SECONDS};
+use serde::Serialize;
 
 /// A clock that drifts, and asks a server for the time now and then.
 pub(crate) const SYNCHRONISED: Explorer = Explorer {
     name: "clock-sync",
-    title: "Correcting a clock that drifts",
+    title: "Clock synchronisation",
     sliders: &[
-        Slider { name: "drift", unit: "ppm", least: -200, most: 200, step: 10, start: 50 },
-        Slider { name: "initial error", unit: "ms", least: -400, most: 400, step: 10, start: 60 },
-        Slider { name: "syncs every", unit: "s", least: 10, most: 600, step: 10, start: 120 },
-        Slider { name: "asymmetry", unit: "ms", least: -100, most: 100, step: 5, start: 0 },
+        Slider { name: "drift", unit: "ppm", least: -200, most: 200, step: 10, start: 120 },
+        Slider { name: "syncs every", unit: "min", least: 2, most: 20, step: 1, start: 13 },
+        Slider { name: "asymmetry", unit: "ms", least: -100, most: 100, step: 10, start: 0 },
     ],
     show: synchronised,
 };
 
 /// How long the clock is watched, in seconds.
-const WATCHED: u64 = 1_200;
+const WATCHED: u64 = 3_600;
+
+/// A query to the time server.
+#[derive(Clone, Debug, Serialize)]
+pub(super) struct Query {
+    second: u64,
+    /// How far the clock is ahead before the correction, in microseconds.
+    error: i64,
+    /// The client's estimate of `error`.
+    estimate: i64,
+    stepped: bool,
+}
 
 fn synchronised(values: &[i64]) -> Scene {
-    let &[drift, first, every, longer] = values else { return nothing() };
+    let &[drift, minutes, asymmetry] = values else { return nothing() };
     let mut quartz = Oscillator::new(Quartz::drifting(drift));
-    let start = 3_600 * SECONDS;
-    let mut clock = Disciplined::new(0, start.saturating_add_signed(first * MILLIS as i64));
-    let (mut points, mut steps, mut counter) = (Vec::new(), 0, 0);
-    for second in 0..=WATCHED {
-        let right = start + second * SECONDS;
-        if second > 0 && second.is_multiple_of(every.unsigned_abs()) {
-            // If the request takes longer than the answer, half of the difference is mistaken for an error of the
-            // clock.
-            let skew = -clock.error(counter, right) + longer * MILLIS as i64 / 2;
-            steps += usize::from(correction(skew) == Correction::Step);
-            clock.correct(counter, skew);
+    let free = Disciplined::new(0, 0);
+    let micros = |nanos: i64| nanos / MICROS as i64;
+    let (mut clock, mut errors, mut queries, mut uncorrected) = (free, vec![0], Vec::new(), 0);
+    for second in (5..=WATCHED).step_by(5) {
+        let (counter, right) = (quartz.pass(5 * SECONDS, TUNED_FOR), second * SECONDS);
+        if second < WATCHED && second.is_multiple_of(minutes.unsigned_abs() * 60) {
+            let error = clock.error(counter, right);
+            // If the request takes longer than the response, half of the difference is mistaken for skew.
+            let skew = asymmetry * MILLIS as i64 / 2 - error;
+            let stepped = clock.correct(counter, skew) == Correction::Step;
+            queries.push(Query { second, error: micros(error), estimate: micros(-skew), stepped });
         }
-        if second.is_multiple_of(5) {
-            points.push((second as i64, clock.error(counter, right) / (MICROS as i64 * 100)));
-        }
-        counter = quartz.pass(SECONDS, distsys::clock::quartz::TUNED_FOR);
+        errors.push(micros(clock.error(counter, right)));
+        uncorrected = micros(free.error(counter, right));
     }
-    let last = points.last().map_or(0, |point| point.1);
-    let plot = Plot::new(
-        "Clock error over time",
-        Axis::new("seconds"),
-        Axis::new("offset from true time (ms)").with_decimals(1).at_least(-50, 50),
-    );
-    let steps = match steps {
-        0 => "It was slewed but never stepped.".to_string(),
-        1 => "It was stepped once, because it was off by 125 ms or more.".to_string(),
-        n => format!("It was stepped {n} times, because it was off by 125 ms or more."),
-    };
-    let sign = if last < 0 { "behind" } else { "ahead" };
-    let (whole, tenths) = (last.abs() / 10, last.abs() % 10);
+    let points = (0..).step_by(5).zip(errors.iter().map(|error| error / 100)).step_by(3);
+    let offset = Axis::new("offset from true time (ms)").with_decimals(1).at_least(-50, 50);
+    let plot = Plot::new("Clock error over time", Axis::new("seconds"), offset);
     Scene {
-        svg: plot.line("clock", points).inline("lab-clock-sync-plot"),
-        says: format!("After 20 minutes the clock is {whole}.{tenths} ms {sign}. {steps}"),
+        svg: plot.line("clock", points.collect()).inline("lab-clock-sync-plot"),
+        says: format!(
+            "The clock drifts by {drift} ppm, and NTP corrects it every {minutes} minutes."
+        ),
+        facts: Some(Facts::Drift { errors, queries, uncorrected }),
     }
 }
 
 /// Hiding a leap second in different ways.
 pub(crate) const LEAP_SECOND: Explorer = Explorer {
     name: "leap-second",
-    title: "Hiding a leap second",
-    sliders: &[
-        Slider {
-            name: "the clock",
-            unit: "steps back|stops|smears evenly|smears gently",
-            least: 0,
-            most: 3,
-            step: 1,
-            start: 2,
-        },
-        Slider { name: "smeared over", unit: "h", least: 2, most: 24, step: 2, start: 24 },
-    ],
+    title: "Leap second",
+    sliders: &[Slider {
+        name: "the clock",
+        unit: "Set it back|Stop it|Smear it",
+        least: 0,
+        most: 2,
+        step: 1,
+        start: 0,
+    }],
     show: leap,
 };
 
 fn leap(values: &[i64]) -> Scene {
-    let &[how, hours] = values else { return nothing() };
-    let half = hours.unsigned_abs() * HOUR / 2;
-    let (leap, says) = match how {
-        0 => (
-            Leap::Step,
-            "The clock steps back, so it shows the last second of the day twice.".to_string(),
-        ),
-        1 => (Leap::Stop, "The clock stops for a second.".to_string()),
-        2 => {
-            let seconds = hours.unsigned_abs() * 3_600;
-            // In tenths, rounded.
-            let ppm = (10_000_000 + seconds / 2) / seconds;
-            let says = format!(
-                "The clock absorbs the leap second by running {}.{} ppm slow for {hours} hours.",
-                ppm / 10,
-                ppm % 10
-            );
-            (Leap::Linear { before: half, after: half }, says)
-        }
-        _ => (
-            Leap::Cosine { before: half, after: half },
-            "The clock slows down gradually, and then gradually returns to its normal rate."
-                .to_string(),
-        ),
+    let (leap, says) = match values {
+        [0] => (Leap::Step, "A clock that steps back shows the last second of the day twice."),
+        [1] => (Leap::Stop, "A clock that stops shows midnight for a whole second."),
+        _ => (Leap::NOON_TO_NOON, "A smeared clock runs slightly slow from noon to noon."),
     };
-    let minute = 60 * SECONDS as i64;
-    let points = (-13 * 60..=13 * 60)
-        .step_by(5)
-        .map(|at: i64| (at * 10 / 60, leap.behind(at * minute) / MILLIS as i64));
+    let times = (-2_000..=3_000).step_by(10);
+    let milli = MILLIS as i64;
+    let reading = |since: i64| (leap.shows(since * milli) + milli / 2).div_euclid(milli);
+    let points = times.clone().map(|since| (since, reading(since)));
     let plot = Plot::new(
-        "Lag behind a clock that ignores the leap second",
-        Axis::new("hours after the leap second").with_decimals(1),
-        Axis::new("milliseconds").at_least(0, 1_000),
+        "A computer's clock during a leap second",
+        Axis::new("seconds since the leap second began").with_decimals(3),
+        Axis::new("reading (seconds after midnight)").with_decimals(3),
     );
-    Scene { svg: plot.line("behind", points.collect()).inline("lab-leap-second-plot"), says }
-}
-
-/// There is nothing to show for too few values.
-pub(super) fn nothing() -> Scene {
-    Scene { svg: super::opening(1, 1, "nothing") + "</svg>", says: String::new() }
+    Scene {
+        svg: plot.line("clock", points.collect()).inline("lab-leap-second-plot"),
+        says: says.to_string(),
+        facts: Some(Facts::Leap { readings: times.map(reading).collect() }),
+    }
 }

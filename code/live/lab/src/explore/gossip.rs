@@ -1,84 +1,78 @@
 //! Gossip among many nodes, round by round.
 
-use super::clocks::nothing;
-use super::{Explorer, Scene, Slider, opening};
-use distsys::lectures::broadcasts::{Heard, spread};
-use distsys::sim::Rate;
+use super::{Explorer, Facts, Scene, Slider, nothing, opening};
+use distsys::broadcast::Gossip;
+use distsys::node::{MILLIS, NodeId, Time};
+use distsys::service::Broadcast;
+use distsys::sim::{Network, Rate, What, WorldOf};
+use serde::Serialize;
 use std::fmt::Write as _;
 
-/// The nodes that have the news after a number of rounds.
+/// A message that spreads among a hundred nodes.
 pub(crate) const GOSSIP: Explorer = Explorer {
     name: "gossip",
-    title: "Gossip: who has heard the news?",
+    title: "Gossip",
     sliders: &[
-        Slider { name: "round", unit: "", least: 0, most: 15, step: 1, start: 3 },
-        Slider { name: "nodes", unit: "", least: 10, most: 100, step: 10, start: 100 },
-        Slider { name: "fan-out", unit: "", least: 1, most: 6, step: 1, start: 2 },
-        Slider { name: "lost", unit: "%", least: 0, most: 90, step: 10, start: 0 },
-        Slider { name: "seed", unit: "", least: 1, most: 50, step: 1, start: 1 },
+        Slider { name: "fan-out", unit: "", least: 1, most: 6, step: 1, start: 3 },
+        Slider { name: "packet loss", unit: "%", least: 0, most: 90, step: 10, start: 0 },
+        Slider { name: "origin", unit: "", least: 0, most: NODES as i64 - 1, step: 1, start: 1 },
     ],
     show,
 };
 
-/// How many nodes stand in a row, and how far apart.
-const ROW: i64 = 10;
-const APART: i64 = 40;
+const NODES: u32 = 100;
+/// The latency of [`Network::calm`].
+const ROUND: Time = 10 * MILLIS;
+
+/// A packet, which travels from the end of `round` to the end of the next one.
+#[derive(Clone, Debug, Serialize)]
+pub(super) struct Packet {
+    from: u32,
+    to: u32,
+    round: u64,
+    lost: bool,
+}
 
 fn show(values: &[i64]) -> Scene {
-    let &[round, nodes, tells, lost, seed] = values else { return nothing() };
-    let lost = Rate::percent(lost as u32);
-    let heard = spread(nodes as u32, tells as u32, lost, seed as u64);
-    let place = |node: u32| {
-        let (row, column) = (i64::from(node) / ROW, i64::from(node) % ROW);
-        // Every other row is moved a little, so that lines can be told apart.
-        (25 + column * APART + (row % 2) * APART / 3, 25 + row * APART)
-    };
-    let rows = (nodes + ROW - 1) / ROW;
-    let mut svg = opening(ROW * APART + 25, rows * APART + 10, "Nodes that have heard the news");
-    for Heard { node, by, round: when } in &heard {
-        let Some(by) = by.filter(|_| *when <= round as u64) else { continue };
-        let class = if *when == round as u64 { "run-arrow" } else { "run-arrow run-quiet" };
-        let ((x1, y1), (x2, y2)) = (place(by.0), place(node.0));
-        let _ = writeln!(
-            svg,
-            "<g class=\"{class}\"><path class=\"run-way\" d=\"M{x1} {y1}L{x2} {y2}\"/></g>"
-        );
+    let &[fan_out, loss, origin] = values else { return nothing() };
+    let network = Network { loss: Rate::percent(loss as u32), ..Network::calm() };
+    let nodes = vec![Gossip::new(NODES, fan_out as u32); NODES as usize];
+    // The origin is also the seed, so that each origin has its own run.
+    let mut world = WorldOf::new(origin as u64, nodes).with_network(network);
+    world.request(NodeId(origin as u32), Broadcast { msg: "m" });
+    // Cannot fail, because each node forwards the message at most once.
+    let _ended = world.run();
+    let records = world.trace().records;
+    let (mut heard, mut packets) = (vec![None; NODES as usize], Vec::new());
+    for record in &records {
+        let round = record.at / ROUND;
+        match record.what {
+            What::Deliver { .. } => heard[record.node.0 as usize] = Some(round),
+            What::Send { id: sent, .. } => {
+                let lost =
+                    records.iter().any(|it| matches!(it.what, What::Lose { id, .. } if id == sent));
+                packets.push(Packet { from: sent.from.0, to: sent.to.0, round, lost });
+            }
+            _ => {}
+        }
     }
-    for node in 0..nodes as u32 {
-        let (x, y) = place(node);
-        let when = heard.iter().find(|heard| heard.node.0 == node).map(|heard| heard.round as i64);
-        let class = match when {
-            Some(when) if when < round => "run-deliver-dot",
-            Some(when) if when == round => "hist-point",
-            _ => "run-back",
-        };
-        let _ = writeln!(svg, "<circle class=\"{class}\" cx=\"{x}\" cy=\"{y}\" r=\"8\"/>");
+    let says = format!(
+        "With a fan-out of {fan_out}, the message reaches {} of {NODES} nodes, each in the round shown.",
+        heard.iter().flatten().count()
+    );
+    Scene { svg: picture(&heard), says, facts: Some(Facts::Gossip { heard, packets }) }
+}
+
+/// Draws each node with the round in which it delivers the message.
+fn picture(heard: &[Option<u64>]) -> String {
+    let mut svg = opening(360, 360, "The round in which each node receives the message");
+    for (node, round) in heard.iter().enumerate() {
+        let (x, y) = (18 + node % 10 * 36, 18 + node / 10 * 36);
+        let class = if round.is_some() { "hist-point" } else { "run-violation" };
+        let _ = writeln!(svg, "<circle class=\"{class}\" cx=\"{x}\" cy=\"{y}\" r=\"13\"/>");
+        if let Some(round) = round {
+            let _ = writeln!(svg, "<text x=\"{x}\" y=\"{}\">{round}</text>", y + 5);
+        }
     }
-    let know = heard.iter().filter(|heard| heard.round as i64 <= round).count();
-    let new = heard.iter().filter(|heard| heard.round as i64 == round && round > 0).count();
-    let rings = if new > 0 {
-        format!(", {new} of them in the latest round (green rings)")
-    } else {
-        String::new()
-    };
-    let rounds = if round == 1 { "round" } else { "rounds" };
-    let have = if know == 1 { "has" } else { "have" };
-    let all = heard.len();
-    let last = heard.iter().map(|heard| heard.round).max().unwrap_or(0);
-    let never = if all < nodes as usize {
-        format!(", and never reaches {} of the nodes", nodes as usize - all)
-    } else {
-        String::new()
-    };
-    let end = match last {
-        0 => "The message is lost on every link from the first node".to_string(),
-        last if last as i64 > round => format!("It keeps spreading until round {last}"),
-        last => format!("It stops spreading in round {last}"),
-    };
-    Scene {
-        svg: svg + "</svg>",
-        says: format!(
-            "After {round} {rounds}, {know} of {nodes} nodes {have} received the message{rings}. {end}{never}."
-        ),
-    }
+    svg + "</svg>"
 }

@@ -1,4 +1,7 @@
 //! Explorers: pictures that follow a few sliders, for topics without a run of nodes.
+//!
+//! An explorer runs the course's algorithm and returns `Facts`, which its script in `src/lab/explorers` animates. The
+//! still picture is for print, and for pages without scripts.
 
 mod clocks;
 mod gossip;
@@ -47,10 +50,27 @@ pub struct Slider {
 /// A picture with its texts.
 #[derive(Clone, Debug, Serialize)]
 pub struct Scene {
-    /// The picture: an SVG element.
+    /// The still picture: an SVG element.
     pub svg: String,
     /// The result, in a sentence or two.
     pub says: String,
+    /// The data of the live picture.
+    facts: Option<Facts>,
+}
+
+/// The results that an explorer's script draws.
+#[derive(Clone, Debug, Serialize)]
+#[serde(untagged)]
+enum Facts {
+    /// The clock's reading in milliseconds after midnight, every 10 ms from 2 s before the leap second to 2 s after it.
+    Leap { readings: Vec<i64> },
+    /// The clock's error in microseconds, every 5 s and after any correction; and its last error if it were never
+    /// corrected.
+    Drift { errors: Vec<i64>, queries: Vec<clocks::Query>, uncorrected: i64 },
+    /// The round in which each node delivers the message, if it does, and all packets.
+    Gossip { heard: Vec<Option<u64>>, packets: Vec<gossip::Packet> },
+    /// The probabilities that a write and a read find their quorum, in parts per million.
+    Quorums { write: u32, read: u32 },
 }
 
 /// The values of the sliders, by their names.
@@ -70,7 +90,7 @@ impl Explorer {
 
     /// Returns the text that a page includes: the picture in its first state.
     pub fn page(&self, chapter: &Chapter) -> String {
-        let (name, Scene { svg, says }) = (self.name, self.scene(&Values::default()));
+        let (name, Scene { svg, says, .. }) = (self.name, self.scene(&Values::default()));
         let picture = framed(&format!("lab-{name}-static"), &svg, &says);
         format!(
             "<div class=\"lab run\" id=\"lab-{name}\" data-explorer=\"{name}\" data-chapter=\"{}\">\n{picture}</div>\n{LOADER}",
@@ -84,4 +104,9 @@ fn opening(width: i64, height: i64, title: &str) -> String {
     format!(
         "<svg class=\"run-svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{title}\">\n"
     )
+}
+
+/// There is nothing to show for too few values.
+fn nothing() -> Scene {
+    Scene { svg: opening(1, 1, "nothing") + "</svg>", says: String::new(), facts: None }
 }

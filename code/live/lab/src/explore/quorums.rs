@@ -1,7 +1,6 @@
 //! Quorums: how many replicas have to answer a read and a write.
 
-use super::clocks::nothing;
-use super::{Explorer, Scene, Slider};
+use super::{Explorer, Facts, Scene, Slider, nothing};
 use distsys::draw::board::{QuorumSet, overlap};
 use distsys::node::NodeId;
 use distsys::quorum::availability::is_up;
@@ -9,26 +8,21 @@ use distsys::quorum::availability::is_up;
 /// Quorums of any size.
 pub(crate) const QUORUMS: Explorer = Explorer {
     name: "quorums",
-    title: "Quorums of any size",
+    title: "Quorum sizes",
     sliders: &[
         Slider { name: "replicas", unit: "", least: 1, most: 9, step: 1, start: 5 },
         Slider { name: "a write waits for", unit: "", least: 1, most: 9, step: 1, start: 3 },
-        Slider { name: "a read waits for", unit: "", least: 1, most: 9, step: 1, start: 3 },
-        Slider {
-            name: "a replica is down",
-            unit: "% of the time",
-            least: 1,
-            most: 50,
-            step: 1,
-            start: 5,
-        },
+        Slider { name: "a read waits for", unit: "", least: 1, most: 9, step: 1, start: 2 },
     ],
     show,
 };
 
+/// The probability that a replica is down.
+const DOWN: f64 = 0.05;
+
 /// A write that reaches the first replicas, and a read that asks the last ones. Only their overlap matters.
 fn show(values: &[i64]) -> Scene {
-    let &[n, writes, reads, down] = values else { return nothing() };
+    let &[n, writes, reads] = values else { return nothing() };
     let (writes, reads) = (writes.min(n), reads.min(n));
     let replicas: Vec<_> =
         NodeId::all(n as u32).map(|node| (node.to_string(), String::new())).collect();
@@ -38,27 +32,8 @@ fn show(values: &[i64]) -> Scene {
     };
     let svg =
         overlap(&replicas, &set("a write quorum", 0, writes), &set("a read quorum", n - reads, n));
-    let shared = writes + reads - n;
-    let meet = match shared {
-        ..=0 => "A read may miss the last write: the two quorums need not overlap.".to_string(),
-        1 => "Every read quorum overlaps every write quorum in at least one replica.".to_string(),
-        _ => {
-            format!("Every read quorum overlaps every write quorum in at least {shared} replicas.")
-        }
-    };
-    let up = |quorum: i64| {
-        let chance = is_up(quorum as u32, n as u32, down as f64 / 100.0);
-        format!("{:.3} %", chance * 100.0)
-    };
-    let (write, read) = (up(writes), up(reads));
-    let says = if writes == reads {
-        format!(
-            "{meet} Reads and writes both need {writes} of {n} replicas, and are available {write} of the time."
-        )
-    } else {
-        format!(
-            "{meet} Writes need {writes} of {n} replicas, and are available {write} of the time. Reads need {reads}, and are available {read} of the time."
-        )
-    };
-    Scene { svg, says }
+    let result = if writes + reads > n { "sees" } else { "may miss" };
+    let says = format!("A read from {reads} of {n} replicas {result} a write to {writes} of them.");
+    let up = |quorum: i64| (is_up(quorum as u32, n as u32, DOWN) * 1e6).round() as u32;
+    Scene { svg, says, facts: Some(Facts::Quorums { write: up(writes), read: up(reads) }) }
 }
