@@ -66,6 +66,10 @@ impl Finder<'_> {
                     waiting.pop_front();
                 }
             }
+            // A Raft node keeps nothing of a request that it rejects.
+            What::Send { packet, .. } if packet.contains("success: false") => {
+                waiting.retain(|&receipt| Some(receipt) != event);
+            }
             What::Store { .. } => self.stored.extend(event),
             What::Crash { .. } => waiting.retain(|receipt| self.stored.contains(receipt)),
             _ => waiting.retain(|&receipt| Some(receipt) != found),
@@ -76,17 +80,17 @@ impl Finder<'_> {
     /// Returns the receipt that brought a message: the one that led to the delivery if it contains the message, else
     /// the earliest one from the sender of the message, else the earliest one from any node.
     fn receipt_of(&self, node: NodeId, indication: &str, event: Option<usize>) -> Option<usize> {
-        let brought = |receipt| self.brought(receipt, message(indication));
-        let is_from_sender = |receipt: usize| match &self.trace.records[receipt].what {
-            What::Receive { id, .. } => sender(indication) == Some(id.from.to_string().as_str()),
-            _ => false,
+        let message = message(indication);
+        // Returns the sender of a received packet that contains the message.
+        let source = |receipt: &usize| match &self.trace.records[*receipt].what {
+            What::Receive { id, packet } if contains(packet, message) => Some(id.from.to_string()),
+            _ => None,
         };
-        let waiting: Vec<usize> = self.waiting.get(&node).into_iter().flatten().copied().collect();
-        let first = |wanted: &dyn Fn(usize) -> bool| waiting.iter().copied().find(|it| wanted(*it));
+        let waiting = self.waiting.get(&node)?;
+        let brought = waiting.iter().copied().filter(|it| source(it).is_some());
         event
-            .filter(|event| waiting.contains(event) && brought(*event))
-            .or_else(|| first(&|receipt| is_from_sender(receipt) && brought(receipt)))
-            .or_else(|| first(&brought))
+            .filter(|event| waiting.contains(event) && source(event).is_some())
+            .or_else(|| brought.min_by_key(|it| source(it).as_deref() != sender(indication)))
     }
 
     /// Returns the event that led to this record, such as a receipt, a timeout or a recovery.
@@ -107,14 +111,6 @@ impl Finder<'_> {
                 | What::Start => return Some(index),
                 _ => {}
             }
-        }
-    }
-
-    /// Returns whether the received packet contains the message.
-    fn brought(&self, receipt: usize, message: &str) -> bool {
-        match &self.trace.records[receipt].what {
-            What::Receive { packet, .. } => contains(packet, message),
-            _ => false,
         }
     }
 }

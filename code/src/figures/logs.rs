@@ -84,10 +84,11 @@ const HEAD: i32 = 20;
 /// The number of entries of each log that a lab shows, and the room for names and roles there.
 const LIVE: (usize, i32) = (7, 92);
 
-/// Returns the colour of a term. White text is legible on each of them.
+/// Returns the colour of a term. White text is legible on each, and none resembles red, amber or green, which have
+/// meanings of their own.
 pub fn term_colour(term: u64) -> &'static str {
-    const COLOURS: [&str; 6] = ["#6b7413", "#2a6bd0", "#b8540e", "#7d52c7", "#0d7d85", "#bb2d78"];
-    COLOURS[(term % 6) as usize]
+    const COLOURS: [&str; 5] = ["#667085", "#7356d6", "#0b7a99", "#ad3bb0", "#2a6bd0"];
+    COLOURS[(term % 5) as usize]
 }
 
 /// Returns the logs as a figure for a page. `id` must be unique on the page.

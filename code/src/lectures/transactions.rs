@@ -25,7 +25,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.6",
         title: "commit wait",
-        caption: "Each orange bar is a node's uncertainty interval, which contains the true time. T1 takes the latest possible time, t = 16, as its timestamp, and waits until 16 is certainly in the past. T2 starts later \
+        caption: "Each amber bar is a node's uncertainty interval, which contains the true time. T1 takes the latest possible time, t = 16, as its timestamp, and waits until 16 is certainly in the past. T2 starts later \
                   at B, and gets t = 24.",
         play: || {
             let clocks = WAITING.to_vec();

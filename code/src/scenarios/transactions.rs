@@ -142,7 +142,7 @@ fn stamp(at: &Printed) -> Option<String> {
     Some(rounded.trim_end_matches('0').trim_end_matches('.').to_string())
 }
 
-/// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, no y`.
+/// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, y = none`.
 fn values(collection: &Printed) -> String {
     let item = |it: &Printed| match it.key() {
         "" => short(it),

@@ -9,6 +9,10 @@ pub(crate) const GOOD: &str = "var(--run-good)";
 pub(crate) const BAD: &str = "var(--run-bad)";
 pub(crate) const WAIT: &str = "var(--run-wait)";
 pub(crate) const LINE: &str = "var(--run-line)";
+pub(crate) const INK: &str = "var(--run-ink)";
+/// Two colours without a meaning, to tell things apart.
+pub(crate) const ONE: &str = "var(--run-one)";
+pub(crate) const TWO: &str = "var(--run-two)";
 
 /// The height of a chip.
 pub(crate) const CHIP: i32 = 24;

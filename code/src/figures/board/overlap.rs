@@ -1,6 +1,6 @@
 //! A write quorum, a read quorum, and the replicas that are in both.
 
-use super::canvas::{Canvas, GOOD, LINE, PACKET, WAIT, listed};
+use super::canvas::{Canvas, GOOD, LINE, ONE, TWO, listed};
 
 /// The replicas that have answered one operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub fn overlap(replicas: &[(String, String)], write: &QuorumSet, read: &QuorumSe
     let start = (WIDTH - step * replicas.len() as i32) / 2;
     let left = |replica: usize| start + step * replica as i32;
     let (top, height) = REPLICAS;
-    for (set, colour, y, title) in [(write, PACKET, top - 26, 20), (read, WAIT, top - 6, 164)] {
+    for (set, colour, y, title) in [(write, ONE, top - 26, 20), (read, TWO, top - 6, 164)] {
         canvas.text((WIDTH / 2, title), "", &set.title);
         for (first, count) in stretches(&set.members) {
             canvas.tinted((left(first) + 1, y), (step * count - 2, height + 32), colour);

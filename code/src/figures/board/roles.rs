@@ -1,11 +1,11 @@
 //! The three roles of a Raft node, and the changes between them.
 
-use super::canvas::{Canvas, GOOD, LINE, WAIT};
+use super::canvas::{Canvas, INK, LINE, WAIT};
 use crate::logs::Log;
 
 /// Each role with its colour and the left edge of its box.
 const ROLES: [(&str, &str, i32); 3] =
-    [("follower", LINE, 6), ("candidate", WAIT, 146), ("leader", GOOD, 286)];
+    [("follower", LINE, 6), ("candidate", WAIT, 146), ("leader", INK, 286)];
 
 /// Each change: its line, its arrowhead, its label, and the place of the label.
 const CHANGES: [(&str, &str, &str, (i32, i32)); 5] = [
@@ -24,8 +24,14 @@ pub fn roles(nodes: &[Log]) -> String {
         let members = nodes.iter().filter(|node| node.role.as_deref() == Some(role));
         let names = members.map(|node| node.name.as_str()).collect::<Vec<_>>().join(" ");
         canvas.tinted((left, 32), (88, 44), colour);
-        canvas.text((left + 44, 49), "", role);
-        canvas.text((left + 44, 68), "run-name", &names);
+        if colour == INK {
+            canvas.raw(&format!(
+                "<rect x=\"{left}\" y=\"32\" width=\"88\" height=\"44\" rx=\"5\" style=\"fill:{INK}\"/>"
+            ));
+        }
+        let class = if colour == INK { "run-paper" } else { "" };
+        canvas.text((left + 44, 49), class, role);
+        canvas.text((left + 44, 68), &format!("run-name {class}"), &names);
         description.push(format!("{role}: {}", if names.is_empty() { "no node" } else { &names }));
     }
     for (line, head, label, place) in CHANGES {

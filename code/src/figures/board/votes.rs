@@ -1,6 +1,6 @@
 //! One transaction of two-phase commit: the votes, the locks, and who knows the decision.
 
-use super::canvas::{BAD, Canvas, GOOD, LINE, WAIT};
+use super::canvas::{Canvas, GOOD, INK, LINE, WAIT};
 
 /// What a node knows about the outcome of a transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ impl Phase {
             Phase::Undecided => ("undecided", LINE),
             Phase::InDoubt => ("in doubt", WAIT),
             Phase::Committed => ("committed", GOOD),
-            Phase::Aborted => ("aborted", BAD),
+            Phase::Aborted => ("aborted", INK),
         }
     }
 }
@@ -79,8 +79,8 @@ fn draw_vote(canvas: &mut Canvas, participant: &Participant, x: i32) -> &'static
         (None, _) => ("no vote yet", LINE),
         (Some(true), true) => ("yes, received", GOOD),
         (Some(true), false) => ("yes, not received", WAIT),
-        (Some(false), true) => ("no, received", BAD),
-        (Some(false), false) => ("no, not received", BAD),
+        (Some(false), true) => ("no, received", INK),
+        (Some(false), false) => ("no, not received", INK),
     };
     let top = WIDTH / 2 + (x - WIDTH / 2) / 2;
     canvas.path(&format!("M{top} 50L{x} 78M{x} 100V{TOP}"), colour, 2);

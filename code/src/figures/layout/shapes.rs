@@ -1,12 +1,11 @@
 //! The frame of a picture: the columns, the texts and their widths.
 
 use super::super::Style;
-use super::super::label::cut;
 use super::super::story::{End, Flight, Story, Times};
 use super::measure::{LINE, overhang, text_width};
 use super::rows::{Moment, Rows, left_out, rows};
 use super::spots::{ARROW, SIDE};
-use super::texts::{break_text, gaps_of, links, side_text};
+use super::texts::{abridged, break_text, gaps_of, links, side_text};
 use super::{COLUMNS, Look};
 use contract::node::NodeId;
 use simulator::trace::Loss;
@@ -51,8 +50,11 @@ impl<'a> Frame<'a> {
         let arrow_text = |flight: &Flight| {
             // A duplicate starts at the same point as the original packet, so `copy` is enough.
             let copy = flight.id.copy > 0;
-            let text =
-                if copy { "copy".into() } else { cut(&(style.label)(flight.packet), style.width) };
+            let text = if copy {
+                "copy".into()
+            } else {
+                abridged(&(style.label)(flight.packet), style.width)
+            };
             (flight.began, text)
         };
         let arrow_texts = story.flights.iter().map(arrow_text).collect();

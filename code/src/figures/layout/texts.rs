@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 
 /// Returns the text beside the lifeline for this record, and its appearance.
 pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(String, Look)> {
-    let label = |text: &str| cut(&(style.label)(text), style.width);
+    let label = |text: &str| abridged(&(style.label)(text), style.width);
     let short = |text: &str| cut(text, style.width);
     Some(match &story.trace.records[index].what {
         What::Request { request, .. } => (label(request), Look::Request),
@@ -46,6 +46,30 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
         What::Endless => ("endless loop".to_string(), Look::Fault),
         _ => return None,
     })
+}
+
+/// Shortens a label to `width` characters, after a whole clause if that fills half of the room. The clause that names
+/// a term is kept, because the term decides whether a packet is accepted.
+pub(super) fn abridged(label: &str, width: usize) -> String {
+    let short = cut_before(", ", label, width);
+    let Some((head, rest)) = label.split_once(", term ") else { return short };
+    let term = format!(", term {}", rest.split(',').next().unwrap_or(rest));
+    match width.checked_sub(term.chars().count()) {
+        Some(room @ 1..) if !short.contains(&term) => {
+            let entries = head.split(" after ").next().unwrap_or(head);
+            cut_before(" ", entries, room) + &term
+        }
+        _ => short,
+    }
+}
+
+/// Cuts a text like [`cut`], but before the last separator in the second half of the room, if there is one.
+fn cut_before(separator: &str, text: &str, width: usize) -> String {
+    let heads = text.match_indices(separator).map(|(at, _)| &text[..at]);
+    match heads.filter(|head| (width / 2..width).contains(&head.chars().count())).last() {
+        Some(head) if text.chars().count() > width => format!("{head}…"),
+        _ => cut(text, width),
+    }
 }
 
 /// Returns the text for a time span that is left out.

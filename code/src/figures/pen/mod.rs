@@ -6,6 +6,7 @@ use self::shapes::decimal;
 use crate::drawing::{COLOURS, CSS, escape, identifier};
 use crate::layout::measure::{Direction, LINE, Point, overhang};
 use crate::layout::{Anchor, Label, Layout, Look};
+use std::collections::BTreeMap;
 
 /// The texts of a picture that are not drawn.
 pub(crate) struct Descriptions<'a> {
@@ -19,6 +20,17 @@ pub(crate) struct Descriptions<'a> {
 /// Returns a layout as an SVG element whose ids start with `prefix`. If it stands `alone`, it contains its styles.
 pub(crate) fn draw(prefix: &str, layout: &Layout, words: &Descriptions, alone: bool) -> String {
     Writer { prefix: identifier(prefix), words, out: String::new() }.write(layout, alone)
+}
+
+/// Returns the class that recolours an indication which is no success: a violation, a doubt or an abort.
+fn tone(label: &Label) -> Option<&'static str> {
+    let words: Vec<&str> = label.text.split_whitespace().take(2).collect();
+    match (label.look, words.as_slice()) {
+        (Look::Fault, _) => Some(" run-harm"),
+        (Look::Deliver, ["suspect", _] | ["result", "unknown"]) => Some(" run-unsure"),
+        (Look::Deliver, ["abort" | "aborted", ..]) => Some(" run-neutral"),
+        _ => None,
+    }
 }
 
 struct Writer<'a> {
@@ -39,8 +51,10 @@ impl Writer<'_> {
         for arrow in &layout.arrows {
             self.arrow(arrow);
         }
+        let tones: BTreeMap<usize, &str> =
+            layout.labels.iter().filter_map(|it| it.index.zip(tone(it))).collect();
         for mark in &layout.marks {
-            self.mark(mark);
+            self.mark(mark, tones.get(&mark.index).unwrap_or(&""));
         }
         for label in &layout.labels {
             self.label(label);
@@ -73,17 +87,7 @@ impl Writer<'_> {
     }
 
     fn label(&mut self, label: &Label) {
-        let class = match label.look {
-            Look::Name => "run-name",
-            Look::Time => "run-time",
-            Look::Break => "run-time run-break",
-            Look::Packet => "run-packet",
-            Look::Quiet => "run-packet run-faint",
-            Look::Request => "run-asked",
-            Look::Deliver => "run-told",
-            Look::Note => "run-faint",
-            Look::Fault => "run-fault",
-        };
+        let class = class(label.look);
         let (Point { x, y }, along) = (label.place.centre, label.place.along);
         let (left, right, ..) = label.place.room.bounds();
         let (x, anchor) = match label.place.anchor {
@@ -93,6 +97,7 @@ impl Writer<'_> {
         };
         let index = label.index.map_or(String::new(), |index| format!(r#" data-index="{index}""#));
         let title = label.index.and_then(|index| self.tooltip(index)).unwrap_or_default();
+        let tone = tone(label).filter(|_| label.look == Look::Deliver).unwrap_or_default();
         let mut base = 4 - overhang(&label.text) / 2;
         for text in label.text.split('\n').map(escape) {
             let place = if along == Direction::LEVEL {
@@ -102,7 +107,7 @@ impl Writer<'_> {
                 format!(r#"y="{base}" transform="matrix({cos} {sin} {back} {cos} {x} {y})""#)
             };
             self.line(&format!(
-                r#"<text class="{class}{anchor}"{index} {place}>{title}{text}</text>"#
+                r#"<text class="{class}{tone}{anchor}"{index} {place}>{title}{text}</text>"#
             ));
             base += LINE;
         }
@@ -117,5 +122,20 @@ impl Writer<'_> {
         if let Some(tooltip) = self.tooltip(index) {
             self.line(&tooltip);
         }
+    }
+}
+
+/// Returns the classes of a label.
+fn class(look: Look) -> &'static str {
+    match look {
+        Look::Name => "run-name",
+        Look::Time => "run-time",
+        Look::Break => "run-time run-break",
+        Look::Packet => "run-packet",
+        Look::Quiet => "run-packet run-faint",
+        Look::Request => "run-asked",
+        Look::Deliver => "run-told",
+        Look::Note => "run-faint",
+        Look::Fault => "run-fault",
     }
 }

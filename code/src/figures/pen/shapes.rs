@@ -109,16 +109,18 @@ impl Writer<'_> {
         self.path(class, &format!("M{a}L{b}M{c}L{d}"));
     }
 
-    /// Draws the mark of an event on a lifeline.
-    pub(super) fn mark(&mut self, mark: &Mark) {
+    /// Draws the mark of an event on a lifeline. `tone` is appended to the classes of an indication.
+    pub(super) fn mark(&mut self, mark: &Mark, tone: &str) {
         let Point { x, y } = mark.at;
         self.line(&format!(r#"<g class="run-mark" data-index="{}">"#, mark.index));
         self.explain(mark.index);
         match mark.kind {
             MarkKind::Request => self.short_arrow("run-request", mark, 18, 4),
             MarkKind::Deliver => {
-                self.short_arrow("run-deliver", mark, 4, 18);
-                self.line(&format!(r#"<circle class="run-deliver-dot" cx="{x}" cy="{y}" r="4"/>"#));
+                self.short_arrow(&format!("run-deliver{tone}"), mark, 4, 18);
+                self.line(&format!(
+                    r#"<circle class="run-deliver-dot{tone}" cx="{x}" cy="{y}" r="4"/>"#
+                ));
             }
             MarkKind::Store => self.disk(mark.at),
             MarkKind::Tick => self.path("run-tick", &format!("M{} {y}H{}", x - 6, x + 6)),
