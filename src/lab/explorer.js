@@ -64,13 +64,16 @@ class LabExplorer {
         this.toggle = button("", () => this.play(!this.playing, this.now.time < this.end ? this.now.time : 0), { class: "lab-button lab-play" });
         /** @type {HTMLInputElement} */
         this.cursor = make("input", { type: "range", "aria-label": "Time", step: this.topic.time?.step, input: () => this.play(false, this.cursor.valueAsNumber) });
+        const choices = sliders.filter(({ unit }) => unit.includes("|"));
+        const numbers = sliders.filter((slider) => !choices.includes(slider));
         fill(
             root,
             make("p", { class: "explorer-head" }, make("strong", {}, title), this.topic.task),
+            ...choices.map((slider) => this.choices(slider)),
             this.picture,
             this.says,
             this.topic.time && make("div", { class: "explorer-row" }, this.toggle, this.cursor),
-            make("div", { class: "lab-sliders" }, ...sliders.map((slider) => this.control(slider))),
+            numbers.length > 0 && make("div", { class: "lab-sliders" }, ...numbers.map((slider) => this.control(slider))),
         );
         root.classList.add("lab-live", "explorer");
         this.ask(true);
@@ -95,7 +98,7 @@ class LabExplorer {
     /** @param {Slider} slider */
     control(slider) {
         if (slider.name === this.topic.pick?.slider) return this.picker(slider, this.topic.pick.button);
-        return slider.unit.includes("|") ? this.choices(slider) : this.slider(slider);
+        return this.slider(slider);
     }
 
     /** @param {Slider} slider @param {string} text */
