@@ -18,6 +18,64 @@ function labOperation({ writes, value }) {
     return `${writes ? "set" : "get"} ${value}`;
 }
 
+/**
+ * Chooses an instant within each operation, in the checker's order, leaving room for the later ones.
+ * @param {Block[]} ordered
+ * @param {Block} [misfit] an operation that has no instant
+ */
+function labInstants(ordered, misfit) {
+    let previous = 0;
+    return ordered.map((block, index) => {
+        const from = Math.max(previous, block.from);
+        const shares = ordered.slice(index).map(({ to }, later) => (Math.min(to, misfit && misfit.to > from ? misfit.to : to) - from) / (later + 2));
+        previous = from + Math.min(...shares);
+        return { ...block, at: previous };
+    });
+}
+
+/**
+ * Draws the instants, joined in their order, and the value of the register between them.
+ * @param {Block[]} ordered @param {Block} [misfit]
+ */
+function labLinearization(ordered, misfit) {
+    const instants = labInstants(ordered, misfit);
+    const x = (/** @type {number} */ at) => `${(at / LAB_MOMENTS) * 100}%`;
+    const y = (/** @type {Block} */ { client }) => client * 84 + 66;
+    /** @param {number} at @param {number} top @param {...Element} parts */
+    const placed = (at, top, ...parts) => draw("svg", { x: x(at), y: top, overflow: "visible" }, ...parts);
+    /** @param {number} from @param {number} y1 @param {number} to @param {number} y2 @param {string} colour @param {number} width */
+    const line = (from, y1, to, y2, colour, width) => draw("line", { x1: x(from), y1, x2: x(to), y2, stroke: labColour(colour), "stroke-width": width, "stroke-dasharray": "3 5" });
+    /** @param {number} at @param {Block} block @param {string} text @param {string} colour */
+    const dot = (at, block, text, colour) => placed(at, y(block),
+        draw("circle", { r: 10, fill: labColour(colour), class: `lab-instant-${colour}` }), labText(0, 4, text, { size: 12, bold: true, colour: "paper" }));
+    const sets = instants.filter(({ writes }) => writes);
+    const values = [{ at: 0, value: 0 }, ...sets].flatMap(({ at, value }, index) => {
+        const [until, colour] = [sets[index]?.at ?? misfit?.to ?? LAB_MOMENTS, index % 2 ? "one" : "two"];
+        const band = draw("rect", { x: x(at), y: 268, width: x(Math.max(0, until - at)), height: 30, fill: labColour(colour), opacity: 0.2 });
+        return until - at < 1.5 ? [band] : [band, placed((at + until) / 2, 288, labText(0, 0, String(value), { size: 15, bold: true }))];
+    });
+    const middle = misfit ? (misfit.from + misfit.to) / 2 : 0;
+    return [
+        ...values,
+        labText(0, 315, "The register's value", { size: 12, colour: "soft", anchor: "start" }),
+        placed(LAB_MOMENTS, 315, labText(0, 0, "time →", { size: 12, colour: "soft", anchor: "end" })),
+        ...sets.map((set) => line(set.at, y(set), set.at, 268, "line", 1)),
+        ...instants.slice(1).map((next, index) => line(instants[index].at, y(instants[index]), next.at, y(next), "good", 2)),
+        ...instants.map((instant, index) => dot(instant.at, instant, String(index + 1), "good")),
+        ...(misfit ? [line(middle, y(misfit), middle, 268, "bad", 2), dot(middle, misfit, "✗", "bad")] : []),
+    ];
+}
+
+/** Explains why an operation has no instant. @param {Block} misfit @param {Block[]} blocks */
+function labMisfit(misfit, blocks) {
+    const name = `“${labOperation(misfit)}”`;
+    const sources = blocks.filter(({ writes, value, from }) => writes && value === misfit.value && from < misfit.to);
+    if (misfit.value && !sources.length) return `${name} returns a value that no client has begun to set`;
+    const newer = blocks.find(({ value, from, to }) => value !== misfit.value && to <= misfit.from && sources.every((source) => source.to <= from));
+    if (newer) return `${name} is stale, because “${labOperation(newer)}” had already finished when it began`;
+    return `no instant within ${name} is consistent with the results of the other operations`;
+}
+
 class LabPuzzle {
     /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine */
     constructor(root, engine) {
@@ -25,18 +83,19 @@ class LabPuzzle {
         /** @type {Block[]} */
         this.blocks = structuredClone(LAB_BLOCKS);
         this.lanes = make("div", { class: "lab-lanes" });
-        this.says = make("p", { role: "status" });
+        this.says = make("p", { class: "explorer-says", role: "status" });
+        this.instants = draw("svg", { class: "explorer-picture", "aria-hidden": "true" });
         const add = (/** @type {string} */ text, /** @type {boolean} */ writes) => button(text, () => this.add(writes));
         fill(
             root,
-            make("div", { class: "lab-head" }, make("strong", {}, "Are these operations linearizable?")),
-            make("p", {}, "Drag a box, or one of its ends; or use the arrow keys, with Shift for its end. The register holds 0 at first."),
-            this.lanes,
+            make("p", { class: "explorer-head" }, make("strong", {}, "Linearizability"),
+                "Drag the operations, or their ends, until each has an instant at which it can take effect. Tap one to change its value."),
+            make("div", { class: "lab-history" }, this.lanes, this.instants),
             this.says,
-            make("div", { class: "lab-row" }, add("Add a set", true), add("Add a get", false),
+            make("div", { class: "explorer-row" }, add("Add a set", true), add("Add a get", false),
                 button("Start again", () => this.reset())),
         );
-        root.classList.add("lab-live");
+        root.classList.add("lab-live", "explorer");
         this.draw();
     }
 
@@ -51,7 +110,8 @@ class LabPuzzle {
             Math.max(0, ...this.blocks.filter((block) => block.client === client).map(({ to }) => to));
         const client = [0, 1, 2].reduce((a, b) => (last(b) < last(a) ? b : a));
         const from = Math.min(last(client) + 1, LAB_MOMENTS - 6);
-        if (last(client) > from) return fill(this.says, "There is no room for more: make a box shorter first.");
+        if (this.blocks.length >= 9) return fill(this.says, "There is room for nine operations: start again to try others.");
+        if (last(client) >= from) return fill(this.says, "There is no room for more: make a box shorter first.");
         const values = this.blocks.filter((block) => block.writes).map(({ value }) => value);
         const value = writes ? Math.max(0, ...values) + 1 : Math.max(0, ...values);
         this.blocks.push({ client, value, writes, from, to: from + 5 });
@@ -71,14 +131,15 @@ class LabPuzzle {
     /** @param {Block} block @param {number} index */
     box(block, index) {
         const name = () => labOperation(block);
+        let dragged = false;
         const box = make("button", {
             type: "button",
             class: "lab-block",
             "data-key": `block-${index}`,
-            title: "Double-click or press Enter to change the value",
+            title: "Arrow keys move it, Shift and arrow keys resize it, Enter changes its value, Delete removes it",
             keydown: (/** @type {KeyboardEvent} */ event) => this.key(event, block),
-            dblclick: () => this.other(block),
-        }, name());
+            click: (/** @type {MouseEvent} */ { detail }) => (detail && dragged) || this.other(block),
+        }, make("span", {}, name()));
         const place = () => {
             box.style.left = `${(block.from / LAB_MOMENTS) * 100}%`;
             box.style.width = `${((block.to - block.from) / LAB_MOMENTS) * 100}%`;
@@ -90,14 +151,16 @@ class LabPuzzle {
             const unit = this.lanes.clientWidth / LAB_MOMENTS;
             const end = down.clientX - left < 12 ? "from" : left + width - down.clientX < 12 ? "to" : "both";
             const before = { ...block };
+            dragged = false;
             box.setPointerCapture(down.pointerId);
             box.onpointermove = (move) => {
+                dragged ||= Math.abs(move.clientX - down.clientX) > 4;
                 const by = Math.round((move.clientX - down.clientX) / unit);
                 this.move(block, before, end === "to" ? 0 : by, end === "from" ? 0 : by);
                 place();
                 this.judge();
             };
-            box.onpointerup = () => {
+            box.onlostpointercapture = () => {
                 box.onpointermove = null;
             };
         });
@@ -112,45 +175,42 @@ class LabPuzzle {
         const next = { from: before.from + from, to: before.to + to };
         const free = this.blocks.every((other) =>
             other === block || other.client !== block.client || next.to < other.from || next.from > other.to);
-        if (free && next.from >= 0 && next.to <= LAB_MOMENTS && next.to - next.from >= 2) Object.assign(block, next);
+        if (free && next.from >= 0 && next.to <= LAB_MOMENTS && next.to - next.from >= 4) Object.assign(block, next);
     }
 
     /** @param {KeyboardEvent} event @param {Block} block */
     key(event, block) {
         const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-        if (event.key === "Enter") this.other(block);
-        else if (event.key === "Delete") this.blocks.splice(this.blocks.indexOf(block), 1);
+        if (event.key === "Delete") this.blocks.splice(this.blocks.indexOf(block), 1);
         else if (by) this.move(block, { ...block }, event.shiftKey ? 0 : by, by);
         else return;
         event.preventDefault();
         this.draw();
     }
 
-    /** Cycles an operation's value, up to one more than the greatest value in use. @param {Block} block */
+    /** Cycles an operation's value, up to one more than the greatest value that another operation sets. @param {Block} block */
     other(block) {
-        const most = Math.max(...this.blocks.map(({ value }) => value));
+        const most = Math.max(1, ...this.blocks.filter((other) => other !== block && other.writes).map(({ value }) => value));
         block.value = (block.value + 1) % (most + 2);
         this.draw();
     }
 
     judge() {
+        // Boxes that only touch have no instant in common. No two ends coincide, because a tie can make the checker blame the wrong one.
+        const blocks = this.blocks.map((block) => ({ ...block, from: block.from * 6 + 3 + block.client, to: block.to * 6 + block.client }));
         try {
             /** @type {Judgement} */
-            const { linearizable, order, misfit } = this.engine.ask({ Judge: { blocks: this.blocks } });
-            this.blocks.forEach((_, index) => {
-                const box = this.lanes.querySelector(`[data-key=block-${index}]`);
-                const place = order.findIndex(([operation]) => operation === index);
-                box?.setAttribute("data-place", place < 0 ? "" : String(place + 1));
-                box?.classList.toggle("lab-misfit", index === misfit);
-            });
-            const steps = order.map(([operation]) => labOperation(this.blocks[operation])).join(", ");
+            const { linearizable, order, misfit } = this.engine.ask({ Judge: { blocks } });
+            this.blocks.forEach((_, index) => this.lanes.querySelector(`[data-key=block-${index}]`)?.classList.toggle("lab-misfit", index === misfit));
+            const ordered = order.map(([operation]) => this.blocks[operation]);
+            fill(this.instants, ...labLinearization(ordered, this.blocks[misfit ?? -1]));
             fill(
                 this.says,
                 misfit === null
-                    ? `Linearizable: the operations could have taken effect one at a time, ${steps}.`
-                    : `Not linearizable: “${labOperation(this.blocks[misfit])}” could not have taken effect at any moment between its start and its end.`,
+                    ? "✓ Linearizable: if the operations take effect at the numbered instants, every get returns the latest value."
+                    : `Not linearizable: ${labMisfit(this.blocks[misfit], this.blocks)}.`,
             );
-            this.says.classList.toggle("lab-broken", !linearizable);
+            this.says.classList.toggle("explorer-harm", !linearizable);
         } catch (error) {
             fill(this.says, error instanceof Error ? error.message : String(error));
         }
