@@ -176,6 +176,11 @@ impl<'a> Story<'a> {
         self.until.get(&receipt).copied()
     }
 
+    /// Returns whether a message that waits is in a buffer. At nodes with roles, as in Raft, it is in the log instead.
+    pub(super) fn has_buffers(&self) -> bool {
+        self.turns.is_empty()
+    }
+
     /// Returns the first crash of the same node after this record.
     pub fn crash_after(&self, record: usize) -> Option<usize> {
         let node = self.trace.records[record].node;

@@ -188,9 +188,9 @@ impl<'a> Narrator<'a> {
         let copy = if id.copy > 0 { "a copy of " } else { "" };
         let (node, from) = (self.name(id.to), self.name(id.from));
         let fate = match self.story.held_until(index) {
-            Some(_) => " and buffers it",
+            Some(_) if self.story.has_buffers() => " and buffers it",
             None if self.story.never.contains(&index) => ", but never delivers it",
-            None => "",
+            _ => "",
         };
         format!("{node} receives {copy}{} from {from}{fate}", self.content(packet))
     }
@@ -271,7 +271,7 @@ pub(super) fn summary(story: &Story, style: &Style) -> String {
     for (n, what) in [
         (lost, "lost"),
         (count(|what| matches!(what, What::Deliver { .. })), "delivered to the application"),
-        (story.held.len(), "buffered for a while"),
+        (story.held.len(), "held for a while"),
         (story.never.len(), "received but never delivered"),
     ] {
         if n > 0 {

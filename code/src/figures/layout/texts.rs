@@ -27,7 +27,8 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
                 true => "not delivered yet",
                 false => "never delivered",
             });
-            let text = story.held_until(index).map(|_| "buffered").or(never)?;
+            let waits = if story.has_buffers() { "buffered" } else { "pending" };
+            let text = story.held_until(index).map(|_| waits).or(never)?;
             (text.to_string(), Look::Note)
         }
         What::Timeout { timer, .. } => (label(bare(timer)), Look::Note),
