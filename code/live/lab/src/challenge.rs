@@ -34,19 +34,24 @@ pub enum Progress {
     Met(usize),
     /// It is missed, for this reason.
     Near(&'static str),
-    /// The run has nothing to do with it.
+    /// The run has nothing to do with it. The course's own challenges always give a reason instead.
     Far,
 }
 
 impl Progress {
-    /// Returns the record that meets the goal, or else the first reason that applies.
-    pub(crate) fn of(record: Option<usize>, reasons: &[(bool, &'static str)]) -> Self {
-        let near = reasons.iter().find(|(applies, _)| *applies).map(|(_, why)| Progress::Near(why));
-        record.map(Progress::Met).or(near).unwrap_or(Progress::Far)
+    /// Returns the record that meets the goal, or else the first reason that applies. The reason `otherwise` must be
+    /// true of all remaining runs, finished or not.
+    pub(crate) fn of(
+        record: Option<usize>,
+        reasons: &[(bool, &'static str)],
+        otherwise: &'static str,
+    ) -> Self {
+        let why = reasons.iter().find(|(applies, _)| *applies).map_or(otherwise, |(_, why)| why);
+        record.map_or(Progress::Near(why), Progress::Met)
     }
 }
 
-/// A challenge that a run meets or nearly meets.
+/// The answer to an attempt at a challenge.
 #[derive(Clone, Debug, Serialize)]
 pub struct Outcome {
     /// The name of the goal.
@@ -59,10 +64,10 @@ pub struct Outcome {
     pub near: Option<&'static str>,
 }
 
-const LUCK: &str = "With these settings, that happens without your help. Choose Start again, and cause it yourself.";
+const LUCK: &str = "With these settings, that happens without your help. Return to the original settings, and cause it yourself.";
 
 impl State {
-    /// Returns the challenges that this run meets or nearly meets. Only the correct algorithm counts.
+    /// Returns an answer for each challenge, once the reader has changed the run. Only the correct algorithm counts.
     pub(crate) fn outcomes(
         &self,
         chapter: &Chapter,
@@ -90,15 +95,12 @@ impl State {
                     let at = played.trace.records[record].at;
                     Some(Outcome { name, at, record: Some(record), near: None })
                 }
-                // A reader who is the network has not finished yet.
-                Progress::Near(why) if played.pending.is_empty() && self.is_changed(chapter) => {
-                    Some(Outcome {
-                        name,
-                        at: self.settles(played, lab.until),
-                        record: None,
-                        near: Some(why),
-                    })
-                }
+                Progress::Near(why) if self.is_changed(chapter) => Some(Outcome {
+                    name,
+                    at: self.settles(played, lab.until),
+                    record: None,
+                    near: Some(why),
+                }),
                 _ => None,
             });
         }

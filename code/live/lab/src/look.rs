@@ -67,7 +67,7 @@ impl State {
         let (before, after) = self.around(
             scenario,
             chapter,
-            (record + played.skipped, trace.records[record].at),
+            (played.places.get(record).copied().unwrap_or(record), trace.records[record].at),
             node,
         )?;
         let told = |state: Option<String>| match (&self.typed, state) {

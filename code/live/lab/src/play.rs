@@ -5,10 +5,11 @@ use crate::labs::{Chapter, Lab};
 use crate::player::Player;
 use crate::stage::Scene;
 use crate::state::State;
+use crate::typed::{excerpt, last_shift};
 use distsys::node::{MILLIS, Time};
 use distsys::scenarios::{Guarantee, Run, Scenario};
 use distsys::sim::hand::PendingEvent;
-use distsys::sim::{Rate, Text, Trace, What};
+use distsys::sim::{Rate, Record, Text, Trace, What};
 use distsys::spec::Violation;
 use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
@@ -39,12 +40,18 @@ fn remember(state: State, played: &Rc<Played>) {
 /// A state, played.
 #[derive(Clone, Debug)]
 pub struct Played {
-    /// The trace up to the end of the part that is shown; of a text that readers type, only that part.
+    /// The trace up to the end of the part that is shown; of a text that readers type, only the latest edits.
     pub trace: Trace<Text>,
     /// The index in `trace` at which the picture begins.
     pub first: usize,
-    /// The number of records of the run that come before `trace`.
+    /// The number of records of the run that `trace` leaves out before its end.
     pub skipped: usize,
+    /// The index in the whole run of each record of `trace`, if readers type a text.
+    pub(crate) places: Vec<usize>,
+    /// The same records with a unique stand-in for each character.
+    pub(crate) unique: Vec<Record<Text>>,
+    /// The last record in which an edit is applied at another index than its author's, or the next one that is shown.
+    pub(crate) shifted: Option<usize>,
     /// The final text at each node, if readers type a text.
     pub texts: Vec<String>,
     /// Whether words that were typed concurrently are interleaved in that text.
@@ -135,6 +142,7 @@ impl State {
         let mut player = Player::new(self, scenario, lab)?;
         let mut window = Window { anchor: usize::MAX, end: usize::MAX };
         let ended = self.go_on(&run, lab, &mut player, &mut window);
+        let edits = self.typed.as_ref().map(|_| excerpt(&mut *player.world, self.is_by_hand()));
         let world = &*player.world;
         let (records, events) = (world.records(), world.moves().len());
         let now = ended.clone().unwrap_or(world.now());
@@ -149,20 +157,10 @@ impl State {
         let over = trouble.is_none() && (by_itself || pending.is_empty());
         let mut verdicts = world.verdicts(over);
         let anchor = window.anchor.min(records);
-        let mut trace = match self.typed {
-            None => world.beginning(window.length(anchor, &verdicts)),
-            Some(_) => world.ending(DRAWN_BEFORE),
-        };
+        let (mut trace, places) = edits
+            .unwrap_or_else(|| (world.beginning(window.length(anchor, &verdicts)), Vec::new()));
         let skipped = if self.typed.is_some() { records - trace.records.len() } else { 0 };
-        if let Some(typed) = &self.typed {
-            typed.restore(&mut trace);
-            for violation in verdicts.iter_mut().filter_map(|(_, violation)| violation.as_mut()) {
-                violation.explanation = typed.debugged(&violation.explanation);
-                violation.records.retain_mut(|it| {
-                    it.checked_sub(skipped as u64).map(|place| *it = place).is_some()
-                });
-            }
-        }
+        let unique = self.retype(&mut trace, &places, &mut verdicts);
         let time = |record: usize| match trace.records.get(record) {
             Some(record) => Some(record.at),
             None => Some(world.beginning(record + 1).records.last()?.at),
@@ -178,7 +176,11 @@ impl State {
         trace.records.truncate(idle.unwrap_or(usize::MAX));
         let (anchor, is_cut_short) =
             (anchor.min(skipped + trace.records.len()), trace.records.len() < records);
+        let shift = self.typed.as_ref().and_then(|_| last_shift(world));
         Ok(Played {
+            shifted: shift.and_then(|shift| places.iter().position(|place| *place >= shift)),
+            places,
+            unique,
             first: first_drawn(&trace, anchor - skipped.min(anchor), player.since),
             proven_at,
             texts,
@@ -240,6 +242,8 @@ impl State {
     /// The run, of this scenario. Where a reader is the network from the start, it loses and doubles nothing by itself.
     pub(crate) fn run_of(&self, scenario: &Scenario) -> Run {
         let mut run = Run { subject: scenario.name.to_string(), ..self.run.clone() };
+        // A rival may lack some parameters of the lab's own algorithm.
+        run.parameters.retain(|name, _| scenario.parameters.iter().any(|it| it.name == name));
         if self.hand.as_ref().is_some_and(|hand| hand.after == 0) {
             let network = &mut run.faults.network;
             (network.loss, network.duplication) = (Rate::NEVER, Rate::NEVER);

@@ -42,7 +42,7 @@ pub struct View {
     pub controls: Vec<crate::labs::Control>,
     /// The requests that a reader can make.
     pub offers: Vec<Offer>,
-    /// The challenges that the run meets or nearly meets.
+    /// The answer to each challenge, once the reader has changed the run.
     pub outcomes: Vec<Outcome>,
     /// The time of each record up to the end of the picture.
     pub times: Vec<Time>,
@@ -192,7 +192,7 @@ impl State {
         })
     }
 
-    /// Returns the question of *Predict* for this run, if there is one.
+    /// Returns the question of *Predict* for this run, if there is one with several possible answers.
     pub fn prediction(
         &self,
         prefix: &str,
@@ -209,7 +209,11 @@ impl State {
         (question.hide)(&mut trace);
         let style = Style { goes_on: played.goes_on || !played.over, ..scenario.style.clone() };
         let picture = Picture::of(prefix, &trace, &style);
-        Ok((!answer.is_empty()).then_some(Prediction { choices, answer, picture }))
+        Ok((!answer.is_empty() && choices.len() > 1).then_some(Prediction {
+            choices,
+            answer,
+            picture,
+        }))
     }
 }
 

@@ -2,11 +2,11 @@
 
 use crate::board::{Board, Moment};
 use distsys::draw::Text;
-use distsys::draw::board::{self, Buffer, Participant, Phase, QuorumSet};
+use distsys::draw::board::{self, Buffer, Participant, Phase};
 use distsys::draw::label::short;
 use distsys::draw::logs::{self, Log};
 use distsys::node::NodeId;
-use distsys::sim::printed::{Printed, mentions};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Record, What};
 
 /// The delivered and the buffered messages.
@@ -17,8 +17,8 @@ pub(super) const VECTORS: Board =
     Board { draw: |moment| buffers(moment, counts), reads_packets: false };
 /// Raft's logs and roles.
 pub(super) const LOGS: Board = Board { draw: raft, reads_packets: false };
-/// The quorums of the last write and the last read.
-pub(super) const QUORUMS: Board = Board { draw: quorums, reads_packets: true };
+/// The quorums of the last operation and, for a read, of the write before it.
+pub(super) const QUORUMS: Board = Board { draw: super::overlap::draw, reads_packets: true };
 /// The last transaction of two-phase commit.
 pub(super) const VOTES: Board = Board { draw: votes, reads_packets: true };
 
@@ -82,71 +82,6 @@ fn raft(moment: &Moment) -> Vec<String> {
     };
     let all: Vec<Log> = moment.nodes.iter().map(log).collect();
     vec![logs::latest(&all), board::roles(&all)]
-}
-
-fn quorums(moment: &Moment) -> Vec<String> {
-    let mut values = vec!["–".to_string(); moment.nodes.len()];
-    for record in moment.records {
-        let What::Store { changes } = &record.what else { continue };
-        for change in changes.iter().filter_map(|change| Printed::parse(change).ok()) {
-            if let Some(value) = change.find("Has").and_then(|it| it.find_field("value")) {
-                values[record.node.0 as usize] = format!("x = {}", short(value));
-            }
-        }
-    }
-    for scene in moment.nodes.iter().filter(|scene| scene.is == "down") {
-        values[scene.node as usize] = "down".to_string();
-    }
-    let replicas: Vec<_> =
-        (0..).zip(values).map(|(node, value)| (moment.style.name(NodeId(node)), value)).collect();
-    vec![board::overlap(&replicas, &quorum(moment, true), &quorum(moment, false))]
-}
-
-/// Returns the replicas that have answered the last write, or the last read after that write, before it ended.
-fn quorum(moment: &Moment, is_write: bool) -> QuorumSet {
-    let (call, answer, word) =
-        if is_write { ("Set", "Ok", "write") } else { ("Get", "Answer", "read") };
-    let begun = moment.records.iter().enumerate().rev().find_map(|(index, record)| {
-        let What::Request { request, .. } = &record.what else { return None };
-        let request = Printed::parse(request).ok()?;
-        let value = request.find(call)?.part(1).map(|it| format!(" of {}", it.text()));
-        Some((index, record.node, request.field("op")?.text(), value.unwrap_or_default()))
-    });
-    let writes = |record: &Record<Text>| matches!(&record.what, What::Request { request, .. } if mentions(request, "Set"));
-    let is_current =
-        |begun: &(usize, _, _, _)| is_write || !moment.records[begun.0..].iter().any(writes);
-    let Some((index, client, op, value)) = begun.filter(is_current) else {
-        let title = if is_write { "no write yet" } else { "no read since then" };
-        return QuorumSet { title: title.to_string(), members: Vec::new() };
-    };
-    let (mut members, mut result) = (Vec::new(), "waits for a quorum".to_string());
-    for record in moment.records[index..].iter().filter(|record| record.node == client) {
-        let (What::Receive { packet: text, .. } | What::Deliver { indication: text }) =
-            &record.what
-        else {
-            continue;
-        };
-        let Some(parsed) = Printed::parse(text)
-            .ok()
-            .filter(|it| it.find("OpId").is_some_and(|it| it.text() == op))
-        else {
-            continue;
-        };
-        match &record.what {
-            What::Receive { id, .. } if parsed.find(answer).is_some() => {
-                members.push(id.from.0 as usize)
-            }
-            What::Receive { .. } => {}
-            _ => {
-                let got = parsed.find("Got").map(|it| {
-                    it.find("Some").and_then(|it| it.part(0)).map_or("nothing", Printed::text)
-                });
-                result = got.map_or("is done".to_string(), |got| format!("returns {got}"));
-                break;
-            }
-        }
-    }
-    QuorumSet { title: format!("{}'s {word}{value} {result}", moment.style.name(client)), members }
 }
 
 fn votes(moment: &Moment) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! Chapter 4: broadcasts.
 
 use super::observe::{
-    any, buffers, delivered, down, down_since, message, records, without_deliveries,
+    buffers, delivered, down, down_since, indications, message, records, without_deliveries,
 };
 use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
 use crate::challenge::Progress;
@@ -10,11 +10,12 @@ use crate::play::Played;
 use crate::state::State;
 use distsys::broadcast::{Causal, Eager, LamportOrder};
 use distsys::draw::label::{label_by, short};
-use distsys::draw::{Layers, Style, Text};
+use distsys::draw::story::{End, Story};
+use distsys::draw::{Layers, Style};
 use distsys::node::SECONDS;
 use distsys::scenarios::broadcasts;
 use distsys::sim::What;
-use distsys::sim::printed::{Form, Printed, satisfies};
+use distsys::sim::printed::{Form, Printed};
 
 /// The labs of chapter 4.
 pub const BROADCASTS: Chapter = Chapter {
@@ -81,8 +82,8 @@ const TOTAL: Lab = Lab {
     scenario: "lamport-total-order",
     rivals: &["leader-total-order", "causal-broadcast"],
     parameters: &[
-        ("nodes", &[2, 3], 2),
-        ("messages", &[1, 2, 3], 2),
+        ("nodes", &[2, 3], 3),
+        ("messages", &[1, 2, 3], 1),
         ("senders", &[1, 2], 2),
         ("apart", &[2, 15, 40], 2),
     ],
@@ -123,7 +124,7 @@ const RELIABLE: Lab = Lab {
     style: |style| style,
     goals: &[Goal {
         name: "reliable-survives",
-        says: "Crash the sender so that only one node hears from it. Does the other node still deliver?",
+        says: "Crash the sender, and make a node deliver its message without ever hearing from it.",
         hint: "Packets in flight still arrive after a crash. Pause, drop one of them, and then crash A.",
         learnt: "One correct node that has the message is enough, because it passes the message on. With direct broadcast, the other node would wait forever.",
         by_settings: false,
@@ -153,13 +154,13 @@ fn with_timestamp(value: &Printed) -> Option<String> {
     ))
 }
 
-fn held_back(state: &State, played: &Played) -> Progress {
+fn held_back(_: &State, played: &Played) -> Progress {
     let why = "No message has arrived before its dependencies. Remember that a message can reach a node by two routes, because the others pass it on.";
-    Progress::of(buffers(played, 1), &[(state.is_directed(), why)])
+    Progress::of(buffers(played, 1), &[], why)
 }
 
 /// Finds the delivery of a message while one that was broadcast earlier is still undelivered at that node.
-fn out_of_time(state: &State, played: &Played) -> Progress {
+fn out_of_time(_: &State, played: &Played) -> Progress {
     let (mut asked, mut done, mut met) = (Vec::new(), Vec::new(), None);
     for (index, record) in records(played) {
         match &record.what {
@@ -174,47 +175,38 @@ fn out_of_time(state: &State, played: &Played) -> Progress {
             _ => {}
         }
     }
-    let why = "So far, messages are delivered in real-time order. The later message needs the smaller timestamp, or must win a tie.";
-    Progress::of(met, &[(state.is_directed(), why)])
+    let stuck = "A node is down, and a message is delivered only when every node has sent a timestamp at least as great. Start again.";
+    let why = "No message has been delivered out of real-time order. The later message needs the smaller timestamp, or must win a tie.";
+    Progress::of(met, &[(down(played) > 0, stuck)], why)
 }
 
-/// Finds the delivery of a message whose crashed sender never reaches that node.
+/// Finds the delivery of a message whose crashed sender never reaches that node, or the crash if it comes later.
 fn survives(_: &State, played: &Played) -> Progress {
-    let asked = records(played).filter_map(|(_, record)| match &record.what {
-        What::Request { request, .. } => Some((record.node, message(request)?)),
-        _ => None,
-    });
-    let orphans: Vec<_> =
-        asked.filter(|(node, _)| down_since(played, *node, usize::MAX).is_some()).collect();
-    let deliveries = orphans.iter().flat_map(|(sender, word)| {
-        records(played).filter_map(move |(index, record)| {
-            let What::Deliver { indication } = &record.what else { return None };
-            let is_direct = |what: &What<Text>| {
-                matches!(what, What::Receive { id, packet } if (id.from, id.to) == (*sender, record.node) && has(packet, word))
-            };
-            let is_orphan = record.node != *sender && message(indication).as_ref() == Some(word);
-            is_orphan.then(|| (index, any(played, is_direct)))
-        })
-    });
-    let deliveries: Vec<_> = deliveries.collect();
+    let (flights, mut has_orphan, mut deliveries) =
+        (Story::of(&played.trace).flights, false, Vec::new());
+    for (_, asked) in records(played) {
+        let What::Request { request, .. } = &asked.what else { continue };
+        let crash = down_since(played, asked.node, usize::MAX);
+        let Some((crash, word)) = crash.zip(message(request)) else { continue };
+        let quoted = format!("{word:?}");
+        has_orphan = true;
+        for (index, node, indication) in indications(played) {
+            if node != asked.node && indication.text().contains(&quoted) {
+                let mut direct =
+                    flights.iter().filter(|it| (it.id.from, it.id.to) == (asked.node, node));
+                let arrives = direct
+                    .any(|it| it.packet.contains(&quoted) && !matches!(it.end, End::Lost(..)));
+                deliveries.push((!arrives).then_some(index.max(crash)));
+            }
+        }
+    }
+    let direct = "Every node that delivered the message also gets it directly from the sender. Packets that were in flight at the crash still arrive.";
+    let unheard =
+        "No other node has delivered the message, so none has to. Let one packet through.";
+    let bystander = "The node that crashed has not broadcast a message.";
     Progress::of(
-        deliveries.iter().find(|(_, is_direct)| !is_direct).map(|(index, _)| *index),
-        &[
-            (
-                !deliveries.is_empty(),
-                "Every node that delivered the message received it directly from the sender. Packets that were in flight at the crash still arrive.",
-            ),
-            (
-                !orphans.is_empty(),
-                "No other node has delivered the message, so none has to. Let one packet through.",
-            ),
-            (down(played) > 0, "That node was not the sender of a message."),
-        ],
+        deliveries.iter().flatten().min().copied(),
+        &[(!deliveries.is_empty(), direct), (has_orphan, unheard), (down(played) > 0, bystander)],
+        "The sender has not crashed, so it retransmits until every node has the message.",
     )
-}
-
-fn has(packet: &str, word: &str) -> bool {
-    satisfies(packet, |packet| {
-        packet.first(&|it| it.string().is_some_and(|it| it == word)).is_some()
-    })
 }

@@ -1,13 +1,12 @@
 //! Section 8.1: shared maps and texts.
 
-use super::observe::{any, indications, records};
+use super::observe::{Outage, indications, outages};
 use super::{Chapter, Goal, Lab, Zoo, all, asks};
 use crate::challenge::Progress;
-use crate::intervention::Intervention;
 use crate::play::Played;
 use crate::state::State;
 use distsys::crdt::{OperationMap, Text};
-use distsys::node::SECONDS;
+use distsys::node::{NodeId, SECONDS, Time};
 use distsys::scenarios::shared_data;
 use distsys::sim::What;
 use distsys::transform::ServerOrder;
@@ -42,8 +41,8 @@ const TEXT: Lab = Lab {
     goals: &[Goal {
         name: "text-apart",
         says: "Disconnect an editor, type in both, and then reconnect it.",
-        hint: "First untick \u{201c}connected\u{201d} for one of the editors.",
-        learnt: "Each editor accepted edits on its own. Once they were reconnected, both converged to the same text, with every character in it.",
+        hint: "Each editor has its own control for its connection. Edit both texts before you reconnect.",
+        learnt: "Each editor accepted edits on its own. Once they were reconnected, both converged to the same text, and no edit was lost.",
         by_settings: false,
         progress: apart,
     }],
@@ -57,7 +56,14 @@ const TRANSFORMATION: Lab = Lab {
     caption: "Type in either editor: all edits are totally ordered, and each is transformed against the concurrent edits before it.",
     scenario: "transformation",
     rivals: &[],
-    goals: &[],
+    goals: &[Goal {
+        name: "transformation-shifted",
+        says: "Make an edit land at a different index than the one at which it was typed.",
+        hint: "Disconnect an editor. Type at the start of one text and at the end of the other, and then reconnect.",
+        learnt: "A concurrent edit had moved the characters, so the receiver shifted the index. Applied unchanged, the edit would have landed in the wrong place.",
+        by_settings: false,
+        progress: shifted,
+    }],
     ..TEXT
 };
 
@@ -77,9 +83,9 @@ const MAP: Lab = Lab {
     asks: asks::MAPS,
     goals: &[Goal {
         name: "map-split",
-        says: "Set the title at both replicas while their link is cut, and then heal it. Which title wins?",
+        says: "Cut the link, set the title at both of its ends, and heal it. Which title wins?",
         hint: "Select the link to cut it. Then select each node in turn.",
-        learnt: "Both replicas accepted a write, and both converged to the one with the greater timestamp. The other write is silently lost.",
+        learnt: "Both replicas accepted a write, and all converged to the title with the greatest timestamp. The other write is silently lost.",
         by_settings: false,
         progress: split,
     }],
@@ -87,38 +93,104 @@ const MAP: Lab = Lab {
     ..Lab::PLAIN
 };
 
-fn apart(state: &State, played: &Played) -> Progress {
-    let faults = state.run.script.faults.as_deref().unwrap_or_default();
-    let typists = state.typed.as_ref().map_or(0, |typed| typed.typists_apart(faults).len());
-    let is_together = played.over && played.texts.iter().all(|text| *text == played.texts[0]);
-    let last = indications(played).last().map(|(record, ..)| record);
-    let why =
-        "Only one editor was changed while they were disconnected, so there was nothing to merge.";
-    Progress::of(last.filter(|_| typists > 1 && is_together), &[(typists == 1 && is_together, why)])
+/// Returns the outages of the reader's latest attempt, which began when all editors were last connected.
+fn latest_outages(played: &Played) -> Vec<Outage> {
+    let mut latest: Vec<Outage> = Vec::new();
+    for outage in outages(played) {
+        if latest.iter().all(|it| it.ends.is_some_and(|end| end < outage.begins)) {
+            latest.clear();
+        }
+        latest.push(outage);
+    }
+    latest
 }
 
-/// Finds the change with which the replicas converge, if the reader has written at two of them during a cut.
-fn split(state: &State, played: &Played) -> Progress {
-    let is_readers = |at| {
-        let mut all = state.interventions.iter();
-        all.any(|(time, it)| *time == at && matches!(it, Intervention::Ask(_)))
+const OFFLINE: &str =
+    "An editor is still disconnected. Reconnect it once you have edited both texts.";
+
+fn apart(state: &State, played: &Played) -> Progress {
+    let (outages, time) = (latest_outages(played), |record: usize| played.trace.records[record].at);
+    let edits = state.typed.as_ref().map_or(&[][..], |typed| &typed.edits);
+    let typists = |outage: &Outage| {
+        let period = time(outage.begins)..outage.ends.map_or(Time::MAX, time);
+        let types = |node| edits.iter().any(|it| it.1 == node && period.contains(&it.0));
+        u8::from(types(outage.link.0)) + u8::from(types(outage.link.1))
     };
-    let (mut is_cut, mut writers, mut last) = (false, Vec::new(), None);
-    for (index, record) in records(played) {
-        match &record.what {
-            What::Cut { .. } | What::Heal { .. } => {
-                is_cut = matches!(record.what, What::Cut { .. });
-            }
-            What::Request { .. } if is_cut && is_readers(record.at) => writers.push(record.node),
-            What::Deliver { .. } if !is_cut => last = Some(index),
-            _ => {}
+    let (typists, is_cut) =
+        (outages.iter().map(typists).max(), outages.iter().any(|it| it.ends.is_none()));
+    let is_together = !is_cut && played.texts.iter().all(|text| *text == played.texts[0]);
+    let last = indications(played).last().map(|(record, ..)| record);
+    Progress::of(
+        last.filter(|_| typists == Some(2) && is_together),
+        &[
+            (is_cut, OFFLINE),
+            (typists == Some(2), "The texts still differ, because some edits have not arrived."),
+            (
+                typists == Some(1),
+                "Only one side was edited during the disconnection, so there was nothing to merge.",
+            ),
+            (
+                typists == Some(0),
+                "Neither side was edited during the disconnection, so there was nothing to merge.",
+            ),
+        ],
+        "The editors have been connected all along. Disconnect one before you type.",
+    )
+}
+
+fn shifted(_: &State, played: &Played) -> Progress {
+    let outages = latest_outages(played);
+    Progress::of(
+        played.shifted.filter(|shift| outages.first().is_none_or(|it| it.begins < *shift)),
+        &[(outages.iter().any(|it| it.ends.is_none()), OFFLINE)],
+        "No index had to shift. That takes a concurrent edit further left, so edit both texts while an editor is disconnected.",
+    )
+}
+
+/// Finds the record with which the replicas agree again, after the title was set at both ends of a cut link.
+fn split(_: &State, played: &Played) -> Progress {
+    let (outages, all) = (outages(played), &played.trace.records);
+    let sets = |outage: &Outage, node: NodeId| {
+        all[outage.begins..outage.ends.unwrap_or(all.len())].iter().any(|it| {
+            it.node == node && matches!(&it.what, What::Request { request, .. } if request.starts_with("Set { key: \"title\""))
+        })
+    };
+    let conflicts: Vec<_> =
+        outages.iter().filter(|it| sets(it, it.link.0) && sets(it, it.link.1)).collect();
+    let healed = conflicts.iter().filter_map(|it| it.ends).min();
+    Progress::of(
+        healed.and_then(|healed| same_title(played, healed)),
+        &[
+            (
+                healed.is_some(),
+                "The replicas still show different titles, because a write has not reached all of them.",
+            ),
+            (
+                !conflicts.is_empty(),
+                "Both replicas have accepted a write while their link was cut. Now heal the link.",
+            ),
+            (
+                outages.iter().any(|it| it.ends.is_none()),
+                "The link is cut, but the title has not been set at both of its ends since then.",
+            ),
+            (
+                !outages.is_empty(),
+                "The title was not set at both replicas while their link was cut, so the cut caused no conflict.",
+            ),
+        ],
+        "No link has been cut yet. Select the link between two replicas.",
+    )
+}
+
+/// Returns the first record, from `start` on, after which all replicas show the same title.
+fn same_title(played: &Played, start: usize) -> Option<usize> {
+    let mut titles = vec![""; played.trace.nodes as usize];
+    played.trace.records.iter().enumerate().position(|(index, record)| {
+        if let What::Deliver { indication } = &record.what
+            && indication.contains("key: \"title\"")
+        {
+            titles[record.node.0 as usize] = indication;
         }
-    }
-    let conflict = writers.iter().any(|writer| *writer != writers[0]);
-    let is_healed = !is_cut && any(played, |what| matches!(what, What::Heal { .. }));
-    let has_converged = is_healed && played.over && !played.goes_on;
-    let apart = "Both replicas have accepted a write that the other has not seen. Heal the link.";
-    let alone = "You did not set the title at both replicas while the link was cut, so there was no conflict.";
-    let met = last.filter(|_| conflict && has_converged);
-    Progress::of(met, &[(is_cut && conflict, apart), (is_healed && !conflict, alone)])
+        index >= start && titles.iter().all(|title| *title == titles[0])
+    })
 }

@@ -1,6 +1,6 @@
 //! Chapter 6: Raft.
 
-use super::observe::{down, everybody, records, scenes, until_a_vote, winner};
+use super::observe::{down, everybody, first_to_deliver, records, scenes, until_a_vote};
 use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -64,7 +64,7 @@ const RAFT: Lab = Lab {
             name: "raft-two-leaders",
             says: "Make two nodes believe at the same time that they are the leader.",
             hint: "The old leader must stay up, and must not hear of the new term. Recover any crashed node first.",
-            learnt: "Two leaders at once are possible, but never in one term. The old one cannot reach a majority, so it commits nothing.",
+            learnt: "Two leaders at once are possible, but never in one term. A majority has moved on to the new term, so the old leader can commit no new entry.",
             by_settings: false,
             progress: two_leaders,
         },
@@ -72,14 +72,14 @@ const RAFT: Lab = Lab {
             name: "raft-overwritten",
             says: "Make a node lose an entry from its log.",
             hint: "A leader that is cut off still appends what it is asked to broadcast. Give the new leader a message too, and then reconnect the old one.",
-            learnt: "The new leader overwrote an entry that was never committed. No node had delivered it, so no guarantee is broken. Its sender forwards the message again, so it returns in a later term.",
+            learnt: "The new leader overwrote an entry that was never committed. No node had delivered that entry, so no guarantee is broken.",
             by_settings: false,
             progress: overwritten,
         },
     ],
     question: Some(Question {
-        asks: "Who wins the first election?",
-        answer: winner,
+        asks: "Which node will be the first to deliver a message?",
+        answer: first_to_deliver,
         choices: everybody,
         hide: until_a_vote,
     }),
@@ -96,6 +96,8 @@ fn successor(scenes: &[Scene]) -> Option<usize> {
     scenes.iter().find(|scene| leads(scene) && scene.node != first.node).map(|scene| scene.record)
 }
 
+const NO_LEADER: &str =
+    "No leader has been elected yet. A candidate needs the votes of a majority.";
 const NO_MAJORITY: &str =
     "No majority is up, so no candidate can win. Select a crashed node to recover it.";
 
@@ -103,18 +105,18 @@ fn has_no_majority(played: &Played) -> bool {
     2 * down(played) >= played.trace.nodes
 }
 
-fn second_leader(state: &State, played: &Played) -> Progress {
-    let is_struck = state.moves(0).next().is_some();
+fn second_leader(_: &State, played: &Played) -> Progress {
     let scenes = scenes(played);
     Progress::of(
         successor(&scenes),
         &[
             (has_no_majority(played), NO_MAJORITY),
             (
-                is_struck && scenes.iter().any(leads),
-                "Only one node has been the leader so far. It remains the leader for as long as the other nodes receive its heartbeats.",
+                scenes.iter().any(leads),
+                "Only one node has been the leader so far. Another must miss its heartbeats, and then collect the votes of a majority.",
             ),
         ],
+        NO_LEADER,
     )
 }
 
@@ -133,7 +135,12 @@ fn two_leaders(_: &State, played: &Played) -> Progress {
                 successor(&scenes).is_some(),
                 "So far, the old leader had crashed or stepped down before the new one was elected.",
             ),
+            (
+                scenes.iter().any(leads),
+                "Only one node has been the leader so far. A majority must elect another while the first is up and hears nothing of it.",
+            ),
         ],
+        NO_LEADER,
     )
 }
 
@@ -152,11 +159,15 @@ fn overwritten(_: &State, played: &Played) -> Progress {
     Progress::of(
         lost,
         &[
-            (differ, "Two logs now conflict. Let the old leader hear from the new one."),
+            (
+                differ,
+                "Two logs now conflict. The node with the outdated entry must hear from the new leader.",
+            ),
             (
                 logs.iter().any(|log| holders(log) == 1),
                 "One node has an entry that no other has. It is only removed when another leader appends an entry at the same index.",
             ),
         ],
+        "No two logs conflict. A leader must append an entry that does not reach a majority.",
     )
 }

@@ -1,6 +1,6 @@
 //! Sections 3.3 and 4.1: happens-before and logical clocks. The two generals of section 2.1 share their module.
 
-use super::observe::{asked_by_reader, indications};
+use super::observe::indications;
 use super::{Chapter, Goal, Lab, Zoo, all, asks, generals};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -8,8 +8,8 @@ use crate::state::State;
 use distsys::clock::{Lamport, Vector};
 use distsys::draw::Style;
 use distsys::draw::label::{label_by, short};
-use distsys::node::names::{A, B, C};
-use distsys::node::{NodeId, SECONDS};
+use distsys::node::SECONDS;
+use distsys::node::names::{A, C};
 use distsys::scenarios::logical;
 use distsys::sim::What;
 use distsys::sim::printed::{Form, Printed};
@@ -67,7 +67,7 @@ const VECTOR: Lab = Lab {
     goals: &[Goal {
         name: "vector-through-another",
         says: "Raise A's entry in C's vector, without a message from A to C.",
-        hint: "Select A, and send a message to B. What does B's next message carry?",
+        hint: "Which other node's vector already counts an event at A? What would its next message carry?",
         learnt: "A message carries its sender's whole vector. C's vector now counts an event at A, so that event happened before C's.",
         by_settings: false,
         progress: through_another,
@@ -77,14 +77,15 @@ const VECTOR: Lab = Lab {
 
 const HAPPENS_BEFORE: Lab = Lab {
     name: "happens-before",
-    caption: "Click an event in the diagram to see its past, its future, and the events that are concurrent with it.",
+    title: Some("Happens-before"),
+    caption: "Select an event to see its past, its future, and the events that are concurrent with it.",
     rivals: &[],
     style: |style| Style { label: |text| label_by(text, &|it| with_stamps(it, false)), ..style },
     hides: |what| matches!(what, What::Deliver { .. }),
     goals: &[Goal {
         name: "before-through-another",
-        says: "Make a new event at A happen before an event at C, without a message from A to C.",
-        hint: "Select A, and send a message to B. Then think about when B must send its own.",
+        says: "Make an event at A happen before an event at C, without a message from A to C.",
+        hint: "Wait until B has received a message from A. Then select B.",
         learnt: "Happens-before is transitive: a chain of messages is enough. An event that is merely earlier in time is still concurrent.",
         by_settings: false,
         progress: through_another,
@@ -111,51 +112,32 @@ fn with_stamps(value: &Printed, is_stamped: bool) -> Option<String> {
     })
 }
 
-fn jump(state: &State, played: &Played) -> Progress {
-    let (mut clocks, mut longest, mut met) = (vec![0; played.trace.nodes as usize], 0, None);
-    for (record, node, event) in indications(played) {
+fn jump(_: &State, played: &Played) -> Progress {
+    let mut clocks = vec![0; played.trace.nodes as usize];
+    let met = indications(played).find(|(_, node, event)| {
         let time: u64 = event.field("time").and_then(Printed::number).unwrap_or(0);
-        let step = time.saturating_sub(std::mem::replace(&mut clocks[node.0 as usize], time));
-        longest = longest.max(step);
-        met = met.or((step >= 4).then_some(record));
-    }
-    let sent = asked_by_reader(state).any(|asked| asked.peer != asked.node);
-    Progress::of(
-        met,
-        &[(
-            sent && longest < 4,
-            "No receiver was far enough behind. A clock jumps to one more than the count in the message.",
-        )],
-    )
+        time >= std::mem::replace(&mut clocks[node.0 as usize], time) + 4
+    });
+    let why = "No message has reached a node that was far enough behind. A clock jumps to one more than the count in the message.";
+    Progress::of(met.map(|it| it.0), &[], why)
 }
 
-/// Finds the receipt at C of a message that B sent after it had received one of the reader's from A.
-fn through_another(state: &State, played: &Played) -> Progress {
-    let is_readers = |event: &Printed| {
-        event.field("msg").and_then(Printed::string).is_some_and(|it| it.starts_with('m'))
-    };
-    let from = |event: &Printed, node: NodeId| {
-        event.field("from").is_some_and(|it| it.text() == node.to_string())
-    };
-    let (mut heard, mut passed_on, mut met) = (false, Vec::new(), None);
-    for (record, node, event) in indications(played).filter(|(.., event)| is_readers(event)) {
-        let message = event.field("msg").map(Printed::text);
-        heard |= node == B && from(&event, A);
-        if node == B && heard && event.field("to").is_some() {
-            passed_on.push(message);
+/// Finds the receipt with which C learns of an event at A from another node.
+fn through_another(_: &State, played: &Played) -> Progress {
+    let (mut at_c, mut elsewhere, mut met) = (0, 0, None);
+    for (record, node, event) in indications(played).filter(|(_, node, _)| *node != A) {
+        let entry: u64 = event.field("time").and_then(|it| it.part(0)?.number()).unwrap_or(0);
+        if node == C {
+            let is_relayed = event.field("from").is_some_and(|from| from.text() != "A");
+            met = met.or((is_relayed && entry > at_c).then_some(record));
+            at_c = entry;
+        } else {
+            elsewhere = entry.max(elsewhere);
         }
-        met = met
-            .or((node == C && from(&event, B) && passed_on.contains(&message)).then_some(record));
     }
-    let sent = |from, to| asked_by_reader(state).any(|it| (it.node, it.peer) == (from, to));
-    Progress::of(
-        met,
-        &[
-            (
-                heard && sent(B, C) && passed_on.is_empty(),
-                "B sent its message before A's had arrived, so the two are concurrent. Let B send again now.",
-            ),
-            (sent(A, C), "That was a message from A to C. Can the information take another route?"),
-        ],
-    )
+    let direct = "C has learnt of A's events only from A itself. Let news of a later event at A take another route.";
+    let halfway =
+        "Another node has heard from A, but nothing that it has sent since has reached C.";
+    let nowhere = "No node has received a message from A, so none can tell C about A's events.";
+    Progress::of(met, &[(at_c > 0, direct), (elsewhere > 0, halfway)], nowhere)
 }

@@ -1,6 +1,6 @@
 //! Section 2.1: the two generals.
 
-use super::observe::{any, indications, violation};
+use super::observe::{down, indications};
 use super::{Goal, Lab};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -10,7 +10,6 @@ use distsys::generals::General;
 use distsys::generals::strategy::confirmations;
 use distsys::node::SECONDS;
 use distsys::scenarios::{Guarantee, Parameter, Parameters, Property, Run, Scenario};
-use distsys::sim::What;
 use distsys::sim::printed::Printed;
 use distsys::spec::{Kind, Violation, generals};
 
@@ -35,8 +34,8 @@ pub(super) const TWO_GENERALS: Lab = Lab {
     goals: &[
         Goal {
             name: "generals-alone",
-            says: "Drop one message, so that one army attacks alone.",
-            hint: "Select a message in flight, and choose Drop. Which message is never acknowledged?",
+            says: "Make one army attack while the other stays in camp.",
+            hint: "Select a messenger on the way, and drop the message. Which message is never acknowledged?",
             learnt: "The sender of the last message cannot know whether it arrived. Both runs look the same to it, so it attacks in both.",
             by_settings: false,
             progress: |_, played| alone(played, true),
@@ -44,7 +43,7 @@ pub(super) const TWO_GENERALS: Lab = Lab {
         Goal {
             name: "generals-more-messages",
             says: "Give the generals five or six messages. Can you still make one army attack alone?",
-            hint: "Change the number of messages below. There is still a last one.",
+            hint: "Change the number of messages under More. There is still a last one.",
             learnt: "More acknowledgements only move the problem to a later message. No finite exchange solves it.",
             by_settings: false,
             progress: |state, played| {
@@ -56,10 +55,11 @@ pub(super) const TWO_GENERALS: Lab = Lab {
 };
 
 fn alone(played: &Played, counts: bool) -> Progress {
-    let staying =
-        indications(played).filter(|(.., decision)| decision.find("Retreat").is_some()).count();
-    let is_struck = any(played, |what| matches!(what, What::Crash { .. } | What::Pause));
-    let met = violation(played, AGREEMENT.name);
+    let deciding = |plan| -> Vec<_> {
+        indications(played).filter(|(.., it)| it.find(plan).is_some()).map(|it| it.0).collect()
+    };
+    let (attacking, staying) = (deciding("Attack"), deciding("Retreat"));
+    let met = attacking.first().zip(staying.first()).map(|(one, other)| *one.max(other));
     Progress::of(
         met.filter(|_| counts),
         &[
@@ -68,14 +68,19 @@ fn alone(played: &Played, counts: bool) -> Progress {
                 "One army attacks alone, but the generals exchange fewer than five messages.",
             ),
             (
-                is_struck,
-                "That stopped a general. The problem arises even if neither general fails: capture a messenger instead.",
+                attacking.len() == 2,
+                "Both armies attack, because each general received every message that it expected.",
             ),
             (
-                staying == 2,
+                staying.len() == 2,
                 "Neither army attacks: the exchange broke off, and both generals noticed. Try a later messenger.",
             ),
+            (
+                down(played) > 0,
+                "That stopped a general. The problem arises even if neither general fails: capture a messenger instead.",
+            ),
         ],
+        "At least one general has not decided yet. Let both carry on until dawn.",
     )
 }
 

@@ -7,10 +7,12 @@ mod boards;
 mod broadcasts;
 mod cases;
 mod consensus;
+mod controls;
 mod events;
 mod generals;
 mod models;
 mod observe;
+mod overlap;
 mod replicas;
 mod replication;
 mod spanner;
@@ -28,13 +30,14 @@ use distsys::draw::figure::framed;
 use distsys::draw::{Style, Text, Trace, figure};
 use distsys::node::{SECONDS, Time};
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::{FaultMenu, What};
+use distsys::sim::What;
 use serde::Serialize;
 
 pub use crate::challenge::Goal;
 pub use broadcasts::BROADCASTS;
 pub use cases::CASES;
 pub use consensus::CONSENSUS;
+pub use controls::Control;
 pub use events::EVENTS;
 pub use models::MODELS;
 pub use replicas::{REGISTER, REPLICAS};
@@ -73,6 +76,8 @@ pub struct Chapter {
 pub struct Lab {
     /// Its name, in pages and addresses.
     pub name: &'static str,
+    /// Its title, if that is not the algorithm's.
+    pub title: Option<&'static str>,
     /// The sentence with which it begins.
     pub caption: &'static str,
     /// The algorithm.
@@ -126,21 +131,6 @@ pub struct Question {
     pub choices: fn(&Played) -> Vec<String>,
     /// Takes out of the run what would tell.
     pub hide: fn(&mut Trace<Text>),
-}
-
-/// Something that a reader can choose.
-#[derive(Clone, Debug, Serialize)]
-pub struct Control {
-    /// Its name.
-    pub name: &'static str,
-    /// Whether it is a knob of the menu of faults, or else a parameter.
-    pub fault: bool,
-    /// Its label.
-    pub about: String,
-    /// The possible values.
-    pub values: Vec<String>,
-    /// The current value.
-    pub value: String,
 }
 
 /// The description of a lab for a page.
@@ -223,6 +213,7 @@ impl Lab {
     /// A lab without controls, challenges or a board, for others to begin with.
     pub const PLAIN: Lab = Lab {
         name: "",
+        title: None,
         caption: "",
         scenario: "",
         rivals: &[],
@@ -264,48 +255,6 @@ impl Lab {
         }
     }
 
-    /// The most that a parameter can be in this lab, of this scenario.
-    pub(crate) fn most(&self, scenario: &Scenario, name: &str) -> Result<u64, String> {
-        let own = self.parameters.iter().find(|parameter| parameter.0 == name);
-        let usual = scenario.parameters.iter().find(|parameter| parameter.name == name);
-        let usual = usual.ok_or_else(|| format!("{} has no parameter {name:?}", scenario.name))?;
-        // Waiting costs nothing.
-        if usual.about.contains("milliseconds") {
-            return Ok(usual.most);
-        }
-        // A run that a search has found may be larger than the controls allow.
-        let most = own.and_then(|parameter| parameter.1.iter().max()).copied();
-        Ok(most.unwrap_or(0).max(usual.default).max(12).min(usual.most))
-    }
-
-    /// Returns the controls with their values in this run.
-    pub(crate) fn controls(&self, scenario: &Scenario, run: &Run) -> Vec<Control> {
-        let about = |name: &str| scenario.parameters.iter().find(|it| it.name == name);
-        let parameters = self.parameters.iter().filter_map(|&(name, values, _)| {
-            let parameter = about(name)?;
-            let value = run.parameters.get(name).copied().unwrap_or(parameter.default);
-            Some(Control {
-                name,
-                fault: false,
-                about: parameter.about.to_string(),
-                values: values.iter().map(u64::to_string).collect(),
-                value: value.to_string(),
-            })
-        });
-        let knobs = FaultMenu::knobs();
-        let faults = self.faults.iter().map(|&(name, values)| Control {
-            name,
-            fault: true,
-            about: knobs.iter().find(|knob| knob.0 == name).map(|it| it.1).unwrap_or("").into(),
-            values: values.iter().map(|value| value.to_string()).collect(),
-            value: knob(&run.faults, name, values.first().copied().unwrap_or_default()),
-        });
-        let mut controls: Vec<Control> = parameters.chain(faults).collect();
-        let place = |name| self.first.iter().position(|first| *first == name);
-        controls.sort_by_key(|control| place(control.name).unwrap_or(self.first.len()));
-        controls
-    }
-
     /// Returns the description of the lab for a page.
     pub(crate) fn about(&self, chapter: &Chapter) -> Result<About, String> {
         // A small module has no rivals. The page asks again when it has loaded the whole one.
@@ -315,7 +264,7 @@ impl Lab {
         let scenario = chapter.scenario(self.scenario)?;
         Ok(About {
             name: self.name,
-            title: scenario.title,
+            title: self.title.unwrap_or(scenario.title),
             recovers: scenario.model.nodes != distsys::model::Nodes::CrashStop,
             scenario: self.scenario,
             caption: self.caption,
@@ -352,12 +301,4 @@ impl Lab {
             self.name, chapter.name
         ))
     }
-}
-
-/// How a knob is set: as the one-line form of the menu says, or else as ever.
-fn knob(menu: &FaultMenu, name: &str, usual: &str) -> String {
-    let line = menu.to_string();
-    let mut words = line.split(' ').map(|word| word.split_once('=').unwrap_or((word, "yes")));
-    let found = words.find(|(knob, _)| *knob == name);
-    found.map_or(usual, |(_, value)| value).to_string()
 }

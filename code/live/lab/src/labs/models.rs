@@ -1,8 +1,6 @@
 //! Chapter 2: links and failure detectors.
 
-use super::observe::{
-    any, buffers, delivered, down_since, indications, records, without_deliveries,
-};
+use super::observe::{buffers, delivered, down_since, indications, records, without_deliveries};
 use super::{Chapter, Goal, Lab, Question, Zoo, all, asks, boards};
 use crate::challenge::Progress;
 use crate::play::Played;
@@ -49,19 +47,19 @@ const FIFO_LINK: Lab = Lab {
     goals: &[
         Goal {
             name: "fifo-held-back",
-            says: "Make B receive a message that it must not deliver yet.",
+            says: "Make a node receive a message that it must not deliver yet.",
             hint: "Pause while the packets are in flight. Select the first one, and drop or delay it.",
-            learnt: "B buffers a message until all earlier ones have been delivered. The link below retransmits, so they arrive in the end.",
+            learnt: "The receiver buffers a message until all earlier ones have been delivered. The link below retransmits those until they arrive.",
             by_settings: false,
-            progress: |state, played| held_back(state, played, 1),
+            progress: |_, played| held_back(played, 1),
         },
         Goal {
             name: "fifo-last-first",
-            says: "Make B buffer two messages at once.",
+            says: "Make a node buffer two messages at once.",
             hint: "Both must overtake the same earlier message. Select A to send more messages.",
             learnt: "One missing message holds up all that follow it. This is called head-of-line blocking.",
             by_settings: false,
-            progress: |state, played| held_back(state, played, 2),
+            progress: |_, played| held_back(played, 2),
         },
     ],
     question: Some(ORDER),
@@ -85,9 +83,9 @@ const RELIABLE_LINK: Lab = Lab {
     style: |style| Style { layers: Layers::All, ..style },
     goals: &[Goal {
         name: "link-twice",
-        says: "Make B receive the same message twice, without duplicating a packet.",
+        says: "Make a node receive the same message twice, without duplicating a packet.",
         hint: "A cannot tell whether it was the message that was lost. What else could have been?",
-        learnt: "A lost or late acknowledgement makes A retransmit. B recognises the number of the message, and delivers it only once.",
+        learnt: "Without an acknowledgement in time, the sender retransmits. The receiver recognises the number of the message, and delivers it only once.",
         by_settings: false,
         progress: twice,
     }],
@@ -114,7 +112,7 @@ const DETECTOR: Lab = Lab {
     forgets: true,
     goals: &[Goal {
         name: "detector-wrong",
-        says: "Make a node suspect another one that has not crashed.",
+        says: "Make a node suspect another one that is still alive.",
         hint: "A detector notices only silence. Select a node or a link: what else makes a node silent for a while?",
         learnt: "A late heartbeat and a crashed sender look the same. If a heartbeat arrives after all, the detector withdraws its suspicion and waits longer from then on.",
         by_settings: true,
@@ -123,20 +121,10 @@ const DETECTOR: Lab = Lab {
     ..Lab::PLAIN
 };
 
-fn held_back(state: &State, played: &Played, messages: usize) -> Progress {
-    Progress::of(
-        buffers(played, messages),
-        &[
-            (
-                buffers(played, 1).is_some(),
-                "Only one message was buffered at a time. A message waits only for earlier ones.",
-            ),
-            (
-                state.is_directed(),
-                "No message has overtaken an earlier one, so there was nothing to buffer.",
-            ),
-        ],
-    )
+fn held_back(played: &Played, messages: usize) -> Progress {
+    let one = "Only one message was buffered at a time. A message waits only for earlier ones.";
+    let none = "No message has overtaken an earlier one, so there was nothing to buffer.";
+    Progress::of(buffers(played, messages), &[(buffers(played, 1).is_some(), one)], none)
 }
 
 fn twice(_: &State, played: &Played) -> Progress {
@@ -154,16 +142,11 @@ fn twice(_: &State, played: &Played) -> Progress {
     }
     Progress::of(
         met,
-        &[
-            (
-                is_copied,
-                "The network duplicated that packet. Can you make A itself send a message that B already has?",
-            ),
-            (
-                any(played, |what| matches!(what, What::Lose { .. })),
-                "No message reached B twice. A retransmits only unacknowledged messages.",
-            ),
-        ],
+        &[(
+            is_copied,
+            "The network duplicated that packet. Can you make A itself send a message that B already has?",
+        )],
+        "No message has arrived twice. A sender retransmits only until it receives an acknowledgement.",
     )
 }
 
@@ -176,15 +159,10 @@ fn wrong_suspicion(_: &State, played: &Played) -> Progress {
     let wrong = suspicions.iter().find(|(_, is_wrong)| *is_wrong).map(|(record, _)| *record);
     Progress::of(
         wrong,
-        &[
-            (
-                !suspicions.is_empty(),
-                "That suspicion is correct, because the node has crashed. How can a node be up and yet silent?",
-            ),
-            (
-                any(played, |what| matches!(what, What::Lose { .. } | What::Resume)),
-                "No timeout has expired yet. The silence must last longer.",
-            ),
-        ],
+        &[(
+            !suspicions.is_empty(),
+            "That suspicion is correct, because the node had crashed. How can a node be up and yet silent?",
+        )],
+        "No node has been suspected yet. A running node must hear nothing from another for a whole timeout.",
     )
 }

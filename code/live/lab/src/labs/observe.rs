@@ -1,9 +1,7 @@
 //! Functions that read a run, for challenges and questions.
 
-use crate::intervention::{Asked, Intervention};
 use crate::play::{Played, proof};
 use crate::stage::Scene;
-use crate::state::State;
 use distsys::draw::{Style, Text, Trace};
 use distsys::node::NodeId;
 use distsys::sim::printed::{Printed, mentions};
@@ -41,20 +39,9 @@ pub(super) fn without_deliveries(trace: &mut Trace<Text>) {
     }
 }
 
-/// Returns the first record in which a node leads, and this node.
-fn first_leader(trace: &Trace<Text>) -> Option<(usize, NodeId)> {
-    let mut records = trace.records.iter().enumerate();
-    records.find_map(|(index, record)| match &record.what {
-        What::Facts { facts } if facts.iter().any(|fact| fact.is_leader()) => {
-            Some((index, record.node))
-        }
-        _ => None,
-    })
-}
-
-/// Returns the first leader.
-pub(super) fn winner(played: &Played) -> Vec<String> {
-    first_leader(&played.trace).map(|(_, node)| node.to_string()).into_iter().collect()
+/// Returns the node with the first delivery.
+pub(super) fn first_to_deliver(played: &Played) -> Vec<String> {
+    indications(played).take(1).map(|(_, node, _)| node.to_string()).collect()
 }
 
 /// All nodes.
@@ -76,11 +63,6 @@ pub(super) fn records(
     played.trace.records.iter().enumerate()
 }
 
-/// Whether something of this kind happened.
-pub(super) fn any(played: &Played, kind: impl Fn(&What<Text>) -> bool) -> bool {
-    played.trace.records.iter().any(|record| kind(&record.what))
-}
-
 /// Returns the indications, each with its record and its node.
 pub(super) fn indications(played: &Played) -> impl Iterator<Item = (usize, NodeId, Printed<'_>)> {
     records(played).filter_map(|(index, record)| match &record.what {
@@ -88,14 +70,6 @@ pub(super) fn indications(played: &Played) -> impl Iterator<Item = (usize, NodeI
             Some((index, record.node, Printed::parse(indication).ok()?))
         }
         _ => None,
-    })
-}
-
-/// Returns the reader's requests.
-pub(super) fn asked_by_reader(state: &State) -> impl Iterator<Item = &Asked> {
-    state.interventions.iter().filter_map(|(_, it)| match it {
-        Intervention::Ask(asked) => Some(asked),
-        Intervention::Move(_) => None,
     })
 }
 
@@ -123,6 +97,35 @@ pub(super) fn down_since(played: &Played, node: NodeId, end: usize) -> Option<us
     let (index, last) =
         records(played).rfind(|(index, record)| *index < end && is_change(record))?;
     (last.what != What::Recover).then_some(index)
+}
+
+/// Returns the record of a node's pause, if it lasts to the end.
+pub(super) fn paused_since(played: &Played, node: NodeId) -> Option<usize> {
+    let (index, last) = records(played).rfind(|(_, it)| {
+        it.node == node && matches!(it.what, What::Pause | What::Resume | What::Crash { .. })
+    })?;
+    (last.what == What::Pause).then_some(index)
+}
+
+/// A period in which a link is cut one way.
+pub(super) struct Outage {
+    pub(super) link: (NodeId, NodeId),
+    /// The record of the cut.
+    pub(super) begins: usize,
+    /// The record of the heal, if there is one.
+    pub(super) ends: Option<usize>,
+}
+
+/// Returns the outages in the order of their beginnings.
+pub(super) fn outages(played: &Played) -> Vec<Outage> {
+    let outage = |(begins, cut): (usize, &Record<Text>)| {
+        let What::Cut { to } = cut.what else { return None };
+        let heal = records(played)
+            .skip(begins)
+            .find(|(_, it)| it.node == cut.node && it.what == What::Heal { to });
+        Some(Outage { link: (cut.node, to), begins, ends: heal.map(|(index, _)| index) })
+    };
+    records(played).filter_map(outage).collect()
 }
 
 /// Returns the number of nodes that are down in the end.

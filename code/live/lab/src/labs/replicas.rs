@@ -1,12 +1,13 @@
 //! Chapter 7: two-phase commit, and replicas that converge.
 
-use super::observe::{down_since, records};
+use super::observe::{down_since, outages, paused_since, records};
 use super::{Chapter, Goal, Lab, Zoo, all, asks, boards};
 use crate::challenge::Progress;
 use crate::play::Played;
 use crate::puzzle::judge;
 use crate::state::State;
 use distsys::commit::TwoPhaseCommit;
+use distsys::draw::story::{End, Story};
 use distsys::node::names::B;
 use distsys::node::{NodeId, SECONDS};
 use distsys::scenarios::commit;
@@ -70,7 +71,7 @@ const TWO_PHASE: Lab = Lab {
             name: "commit-aborts",
             says: "Make a transaction abort although every participant votes yes.",
             hint: "The coordinator can only count the votes that reach it. Select the client to start another transaction.",
-            learnt: "A transaction commits only if the coordinator has a yes from every participant when it decides. It aborts if a vote is late, or if it recovers from a crash without a stored decision.",
+            learnt: "Voting yes is not enough. The coordinator commits only if it holds every vote when it decides, and here it did not, so it had to abort.",
             by_settings: false,
             progress: aborts,
         },
@@ -92,37 +93,46 @@ fn stored<'a>(played: &'a Played, name: &str) -> Vec<(usize, NodeId, &'a str, &'
     found
 }
 
+/// Returns the first of the lasting faults that keep the decision on a transaction from a participant.
+fn blocking_fault(played: &Played, story: &Story, node: NodeId, tx: &str) -> Option<usize> {
+    let cut = outages(played).into_iter().find(|it| it.link == (B, node) && it.ends.is_none());
+    let faults =
+        [down_since(played, B, usize::MAX), paused_since(played, B), cut.map(|it| it.begins)];
+    let decision = format!("Decision({tx},");
+    let is_in_flight = story
+        .flights
+        .iter()
+        .any(|it| it.id.to == node && it.end == End::Open && it.packet.starts_with(&decision));
+    faults.into_iter().flatten().filter(|_| !is_in_flight).chain(paused_since(played, node)).min()
+}
+
 fn in_doubt(_: &State, played: &Played) -> Progress {
     let (ready, ended) = (stored(played, "Ready"), stored(played, "Ended"));
-    let is_down = down_since(played, B, usize::MAX).is_some();
-    let is_fault =
-        |what: &What<_>| matches!(what, What::Crash { .. } | What::Cut { .. } | What::Pause);
-    let last_fault =
-        records(played).rfind(|(_, record)| is_fault(&record.what)).map(|(index, _)| index);
-    let is_final = !played.goes_on
-        && played.pending.iter().all(|event| !matches!(event.id, distsys::sim::EventId::Packet(_)));
-    let is_silent = is_down || played.assumptions.liveness.is_some();
     let waits = |node: NodeId, tx: &str| {
         down_since(played, node, usize::MAX).is_none()
             && !ended.iter().any(|it| (it.1, it.2) == (node, tx))
     };
-    let doubt = ready.iter().rfind(|(_, node, tx, _)| waits(*node, tx));
-    let met = last_fault
-        .zip(doubt)
-        .filter(|_| is_final && is_silent)
-        .map(|(fault, doubt)| fault.max(doubt.0));
+    let doubts: Vec<_> = ready.iter().filter(|(_, node, tx, _)| waits(*node, tx)).collect();
+    let story = Story::of(&played.trace);
+    let blocked = doubts.iter().filter_map(|(voted, node, tx, _)| {
+        Some(blocking_fault(played, &story, *node, tx)?.max(*voted))
+    });
+    // A recovery may be planned after the part that is shown.
+    let is_final =
+        !played.goes_on || played.trace.records.last().is_some_and(|it| it.at >= played.planned);
     Progress::of(
-        met,
+        blocked.min().filter(|_| is_final),
         &[
             (
-                last_fault.is_some() && ready.is_empty(),
-                "Too early: no participant has been asked to prepare, so none has promised anything.",
+                ready.is_empty(),
+                "Too early: no participant has voted yes, so none has promised anything.",
             ),
             (
-                last_fault.is_some() && doubt.is_none(),
-                "Too late, or the wrong node: every participant that is up and has voted yes knows the decision.",
+                doubts.is_empty(),
+                "Every participant that is up and has voted yes has learnt the decision. Keep the decision from one of them.",
             ),
         ],
+        "A participant is in doubt for now, but the coordinator's decision can still reach it.",
     )
 }
 
@@ -138,5 +148,6 @@ fn aborts(_: &State, played: &Played) -> Progress {
     Progress::of(
         met,
         &[(is_aborted, "The transaction aborted, but not every participant voted yes.")],
+        "The coordinator has not aborted a transaction. It does so when it gives up waiting for a vote.",
     )
 }

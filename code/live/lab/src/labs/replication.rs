@@ -1,6 +1,6 @@
 //! Chapter 5: quorums and registers.
 
-use super::observe::{asked_by_reader, down, down_since, indications, records};
+use super::observe::{down, down_since, indications, records};
 use super::{Chapter, Goal, Lab, Zoo, all, asks, boards};
 use crate::challenge::Progress;
 use crate::explore::QUORUMS;
@@ -32,7 +32,7 @@ const QUORUM: Lab = Lab {
     scenario: "quorum",
     rivals: &["read-repair", "abd"],
     seed: 1,
-    parameters: &[("nodes", &[3, 5], 3), ("operations", &[1, 2, 3], 2), ("writers", &[0, 1, 2], 1)],
+    parameters: &[("nodes", &[3, 5], 3), ("operations", &[1, 2, 3], 1), ("writers", &[0, 1, 2], 1)],
     faults: &[
         ("crashes", &["0", "1"]),
         ("loss", &["0%", "20%", "40%"]),
@@ -49,7 +49,7 @@ const QUORUM: Lab = Lab {
             name: "quorum-one-down",
             says: "Crash a replica. Can a write still complete?",
             hint: "The run begins with a few reads and writes of its own. Select a node to crash it, and another one to write a value.",
-            learnt: "It can. Two of three replicas are a quorum, and the client does not wait for the third.",
+            learnt: "It can. Any majority of the replicas is a quorum, and the client does not wait for the others.",
             by_settings: false,
             progress: one_down,
         },
@@ -57,7 +57,7 @@ const QUORUM: Lab = Lab {
             name: "quorum-stale-answer",
             says: "Make a stale replica answer a read of your own. What does the read return?",
             hint: "Let a replica miss a write. Then recover it, and read. To be sure that its answer counts, crash a different replica first.",
-            learnt: "It returns the newest value. The read quorum shares a replica with the write quorum, and the client takes the answer with the greatest timestamp.",
+            learnt: "It returns the answer with the greatest timestamp. A read quorum shares a replica with every write quorum, so it misses no finished write.",
             by_settings: false,
             progress: stale_answer,
         },
@@ -75,13 +75,12 @@ fn results(played: &Played) -> impl Iterator<Item = (usize, NodeId, &str, bool)>
     })
 }
 
-fn one_down(state: &State, played: &Played) -> Progress {
+fn one_down(_: &State, played: &Played) -> Progress {
     let is_one_down = |record| {
         NodeId::all(played.trace.nodes).any(|node| down_since(played, node, record).is_some())
     };
     let met = indications(played)
         .find(|(record, _, result)| result.find("Done").is_some() && is_one_down(*record));
-    let has_written = asked_by_reader(state).any(|asked| asked.ask == 0);
     Progress::of(
         met.map(|it| it.0),
         &[
@@ -93,8 +92,8 @@ fn one_down(state: &State, played: &Played) -> Progress {
                 down(played) > 0,
                 "No write has finished since the crash. Select a node that is up, and write a value.",
             ),
-            (has_written, "No write has finished while a replica was down. Crash one first."),
         ],
+        "No write has finished while a replica was down. Crash one first.",
     )
 }
 
@@ -114,5 +113,6 @@ fn stale_answer(_: &State, played: &Played) -> Progress {
     Progress::of(
         met.map(|it| it.0),
         &[(has_read, "The replicas that answered your read first all had the same value.")],
+        "No read of your own has finished. Select a node that can reach a majority, and read.",
     )
 }

@@ -1,6 +1,6 @@
 //! Section 8.2: Spanner's commit wait.
 
-use super::observe::{asked_by_reader, violation};
+use super::observe::violation;
 use super::{Chapter, Goal, Lab, Zoo, all, asks};
 use crate::challenge::Progress;
 use distsys::node::SECONDS;
@@ -23,7 +23,7 @@ const COMMIT_WAIT: Lab = Lab {
     scenario: "commit-wait",
     rivals: &[],
     seed: 1,
-    parameters: &[("operations", &[1, 2, 3], 1)],
+    parameters: &[("operations", &[1, 2, 3], 1), ("apart", &[9, 45], 45), ("gap", &[30, 135], 135)],
     faults: &[
         ("clock-uncertainty", &["0ns", "5ms", "20ms", "50ms"]),
         ("clock-offset", &["0ns", "5ms", "20ms", "50ms"]),
@@ -38,19 +38,19 @@ const COMMIT_WAIT: Lab = Lab {
         name: "wait-wrong-clock",
         says: "Give a transaction a smaller timestamp than one that ended before it began.",
         hint: "Commit wait trusts the clocks. Select a node, set its clock ahead, and write there. When that write has ended, write at another node.",
-        learnt: "The first node believed its clock to be more accurate than it was, so it did not wait long enough. Spanner guarantees nothing for such a clock.",
+        learnt: "A clock was further off than its node assumed, so the wait was too short. Spanner guarantees nothing for such a clock.",
         by_settings: false,
-        progress: |state, played| {
+        progress: |_, played| {
             let why = match played.assumptions.safety {
                 Some(_) => {
-                    "The order still holds. A write at the node with the fast clock must end before one at another node begins."
+                    "The order still holds. A write at a node with a fast clock must end before one at another node begins."
                 }
                 None => {
                     "Every clock is within its uncertainty, so commit wait preserves the order."
                 }
             };
             let met = violation(played, "transactions::external_consistency");
-            Progress::of(met, &[(asked_by_reader(state).count() > 1, why)])
+            Progress::of(met, &[], why)
         },
     }],
     ..Lab::PLAIN

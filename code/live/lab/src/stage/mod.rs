@@ -2,6 +2,7 @@
 
 mod scenes;
 mod timers;
+mod waiting;
 
 use distsys::draw::label::cut;
 use distsys::draw::story::{End, Story};

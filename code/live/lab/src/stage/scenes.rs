@@ -1,6 +1,6 @@
 //! The state of each node over time.
 
-use super::{message_in, messages};
+use super::waiting::Waiting;
 use distsys::draw::logs::{Log, term_colour};
 use distsys::draw::story::Story;
 use distsys::draw::{Doubt, Style};
@@ -35,7 +35,7 @@ pub struct Scene {
     pub has: Vec<String>,
     /// How many of those are committed, if it is a log.
     pub committed: Option<u64>,
-    /// The messages that wait for their turn.
+    /// The messages that it has received or broadcast, and has not delivered yet.
     pub waits: Vec<String>,
     /// The transactions whose outcome it does not know yet.
     pub doubts: Vec<String>,
@@ -43,7 +43,7 @@ pub struct Scene {
 
 /// Returns the state of each node at the start and after each change.
 pub(crate) fn scenes(story: &Story, style: &Style) -> Vec<Scene> {
-    let messages = messages(story.trace);
+    let mut waiting = Waiting::default();
     let first = NodeId::all(story.trace.nodes);
     let mut scenes: Vec<Scene> =
         first.map(|node| Scene { node: node.0, is: "up", ..Scene::default() }).collect();
@@ -63,17 +63,9 @@ pub(crate) fn scenes(story: &Story, style: &Style) -> Vec<Scene> {
             What::Store { changes } => {
                 scene.doubt(changes.iter().filter_map(|it| (style.doubt)(it)))
             }
-            What::Receive { packet, .. }
-                if story.never.contains(&index) || story.held_until(index).is_some() =>
-            {
-                scene
-                    .waits
-                    .extend(message_in(packet, &messages).filter(|it| !scene.waits.contains(it)));
-            }
             What::Deliver { indication } => {
                 let told = (style.label)(indication);
                 let word = told.strip_prefix("deliver ").unwrap_or(&told);
-                scene.waits.retain(|waiting| waiting != word);
                 let parsed = Printed::parse(indication).ok();
                 let peer = parsed.as_ref().and_then(|it| it.part(0)).map_or("", Printed::text);
                 match parsed.as_ref().map_or("", Printed::name) {
@@ -85,6 +77,10 @@ pub(crate) fn scenes(story: &Story, style: &Style) -> Vec<Scene> {
                 }
             }
             _ => {}
+        }
+        // A node with a log appends or rejects an entry, and buffers none.
+        if scene.committed.is_none() {
+            waiting.update(story, index, &mut scene.waits);
         }
         if *scene != before {
             (scene.record, scene.at) = (index, record.at);

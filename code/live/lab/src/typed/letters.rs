@@ -13,6 +13,11 @@ use distsys::sim::{Fault, What};
 const FIRST: u32 = 0x4E00;
 pub(super) const ROOM: usize = 0x5000;
 
+/// Returns the number of the edit that inserted this stand-in.
+pub(super) fn edit_of(letter: char) -> Option<u32> {
+    u32::from(letter).checked_sub(FIRST)
+}
+
 impl Typed {
     /// Returns the requests: the edits, each with a unique character.
     pub(super) fn requests(&self) -> Vec<Edited> {
@@ -28,7 +33,7 @@ impl Typed {
 
     /// The character that was typed, if this stands for one.
     fn typed(&self, letter: char) -> Option<char> {
-        let number = u32::from(letter).checked_sub(FIRST)?;
+        let number = edit_of(letter)?;
         match self.edits.get(number as usize)?.2 {
             Edit::Insert { value, .. } => Some(value),
             Edit::Delete { .. } => None,
@@ -39,7 +44,7 @@ impl Typed {
     /// have been typed between the same two of these cuts and heals.
     pub(super) fn is_interleaved(&self, text: &str, faults: &[(Time, Fault)]) -> bool {
         let origin = |letter: char| {
-            let number = u32::from(letter).checked_sub(FIRST)?;
+            let number = edit_of(letter)?;
             let (at, node, _) = self.edits.get(number as usize)?;
             let phase = faults.iter().filter(|(time, _)| time <= at).count();
             matches!(faults.get(phase.checked_sub(1)?)?.1, Fault::Cut(..))

@@ -1,7 +1,10 @@
 //! Texts that readers type: their edits are the requests to the nodes.
 
+mod excerpt;
 mod letters;
 mod strokes;
+
+pub(crate) use excerpt::excerpt;
 
 use crate::labs::Chapter;
 use crate::state::State;
@@ -66,18 +69,6 @@ impl Typed {
         Ok(())
     }
 
-    /// Returns the nodes that have typed while some editor was disconnected, given the cuts and heals of the run.
-    pub(crate) fn typists_apart(&self, faults: &[(Time, Fault)]) -> BTreeSet<NodeId> {
-        let is_apart = |at: Time| {
-            let earlier = faults.iter().filter(|(time, _)| *time <= at);
-            earlier
-                .map(|(_, fault)| if matches!(fault, Fault::Cut(..)) { 1 } else { -1 })
-                .sum::<i32>()
-                > 0
-        };
-        self.edits.iter().filter(|(at, ..)| is_apart(*at)).map(|(_, node, _)| *node).collect()
-    }
-
     /// Plays the edits until all packets in flight have arrived, and returns the time afterwards.
     pub(crate) fn settle(&self, world: &mut dyn AnyWorld) -> Result<Time, String> {
         let mut now = self.now;
@@ -124,6 +115,26 @@ impl State {
         typed.now += if up { TICK } else { 0 };
     }
 
+    /// Puts the typed letters back into an [`excerpt()`] and into the verdicts, whose records become those of the
+    /// excerpt. Returns the records as they were.
+    pub(crate) fn retype(
+        &self,
+        trace: &mut Trace<Text>,
+        places: &[usize],
+        verdicts: &mut [(Guarantee, Option<Violation>)],
+    ) -> Vec<Record<Text>> {
+        let Some(typed) = &self.typed else { return Vec::new() };
+        let unique = trace.records.clone();
+        typed.restore(trace);
+        for violation in verdicts.iter_mut().filter_map(|(_, violation)| violation.as_mut()) {
+            violation.explanation = typed.debugged(&violation.explanation);
+            violation.records.retain_mut(|it| {
+                places.binary_search(&(*it as usize)).map(|place| *it = place as u64).is_ok()
+            });
+        }
+        unique
+    }
+
     /// Nothing but the links that were cut and healed, as a run.
     pub(crate) fn links(&self, nodes: u32) -> Trace<Text> {
         let mut trace = Trace::new(nodes);
@@ -142,11 +153,7 @@ impl State {
 
     /// Returns the final text at each node, and whether words that were typed concurrently are interleaved in it.
     pub(crate) fn texts(&self, world: &dyn AnyWorld, nodes: u32) -> (Vec<String>, bool) {
-        let guarantee = Guarantee { name: "shown", says: "", kind: Kind::Safety };
-        // Only a property can see the texts.
-        let judge = Judge::of::<SharedText>(vec![Property { promise: guarantee, check: shown }]);
-        let told = world.judged_by(&judge, false).into_iter().find_map(|(_, told)| told);
-        let told = told.and_then(|told| serde_json::from_str(&told.explanation).ok());
+        let told = examine(world, shown).and_then(|it| serde_json::from_str(&it.explanation).ok());
         let texts: BTreeMap<u32, String> = told.unwrap_or_default();
         let text = |node| texts.get(&node).map_or("", String::as_str);
         let plain = |text| self.typed.as_ref().map_or(String::from(text), |it| it.plain(text));
@@ -155,6 +162,42 @@ impl State {
             self.typed.as_ref().is_some_and(|it| it.is_interleaved(text(0), faults));
         ((0..nodes).map(|node| plain(text(node))).collect(), is_interleaved)
     }
+}
+
+/// Applies a check to the whole run. Only a property can see its texts.
+fn examine(
+    world: &dyn AnyWorld,
+    check: fn(&Trace<ServiceTerms<SharedText>>) -> Verdict,
+) -> Option<Violation> {
+    let promise = Guarantee { name: "shown", says: "", kind: Kind::Safety };
+    let judge = Judge::of::<SharedText>(vec![Property { promise, check }]);
+    world.judged_by(&judge, false).into_iter().find_map(|(_, told)| told)
+}
+
+/// Returns the last record in which a node applies an edit at another index than its author did.
+pub(crate) fn last_shift(world: &dyn AnyWorld) -> Option<usize> {
+    crate::play::proof(examine(world, shifts).as_ref())
+}
+
+/// Objects to every run, and names the records of shifted edits.
+fn shifts(trace: &Trace<ServiceTerms<SharedText>>) -> Verdict {
+    let (mut texts, mut made) = (vec![""; trace.nodes as usize], BTreeSet::new());
+    let mut records = Vec::new();
+    for (place, record) in (0..).zip(&trace.records) {
+        let What::Deliver { indication: Shows { text } } = &record.what else { continue };
+        let old = std::mem::replace(&mut texts[record.node.0 as usize], text);
+        let index = old.chars().zip(text.chars()).take_while(|(old, new)| old == new).count();
+        let inserts = text.len() > old.len();
+        let longer = if inserts { text.as_str() } else { old };
+        let Some(letter) = longer.chars().nth(index) else { continue };
+        let cause = record.cause.map(|cause| &trace.records[cause as usize].what);
+        if matches!(cause, Some(What::Request { .. })) {
+            made.insert((inserts, letter, index));
+        } else if !made.contains(&(inserts, letter, index)) {
+            records.push(place);
+        }
+    }
+    Err(Violation { explanation: String::new(), records })
 }
 
 /// Objects to every run, and tells the last text of each node.
