@@ -24,6 +24,8 @@ enum Question {
     Look { state: State, record: usize },
     /// The board after this many records.
     Board { state: State, records: usize },
+    /// The records of the run with this algorithm.
+    Records { state: State, subject: String },
     /// The run as a file.
     Save { state: State, form: String },
     /// A run that goes wrong.
@@ -111,6 +113,7 @@ fn answered(chapter: &Chapter, question: Question) -> Result<String, String> {
         Question::Predict { state, prefix } => json(&state.prediction(&prefix, chapter)?),
         Question::Look { state, record } => json(&state.look(record, chapter)?),
         Question::Board { state, records } => json(&state.board(records, chapter)?),
+        Question::Records { state, subject } => state.records(&subject, chapter),
         Question::Save { state, form } => json(&state.saved(&form, chapter)?),
         Question::Hunt(hunt) => json(&(chapter.zoo()?.hunt)(chapter, &hunt)?),
         Question::Aim(aim) => json(&(chapter.zoo()?.aim)(chapter, &aim)?),

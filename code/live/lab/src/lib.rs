@@ -28,6 +28,7 @@ mod pin;
 mod play;
 mod player;
 mod puzzle;
+mod records;
 mod saved;
 pub mod stage;
 mod state;
