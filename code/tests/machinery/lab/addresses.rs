@@ -2,8 +2,8 @@
 
 use super::{after, labs, opened};
 use distsys::node::NodeId;
-use distsys::sim::Fault;
 use distsys::sim::random::{Draws, Purpose, below, draws};
+use distsys::sim::{Fault, What};
 use lab::{Action, State, answer, chapter_of};
 use tests::effort;
 
@@ -115,4 +115,25 @@ fn whatever_an_address_holds_the_page_is_answered() {
         let answer = answer(chapter, &question);
         assert!(answer.contains("\"trouble\":\"it names no lab\""), "{answer}");
     }
+}
+
+/// Each line was written by the modules of a release: its commit, an address, and the first indications of that run,
+/// each with its node and its microsecond.
+#[test]
+fn addresses_of_all_releases_open_their_runs() {
+    let mut changed = Vec::new();
+    for line in include_str!("released.txt").lines() {
+        let words: Vec<_> = line.split(' ').collect();
+        let [release, address, then @ ..] = &words[..] else { panic!("{line}") };
+        let chapter = chapter_of(address).expect("the lab exists");
+        let state = State::from_address(address, chapter).expect(line);
+        state.view("x", chapter).expect(line);
+        let records = state.play(chapter).expect(line).trace.records;
+        let told = records.iter().filter(|it| matches!(it.what, What::Deliver { .. }));
+        let now: Vec<_> = told.take(8).map(|it| format!("{}@{}", it.node, it.at / 1_000)).collect();
+        if now != then {
+            changed.push(format!("{release} {}: {then:?} became {now:?}", state.lab));
+        }
+    }
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
 }

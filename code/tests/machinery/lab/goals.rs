@@ -17,7 +17,7 @@ fn types(reader: &Reader, node: NodeId, value: char) -> Reader {
 }
 
 /// Returns for each goal a run that meets it, and one that nearly does, with a word of the explanation.
-fn attempts() -> Vec<(&'static str, Reader, Reader, &'static str)> {
+pub(super) fn attempts() -> Vec<(&'static str, Reader, Reader, &'static str)> {
     [of_links(), of_clocks(), of_broadcasts(), of_replicas(), of_cases()]
         .into_iter()
         .flatten()
@@ -57,20 +57,20 @@ fn of_clocks() -> Vec<(&'static str, Reader, Reader, &'static str)> {
     let lamport = Reader::of("lamport-clock");
     let busy = (30..39).fold(lamport.clone(), |it, at| it.asks(at, A, "Take a local step"));
     let send = |it: &Reader| it.asks(40, A, "Send a message to B");
-    let chain = |lab, at| send(&Reader::of(lab)).asks(at, B, "Send a message to C");
+    let chain = |lab, at| Reader::of(lab).asks(at, B, "Send a message to C");
     vec![
         ("lamport-jump", send(&busy), send(&lamport), "far enough"),
         (
             "vector-through-another",
             chain("vector-clock", 60),
-            chain("vector-clock", 42),
-            "concurrent",
+            chain("vector-clock", 10),
+            "sent since",
         ),
         (
             "before-through-another",
             chain("happens-before", 60),
-            chain("happens-before", 42),
-            "concurrent",
+            chain("happens-before", 10),
+            "sent since",
         ),
     ]
 }
@@ -124,6 +124,8 @@ fn of_replicas() -> Vec<(&'static str, Reader, Reader, &'static str)> {
 fn of_cases() -> Vec<(&'static str, Reader, Reader, &'static str)> {
     let one = Reader::of("map-crdt").connects(500, A, false).asks(510, A, "Set the title");
     let typed = types(&Reader::of("text").does(Action::Connect(B, false)), A, 'a');
+    let shift = types(&Reader::of("transformation").does(Action::Connect(B, false)), A, 'a');
+    let online = |it: &Reader| it.does(Action::Connect(B, true));
     let spanner = Reader::of("commit-wait");
     let writes = |it: &Reader| it.asks(510, A, WRITE).asks(560, B, WRITE);
     vec![
@@ -133,12 +135,8 @@ fn of_cases() -> Vec<(&'static str, Reader, Reader, &'static str)> {
             one.connects(600, A, true),
             "no conflict",
         ),
-        (
-            "text-apart",
-            types(&typed, B, 'b').does(Action::Connect(B, true)),
-            typed.does(Action::Connect(B, true)),
-            "Only one",
-        ),
+        ("text-apart", online(&types(&typed, B, 'b')), online(&typed), "Only one"),
+        ("transformation-shifted", online(&types(&shift, B, 'b')), online(&shift), "No index"),
         (
             "wait-wrong-clock",
             writes(&spanner.strikes(500, Step(A, 200 * MILLIS as i64))),
@@ -229,11 +227,7 @@ fn other_ways_than_the_hint_count_too_and_no_reason_contradicts_the_run() {
 #[test]
 fn replicas_are_said_to_have_converged_only_when_they_show_the_same() {
     let cut = Reader::of("map-crdt").connects(0, A, false);
-    assert_eq!(
-        cut.connects(300, A, true).met("map-split"),
-        None,
-        "the lab's own writes do not count"
-    );
+    assert_eq!(cut.connects(300, A, true).met("map-split"), None, "only A has set the title");
     let healed =
         cut.asks(100, A, "Set the title").asks(110, B, "Set the title").connects(200, A, true);
     let (view, outcome) = (healed.view(), healed.outcome("map-split").expect("it is met"));
@@ -244,4 +238,19 @@ fn replicas_are_said_to_have_converged_only_when_they_show_the_same() {
             .rfind(|it| it.node == node && Some(it.record) <= outcome.record)
     };
     assert_eq!(shown(0).expect("A has a map").has, shown(1).expect("B has a map").has);
+}
+
+#[test]
+fn the_texts_of_challenges_fit_on_a_phone() {
+    for goal in labs().flat_map(|(_, lab)| lab.goals) {
+        assert!(goal.says.chars().count() <= 90, "{}", goal.says);
+        assert!(goal.learnt.chars().count() <= 170, "{}", goal.learnt);
+    }
+}
+
+#[test]
+fn a_participant_is_in_doubt_because_of_the_coordinator_and_not_of_a_later_fault() {
+    let blocked = Reader::of("two-phase-commit").strikes(60, Crash(B)).strikes(90, Crash(A));
+    let record = blocked.outcome("commit-in-doubt").and_then(|it| it.record).expect("it is met");
+    assert_eq!(blocked.view().owners[record], B);
 }

@@ -1,11 +1,15 @@
 //! The live labs: requests from a page, and the answers.
 
 mod addresses;
+mod counterexample;
 mod goals;
 mod hands;
 mod known;
+mod oracles;
 mod pages;
+mod random;
 mod reader;
+mod records;
 mod running;
 mod texts;
 
@@ -52,6 +56,16 @@ fn every_value_of_every_control_can_be_chosen() {
                 let now = shown.controls.into_iter().find(|now| now.name == control.name);
                 assert_eq!(now.map(|now| now.value), Some(value), "{}: {}", lab.name, control.name);
             }
+        }
+    }
+}
+
+#[test]
+fn every_rival_can_be_shown_beside_its_lab() {
+    for (chapter, lab) in labs() {
+        for rival in lab.rivals {
+            let both = after(chapter, State::of(lab), &[Action::Beside(Some(rival.to_string()))]);
+            assert_eq!(both.view("x", chapter).err(), None, "{}", lab.name);
         }
     }
 }

@@ -173,6 +173,15 @@ fn each_board_shows_the_state_at_the_moment_that_is_asked_for() {
             300,
             "write of 21 is done: A, B.",
         ),
+        (
+            &Reader::of("lamport-total-order").strikes(300, Fault::Crash(B)).asks(
+                310,
+                A,
+                "Broadcast a message",
+            ),
+            500,
+            "and buffers m1",
+        ),
         (&commit.strikes(52, Fault::Crash(B)), 500, "in doubt, a locked"),
     ] {
         assert!(board(reader, ms).contains(wanted), "{wanted} is not in {}", board(reader, ms));

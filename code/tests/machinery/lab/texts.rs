@@ -6,7 +6,7 @@ use distsys::service::Edit;
 use lab::{Action, Chapter, State};
 
 /// Returns the action of a reader who types a text at a node, starting at index `from`.
-fn types(node: u32, from: u64, text: &str) -> Action {
+pub(super) fn types(node: u32, from: u64, text: &str) -> Action {
     let insert = |(index, value)| Edit::Insert { index, value };
     Action::Type(NodeId(node), (from..).zip(text.chars()).map(insert).collect())
 }
