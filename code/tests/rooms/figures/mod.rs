@@ -2,6 +2,7 @@
 
 mod labels;
 mod layers;
+mod meaning;
 mod pages;
 mod pen;
 mod placing;
