@@ -19,7 +19,7 @@ use document::{Document, Links};
 use light::FoldedCode;
 pub(crate) use pdf::make;
 
-/// The page that the print button opens.
+/// The page that holds the whole notebook for printing.
 const PRINT: &str = "print.html";
 
 /// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
