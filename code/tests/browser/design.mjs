@@ -33,7 +33,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     await test("the front page has the title, its old anchors, and a card for every lab", async () => {
         const { page } = await open("index");
         assert.equal(await page.locator("main h1").innerText(), "Distributed Systems, runnable");
-        const anchors = ["about-this-notebook", "where-to-begin", "reading-the-pictures", "reading-the-code", "running-the-code", "the-course", "the-exercises", "the-source"];
+        const anchors = ["about-this-notebook", "where-to-begin", "the-course", "the-exercises", "the-source"];
         for (const id of anchors) assert.equal(await page.locator(`main #${id}`).count(), 1, id);
 
         const cards = await page.locator(".gallery a").evaluateAll((all) => all.map((one) => one.getAttribute("href")));
@@ -45,6 +45,28 @@ export async function testDesign({ root, open, test, each, barriers }) {
         await page.locator(".gallery a[href$='#lab-transformation']").click();
         await page.locator("#lab-transformation").waitFor();
     });
+
+    await test("the manual's addresses on the front page lead to its own page", async () => {
+        const { page } = await open("index");
+        const front = page.url();
+        for (const id of ["reading-the-pictures", "reading-the-code", "running-the-code"]) {
+            await page.goto(`${front}#${id}`, { waitUntil: "commit" });
+            await page.waitForURL(`**/reading.html#${id}`);
+            assert.equal(await page.locator(`h2#${id}`).count(), 1, id);
+        }
+    });
+
+    await each([{ width: 1280, height: 800 }, { width: 390, height: 844 }], (size) =>
+        test(`the front page shows a counterexample within its first two screens (${size.width} pixels)`, async () => {
+            const { page } = await open("index", { width: size.width });
+            await page.setViewportSize(size);
+            const part = page.locator(".screen:has(> #plant-a-bug-in-raft)");
+            await part.scrollIntoViewIfNeeded();
+            await part.locator(".stage svg").first().waitFor();
+            const end = await part.evaluate((it) => document.fonts.ready.then(() => it.getBoundingClientRect().bottom + scrollY));
+            assert.ok(end <= 2 * size.height, `it ends at ${end} pixels`);
+        }),
+    );
 
     await test("each chapter's summary fits on the screen of a laptop", async () => {
         const chapters = readdirSync(join(root, "src")).filter((name) => /^ch0[1-8]-/.test(name));
@@ -59,9 +81,13 @@ export async function testDesign({ root, open, test, each, barriers }) {
     });
 
     await each(THEMES, (theme) =>
-        test(`all can read the front page, and its words have the colours of the pictures (${theme})`, async () => {
+        test(`all can read the front page and the manual, whose words have the colours of the pictures (${theme})`, async () => {
             const { page } = await open("introduction", { theme, width: theme === "navy" ? 390 : 1280 });
-            await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+            const unfold = () => page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+            await unfold();
+            assert.deepEqual(await barriers(page), []);
+            await page.goto(new URL("reading.html", page.url()).href);
+            await unfold();
             assert.deepEqual(await barriers(page), []);
             const things = { packet: ".run-way", delivery: ".run-deliver", fault: ".run-crash" };
             for (const [word, thing] of Object.entries(things)) {

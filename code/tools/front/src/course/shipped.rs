@@ -84,6 +84,7 @@ const OTHERS: &[&str] = &[
     "introduction.md",
     "manual/commands.md",
     "manual/teachers.md",
+    "reading.md",
     "review.md",
     "write.md",
     "your-own/eventual-consistency.md",

@@ -4,7 +4,7 @@
 use super::find;
 use crate::tree::{Element, Node, text_of};
 
-/// The part of the introduction that explains the pictures.
+/// The part of `reading.md` that explains the pictures.
 pub(super) const LEGEND: &str = "Reading the pictures";
 
 /// The kind of a folded part that is printed in the chapter's appendix.
