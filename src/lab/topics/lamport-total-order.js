@@ -1,0 +1,122 @@
+// Total order broadcast: each node's queue in timestamp order, and the nodes for which its head still waits.
+/* global LAB_TOPICS, LAB_GROUP_STAGE, LabGroup, draw, labColour, labFind, labCarried, labEffects, labRemark, labNote, labDatabase, labPointer, labBox, labText, labList */
+{
+    const stamped = (/** @type {GroupMessage} */ { word, stamp }) => (stamp ? `${word} @${stamp}` : word);
+    const queue = (/** @type {GroupMember} */ { held }) => [...held].sort((a, b) => (a.stamp ?? Infinity) - (b.stamp ?? Infinity) || a.sender.localeCompare(b.sender));
+
+    /** Returns a sender's latest timestamp before the first gap, where FIFO broadcast stops. @param {GroupMember} member @param {string} sender */
+    const heard = ({ stamps }, sender) => {
+        const all = [0, ...(stamps[sender] ?? []), 0];
+        return all[all.findIndex((stamp, place) => place > 0 && !stamp) - 1];
+    };
+
+    /** Returns the nodes that could still send something earlier. @param {GroupMember} member @param {GroupMessage | undefined} message @param {LabGroup} group */
+    const awaited = (member, message, { members }) => members.filter((it) => it !== member && heard(member, it.name) < (message?.stamp ?? 0));
+    const named = (/** @type {GroupMember[]} */ members) => labList(members.map(({ name, isDown }) => (isDown ? `${name} (crashed)` : name)));
+
+    /** Returns a node that delivered another message in this place. @param {GroupMember} member @param {number} place @param {LabGroup} group */
+    const dissenter = ({ delivered }, place, { members }) => members.find((it) => it.delivered[place] && it.delivered[place] !== delivered[place]);
+
+    /** @param {LabEvent} event @param {GroupMessage} message @param {LabGroup} group */
+    const explain = (event, message, group) => {
+        const [{ name }, { word, stamp }] = [event, message];
+        if (message.isDoomed) return labRemark(event, `${word} waits forever: without acknowledgements, a node with nothing to broadcast never sends a timestamp.`, "harm");
+        if (event.kind === "Deliver") return explainDelivery(event, message, group);
+        const isOwn = event.cause?.kind === "Request" && labEffects(group.run, event.cause, "Send")[0] === event;
+        if (!isOwn && !group.isNews(event, message)) return undefined;
+        const others = awaited(group.members[event.node], message, group);
+        const [did, down] = [`${name} ${isOwn ? "broadcasts" : "receives"} ${word} with timestamp ${stamp}`, others.filter((it) => it.isDown)];
+        if (down.length > 0) return labRemark(event, `${did}, but cannot deliver it without a timestamp that high from ${named(down)}.`, "harm");
+        if (!isOwn && group.run.subject === "lamport-order-no-acknowledgement") return labRemark(event, `${did}, but does not answer with a timestamp of its own.`, "harm");
+        return others.length === 0 ? labRemark(event, `${did}, and puts it in its queue.`)
+            : labRemark(event, `${did} and queues it, since an earlier message from ${named(others).replace(" and ", " or ")} could be in flight.`, "wait");
+    };
+
+    /** @param {LabEvent} event @param {GroupMessage} message @param {LabGroup} group */
+    const explainDelivery = (event, message, group) => {
+        const member = group.members[event.node];
+        const [{ name, delivered }, { word, stamp }, say] = [member, message, labRemark.bind(null, event)];
+        const [place, others] = [delivered.length - 1, awaited(member, message, group)];
+        const other = dissenter(member, place, group);
+        const why = { "lamport-order-ties-by-arrival": "each broke the tie by order of arrival", "lamport-order-word-of-a-majority": "each waited only for a majority" }[group.run.subject];
+        if (other) return say(`${name} delivers ${word} where ${other.name} delivered ${other.delivered[place].word}, because ${why ?? "a crash erased a node's state"}.`, "harm");
+        if (others.length > 0) return say(`${name} delivers ${word} without waiting for ${named(others)}, although an earlier message could be in flight.`, "harm");
+        if (!why && place > 0 && group.members.every((it) => it.delivered.length === group.messages.size)) {
+            return say("Every node has delivered the same sequence, because each sorts by timestamp and breaks ties by sender.", "good");
+        }
+        const batch = labEffects(group.run, event.cause ?? event, "Deliver").filter((it) => it.record <= event.record).map((it) => it.value.msg);
+        return say(`${name} has a timestamp of at least ${stamp} from every node, so nothing earlier can arrive: it delivers ${batch.length > 3 ? `up to ${word}` : labList(batch)}.`, "good");
+    };
+
+    /** Says why a node does not deliver the head of its queue. @param {GroupMember} member @param {LabGroup} group */
+    const status = (member, group) => {
+        const [head] = queue(member);
+        const others = awaited(member, head, group);
+        if (member.isDown) return { says: "crashed", colour: "bad" };
+        if (others.length > 0) return { says: `${head.word} waits for ${named(others)}`, colour: head.isDoomed || others.some((it) => it.isDown) ? "bad" : "wait" };
+        if (head) return { says: `${head.word} is ${head.isDoomed ? "stuck" : "next"}`, colour: head.isDoomed ? "bad" : "wait" };
+        return { says: member.delivered.some((_, place) => dissenter(member, place, group)) ? "the orders differ" : "", colour: "bad" };
+    };
+
+    /** Draws the last deliveries and the head of the queue. @param {GroupMember} member @param {number} y @param {number} slots @param {LabGroup} group */
+    const sequence = (member, y, slots, group) => {
+        const [all, done] = [[...member.delivered, ...queue(member)], member.delivered.length];
+        const first = Math.max(0, Math.min(done - 1, all.length - slots));
+        return Array.from({ length: slots }, (_, slot) => {
+            const [place, x] = [first + slot, 32 + 57 * slot];
+            if (!all[place]) return [labBox(x, y, 53, 24, "line", { stroke: "none", "fill-opacity": 0.1 })];
+            const isHarm = place < done ? dissenter(member, place, group) : all[place].isDoomed;
+            const isRest = slot === slots - 1 && place < all.length - 1;
+            const text = isRest ? `+${all.length - place}` : stamped(all[place]).length > 6 ? all[place].word : stamped(all[place]);
+            return [labBox(x, y, 53, 24, isHarm ? "bad" : place < done ? "good" : "wait", { "stroke-dasharray": place < done ? "none" : "4 3" }),
+                labText(x + 26.5, y + 16.5, text, { size: 12, bold: true })];
+        }).flat().concat(labNote(24, y + 16, first > 0 ? "…" : "", { anchor: "middle" }));
+    };
+
+    /** @param {LabMoment} moment */
+    const board = ({ run, past }) => {
+        const group = new LabGroup(run, past);
+        const { members } = group;
+        const [left, pitch] = [358 - 29 * members.length, Math.min(64, 146 / members.length)];
+        const rows = members.flatMap((member, node) => {
+            const [y, { says, colour }, others] = [35 + pitch * node, status(member, group), awaited(member, queue(member)[0], group)];
+            return [labText(10, y + 17, member.name, { size: 15, bold: true }), ...sequence(member, y, Math.floor((left - 32) / 57), group),
+                labNote(33, y + 39, pitch > 42 ? says : "", { colour, bold: true }), labNote(left + 29 * node + 13, 29, member.name, { anchor: "middle" }),
+                ...members.flatMap((it, column) => [
+                    labBox(left + 29 * column, y, 26, 24, others.includes(it) ? (it.isDown ? "bad" : "wait") : "line", others.includes(it) ? { rx: 12 } : { rx: 12, stroke: "none" }),
+                    labText(left + 29 * column + 13, y + 16.5, heard(member, it.name) || "–", { size: 12 })])];
+        });
+        const told = (/** @type {GroupMember} */ it) => [`${it.name} has delivered ${labList(it.delivered.map(({ word }) => word)) || "nothing"}`, status(it, group).says];
+        return {
+            description: members.map((it) => `${told(it).filter(Boolean).join("; ")}.`).join(" "),
+            parts: [labNote(33, 27, "delivered,", { colour: "good" }), labNote(94, 27, "then queued", { colour: "wait" }), labNote(356, 13, "latest timestamp from", { anchor: "end" }), ...rows],
+        };
+    };
+
+    /** Returns for each node the nodes that hold up its queue. @param {LabMoment} moment */
+    const blockers = ({ run, past }) => {
+        const group = new LabGroup(run, past);
+        return group.members.map((member) => awaited(member, queue(member)[0], group));
+    };
+
+    LAB_TOPICS["lamport-total-order"] = {
+        title: "Total order",
+        bugs: [["lamport-order-ties-by-arrival", "No tie-break"], ["lamport-order-word-of-a-majority", "A majority is enough"], ["lamport-order-no-acknowledgement", "No acks"]],
+        narrate: (run) => new LabGroup(run, run.events, explain).remarks,
+        stage: {
+            ...LAB_GROUP_STAGE,
+            radius: 22,
+            figure: (node, { run, scenes }) => labDatabase(run.names[node], scenes[node], scenes[node].waits.length > 0 ? "wait" : "soft"),
+            backdrop: (moment) => blockers(moment).flatMap((others, node) => others.map(({ name }) =>
+                labPointer(moment.run, [moment.run.names[node], name], "wait"))),
+            captions(node, moment) {
+                const names = blockers(moment)[node].map(({ name }) => name).join(", ");
+                return names ? [`awaits ${names}`] : [];
+            },
+            label: (trip, run) => (LabGroup.isForwarded(trip, run) ? "" : trip.says),
+            packet: (trip, run) => (labFind(labCarried(trip, run), "Message") && LAB_GROUP_STAGE.packet?.(trip, run))
+                || [draw("circle", { r: LabGroup.isForwarded(trip, run) ? 2.5 : 5, fill: labColour("packet") })],
+        },
+        board,
+    };
+}

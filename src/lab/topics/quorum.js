@@ -1,0 +1,144 @@
+// Quorum reads and writes: the replicas that acknowledged a write, those that answered a read, and their answers.
+/* global LAB_TOPICS, labFind, labEffects, labViolation, labRemark, labNote, labDatabase, labCorners, labBox, labText, labList */
+{
+    /**
+     * @typedef {object} QuorumOperation
+     * @property {LabEvent} request
+     * @property {boolean} isWrite
+     * @property {any} [pair] the value and timestamp that a write sends
+     * @property {Map<string, any>} replies the replicas that replied before it ended; for a read, with their pairs
+     * @property {LabEvent} [end] its result, or the crash of its client
+     * @property {boolean} [isHarm] whether it violates a guarantee
+     */
+
+    const shown = (/** @type {any} */ option) => String(option?.is === "Some" ? option[0] : "nothing");
+    /** Like the labels of packets, it names every writer but A. */
+    const timestamp = (/** @type {number[]} */ stamp) => `t${stamp[0]}${"BCDEFGHI"[stamp[1] - 1] ?? ""}`;
+    const compare = (/** @type {any} */ { stamp: a }, /** @type {any} */ { stamp: b }) => a[0] - b[0] || a[1] - b[1];
+    const title = (/** @type {QuorumOperation} */ { request, isWrite }) => `${request.name}'s ${isWrite ? `write of ${request.value.call[1]}` : "read"}`;
+    const members = (/** @type {QuorumOperation} */ { replies }) => labList([...replies.keys()].sort());
+
+    /** Notes an event, and returns the operation that it advances. @param {LabEvent} event @param {Map<string, QuorumOperation>} open */
+    const note = (event, open) => {
+        const { kind, value } = event;
+        const id = JSON.stringify(labFind(value, "OpId"));
+        if (kind === "Request") open.set(id, { request: event, isWrite: value.call.is === "Set", replies: new Map() });
+        for (const it of kind === "Crash" ? open.values() : []) if (it.request.node === event.node) it.end ??= event;
+        const operation = open.get(id);
+        if (!operation || operation.end) return undefined;
+        if (kind === "Send" && value.is === "Set") operation.pair = value[2];
+        if (kind === "Receive" && ["Ok", "Answer"].includes(value.is)) operation.replies.set(event.details.id[0], value[1]);
+        if (kind === "Deliver") operation.end = event;
+        return operation;
+    };
+
+    /** @param {LabEvent} event @param {QuorumOperation} operation @param {LabRun} run */
+    const explain = (event, operation, run) => {
+        const [{ kind, name, value }, { isWrite, replies, isHarm }, say] = [event, operation, labRemark.bind(null, event)];
+        const count = `${replies.size} of ${run.names.length} replicas`;
+        if (isHarm && !operation.end) return say(`${title(operation)} never completes: ${count} have replied, but it waits for all of them.`, "harm");
+        if (kind === "Request") return say(isWrite ? `${name} writes x = ${value.call[1]}: it sends the value to every replica, including its own.` : `${name} reads x: it asks every replica, because any single one could be stale.`);
+        if (kind === "Timeout") return say(`${title(operation)} has replies from only ${count}, so ${name} asks the rest again.`, "wait");
+        if (kind === "Receive" && value.is === "Answer" && labEffects(run, event, "Deliver").length === 0) {
+            return say(`Replica ${event.details.id[0]} answers “${shown(value[1].value)}”, but ${name}'s read waits, because a minority could have missed a write.`, "wait");
+        }
+        if (kind !== "Deliver") return undefined;
+        if (!isWrite) return explainResult(event, operation);
+        const newer = run.events.findLast((it) => it.record < event.record && it.value?.is === "Has" && compare(it.value[1], operation.pair) > 0)?.value[1];
+        if (newer) return say(`${title(operation)} completes, but loses to ${shown(newer.value)}, whose timestamp ${timestamp(newer.stamp)} is greater than ${timestamp(operation.pair.stamp)}.`);
+        return 2 * replies.size > run.names.length ? say(`${title(operation)} completes, because ${members(operation)} have acknowledged it and form a majority.`, "good")
+            : say(`${title(operation)} completes with only ${members(operation)}'s acknowledgement, so a read quorum can miss it.`, "harm");
+    };
+
+    /** @param {LabEvent} event @param {QuorumOperation} read */
+    const explainResult = (event, read) => {
+        const answers = [...read.replies].sort((a, b) => compare(b[1], a[1])).map(([name, pair]) => ({ name, value: shown(pair.value) }));
+        const [[newest], result] = [answers, shown(event.value.result[0])];
+        const [returns, stale] = [`${title(read)} returns ${result}`, answers.find(({ value }) => value !== newest.value)];
+        if (result !== newest.value) return labRemark(event, `${returns}, although ${newest.name} answered ${newest.value}, because it does not compare the timestamps.`, "harm");
+        if (read.isHarm) return labRemark(event, `${returns} and misses a completed write, because the two quorums share no replica.`, "harm");
+        return labRemark(event, stale ? `${returns}: ${stale.name} answered “${stale.value}”, but ${newest.name}'s answer has the greater timestamp.`
+            : `${returns}, because ${members(read)} form a majority and gave the same answer.`, "good");
+    };
+
+    /** Returns the remarks, and the write and the read that they last mention. @param {LabRun} run @param {LabEvent[]} events */
+    const follow = (run, events) => {
+        const [stale, stuck] = [labViolation(run, /read_after_write/), labViolation(run, /termination/)];
+        /** @type {Map<string, QuorumOperation>} */
+        const all = new Map();
+        /** @type {{ remarks: Remark[], write?: QuorumOperation, read?: QuorumOperation }} */
+        const story = { remarks: [] };
+        for (const event of events) {
+            const noted = note(event, all);
+            const blocked = event === stuck?.event ? [...all.values()].find((it) => !it.end) : undefined;
+            const operation = blocked ?? noted;
+            if (!operation) continue;
+            if (blocked || (!operation.isWrite && event === stale?.proof.at(-1))) operation.isHarm = true;
+            const remark = explain(event, operation, run);
+            if (!remark) continue;
+            story.remarks.push(remark);
+            if (event.kind === "Request" && story.read?.end) story.read = undefined;
+            story[operation.isWrite ? "write" : "read"] = operation;
+        }
+        return story;
+    };
+
+    /** @param {QuorumOperation} operation */
+    const status = (operation) => {
+        const { end, isWrite, isHarm } = operation;
+        if (end?.kind === "Crash") return `${title(operation)} was abandoned in a crash`;
+        if (!end) return `${title(operation)} ${isHarm ? "waits forever" : "waits for a quorum"}`;
+        return `${title(operation)} ${isWrite ? "is complete" : `returns ${shown(end.value.result[0])}`}`;
+    };
+
+    /** Draws a replica's reply. @param {QuorumOperation | undefined} operation @param {string} name @param {number} x @param {number} y @param {number} width */
+    const reply = (operation, name, x, y, width) => {
+        if (!operation?.replies.has(name)) {
+            const colour = !operation || operation.end ? "line" : operation.isHarm ? "bad" : "wait";
+            return [labBox(x - width / 2, y, width, 38, colour, { rx: 14, fill: "none", "stroke-dasharray": "3 4", "stroke-width": 1 }),
+                labText(x, y + 24, colour === "line" ? "" : "?", { colour })];
+        }
+        const { stamp, value } = operation.replies.get(name) ?? operation.pair;
+        return [labBox(x - width / 2, y, width, 38, operation.isWrite ? "one" : "two", { rx: 14 }),
+            labText(x, y + 17, operation.isWrite ? "ok" : shown(value), { bold: true }), labText(x, y + 32, timestamp(stamp), { size: 12 })];
+    };
+
+    /** @param {LabMoment} moment */
+    const board = ({ run, past, scenes }) => {
+        const { write, read } = follow(run, past);
+        const pitch = 356 / run.names.length;
+        // A replica that answered before it stored the write does not connect the two.
+        const shared = run.names.filter((name) => write?.replies.has(name) && read?.replies.has(name) && compare(read.replies.get(name), write.pair) >= 0);
+        const columns = run.names.flatMap((name, node) => {
+            const [x, width, isShared, isDown] = [2 + pitch * (node + 0.5), Math.min(88, pitch - 11), shared.includes(name), scenes[node].is === "down"];
+            return [...(isShared ? [labBox(x - width / 2 - 4, 26, width + 8, 126, "good", { rx: 18, "fill-opacity": 0.06 })] : []),
+                ...reply(write, name, x, 30, width), ...reply(read, name, x, 110, width),
+                labText(x, isShared || isDown ? 87 : 94, name, { size: 15, bold: true }),
+                labText(x, 102, isDown ? "crashed" : isShared ? "in both" : "", { size: 12, colour: isDown ? "bad" : "good" })];
+        });
+        const [above, below] = [write ? status(write) : "No write yet", read ? status(read) : `No read ${write ? "since then" : "yet"}`];
+        const answers = [...(read?.replies ?? [])].map(([name, pair]) => `${name} answered ${shown(pair.value)}`);
+        const heading = { anchor: "middle", size: 14, bold: true };
+        return {
+            description: `${[above, below, ...answers, ...shared.map((name) => `${name} is in both quorums`)].join(". ")}.`,
+            parts: [labNote(180, 17, above, { ...heading, colour: write?.isHarm ? "bad" : "one" }), ...columns,
+                labNote(180, 172, below, { ...heading, colour: read?.isHarm ? "bad" : "two" })],
+        };
+    };
+
+    LAB_TOPICS.quorum = {
+        title: "Quorum reads and writes",
+        bugs: [["quorum-write-one", "One ack is enough"], ["quorum-last-answer-wins", "Ignore timestamps"], ["quorum-waits-for-all", "Wait for all"]],
+        narrate: (run) => follow(run, run.events).remarks,
+        stage: {
+            radius: 22,
+            places: labCorners,
+            figure: (node, { run, scenes }) => labDatabase(run.names[node], scenes[node]),
+            captions(node, { past }) {
+                const pair = past.filter((it) => it.node === node && it.kind === "Store").flatMap((it) => it.values).findLast((it) => it.is === "Has")?.[1];
+                return [pair ? `x = ${shown(pair.value)} (${timestamp(pair.stamp)})` : "empty"];
+            },
+        },
+        board,
+    };
+}
