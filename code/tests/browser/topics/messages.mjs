@@ -179,7 +179,7 @@ export const FIRST_CLICKS = {
         await it.act("Node A", "Crash it");
         await it.solves(/delivers a1/);
     }],
-    "causal-broadcast": ["ch04-broadcast/4.3-broadcast-algorithms", plays(/b1 ⟨1,0,0⟩/), async (it) => {
+    "causal-broadcast": [ORDERING, plays(/b1 ⟨1,0,0⟩/), async (it) => {
         await it.stepTo(/A sends "a1 .* to C/);
         await it.actAndPause("A → C: a1 ⟨0,0,0⟩", "Drop");
         await it.stepTo(/B sends "a1 .* to C/);
@@ -191,7 +191,7 @@ export const FIRST_CLICKS = {
         await it.act("Node C", "Broadcast a message");
         await it.seesOnBoard(/A has delivered a1, b1 and m1/);
     }],
-    "lamport-total-order": ["ch04-broadcast/4.3-broadcast-algorithms", plays(/a1 @1/), async (it) => {
+    "lamport-total-order": [ORDERING, plays(/a1 @1/), async (it) => {
         await it.toEnd();
         await it.actAndPause("Node B", "Broadcast a message");
         await it.act("Node A", "Broadcast a message");
