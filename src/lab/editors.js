@@ -38,8 +38,11 @@ class LabEditors {
 
     /** @param {View} view */
     show({ texts, nodes, state }) {
-        if (!texts) return;
+        // In the run of a bug, the nodes change the text by themselves.
+        this.box.hidden = !state.typed;
+        if (!texts || !state.typed) return;
         if (this.editors.length !== texts.length) this.build(texts.length);
+        const offline = nodes.filter(({ cut }) => new Set(cut).size === nodes.length - 1).map(({ name }) => name);
         texts.forEach((text, node) => {
             const { area, link } = this.editors[node];
             if (area.value !== text) {
@@ -50,9 +53,7 @@ class LabEditors {
                 area.value = text;
                 if (document.activeElement === area) area.setSelectionRange(selectionStart + moved, selectionEnd + moved);
             }
-            // In a run that a search found, the nodes change the text by themselves.
-            area.readOnly = link.disabled = !state.typed;
-            link.checked = (nodes[node]?.cut.length ?? 0) === 0;
+            link.checked = !offline.includes(nodes[node].name) && nodes[node].cut.every((peer) => offline.includes(peer));
         });
     }
 
@@ -61,7 +62,7 @@ class LabEditors {
         this.editors = Array.from({ length: count }, (_, node) => {
             const name = String.fromCharCode(65 + node);
             const area = make("textarea", {
-                rows: 3,
+                rows: 2,
                 spellcheck: false,
                 "aria-label": `Text at ${name}`,
                 input: () => this.wait(node),
@@ -74,17 +75,19 @@ class LabEditors {
         fill(
             this.box,
             ...this.editors.map(({ area, link }, node) =>
-                make("div", {}, make("div", { class: "lab-head" }, make("strong", {}, String.fromCharCode(65 + node)),
-                    make("label", {}, link, " connected")), area)),
+                make("div", {}, make("label", {}, link, make("span", {}, make("strong", {}, String.fromCharCode(65 + node)), " connected")), area)),
         );
     }
 
     /** Sends an edit to the node: the difference between the old and the new text. @param {number} node */
     typed(node) {
         const old = [...(this.lab.view.texts?.[node] ?? "")];
-        const now = [...this.editors[node].area.value];
+        const { value: text, selectionEnd } = this.editors[node].area;
+        const now = [...text];
+        // Among equal letters, only the caret tells which one was typed or deleted.
+        const behind = old.join("").endsWith(text.slice(selectionEnd)) ? [...text.slice(selectionEnd)].length : 0;
         let start = 0;
-        while (start < Math.min(old.length, now.length) && old[start] === now[start]) start += 1;
+        while (start < Math.min(old.length, now.length) - behind && old[start] === now[start]) start += 1;
         let end = 0;
         while (end < Math.min(old.length, now.length) - start && old.at(-1 - end) === now.at(-1 - end)) end += 1;
         const gone = Array.from({ length: old.length - start - end }, () => ({ Delete: { index: start } }));
