@@ -86,9 +86,12 @@ fn a_clock_outside_its_bound_is_found_out_and_drawn() {
         seed + 1,
         capitalised(&violation.explanation)
     );
+    let commits = ["commit at t = 14, read x = none", "commit at t = 10, read y = none"];
+    let style = figure::marking(&report.trace, &scenario.style, &commits);
+    assert_eq!(style.marked.len(), 2);
     golden::check(
         "commit-wait-clock-outside.html",
-        &figure("commit-wait-clock-outside", &caption, &report.trace, &scenario.style),
+        &figure("commit-wait-clock-outside", &caption, &report.trace, &style),
     );
 }
 

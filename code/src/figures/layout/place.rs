@@ -11,6 +11,7 @@ use super::texts::{break_text, gaps_of, links, links_text};
 use super::{Label, Look, Place};
 use crate::story::Flight;
 use contract::node::NodeId;
+use simulator::What;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -88,7 +89,9 @@ impl<'a> Placer<'a> {
             let text = links_text(self.frame.story, self.frame.style, &moment.records);
             let x = i32::midpoint(columns[gap], columns[gap + 1]);
             let place = Place::level(Point::at(x, y), text_width(&text));
-            self.put(moment.records[0], &text, Look::Fault, [place]);
+            let first = moment.records[0];
+            let is_cut = matches!(self.frame.story.trace.records[first].what, What::Cut { .. });
+            self.put(first, &text, if is_cut { Look::Fault } else { Look::Note }, [place]);
         }
     }
 

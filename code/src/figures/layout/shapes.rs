@@ -49,13 +49,8 @@ impl<'a> Frame<'a> {
         let gutter = widths.chain(breaks).max().unwrap_or(0).max(text_width("ms")) + 6;
         let arrow_text = |flight: &Flight| {
             // A duplicate starts at the same point as the original packet, so `copy` is enough.
-            let copy = flight.id.copy > 0;
-            let text = if copy {
-                "copy".into()
-            } else {
-                abridged(&(style.label)(flight.packet), style.width)
-            };
-            (flight.began, text)
+            let label = || abridged(&(style.label)(flight.packet), style.width);
+            (flight.began, if flight.id.copy > 0 { "copy".into() } else { label() })
         };
         let arrow_texts = story.flights.iter().map(arrow_text).collect();
         let quiet = story.flights.iter().filter(|flight| (style.quiet)(flight.packet));
