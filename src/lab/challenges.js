@@ -14,6 +14,8 @@ class LabChallenges {
         this.goal = lab.about.goals.find(({ name }) => this.borrowed.has(name)) ?? this.open();
         /** Whether the reader has seen it met. It stays on the screen until they ask for the next one. */
         this.isMet = false;
+        /** The reader's last action before the lab prepared a run; null if it has prepared none. @type {unknown} */
+        this.inherited = null;
         this.label = make("small", { class: "lab-count" });
         this.task = make("strong");
         this.hint = make("details", { class: "lab-hint" });
@@ -21,11 +23,12 @@ class LabChallenges {
         this.list = make("details", { class: "lab-goals" });
     }
 
-    /** Sets aside the challenges that the story has met for the reader. */
+    /** Sets aside the challenges that the story or the opening has met for the reader. */
     inherit() {
         this.borrowed = new Set(this.lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name));
         this.goal = this.open();
         this.isMet = false;
+        this.inherited = this.lab.undone.at(-1);
     }
 
     /** Returns the first challenge that is not met yet, if possible one that this run leaves to the reader. */
@@ -40,9 +43,9 @@ class LabChallenges {
         return lab.mode === "play" || lab.mode === "hand" ? this.goal : undefined;
     }
 
-    /** Returns how the run does at that challenge. */
+    /** Returns how the run does at that challenge, unless the reader has not touched the run that the lab prepared. */
     result() {
-        const goal = this.current();
+        const goal = this.lab.undone.at(-1) === this.inherited ? undefined : this.current();
         return this.lab.view.outcomes.find(({ name }) => name === goal?.name);
     }
 

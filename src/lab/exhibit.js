@@ -49,6 +49,8 @@ class LabExhibit {
      */
     at(now, bound = Infinity, still = false) {
         const { run, stage, topic } = this;
+        // A handler is atomic, so the picture shows all of its effects or none.
+        while (["Send", "Deliver", "Store", "SetTimer", "CancelTimer", "Choose", "Facts"].includes(run.events[bound]?.kind)) bound += 1;
         const past = run.events.filter(({ at, record }) => at <= now && record < bound);
         stage.at(now, bound, still, past);
         const key = `${past.length} ${topic?.isAnimated && !still ? now : ""}`;
@@ -85,6 +87,12 @@ function labDiff(patch) {
     for (const end of [0, -1]) {
         while (old.length > 0 && old.at(end) === changed.at(end)) [old, changed].forEach((lines) => lines.splice(end, 1));
     }
-    return make("p", { class: "lab-diff" },
-        old.length > 0 && make("del", {}, `− ${old.join(" ")}`), changed.length > 0 && make("ins", {}, `+ ${changed.join(" ")}`));
+    const [before, after] = [old, changed].map((lines) => lines.join(" ").match(/\w+|\W/g) ?? /** @type {string[]} */ ([]));
+    const most = Math.min(before.length, after.length);
+    let [head, tail] = [0, 0];
+    while (head < most && before[head] === after[head]) head += 1;
+    while (head + tail < most && before.at(-1 - tail) === after.at(-1 - tail)) tail += 1;
+    const line = (/** @type {"del" | "ins"} */ tag, /** @type {string} */ sign, /** @type {string[]} */ words) => words.length > 0 && make(tag, {},
+        sign + words.slice(0, head).join(""), make("mark", {}, words.slice(head, words.length - tail).join("")), words.slice(words.length - tail).join(""));
+    return make("p", { class: "lab-diff" }, line("del", "− ", before), line("ins", "+ ", after));
 }

@@ -175,6 +175,7 @@ class Lab {
         const met = outcomes.findLast(({ record }) => record !== null)?.at;
         this.time.pause();
         if (pending.length > 0 || state.typed) return this.time.stand(this.time.end());
+        if (this.stop() < Infinity) return this.time.reach(this.stop());
         this.time.reach(violations.length > 0 ? Math.min(...violations) : met ?? state.now ?? this.time.end());
     }
 
@@ -183,7 +184,9 @@ class Lab {
         const { mode, story, view } = this;
         if (mode === "story") return story.steps[story.step].until;
         const broken = mode === "break" || mode === "compare" ? view.verdicts.filter(({ verdict }) => verdict === "broken") : [];
-        return Math.min(...broken.map(({ at }) => at ?? Infinity));
+        const times = broken.map(({ at }) => at ?? Infinity);
+        // One violation may lead straight to a worse one.
+        return times.length > 0 ? Math.max(...times.filter((at) => at < Math.min(...times) + 2e6)) : Infinity;
     }
 
     /** Plays a counterexample. It has been shrunk, so its cause begins with the first event that is worth a remark. */

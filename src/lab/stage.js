@@ -196,7 +196,7 @@ class LabStage {
         const past = (time - trip.leaves) / Math.max(1, lost && !isLostLater ? LAB_WAY : (trip.ends ?? Infinity) - trip.leaves);
         const gone = isLostLater ? past >= 1 : lost && (still || past >= stops);
         element.classList.toggle("stage-lost", gone);
-        const whole = gone || trip.ends === null ? stops : still ? 0.3 + 0.2 * Math.floor(3 * past) : past;
+        const whole = gone || trip.ends === null ? stops : still ? Math.floor(10 * past + 0.5) / 10 : past;
         // The two directions run side by side.
         packet.place = this.between([trip.from, trip.to], whole, 7 + 13 * packet.lane);
         element.setAttribute("transform", `translate(${packet.place})`);

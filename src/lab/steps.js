@@ -162,7 +162,9 @@ class LabTime {
         // The next part is fetched early, so that the packets in flight have their arrivals.
         const { begins, goes_on: goesOn, state } = lab.view;
         const isLate = this.now >= this.end() || (this.now > (begins + 2 * this.end()) / 3 && this.now > (state.now ?? 0) + 20e6);
-        if (goesOn && isLate) lab.reach(this.now);
+        // A longer run would move the last witness of a violation that keeps recurring.
+        const stopsHere = this.now < lab.stop() && lab.stop() <= this.end();
+        if (goesOn && isLate && !stopsHere) lab.reach(this.now);
         const { times } = lab.view;
         const stop = lab.stop() > this.now ? lab.stop() : Infinity;
         const until = Math.min(stop, lab.challenges.next(this.now), this.readable(passed));
