@@ -48,7 +48,7 @@ export async function testAlgorithms({ open, test, barriers }) {
 
     for (const theme of ["light", "navy"]) {
         await test(`pseudocode is legible on a phone, and material beyond the course is marked (${theme})`, async () => {
-            const { page } = await open("introduction", { theme, width: 390 });
+            const { page } = await open("reading", { theme, width: 390 });
             assert.deepEqual(await barriers(page, ".algorithm"), []);
             assert.ok(await page.locator("code.pseudocode").evaluate((it) => it.scrollWidth <= it.clientWidth), "long lines wrap");
             assert.equal(await page.locator(".pseudo-handler").first().innerText(), "initially");

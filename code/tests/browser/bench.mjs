@@ -99,14 +99,14 @@ for (const [path, name] of LABS) {
 async function animate(page, worked) {
     const before = await worked();
     const took = await page.evaluate(async () => {
-        const nodes = Array.from({ length: 7 }, (_, node) => ({ name: String.fromCharCode(65 + node), is: "up", cut: [] }));
+        const nodes = Array.from({ length: 7 }, (_, node) => String.fromCharCode(65 + node));
         const trips = Array.from({ length: 10 * 42 }, (_, record) => {
             const [from, to, leaves] = [record % 7, (record % 7 + 1 + Math.floor(record / 7) % 6) % 7, Math.floor(record / 42) * 10e6];
             return { record, from, to, leaves, ends: leaves + 10e6, lost: false, says: "a1", quiet: false };
         });
         // A class of the page's own scripts.
-        const stage = new LabStage({ trips, scenes: [], timers: [], cuts: [] }, nodes, "", () => {});
-        document.querySelector("#lab-raft .lab-stages")?.replaceChildren(stage.element);
+        const stage = new LabStage({ trips, scenes: [], timers: [], cuts: [] }, nodes, () => {});
+        document.querySelector("#lab-raft .lab-pictures")?.replaceChildren(stage.element);
         const start = performance.now();
         for (let frame = 0; frame < 200; frame += 1) {
             stage.at(frame * 0.5e6);

@@ -73,7 +73,7 @@ async function test(name, body, how = { viewport: { width: 1280, height: 900 } }
         page.on("pageerror", (error) => troubles.push(String(error)));
         await page.goto(server.url);
         await page.locator("#lab-own.lab-live").waitFor();
-        await more(page);
+        await page.getByLabel("Event", { exact: true }).press("Home");
         await body(page, page.locator("#lab-own"));
         assert.deepEqual(troubles, []);
         passed += 1;
@@ -85,17 +85,11 @@ async function test(name, body, how = { viewport: { width: 1280, height: 900 } }
     await context.close();
 }
 
-/** Takes a step and goes back, after which the lab offers all its controls, and unfolds "More". @param {Page} page */
-const more = (page) => page.locator(".lab-live").evaluate((root) => {
-    if (!root.matches(".lab-begun")) for (const step of ["forward", "back"]) root.querySelector(`[aria-label='One event ${step}']`).click();
-    root.querySelector(".lab-more").open = true;
-});
-
 /** @param {Locator} box @param {string} name */
 const click = (box, name) => box.getByRole("button", { name, exact: true }).first().click();
 
 /** @param {Locator} box */
-const broken = (box) => box.locator(".lab-status").getByText("✗ Broken: messages are delivered in the order");
+const broken = (box) => box.locator(".lab-harm").getByText("violates the guarantee “messages are delivered in the order");
 
 await test("your nodes: the page draws the nodes of the project, and shows their own state", async (_, box) => {
     for (const view of [".stage > svg", "figure.run svg"]) {
@@ -141,7 +135,6 @@ await test("your nodes: a reader drops, doubles and delivers packets, and crashe
 await test("your nodes: the run that failed is shown, and the worked solution beside it keeps the order", async (page, box) => {
     await page.getByRole("link", { name: "Show the run that failed" }).click();
     await broken(box).waitFor();
-    await more(page);
     await click(box, "Compare");
     await box.getByLabel("with", { exact: true }).selectOption("the worked solution");
     assert.deepEqual(await box.locator(".lab-titles strong").allInnerTexts(), ["your code", "the worked solution"]);

@@ -24,10 +24,11 @@ if (!folder) {
 const inRepository = (/** @type {string} */ path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 const browser = await launch("screenshots");
-const page = await browser.newPage({ viewport: { width: 1280, height: 1210 }, colorScheme: "light" });
+const page = await browser.newPage({ viewport: { width: 1280, height: 1310 }, colorScheme: "light" });
 await page.goto(pathToFileURL(resolve(folder, "index.html")).href);
 // The shop plays by itself, until it shows its result.
 await page.locator("#start output", { hasText: "paid twice" }).waitFor({ timeout: 120_000 });
+await page.locator(".lab-live").getByRole("button", { name: "Replay" }).waitFor({ timeout: 120_000 });
 await page.screenshot({ path: inRepository("code/tools/book/front-page.png") });
 
 await page.setViewportSize({ width: 1200, height: 630 });

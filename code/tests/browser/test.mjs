@@ -4,7 +4,7 @@
 //
 // The page is a path in the book without its extension. With --all, every snippet of the notebook is run as on a
 // published site, and not only a few. CHROMIUM names the browser; NOTEBOOK a
-// server that runs already.
+// server that runs already; ONLY a pattern for the names of the tests to run.
 // @ts-check
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
@@ -14,13 +14,17 @@ import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
+import { testExplorers } from "./explorers.mjs";
 import { testFigures } from "./figures.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
 import { testLabs } from "./labs.mjs";
+import { testPlaying } from "./playing.mjs";
+import { testPrinting } from "./printing.mjs";
 import { testPublished } from "./published.mjs";
 import { testReview } from "./review.mjs";
 import { testSnippets } from "./snippets.mjs";
 import { testTimestamps } from "./timestamps.mjs";
+import { testCounterexample } from "./topics/raft.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -55,11 +59,11 @@ const opened = new AsyncLocalStorage();
 /**
  * Opens a page of the book and notes everything that goes wrong on it.
  * @param {string} path
- * @param {{ theme?: string, width?: number, bypassCSP?: boolean }} [how]
+ * @param {{ theme?: string, width?: number, height?: number, reducedMotion?: "reduce", hasTouch?: boolean, bypassCSP?: boolean }} [how]
  */
-async function open(path, { theme = "light", width = 1200, bypassCSP = false } = {}) {
-    const viewport = { width, height: 900 };
-    const context = await browser.newContext({ viewport, bypassCSP });
+async function open(path, { theme = "light", width = 1200, height = 900, ...rest } = {}) {
+    const viewport = { width, height };
+    const context = await browser.newContext({ viewport, ...rest });
     opened.getStore()?.push(context);
     await context.addInitScript((theme) => {
         localStorage.setItem("mdbook-theme", theme);
@@ -108,11 +112,13 @@ async function run(page, code) {
 
 // ---- the tests ----
 
+const isWanted = (name) => new RegExp(process.env.ONLY ?? "").test(name);
 let passed = 0;
 let failed = 0;
 
 /** Runs a test, which may have others in it. @param {string} name @param {() => Promise<void>} body */
 async function test(name, body) {
+    if (!opened.getStore() && !isWanted(name)) return;
     /** @type {import("playwright-core").BrowserContext[]} */
     const contexts = [];
     const start = performance.now();
@@ -274,6 +280,10 @@ await test("the Anki deck is offered, and is there", async () => {
 });
 
 await testFirstClicks({ open, test, each });
+await testPlaying({ open, test, each });
+await testExplorers({ open, test, each });
+await testCounterexample({ open, test });
+await testPrinting({ open, test });
 await testAlgorithms({ open, test, barriers });
 await testDesign({ root: ROOT, open, test, each, barriers });
 await testFigures({ open, test, each });
@@ -349,7 +359,7 @@ await test("a published page sends the snippet with the crate to the Playground"
 });
 
 server.stop();
-await testPublished({ root: ROOT, all: ALL, browser, test });
+if (isWanted("published")) await testPublished({ root: ROOT, all: ALL, browser, test });
 await browser.close();
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
