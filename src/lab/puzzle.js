@@ -85,12 +85,14 @@ class LabPuzzle {
         this.lanes = make("div", { class: "lab-lanes" });
         this.says = make("p", { class: "explorer-says", role: "status" });
         this.instants = draw("svg", { class: "explorer-picture", "aria-hidden": "true" });
+        /** The dashed lines lie behind the boxes. */
+        this.lines = draw("svg", { width: "100%", "aria-hidden": "true" });
         const add = (/** @type {string} */ text, /** @type {boolean} */ writes) => button(text, () => this.add(writes));
         fill(
             root,
             make("p", { class: "explorer-head" }, make("strong", {}, "Linearizability"),
                 "Drag the operations, or their ends, until each has an instant at which it can take effect. Tap one to change its value."),
-            make("div", { class: "lab-history" }, this.lanes, this.instants),
+            make("div", { class: "lab-history" }, this.lines, this.lanes, this.instants),
             this.says,
             make("div", { class: "explorer-row" }, add("Add a set", true), add("Add a get", false),
                 button("Start again", () => this.reset())),
@@ -204,6 +206,7 @@ class LabPuzzle {
             this.blocks.forEach((_, index) => this.lanes.querySelector(`[data-key=block-${index}]`)?.classList.toggle("lab-misfit", index === misfit));
             const ordered = order.map(([operation]) => this.blocks[operation]);
             fill(this.instants, ...labLinearization(ordered, this.blocks[misfit ?? -1]));
+            fill(this.lines, ...this.instants.querySelectorAll("line"));
             fill(
                 this.says,
                 misfit === null

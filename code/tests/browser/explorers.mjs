@@ -47,7 +47,7 @@ async function clockSync(box) {
     await slide(box, { drift: 100, "syncs every": 10 });
     await shows(box, /within 60 ms .* 360 ms ahead/);
     await slide(box, { asymmetry: 100 });
-    await shows(box, /steers the clock to 50 ms ahead/, /request: \+100 ms/);
+    await shows(box, /half of the request.s extra 100 ms for clock error, so it steers the clock to 50 ms ahead/, /request: \+100 ms/);
     await slide(box, { asymmetry: 0, drift: 200, "syncs every": 20 });
     await shows(box, /240 ms ahead.*jumps backwards/);
     await slide(box, { drift: -200 });

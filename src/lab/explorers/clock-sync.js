@@ -111,9 +111,11 @@
     const says = ({ facts, values: { drift, asymmetry }, time }) => {
         const [first] = facts.queries;
         const step = facts.queries.find(({ stepped, second }) => stepped && second <= time);
+        const skew = `NTP assumes equal delays and mistakes half of the ${asymmetry > 0 ? "request" : "response"}'s extra ${Math.abs(asymmetry)} ms for clock error`;
+        if (step && asymmetry) return [`Time jumps ${step.estimate > 0 ? "backwards" : "forwards"}, yet the clock lands ${offset(step.error - step.estimate)}: NTP assumes equal delays, so it errs by half of their difference.`, true];
         if (step) return [`NTP finds the clock ${offset(step.estimate)}, too much to slew, so it steps the clock: time jumps ${step.estimate > 0 ? "backwards" : "forwards"}.`, true];
-        if (drift && time < first.second) return [`The quartz runs ${Math.abs(drift)} ppm ${drift > 0 ? "fast, so the clock gains" : "slow, so the clock loses"} ${ms(drift * first.second)} before it asks the server for the time.`];
-        if (asymmetry) return [`NTP assumes equal delays, but the ${asymmetry > 0 ? "request" : "response"} takes ${Math.abs(asymmetry)} ms longer, so it steers the clock to ${offset(first.error - first.estimate)}.`, true];
+        if (drift && !asymmetry && time < first.second) return [`The quartz runs ${Math.abs(drift)} ppm ${drift > 0 ? "fast, so the clock gains" : "slow, so the clock loses"} ${ms(drift * first.second)} before it asks the server for the time.`];
+        if (asymmetry) return [`${skew}, so it steers the clock to ${offset(first.error - first.estimate)}.`, true];
         if (!drift) return ["A perfect quartz never drifts, so NTP has nothing to correct."];
         if (time < explained(facts)) return [`NTP finds the clock ${offset(first.estimate)} and slews it: the clock runs slightly ${drift > 0 ? "slower" : "faster"}, and never jumps.`];
         return [`NTP keeps the clock within ${ms(Math.max(...allErrors(facts).map(Math.abs)))} of true time; left alone, it would be ${offset(facts.uncorrected)} after an hour.`];

@@ -35,7 +35,7 @@ class LabGroup {
         const violation = labViolation(run, /::(validity|agreement)/);
         for (const event of events) {
             const noted = this.note(event);
-            const doomed = event === violation?.event ? this.messages.get(violation.proof[0]?.value?.msg) : undefined;
+            const doomed = event === violation ? [...this.messages.values()].find((it) => this.isOwed(it)) : undefined;
             if (doomed) doomed.isDoomed = true;
             const message = doomed ?? noted;
             const remark = message && explain?.(event, message, this);
@@ -92,6 +92,16 @@ class LabGroup {
     /** Returns the names of the nodes that are up and have not delivered a message. @param {GroupMessage} message */
     lacking(message) {
         return this.members.filter((it) => !it.isDown && !it.delivered.includes(message)).map(({ name }) => name);
+    }
+
+    /** Returns whether a node lacks a message that a node which is up has broadcast or delivered. @param {GroupMessage} message */
+    isOwed(message) {
+        return this.lacking(message).length > 0 && this.members.some((it) => !it.isDown && (it.name === message.sender || it.delivered.includes(message)));
+    }
+
+    /** Returns whether a packet is a retransmission. @param {Trip} trip @param {LabRun} run */
+    static isRepeated(trip, run) {
+        return run.events[trip.record]?.cause?.kind === "Timeout";
     }
 
     /** Returns whether a packet is a copy that another node than the broadcaster passes on. @param {Trip} trip @param {LabRun} run */

@@ -27,7 +27,15 @@
         if (message.sender === name) return undefined;
         const arrived = copies.at(-1)?.message;
         if (arrived !== message) return say(`${arrived?.word} has reached ${name} at last, so ${name} can also deliver ${word} from its buffer.`, "good");
-        return say(`${name} delivers ${word} at once, because ${causes.length > 0 ? `it has already delivered everything that ⟨${vector}⟩ counts` : `${word} has no dependencies`}.`, "good");
+        const why = causes.length > 0 ? `it has already delivered everything that ⟨${vector}⟩ counts` : `${word} has no dependencies`;
+        const how = cause?.trip && detour(cause.trip, group.run);
+        return say(`${how ? `${how} ${word} to ${name}, which delivers it` : `${name} delivers ${word} at once`}, because ${why}.`, "good");
+    };
+
+    /** Says how a copy came, unless it is the broadcaster's first. @param {Trip} trip @param {LabRun} run */
+    const detour = (trip, run) => {
+        if (LabGroup.isForwarded(trip, run)) return `${run.names[trip.from]} has relayed`;
+        return LabGroup.isRepeated(trip, run) && `${run.names[trip.from]} has retransmitted`;
     };
 
     /** @param {number} x @param {number} y @param {number} width @param {GroupMessage} message @param {string} colour @param {string} [note] */

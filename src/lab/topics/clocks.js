@@ -110,9 +110,20 @@ class LabLifelines {
         const { past, run } = this.moment;
         const isShown = (/** @type {LabCausality["messages"][0]} */ { trip, send, end, receipt }) =>
             Math.max(trip.record, send.source.record) < past.length && ((receipt ?? send).column >= this.first || !end || end.record >= past.length);
+        const stubs = run.names.flatMap((_, node) => this.stub(node));
         const messages = this.causality.messages.filter(isShown).slice(-24).reverse().map((it) => this.message(it, isStamped, selected[0]));
         return [...run.names.map((_, node) => this.lifeline(node)), ...messages.map(([arrow]) => arrow), ...messages.flatMap((it) => it.slice(1)),
-            ...this.shown.map((event) => this.event(event, colour(event), selected))];
+            ...stubs, ...this.shown.map((event) => this.event(event, colour(event), selected))];
+    }
+
+    /** Stands for a node's events that have left the picture, where their messages begin. @param {number} node */
+    stub(node) {
+        const [y, next] = [this.y(node), this.shown.find((it) => it.node === node)];
+        if (!this.events.some((it) => it.node === node && it.column < this.first)) return [];
+        const width = Math.min(54, next ? this.x(next.column) - this.pill / 2 - 39 : Infinity);
+        this.taken.push([37 + width / 2, y]);
+        return [labBox(37, y - 14, width, 28, "soft", { fill: labColour("paper"), "fill-opacity": 1, "stroke-dasharray": "2 3", "stroke-width": 1 }),
+            labText(37 + width / 2, y + 4, width > 42 ? "earlier" : width > 14 ? "…" : "", { size: 12, colour: "soft" })];
     }
 
     /** @param {number} node */
@@ -297,7 +308,7 @@ const LAB_CLOCK = (() => {
         const colour = (/** @type {ClockEvent} */ it) => (it === other ? "two" : misorderedCause(it) ? "bad" : it === focus ? "one" : "soft");
         const clocks = moment.run.names.map((name, node) => `${name} has ${written(events.findLast((it) => it.node === node)?.time ?? []) || "no event"}.`);
         const verdict = other ? judge(other, focus).says : "";
-        const hint = room.height < 300 ? [] : [labText(width / 2, height + 14, "Tap two events to compare them.", { size: 12, colour: "soft" })];
+        const hint = room.height < 300 ? [] : [labText(width / 2, height + 14, "Tap two events to compare them, or a node to act on it.", { size: 12, colour: "soft" })];
         return {
             parts: [...lines.parts(colour, selected, true), ...hint, ...panels(selected, moment.run, room)],
             description: [...clocks, verdict].join(" "),

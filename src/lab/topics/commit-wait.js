@@ -149,15 +149,27 @@
             return draw("g", {}, labBox(x - half, y - 11, 2 * half, 14, "paper", { "fill-opacity": 1, stroke: "none" }), labText(x, y, text, { size: 12, colour, bold }));
         }
 
+        /** Returns a path down to the axis, from below the transactions in its way. @param {number} time @param {number} from */
+        plumb(time, from) {
+            const x = this.x(time);
+            const isInWay = (/** @type {TimedTransaction} */ it) => {
+                const times = [it.start ?? it.request, this.last(it)].flatMap((when) => [when.at, ...interval(this.moment.run.events, when)]);
+                const half = labWidth(this.words(it)[0], 12, true) / 2 + 4;
+                const middle = Math.max(half, Math.min(this.width - half, this.x((it.start && it.stamp) ?? it.request.at)));
+                return Math.abs(x - middle) < half || (x > this.x(Math.min(...times)) - 4 && x < this.x(Math.max(...times)) + 4);
+            };
+            return `M${x} ${Math.min(this.bottom, Math.max(from, ...this.shown.filter(isInWay).map((it) => this.y(it) + 51)))}V${this.bottom}`;
+        }
+
         axis() {
-            const { from, span, width, top, bottom, moment: { now } } = this;
+            const { from, span, width, bottom, moment: { now } } = this;
             const least = (span * 50) / width;
             const step = [1, 2, 5, 10].map((factor) => factor * 10 ** Math.floor(Math.log10(least))).find((it) => it >= least) ?? least;
             const parts = [labArrow(4, bottom, width - 2, bottom, "soft"), labText(width - 2, bottom + 31, "true time in ms", { size: 12, colour: "soft", anchor: "end" })];
             for (let time = Math.ceil(from / step) * step; time <= from + span; time += step) {
                 parts.push(labLine(`M${this.x(time)} ${bottom}v4`, "soft"), this.note(time, bottom + 18, ms(time), "soft"));
             }
-            return now < from || now > from + span ? parts : [labLine(`M${this.x(now)} ${top}V${bottom}`, "line"), ...parts];
+            return now < from || now > from + span ? parts : [labLine(`M${this.x(now)} ${bottom}l-4 -8h8z`, "soft", { fill: labColour("soft") }), ...parts];
         }
 
         /** Draws an interval of uncertainty. @param {number[]} ends @param {number} y @param {string} colour @param {string} text @param {Attributes} [look] */
@@ -206,7 +218,7 @@
             const diamond = (/** @type {number} */ at) => labLine(`M${x} ${at - 6}l5 6l-5 6l-5 -6z`, colour, { fill: labColour(colour) });
             const back = rival && this.shown.includes(rival) && this.x(rival.stamp ?? 0) > x + 14
                 ? [labArrow(this.x(rival.stamp ?? 0), this.bottom, x + 6, this.bottom, "bad", { "stroke-width": 2.5 })] : [];
-            return [labLine(`M${x} ${y + 22}V${this.bottom}`, colour, { "stroke-dasharray": "1 4", opacity: 0.55 }), diamond(y), diamond(this.bottom), ...back];
+            return [labLine(this.plumb(it.stamp, y), colour, { "stroke-dasharray": "1 4", opacity: 0.55 }), diamond(y), diamond(this.bottom), ...back];
         }
 
         /** Returns the two lines of text about a transaction. @param {TimedTransaction} it */
@@ -249,8 +261,9 @@
             const line = new Timeline(moment, room, isSmall ? 4 : 66);
             const { shown } = line;
             const rule = labText(room.width / 2, 58, "A write's two intervals of uncertainty must not overlap.", { size: 12, colour: "soft" });
+            const hint = labText(2, room.height - 3, "Tap a node to act on it or its clock.", { size: 12, colour: "soft", anchor: "start" });
             return {
-                parts: [...(isSmall ? [] : [...nodes(moment, room), rule]), ...line.axis(), ...(shown.length === 0 ? line.clocks() : []),
+                parts: [...(isSmall ? [] : [...nodes(moment, room), rule, hint]), ...line.axis(), ...(shown.length === 0 ? line.clocks() : []),
                     ...shown.flatMap((it) => line.bands(it)), ...shown.flatMap((it) => line.stamp(it)), ...shown.flatMap((it) => [...line.gap(it), ...line.lifetime(it)])],
                 description: shown.map((it) => `${line.words(it).join(", ")}.`).join(" ") || "No transaction has begun yet.",
             };

@@ -54,7 +54,7 @@
     const narrate = (run) => {
         const blind = run.subject === "detector-no-second-look" && labViolation(run, /completeness/);
         return run.events.flatMap((event) => explain(event, run))
-            .concat(blind ? labRemark(blind.event, "The crashed node is trusted forever, because no timer is left to notice its silence.", "harm") : []);
+            .concat(blind ? labRemark(blind, "The crashed node is trusted forever, because no timer is left to notice its silence.", "harm") : []);
     };
 
     /** Returns what one node believes about another, and whether it is right. @param {number[]} pair @param {LabMoment} moment */

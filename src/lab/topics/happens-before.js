@@ -78,7 +78,7 @@
             if (!focus) return { parts: lines.parts(() => "soft", [], false), description: "No event has happened yet." };
             const sorted = regions(focus, lines.events);
             const colour = (/** @type {ClockEvent} */ it) => REGIONS.find((_, i) => sorted[i].includes(it))?.[1] ?? "ink";
-            const hint = labText(room.width / 2, 12, "Tap an event to see its past and its future.", { size: 12, colour: "soft" });
+            const hint = labText(room.width / 2, 12, "Tap an event for its past and future, or a node to act on it.", { size: 12, colour: "soft" });
             return {
                 parts: [cone(lines, focus, sorted[0], -1), cone(lines, focus, sorted[2], 1), ...lines.parts(colour, [focus], false), ...legend(sorted, room), hint],
                 description: `Event ${named(focus)} is selected; ${REGIONS.map(([name], i) => `${name}: ${sorted[i].map(named).join(", ") || "none"}`).join("; ")}.`,

@@ -113,7 +113,7 @@
                 const names = blockers(moment)[node].map(({ name }) => name).join(", ");
                 return names ? [`awaits ${names}`] : [];
             },
-            label: (trip, run) => (LabGroup.isForwarded(trip, run) ? "" : trip.says),
+            label: (trip, run) => (labFind(labCarried(trip, run), "Message") && !LabGroup.isForwarded(trip, run) && !LabGroup.isRepeated(trip, run) ? trip.says : ""),
             packet: (trip, run) => (labFind(labCarried(trip, run), "Message") && LAB_GROUP_STAGE.packet?.(trip, run))
                 || [draw("circle", { r: LabGroup.isForwarded(trip, run) ? 2.5 : 5, fill: labColour("packet") })],
         },

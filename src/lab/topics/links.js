@@ -37,7 +37,7 @@ class LabPost {
         const violation = labViolation(run, /::delivery/);
         for (const event of events) {
             const noted = this.note(event);
-            const doomed = event === violation?.event ? this.messages.find((it) => violation.proof.includes(it.request)) : undefined;
+            const doomed = event === violation ? this.messages.findLast((it) => it.deliveries === 0 && !it.isForgotten) : undefined;
             if (doomed) doomed.isDoomed = true;
             const message = doomed ?? noted;
             const remark = message && explain(event, message, this);

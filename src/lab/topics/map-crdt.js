@@ -167,6 +167,7 @@
     LAB_TOPICS["map-crdt"] = {
         title: "Map CRDT",
         bugs: [["map-last-to-arrive-wins", "Last arrival wins"], ["map-clock-not-raised", "Clock ignores others"], ["map-own-not-counted", "Clock never ticks"]],
+        opensAtEnd: true,
         stage: {
             height: 190,
             radius: 36,

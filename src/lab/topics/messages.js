@@ -15,13 +15,12 @@ function labCarried({ id, record }, { events }) {
 }
 
 /**
- * Finds a violated guarantee. Returns the event from which on it is violated, and the events that prove it.
+ * Returns the event from which on a guarantee is violated. It goes by time, because a comparison numbers a verdict's records over both runs.
  * @param {LabRun} run @param {RegExp} name
  */
 function labViolation({ view, stage, events }, name) {
     const verdict = view.verdicts.find((it) => it.verdict === "broken" && view.stages[it.side] === stage && name.test(it.name));
-    const event = verdict && events.findLast(({ at }) => at <= (verdict.at ?? Infinity));
-    return event && { event, proof: verdict.records.flatMap((record) => events[record] ?? []) };
+    return verdict && events.findLast(({ at }) => at <= (verdict.at ?? Infinity));
 }
 
 /** @param {LabEvent} event @param {string} says @param {Remark["tone"]} [tone] @returns {Remark} */

@@ -43,20 +43,26 @@
             return say(`Replica ${event.details.id[0]} answers “${shown(value[1].value)}”, but ${name}'s read waits, because a minority could have missed a write.`, "wait");
         }
         if (kind !== "Deliver") return undefined;
-        if (!isWrite) return explainResult(event, operation);
+        if (!isWrite) return explainResult(event, operation, run);
         const newer = run.events.findLast((it) => it.record < event.record && it.value?.is === "Has" && compare(it.value[1], operation.pair) > 0)?.value[1];
         if (newer) return say(`${title(operation)} completes, but loses to ${shown(newer.value)}, whose timestamp ${timestamp(newer.stamp)} is greater than ${timestamp(operation.pair.stamp)}.`);
-        return 2 * replies.size > run.names.length ? say(`${title(operation)} completes, because ${members(operation)} have acknowledged it and form a majority.`, "good")
+        const crashed = run.names.filter((it, node) => replies.has(it) && run.stage.scenes.findLast((scene) => scene.node === node && scene.record <= event.record)?.is === "down");
+        const late = crashed.length > 0 && `${labList(crashed)} acknowledged it before crashing, which still counts towards the majority`;
+        return 2 * replies.size > run.names.length ? say(`${title(operation)} completes, because ${late || `${members(operation)} have acknowledged it and form a majority`}.`, "good")
             : say(`${title(operation)} completes with only ${members(operation)}'s acknowledgement, so a read quorum can miss it.`, "harm");
     };
 
-    /** @param {LabEvent} event @param {QuorumOperation} read */
-    const explainResult = (event, read) => {
+    /** @param {LabEvent} event @param {QuorumOperation} read @param {LabRun} run */
+    const explainResult = (event, read, run) => {
         const answers = [...read.replies].sort((a, b) => compare(b[1], a[1])).map(([name, pair]) => ({ name, value: shown(pair.value) }));
         const [[newest], result] = [answers, shown(event.value.result[0])];
         const [returns, stale] = [`${title(read)} returns ${result}`, answers.find(({ value }) => value !== newest.value)];
         if (result !== newest.value) return labRemark(event, `${returns}, although ${newest.name} answered ${newest.value}, because it does not compare the timestamps.`, "harm");
         if (read.isHarm) return labRemark(event, `${returns} and misses a completed write, because the two quorums share no replica.`, "harm");
+        const isEarly = !run.events.some((it) => it.kind === "Deliver" && it.record < read.request.record && it.value.result.is !== "Got");
+        if (result === "nothing" && isEarly) {
+            return labRemark(event, `${returns}, which is allowed, because no write had completed when it began.`, "good");
+        }
         return labRemark(event, stale ? `${returns}: ${stale.name} answered “${stale.value}”, but ${newest.name}'s answer has the greater timestamp.`
             : `${returns}, because ${members(read)} form a majority and gave the same answer.`, "good");
     };
@@ -70,10 +76,10 @@
         const story = { remarks: [] };
         for (const event of events) {
             const noted = note(event, all);
-            const blocked = event === stuck?.event ? [...all.values()].find((it) => !it.end) : undefined;
+            const blocked = event === stuck ? [...all.values()].find((it) => !it.end) : undefined;
             const operation = blocked ?? noted;
             if (!operation) continue;
-            if (blocked || (!operation.isWrite && event === stale?.proof.at(-1))) operation.isHarm = true;
+            if (blocked || (!operation.isWrite && event.kind === "Deliver" && event.at === stale?.at)) operation.isHarm = true;
             const remark = explain(event, operation, run);
             if (!remark) continue;
             story.remarks.push(remark);
@@ -129,6 +135,7 @@
     LAB_TOPICS.quorum = {
         title: "Quorum reads and writes",
         bugs: [["quorum-write-one", "One ack is enough"], ["quorum-last-answer-wins", "Ignore timestamps"], ["quorum-waits-for-all", "Wait for all"]],
+        opensAtEnd: true,
         narrate: (run) => follow(run, run.events).remarks,
         stage: {
             radius: 22,

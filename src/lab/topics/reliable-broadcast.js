@@ -64,10 +64,19 @@
         return labComputer(name, moment.scenes[node], ["soft", "good"][copies.filter((it) => it.isDelivered).length] ?? "bad");
     };
 
+    /** Remarks on the crash of a broadcaster whose message is already being forwarded. @param {LabEvent} event @param {LabRun} run */
+    const explainCrash = (event, run) => {
+        if (event.kind !== "Crash" || run.subject === "eager-no-relay") return [];
+        const group = new LabGroup(run, run.events.slice(0, event.record + 1));
+        const message = [...group.messages.values()].findLast(({ sender }) => sender === event.name);
+        const heirs = group.members.filter((it) => message && !it.isDown && it.delivered.includes(message)).map(({ name }) => name);
+        return message && heirs.length > 0 ? labRemark(event, `${event.name} crashes, but ${message.word} survives, because it has already been forwarded by ${labList(heirs)}.`) : [];
+    };
+
     LAB_TOPICS["reliable-broadcast"] = {
         title: "Reliable broadcast",
         bugs: [["eager-no-relay", "Never forward"], ["eager-sender-is-the-last-hop", "Credit the forwarder"], ["eager-name-without-sender", "IDs without a sender"]],
-        narrate: (run) => new LabGroup(run, run.events, explain).remarks,
+        narrate: (run) => [...run.events.flatMap((event) => explainCrash(event, run)), ...new LabGroup(run, run.events, explain).remarks],
         stage: {
             ...LAB_GROUP_STAGE,
             radius: 22,

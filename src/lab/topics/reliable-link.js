@@ -24,9 +24,13 @@
             : say(`${to} has never delivered ${word}, but discards it because its number looks old.`, "harm");
     };
 
-    /** @param {LabEvent} event */
-    const explainLoss = (event) => {
+    /** @param {LabEvent} event @param {number} record @param {LabEvent[]} events */
+    const explainLoss = (event, record, events) => {
         const { kind, details, cause } = event;
+        const word = kind === "Lose" && cause?.cause?.kind === "Timeout" && cause.value?.msg;
+        if (word && events.slice(record).some((it) => it.kind === "Send" && it.value?.msg === word)) {
+            return labRemark(event, `The retransmission of ${word} is lost, but ${cause?.name} keeps trying until it gets an acknowledgement.`, "wait");
+        }
         if (kind !== "Lose" || cause?.value?.is !== "Ack" || details.why === "Down") return [];
         return labRemark(event, `Number ${cause.value.number} has reached ${cause.name}, but the acknowledgement is lost, which to the sender looks like a lost message.`, "harm");
     };
@@ -53,7 +57,7 @@
         const { from, to } = post.link;
         const times = (/** @type {number} */ count) => ["once", "twice"][count - 1] ?? `${count} times`;
         const outbox = post.on().filter((it) => !it.isAcknowledged && !it.isForgotten)
-            .map((message) => ({ message, colour: "wait", note: message.tries > 0 ? `sent ${times(message.tries)}` : "queued" }));
+            .map((message) => ({ message, colour: "wait", note: message.tries > 0 ? `${message.tries} attempt${message.tries > 1 ? "s" : ""}` : "queued" }));
         const inbox = post.inbox().map(({ message, isRepeated }) =>
             ({ message, colour: isRepeated ? "bad" : "good", note: isRepeated ? "delivered again" : `received ${times(message.arrivals)}` }));
         const doomed = post.on().filter((it) => it.isDoomed).map((message) => ({ message, colour: "bad", note: "never delivered" }));

@@ -71,6 +71,15 @@
         return { says: `${placement(origin, positions)}, and ${name} uses the same position.` };
     };
 
+    /** Returns the remark on words that the latest reconnection has mixed. @param {LabRun} run @returns {Remark[]} */
+    const interleaving = (run) => {
+        const [changes, heal] = [labChanges(run), run.events.findLast(({ kind }) => kind === "Heal")];
+        const isOutdated = changes.some(({ request, event }) => request && event.record > (heal?.record ?? -1));
+        if (isOutdated || run.stage !== run.view.stages[0] || !run.view.notes.some((note) => note.includes("interleaved"))) return [];
+        const says = "The texts agree, but the words are interleaved: a known flaw of this CRDT, as both took positions in the same gap.";
+        return changes.slice(-1).map(({ event }) => ({ record: event.record, says, tone: "harm" }));
+    };
+
     /** Aligns two texts, so that each id appears once. @param {string} one @param {string} other @param {Map<string, TextPosition>} positions */
     const aligned = (one, other, positions) => {
         let [all, next] = ["", 0];
@@ -189,7 +198,7 @@
         board,
         narrate(run) {
             const positions = positionsOf(run);
-            return [...labChanges(run).map((it) => ({ record: it.event.record, ...remark(run, it, positions) })), ...labDivergence(run, REASONS[run.subject])];
+            return [...labChanges(run).map((it) => ({ record: it.event.record, ...remark(run, it, positions) })), ...interleaving(run), ...labDivergence(run, REASONS[run.subject])];
         },
     };
 }

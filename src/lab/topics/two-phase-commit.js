@@ -15,6 +15,8 @@
 
     const doubters = (/** @type {Ballot} */ { participants, states }) => participants.filter((name) => states[name] === "in doubt");
     const withoutYes = (/** @type {Ballot} */ { participants, votes }) => participants.filter((name) => !votes[name]);
+    const having = (/** @type {Ballot} */ { participants, states }, /** @type {string} */ state) => labList(participants.filter((name) => states[name] === state));
+    const isSplit = (/** @type {Ballot} */ ballot) => having(ballot, "committed") && ballot.log === "abort";
     const isRash = (/** @type {Ballot} */ ballot) => ballot.log === "commit" && withoutYes(ballot).length > 0;
 
     /** Notes an event, and returns the transaction that it concerns. @param {LabEvent} event @param {Map<string, Ballot>} ballots */
@@ -36,6 +38,10 @@
         const [{ kind, name, value, cause }, { tx, participants, log }, say] = [event, ballot, labRemark.bind(null, event)];
         const waiting = labList(doubters(ballot));
         if (ballot.isStuck) return say(`The coordinator has restarted but does not resend its decision, which leaves ${waiting} locked forever.`, "harm");
+        if (isSplit(ballot) && having(ballot, "aborted") && kind === "Store") {
+            return say(`${tx} is committed at ${having(ballot, "committed")} but aborted at ${having(ballot, "aborted")}, because the coordinator announced a decision that it had not logged.`, "harm");
+        }
+        if (kind === "Crash" && log === "undecided" && withoutYes(ballot).length === 0) return say("The coordinator has every yes, but crashes before it has logged “commit”.", "harm");
         if (kind === "Crash") return say(`The coordinator crashes. Having voted yes, ${waiting} may neither commit nor abort until a decision arrives.`, "harm");
         switch (`${kind} ${value.is}`) {
             case "Request Begin": return say(`The client begins ${tx} by sending writes to ${labList(participants)}. They must take effect everywhere or nowhere.`);
@@ -49,8 +55,11 @@
             case "Store Ended":
                 if (cause?.value?.is === "Prepare") return say(`${name} votes no and aborts ${tx}, because it does not hold the transaction's writes and locks.`);
                 if (isRash(ballot)) return say(`${name} commits ${tx} as told, although the coordinator never had a yes from ${labList(withoutYes(ballot))}.`, "harm");
+                if (value[1] === "Commit" && log !== "commit") return say(`${name} commits ${tx} as told, but the coordinator sent that decision without logging it first.`, "harm");
                 return log === "commit" ? say(`${name} learns the decision, so it commits ${tx} and releases its lock.`, "good")
                     : say(`${name} learns the decision, so it aborts ${tx} and releases any lock that it held for it.`);
+            case "Send Decision":
+                return cause?.kind === "Recover" && log === "commit" ? say(`The coordinator restarts, finds “commit” for ${tx} in its log, and sends that decision again.`, "good") : undefined;
             case "Timeout Acks":
                 return labEffects(run, event, "Send").length > 0 ? say(`The coordinator resends its decision on ${tx}, because an acknowledgement is missing.`, "wait") : undefined;
             default: return undefined;
@@ -60,11 +69,13 @@
     /** @param {LabEvent} event @param {Ballot} ballot @param {LabRun} run */
     const explainDecision = (event, ballot, run) => {
         const [{ tx, log }, absent, say] = [ballot, labList(withoutYes(ballot)), labRemark.bind(null, event)];
+        const committed = having(ballot, "committed");
+        if (committed) return say(`${committed} has committed ${tx}, but the restarted coordinator finds no decision in its log, and tells the rest to abort.`, "harm");
         if (isRash(ballot)) {
             const why = run.subject === "two-phase-majority" ? "it settles for a majority" : "it treats silence as consent";
             return say(`The coordinator commits ${tx} without a yes from ${absent}, because ${why}.`, "harm");
         }
-        if (log === "commit") return say(`Phase 2: every vote is yes, so the coordinator logs “commit” for ${tx} before it tells any participant.`, "good");
+        if (log === "commit") return say(`Phase 2: every vote is yes, so the coordinator logs “commit” for ${tx} ${run.subject === "two-phase-tells-before-it-writes" ? "after it tells the participants" : "before it tells any participant"}.`, "good");
         const why = { Timeout: `its timeout expired without a vote from ${absent}`, Receive: "a single no is a veto" }[event.cause?.kind ?? ""];
         return say(`The coordinator aborts ${tx}, because ${why ?? "it has restarted and finds no decision in its log"}.`);
     };
@@ -76,7 +87,7 @@
         const story = { ballots: new Map(), remarks: [] };
         for (const event of events) {
             const noted = note(event, story.ballots);
-            const blocked = event === stuck?.event ? story.ballots.get(stuck.proof[0]?.value?.[0]) : undefined;
+            const blocked = event === stuck ? [...story.ballots.values()].find((it) => doubters(it).length > 0) : undefined;
             if (blocked) blocked.isStuck = true;
             const ballot = blocked ?? noted;
             const remark = ballot && explain(event, ballot, run);
@@ -95,6 +106,7 @@
     /** @param {Ballot} ballot @param {string} name */
     const colourOf = (ballot, name) => {
         const state = ballot.states[name];
+        if (isSplit(ballot)) return "bad";
         if (state === "in doubt") return ballot.isStuck ? "bad" : "wait";
         return state === "committed" ? (ballot.votes[name] ? "good" : "bad") : "soft";
     };
@@ -119,7 +131,7 @@
         return {
             description: [`The coordinator's log: ${entry}.`, ...participants.map((name) => `${name} is ${states[name] ?? "not prepared"}.`)].join(" "),
             parts: [labNote(180, 13, "the coordinator's log, and the votes that reached it", { anchor: "middle" }),
-                labBox(115, 20, 130, 28, isRash(ballot) ? "bad" : { commit: "good", undecided: "wait" }[log] ?? "line"), labText(180, 39, entry, { size: 14, bold: true }),
+                labBox(115, 20, 130, 28, isRash(ballot) || isSplit(ballot) ? "bad" : { commit: "good", undecided: "wait" }[log] ?? "line"), labText(180, 39, entry, { size: 14, bold: true }),
                 ...participants.flatMap((name, place) => column(ballot, name, (360 * (place + 0.5)) / participants.length))],
         };
     };
@@ -147,16 +159,16 @@
     };
 
     /** The client and the coordinator are above an arc of participants, so that no link crosses a node. @param {LabRun} run */
-    const places = ({ names }) => [[36, 46], [190, 60], ...names.slice(FIRST_PARTICIPANT).map((_, place, { length }) => {
+    const places = ({ names }) => [[36, 42], [190, 42], ...names.slice(FIRST_PARTICIPANT).map((_, place, { length }) => {
         const across = length === 1 ? 0 : (2 * place) / (length - 1) - 1;
-        return [190 + 115 * across, 174 - (length > 2 ? 28 : 15) * across ** 2];
+        return [190 + 115 * across, 136 - (length > 2 ? 24 : 4) * across ** 2];
     })];
 
     LAB_TOPICS["two-phase-commit"] = {
         title: "Two-phase commit",
-        bugs: [["two-phase-timeout-commits", "Commit on timeout"], ["two-phase-majority", "A majority is enough"], ["two-phase-not-told-again", "Silent after a restart"]],
+        bugs: [["two-phase-tells-before-it-writes", "Tell first, log later"], ["two-phase-majority", "A majority is enough"], ["two-phase-not-told-again", "Silent after a restart"]],
         narrate: (run) => follow(run, run.events).remarks,
-        stage: { radius: 22, places, figure, captions },
+        stage: { height: 180, radius: 22, places, figure, captions },
         board,
     };
 }

@@ -53,6 +53,7 @@ export const CHECKS = {
         await it.seesOnBoard(/“chair”\. Positions: 1\/4, 1\/2, 5\/8, 3\/4, 7\/8/);
         await editApart(it);
         await it.seesOnBoard(/63\/64, 63\/64/);
+        await it.sees(".lab-says", /interleaved: a known flaw/);
         await append(it, "A", `${" and so on".repeat(6)} 🦊`);
         await it.sees(".lab-board", /␣🦊.*1 −2−71by A.*zoom/);
         await it.canRead();

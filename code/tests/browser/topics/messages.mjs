@@ -34,10 +34,18 @@ export const CHECKS = {
         await it.stepTo(/C receives "b1/);
         await it.seesOnBoard(/C has delivered nothing; it buffers b1/);
         await endsWith(it, /C has delivered a1 and b1; it buffers nothing/, /deliver b1 from its buffer/);
+        await it.press("Start again");
+        await it.rewind();
+        await drop(it, /A sends "a1 .* to B/, /A → B: a1/);
+        await it.more(false);
+        await it.stepTo(/B delivers a1/);
+        await it.sees(".lab-says", /C has relayed a1 to B/);
     },
     async "reliable-broadcast"(it) {
         await it.enter("Break it");
         await endsWith(it, /^c1 is delivered at B and C\./, /never delivered at A, because C has crashed/);
+        await it.enter("Compare");
+        await it.sees(".lab-says > :last-child:not([data-tone=harm])", /^Without the bug/);
     },
     async "fifo-link"(it) {
         await it.rewind();
@@ -52,6 +60,7 @@ export const CHECKS = {
         await drop(it, /B sends "[Aa]ck 3/, /^Packet [Aa]ck 3/);
         await it.stepTo(/B receives .*charlie/);
         await it.seesOnBoard(/delivered alfa, bravo and charlie, and the outbox holds charlie/);
+        await it.sees(".lab-board", /2 attempts/);
         await it.sees(".lab-says", /without delivering it twice/);
     },
     async "failure-detector"(it) {
@@ -63,12 +72,22 @@ export const CHECKS = {
         await it.rewind();
         await it.stepTo(/B receives "1 /);
         await it.seesOnBoard(/A answered nothing\. B answered 1\. B is in both quorums\.$/);
+        await it.rewind();
+        await it.stepTo(/C sends "?ok/i);
+        await it.actAndPause("Node C", "Crash it");
+        await it.stepTo(/A receives "?ok.*from B/i);
+        await it.sees(".lab-says", /C acknowledged it before crashing/);
+        await it.enter("Compare");
+        await it.sees(".lab-says [data-tone=harm]:first-child", /misses a completed write/);
+        await it.sees(".lab-says [data-tone=good]", /no write had completed/);
     },
     async "two-phase-commit"(it) {
         await it.rewind();
         await it.stepTo(/D sends "yes/);
         await it.actAndPause("Node coordinator", "Crash it");
         await endsWith(it, /undecided\. C is in doubt\. D is in doubt/, /must keep its lock/);
+        await it.enter("Break it");
+        await endsWith(it, /T1: abort\. C is committed/, /C has committed T1, .* tells the rest to abort/);
     },
 };
 
