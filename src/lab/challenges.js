@@ -26,7 +26,9 @@ class LabChallenges {
     /** Sets aside the challenges that the story or the opening has met for the reader. */
     inherit() {
         this.borrowed = new Set(this.lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name));
-        this.goal = this.open();
+        const goal = this.open();
+        // A typed text is judged by its latest disconnection, but a story cannot be undone.
+        this.goal = goal && this.borrowed.has(goal.name) && !this.lab.view.state.typed ? undefined : goal;
         this.isMet = false;
         this.inherited = this.lab.undone.at(-1);
     }
@@ -81,7 +83,7 @@ class LabChallenges {
         refill(this.outcome, [goal, isMet, isShown, !isMet && near], () => {
             if (goal && isMet) return [make("p", {}, make("strong", {}, isShown ? "✓ Solved. " : "✓ Solved earlier. "), isShown && goal.learnt), this.onward()];
             if (isBorrowed && isShown) return [make("p", {}, "This run already meets the challenge."), button("Try it yourself", () => this.retry(goal))];
-            return [near && make("p", {}, make("strong", {}, "Not yet. "), near), near && button("Try again", () => lab.startAgain())];
+            return [near && make("p", {}, make("strong", {}, "Not yet. "), near), near && !lab.view.state.typed && button("Start over", () => lab.startAgain())];
         });
         this.showList();
     }

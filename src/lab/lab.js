@@ -202,6 +202,7 @@ class Lab {
         this.modes.setAside = null;
         this.mode = "play";
         this.challenges.borrowed.clear();
+        this.challenges.goal ??= this.challenges.open();
         this.time.pause();
         this.do(keepsSettings ? "Restart" : "Reset", this.topic?.opensAtEnd ? "end" : "start");
     }
@@ -305,10 +306,11 @@ class Lab {
 
     /** Returns the label and the headline of a lab that shows no challenge. */
     heading() {
-        const { mode, story, about, view: { state } } = this;
+        const { mode, story, about, view: { state, verdicts } } = this;
+        const broken = verdicts.find(({ verdict }) => verdict === "broken");
         const bug = about.twins.find(({ name }) => name === state.run.subject)?.bug;
         if (mode === "story") return [`Step ${story.step + 1} of ${story.steps.length}`, ""];
-        if (mode === "compare") return ["Same requests, same faults", ""];
+        if (mode === "compare") return [broken ? `At stake: ${broken.says}` : "Same requests, same faults", ""];
         if (mode === "predict") return ["Predict", ""];
         return bug ? ["Break it: choose a bug", this.exhibits[0].topic ? "" : `With a bug: ${bug}`] : ["", about.caption];
     }

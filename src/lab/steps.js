@@ -24,7 +24,9 @@ class LabTime {
             "aria-label": "Event",
             input: () => {
                 this.go(this.slider.valueAsNumber);
-                if (this.slider.value === this.slider.max && lab.mode !== "story" && lab.stop() <= this.end()) this.stand(lab.stop());
+                // Records without a sentence may follow the last one.
+                const end = lab.view.goes_on ? lab.stop() : Math.min(lab.stop(), this.end());
+                if (this.slider.value === this.slider.max && lab.mode !== "story" && end <= this.end()) this.stand(end);
             },
         });
         this.told = make("output", { class: "lab-told", "aria-live": "off" });

@@ -1,5 +1,5 @@
 // The guarantees of a lab, as they stand at the moment shown.
-/* global make, refill */
+/* global make, refill, button */
 /* exported LabVerdicts */
 
 class LabVerdicts {
@@ -47,12 +47,13 @@ class LabVerdicts {
 
     /** Names a broken guarantee beside the picture, unless the answer to a challenge explains it. @param {Verdict[]} shown */
     showHarm(shown) {
-        const { exhibits, challenges } = this.lab;
+        const { exhibits, challenges, mode, modes } = this.lab;
         const broken = exhibits.map((_, side) => shown.find((it) => it.side === side && it.verdict === "broken"));
-        exhibits.forEach(({ mark }, side) => refill(mark, !broken[side], () => [broken[side] && " ✗ breaks a guarantee"]));
+        exhibits.forEach(({ mark }, side) => refill(mark, !broken[side], () => [broken[side] && " ✗ guarantee violated"]));
         const harm = exhibits.length === 1 && !challenges.outcome.hasChildNodes() && broken[0];
         const says = harm ? `✗ This run violates the guarantee “${harm.says}”${exhibits[0].topic ? "" : `: ${harm.why}`}.` : "";
-        refill(this.harm, says, () => [says]);
+        const canCompare = says && mode === "break" && exhibits[0].topic;
+        refill(this.harm, says, () => [says && make("span", {}, says), canCompare && button("Without the bug", () => modes.enter("compare"))]);
     }
 
     /** Summarises the verdicts in one line. @param {Verdict[]} shown */

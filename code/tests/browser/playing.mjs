@@ -47,6 +47,7 @@ async function playAll(lab) {
         if (!lab.verdicts.harm.textContent) faults.add(`${bug} does not reach its violation`);
         await lab.modes.enter("compare", bug);
         play(`${bug}, compared`, 200);
+        if (lab.sentence.firstChild.dataset.tone !== "harm") faults.add(`${bug}: the last sentence names no harm`);
         if (lab.exhibits.map(({ mark }) => mark.hasChildNodes()).join() !== "true,false") faults.add(`${bug}: the compared runs do not differ`);
     }
     return [...faults];
