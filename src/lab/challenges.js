@@ -26,9 +26,7 @@ class LabChallenges {
     /** Sets aside the challenges that the story or the opening has met for the reader. */
     inherit() {
         this.borrowed = new Set(this.lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name));
-        const goal = this.open();
-        // A typed text is judged by its latest disconnection, but a story cannot be undone.
-        this.goal = goal && this.borrowed.has(goal.name) && !this.lab.view.state.typed ? undefined : goal;
+        this.goal = this.open();
         this.isMet = false;
         this.inherited = this.lab.undone.at(-1);
     }
@@ -79,10 +77,13 @@ class LabChallenges {
         refill(this.hint, goal ?? null, () => (goal ? [make("summary", {}, "Hint"), make("p", {}, goal.hint)] : []));
         const near = result && lab.time.now >= result.at ? result.near : null;
         const isShown = record !== undefined;
-        this.outcome.classList.toggle("lab-met", isMet || (isBorrowed && record !== undefined));
-        refill(this.outcome, [goal, isMet, isShown, !isMet && near], () => {
+        // A typed text is judged by its latest disconnection, but a story cannot be undone.
+        const isTold = isBorrowed && this.inherited !== null && !lab.view.state.typed;
+        const done = isTold ? "The story has already done this." : isBorrowed && isShown && "This run already meets the challenge.";
+        this.outcome.classList.toggle("lab-met", isMet || Boolean(done));
+        refill(this.outcome, [goal, isMet, isShown, done, !isMet && near], () => {
             if (goal && isMet) return [make("p", {}, make("strong", {}, isShown ? "✓ Solved. " : "✓ Solved earlier. "), isShown && goal.learnt), this.onward()];
-            if (isBorrowed && isShown) return [make("p", {}, "This run already meets the challenge."), button("Try it yourself", () => this.retry(goal))];
+            if (goal && done) return [make("p", {}, done), button("Try it yourself", () => this.retry(goal))];
             return [near && make("p", {}, make("strong", {}, "Not yet. "), near), near && !lab.view.state.typed && button("Start over", () => lab.startAgain())];
         });
         this.showList();

@@ -87,7 +87,7 @@ function labDiff(patch) {
     for (const end of [0, -1]) {
         while (old.length > 0 && old.at(end) === changed.at(end)) [old, changed].forEach((lines) => lines.splice(end, 1));
     }
-    const [before, after] = [old, changed].map((lines) => lines.join(" ").match(/\w+|\W/g) ?? /** @type {string[]} */ ([]));
+    const [before, after] = [old, changed].map((lines) => lines.join("\n").replace(/(?<![;{}])\n/g, " ").match(/\w+|\W/g) ?? /** @type {string[]} */ ([]));
     const most = Math.min(before.length, after.length);
     let [head, tail] = [0, 0];
     while (head < most && before[head] === after[head]) head += 1;

@@ -9,6 +9,8 @@
 
 /** The width in pixels from which a lab has room for a wide picture. */
 const LAB_WIDE = 620;
+/** The nanoseconds for which a correct run may play on after the run beside it has failed. */
+const LAB_SOON = 200e6;
 
 class Lab {
     /**
@@ -179,10 +181,18 @@ class Lab {
         this.time.reach(violations.length > 0 ? Math.min(...violations) : met ?? state.now ?? this.time.end());
     }
 
-    /** Returns the time at which playback stops: the end of the story's step, or the violation that a bug leads to. */
+    /** Returns the time at which playback stops: the end of the story's step, a bug's violation, or the success of the run beside it. */
     stop() {
-        const { mode, story, view } = this;
+        const { mode, story, exhibits } = this;
         if (mode === "story") return story.steps[story.step].until;
+        const [failure, remarks] = [this.failure(), exhibits[1]?.remarks ?? []];
+        if (remarks.findLast(({ at }) => at <= failure)?.tone === "good") return failure;
+        return remarks.find(({ at, tone }) => tone === "good" && at > failure && at <= failure + LAB_SOON)?.at ?? failure;
+    }
+
+    /** Returns the time of the violation that a bug leads to. */
+    failure() {
+        const { mode, view } = this;
         const broken = mode === "break" || mode === "compare" ? view.verdicts.filter(({ verdict }) => verdict === "broken") : [];
         const times = broken.map(({ at }) => at ?? Infinity);
         // One violation may lead straight to a worse one.
@@ -274,8 +284,10 @@ class Lab {
     /** Shows the moment of the cursor in all views. */
     showMoment() {
         const { time, exhibits } = this;
+        // A run with a bug waits at its violation while the correct one plays on.
+        const times = [time.now <= this.stop() ? Math.min(time.now, this.failure()) : time.now, time.now];
         // Compared runs share one numbering of records, so only the time identifies the moment.
-        this.tell(exhibits.map((exhibit) => exhibit.at(time.now, exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
+        this.tell(exhibits.map((exhibit, side) => exhibit.at(times[side], exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
         this.challenges.show();
         this.verdicts.show();
         if (this.root.classList.contains("lab-covered")) return this.picture.curtain(Infinity);

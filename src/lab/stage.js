@@ -221,7 +221,7 @@ class LabStage {
             const lines = [...(look.captions?.(scene.node, moment).slice(0, fault ? 1 : 2) ?? this.captions(scene)), fault].filter(Boolean);
             for (; lines.length > 0; lines.shift()) {
                 const area = lettering.beside([x, y], radius + 7, [Math.max(...lines.map((it) => labWidth(it))) + 4, LAB_STAGE.line * lines.length], sides);
-                if (area) return lines.map((line, row) => labText(area.x, area.y - area.height / 2 + LAB_STAGE.line * row + 12, line, { colour: line === fault ? "bad" : "ink" }));
+                if (area) return lines.map((line, row) => labText(area.x, area.y - area.height / 2 + LAB_STAGE.line * row + 12, line, { colour: line !== fault ? "ink" : scene.is === "paused" ? "wait" : "bad" }));
             }
             return [];
         }));
@@ -230,7 +230,7 @@ class LabStage {
 
     /** Draws a node that has no figure of its own. @param {Scene} scene */
     circle({ node, is, role, doubts = [] }) {
-        const colour = is !== "up" ? "bad" : role === "candidate" || doubts.length > 0 ? "wait" : role === "leader" ? "ink" : "line";
+        const colour = is === "down" ? "bad" : is === "paused" || role === "candidate" || doubts.length > 0 ? "wait" : role === "leader" ? "ink" : "line";
         const look = { fill: labColour(colour), "fill-opacity": colour === "ink" ? 1 : 0.16, stroke: labColour(colour), "stroke-width": 2 };
         return [
             draw("circle", { r: this.radius, ...look, "stroke-dasharray": colour === "bad" || colour === "wait" ? "5 3" : "none" }),

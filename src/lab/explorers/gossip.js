@@ -71,8 +71,10 @@
         }
         if (known === all) return [`All ${all} nodes heard the rumour within ${Math.max(...facts.heard.map(Number))} rounds, at a cost of ${sent}.`];
         const them = all - known === 1 ? "it" : "them";
-        const lost = facts.packets.some(({ to }) => facts.heard[to] === null);
-        return [`The rumour dies out after ${sent} and misses ${count(all - known, "node")}, because ${lost ? `any packets sent to ${them} were lost` : `no node happened to pick ${them}`}.`, true];
+        const lost = new Set(facts.packets.map(({ to }) => to).filter((to) => facts.heard[to] === null)).size;
+        const unpicked = all - known - lost;
+        const losses = unpicked > 0 ? `the packets to ${lost} of them were lost and no node picked the ${unpicked > 1 ? `other ${unpicked}` : "other"}` : `all packets sent to ${them} were lost`;
+        return [`The rumour dies out after ${sent} and misses ${count(all - known, "node")}, because ${lost > 0 ? losses : `no node happened to pick ${them}`}.`, true];
     };
 
     LAB_EXPLORERS.gossip = {

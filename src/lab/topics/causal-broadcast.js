@@ -8,11 +8,11 @@
     /** @param {LabEvent} event @param {GroupMessage} message @param {LabGroup} group */
     const explain = (event, message, group) => {
         const [{ name, kind, cause }, { word, vector, causes }, say] = [event, message, labRemark.bind(null, event)];
-        const { delivered, copies } = group.members[event.node];
+        const { delivered } = group.members[event.node];
         const lacks = missing(message, delivered);
         if (message.isDoomed) return say(`${word} stays in the buffer at ${labList(group.lacking(message))} forever, because each arrival releases at most one message.`, "harm");
         if (kind === "Send" && cause?.kind === "Request" && labEffects(group.run, cause, "Send")[0] === event) {
-            if (causes.length === 0) return say(`${name} broadcasts ${word}, which depends on no other message, so its vector is ⟨${vector}⟩.`);
+            if (causes.length === 0) return say(`${name} broadcasts ${word} to every node, including itself; it depends on no other message, so its vector is ⟨${vector}⟩.`);
             const omitted = causes.findLast(({ sender }) => vector?.[group.run.names.indexOf(sender)] === 0);
             return omitted ? say(`${name} broadcasts ${word} after ${omitted.word}, but the vector ⟨${vector}⟩ leaves that dependency out.`, "harm")
                 : say(`${name} broadcasts ${word} after seeing ${causes.length > 3 ? `${causes.length} messages` : words(causes)}, and records that in the vector ⟨${vector}⟩.`);
@@ -21,12 +21,13 @@
             const isHeld = lacks && group.isNews(event, message) && labEffects(group.run, event, "Deliver").length === 0;
             return isHeld ? say(`${word} has overtaken ${lacks.word}, on which it depends, so ${name} holds it back in its buffer.`, "wait") : undefined;
         }
+        if (lacks?.sender === name) return say(`${name}'s copy of ${lacks.word} to itself is slow, and ⟨${vector}⟩ does not make ${name} wait for it, so it delivers ${word} before its cause ${lacks.word}.`, "harm");
         if (lacks) return say(`${name} delivers ${word} before its cause ${lacks.word}, because the vector ⟨${vector}⟩ does not make it wait.`, "harm");
         const early = delivered.find((it) => it.causes.includes(message));
         if (early) return say(`${name} delivers ${word} too late: ${early.word} depends on it, but had a vector that did not say so.`, "harm");
         if (message.sender === name) return undefined;
-        const arrived = copies.at(-1)?.message;
-        if (arrived !== message) return say(`${arrived?.word} has reached ${name} at last, so ${name} can also deliver ${word} from its buffer.`, "good");
+        const arrived = labEffects(group.run, cause ?? event, "Deliver")[0]?.value.msg;
+        if (arrived !== word) return say(`${arrived} has reached ${name} at last, so ${name} can also deliver ${word} from its buffer.`, "good");
         const why = causes.length > 0 ? `it has already delivered everything that ⟨${vector}⟩ counts` : `${word} has no dependencies`;
         const how = cause?.trip && detour(cause.trip, group.run);
         return say(`${how ? `${how} ${word} to ${name}, which delivers it` : `${name} delivers ${word} at once`}, because ${why}.`, "good");
@@ -61,7 +62,7 @@
             }),
             labBox(x, 122, width, 54, head ? colour : "line", { rx: 11, fill: "none", "stroke-dasharray": "4 4" }),
             ...(head ? [...bubble(x + 4, 129, width - 9, head, colour, held.size > 1 ? `+${held.size - 1}` : undefined),
-                line(168, head.isDoomed ? "stuck" : lacks ? `needs ${lacks.word}` : "pending", colour)] : [line(153, "buffer")]),
+                line(168, head.isDoomed ? "stuck" : lacks ? `needs ${lacks.word}` : head.sender === name ? "sent to itself" : "pending", colour)] : [line(153, "buffer")]),
         ];
     };
 

@@ -121,9 +121,10 @@ class LabLifelines {
         const [y, next] = [this.y(node), this.shown.find((it) => it.node === node)];
         if (!this.events.some((it) => it.node === node && it.column < this.first)) return [];
         const width = Math.min(54, next ? this.x(next.column) - this.pill / 2 - 39 : Infinity);
+        if (width <= 14) return [];
         this.taken.push([37 + width / 2, y]);
         return [labBox(37, y - 14, width, 28, "soft", { fill: labColour("paper"), "fill-opacity": 1, "stroke-dasharray": "2 3", "stroke-width": 1 }),
-            labText(37 + width / 2, y + 4, width > 42 ? "earlier" : width > 14 ? "…" : "", { size: 12, colour: "soft" })];
+            labText(37 + width / 2, y + 4, width > 42 ? "earlier" : "…", { size: 12, colour: "soft" })];
     }
 
     /** @param {number} node */
@@ -132,7 +133,7 @@ class LabLifelines {
         const [y, name, state] = [this.y(node), run.names[node], scenes[node]?.is];
         const isCut = (/** @type {number} */ to) => run.stage.cuts.findLast((it) => it.record < past.length && it.from === node && it.to === to)?.cut;
         const fault = state === "down" ? "down" : state === "paused" ? state : run.names.every((_, to) => to === node || isCut(to)) && "cut off";
-        const colour = fault ? "bad" : "ink";
+        const colour = fault === "paused" ? "wait" : fault ? "bad" : "ink";
         const face = draw("g", {}, labBox(4, y - 15, 30, 30, colour, { rx: 7, "fill-opacity": 0.08 }), labText(19, y + 5, name, { size: 15, bold: true, colour }));
         return draw("g", {}, labArrow(35, y, this.room.width - 2, y, "line", { "stroke-dasharray": state === "down" ? "2 6" : "none" }),
             this.room.handle(face, `Node ${name}`, { node }), fault ? labText(1, y + 27, fault, { size: 12, colour, anchor: "start" }) : "");

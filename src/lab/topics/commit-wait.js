@@ -78,6 +78,9 @@
         const { name, stamp = 0, start = end } = it;
         const [rival, earlier, wrong] = [overtaken(it, all), forerunners(it, all).at(-1), misdated(it)];
         const remark = (/** @type {Remark["tone"]} */ tone, /** @type {string} */ says) => ({ record: end.record, tone, says });
+        const { read } = end.value.result;
+        const stale = rival && !it.isWrite && Object.entries(rival.request.value.call.writes).find(([key]) => read[key] === "None");
+        if (stale) return remark("harm", `${name} reads ${stale[0].replaceAll("'", "")} as empty, although ${rival.name} had already set it to ${stale[1]}, because its timestamp ${ms(stamp)} is not after ${ms(rival.stamp ?? 0)}.`);
         if (rival) return remark("harm", `${name} began after ${rival.name} had ended, yet its timestamp ${ms(stamp)} is not after ${ms(rival.stamp ?? 0)}, so the order is broken.`);
         if (wrong) {
             const { offset, uncertainty } = clockOf(run.events, end.node, start.record);
@@ -178,7 +181,7 @@
             const label = [text, text.replace("clock ", "")].find((it) => text && labWidth(it, 12) + 12 < width);
             const fill = `color-mix(in srgb, ${labColour(colour)} 22%, ${labColour("paper")})`;
             return draw("g", {}, labBox(this.x(from), y, width, 22, colour, { rx: 3, fill, "fill-opacity": 1, ...look }),
-                label ? labText(this.x(from) + width / 2, y + 15, label, { size: 12 }) : "");
+                label ? labText(this.x(from) + width / 2, y + 17, label, { size: 12 }) : "");
         }
 
         /** Draws the node's interval at the start, and that of a write now or at its commit. @param {TimedTransaction} it */
@@ -213,9 +216,9 @@
         /** Draws a timestamp, its place on the axis, and an arrow from the one that it should follow. @param {TimedTransaction} it */
         stamp(it) {
             if (!it.start || it.stamp === undefined) return [];
-            const [x, y, rival] = [this.x(it.stamp), this.y(it) + 1, overtaken(it, this.all)];
+            const [x, y, rival] = [this.x(it.stamp), this.y(it) - 1, overtaken(it, this.all)];
             const colour = rival || misdated(it) ? "bad" : "ink";
-            const diamond = (/** @type {number} */ at) => labLine(`M${x} ${at - 6}l5 6l-5 6l-5 -6z`, colour, { fill: labColour(colour) });
+            const diamond = (/** @type {number} */ at) => labLine(`M${x} ${at - 5}l5 5l-5 5l-5 -5z`, colour, { fill: labColour(colour) });
             const back = rival && this.shown.includes(rival) && this.x(rival.stamp ?? 0) > x + 14
                 ? [labArrow(this.x(rival.stamp ?? 0), this.bottom, x + 6, this.bottom, "bad", { "stroke-width": 2.5 })] : [];
             return [labLine(this.plumb(it.stamp, y), colour, { "stroke-dasharray": "1 4", opacity: 0.55 }), diamond(y), diamond(this.bottom), ...back];
@@ -243,7 +246,7 @@
     const nodes = ({ run: { names, events }, past, scenes }, room) => names.map((name, node) => {
         const { offset, uncertainty } = clockOf(events, node, past.length - 1);
         const fault = { up: "", down: "crashed", paused: "paused" }[scenes[node]?.is ?? "up"];
-        const [x, colour] = [(room.width * (node + 0.5)) / names.length - 58, fault || Math.abs(offset) > uncertainty ? "bad" : "ink"];
+        const [x, colour] = [(room.width * (node + 0.5)) / names.length - 58, fault === "paused" ? "wait" : fault || Math.abs(offset) > uncertainty ? "bad" : "ink"];
         const face = draw("g", {}, labBox(x, 2, 116, 38, colour, { rx: 7, "fill-opacity": 0.06 }), labText(x + 14, 27, name, { size: 16, bold: true, colour }),
             labText(x + 27, 18, fault || error(offset), { size: 12, colour, anchor: "start", room: 88 }),
             labText(x + 27, 33, `claims ±${ms(uncertainty)} ms`, { size: 12, colour: "soft", anchor: "start", room: 88 }));

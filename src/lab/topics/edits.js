@@ -1,6 +1,6 @@
 // The changes of a shared text, as both labs with editors read, draw and describe them.
 /* global draw, labBox, labText, labLine, labList */
-/* exported labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labTypists */
+/* exported labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labNoChange, labTypists */
 
 /**
  * A node's new text. Each character has an id, which is itself a unique character.
@@ -56,6 +56,14 @@ function labLatest(run, changes) {
 function labTypists(run, { event }) {
     const edits = labChanges(run, event.record + 1).filter((it) => it.request && it.letter && it.event.at === event.at);
     return edits.length > 2 || run.view.state.typed ? edits.slice(-1) : edits;
+}
+
+/** Returns the remark on an edit that leaves a text as it is. @param {LabRun} run @param {TextChange} change */
+function labNoChange(run, { event: { name, record } }) {
+    const deletions = labChanges(run, record).filter((it) => it.request && it.removed);
+    const pair = deletions.map(({ removed }) => deletions.filter((it) => it.removed === removed)).findLast((same) => same.length > 1)?.slice(-2);
+    return { says: pair ? `${labList(pair.map((it) => it.event.name).sort())} both deleted the same ${labQuoted(pair[0].letter)}, and a second deletion changes nothing at ${name}.`
+        : `${name} receives an edit that changes nothing, because its character is not in the text.` };
 }
 
 /** Returns the remark on a run that ends with different texts because of a bug. @param {LabRun} run @param {string} [reason] @returns {Remark[]} */

@@ -66,7 +66,7 @@
         const seen = { name, peer, beats, share: 0, clock: "" };
         if (scenes[watcher].is === "down") return { ...seen, sign: "–", colour: "soft", says: `${name} has crashed` };
         if (suspects(name, past).includes(peer)) {
-            return { ...seen, share: 1, clock: "suspected", sign: isDead ? "✗" : "?", colour: "bad", says: `${name} suspects ${peer}, which ${isDead ? "has crashed" : "is alive"}` };
+            return { ...seen, share: 1, clock: "suspected", sign: isDead ? "✗" : "?", colour: scenes[watched].is === "paused" ? "wait" : "bad", says: `${name} suspects ${peer}, which ${isDead ? "has crashed" : "is alive"}` };
         }
         if (scenes[watcher].is === "paused") return { ...seen, clock: `${name} is paused`, sign: "–", colour: "soft", says: trusts };
         const isBlind = !timer && run.subject === "detector-no-second-look";

@@ -1,7 +1,7 @@
 // Total order broadcast: each node's queue in timestamp order, and the nodes for which its head still waits.
 /* global LAB_TOPICS, LAB_GROUP_STAGE, LabGroup, draw, labColour, labFind, labCarried, labEffects, labRemark, labNote, labDatabase, labPointer, labBox, labText, labList */
 {
-    const stamped = (/** @type {GroupMessage} */ { word, stamp }) => (stamp ? `${word} @${stamp}` : word);
+    const stamped = (/** @type {GroupMessage} */ { word, stamp, sender }) => `${word} (${stamp ? `${stamp},` : ""}${sender})`;
     const queue = (/** @type {GroupMember} */ { held }) => [...held].sort((a, b) => (a.stamp ?? Infinity) - (b.stamp ?? Infinity) || a.sender.localeCompare(b.sender));
 
     /** Returns a sender's latest timestamp before the first gap, where FIFO broadcast stops. @param {GroupMember} member @param {string} sender */
@@ -63,13 +63,13 @@
         const [all, done] = [[...member.delivered, ...queue(member)], member.delivered.length];
         const first = Math.max(0, Math.min(done - 1, all.length - slots));
         return Array.from({ length: slots }, (_, slot) => {
-            const [place, x] = [first + slot, 32 + 57 * slot];
-            if (!all[place]) return [labBox(x, y, 53, 24, "line", { stroke: "none", "fill-opacity": 0.1 })];
+            const [place, x] = [first + slot, 32 + 75 * slot];
+            if (!all[place]) return [labBox(x, y, 71, 24, "line", { stroke: "none", "fill-opacity": 0.1 })];
             const isHarm = place < done ? dissenter(member, place, group) : all[place].isDoomed;
             const isRest = slot === slots - 1 && place < all.length - 1;
-            const text = isRest ? `+${all.length - place}` : stamped(all[place]).length > 6 ? all[place].word : stamped(all[place]);
-            return [labBox(x, y, 53, 24, isHarm ? "bad" : place < done ? "good" : "wait", { "stroke-dasharray": place < done ? "none" : "4 3" }),
-                labText(x + 26.5, y + 16.5, text, { size: 12, bold: true })];
+            const text = isRest ? `+${all.length - place}` : stamped(all[place]).length > 10 ? `${all[place].word} (${all[place].sender})` : stamped(all[place]);
+            return [labBox(x, y, 71, 24, isHarm ? "bad" : place < done ? "good" : "wait", { "stroke-dasharray": place < done ? "none" : "4 3" }),
+                labText(x + 35.5, y + 16.5, text, { size: 12, bold: true })];
         }).flat().concat(labNote(24, y + 16, first > 0 ? "…" : "", { anchor: "middle" }));
     };
 
@@ -80,7 +80,7 @@
         const [left, pitch] = [358 - 29 * members.length, Math.min(64, 146 / members.length)];
         const rows = members.flatMap((member, node) => {
             const [y, { says, colour }, others] = [35 + pitch * node, status(member, group), awaited(member, queue(member)[0], group)];
-            return [labText(10, y + 17, member.name, { size: 15, bold: true }), ...sequence(member, y, Math.floor((left - 32) / 57), group),
+            return [labText(10, y + 17, member.name, { size: 15, bold: true }), ...sequence(member, y, Math.floor((left - 32) / 75), group),
                 labNote(33, y + 39, pitch > 42 ? says : "", { colour, bold: true }), labNote(left + 29 * node + 13, 29, member.name, { anchor: "middle" }),
                 ...members.flatMap((it, column) => [
                     labBox(left + 29 * column, y, 26, 24, others.includes(it) ? (it.isDown ? "bad" : "wait") : "line", others.includes(it) ? { rx: 12 } : { rx: 12, stroke: "none" }),
@@ -89,7 +89,7 @@
         const told = (/** @type {GroupMember} */ it) => [`${it.name} has delivered ${labList(it.delivered.map(({ word }) => word)) || "nothing"}`, status(it, group).says];
         return {
             description: members.map((it) => `${told(it).filter(Boolean).join("; ")}.`).join(" "),
-            parts: [labNote(33, 27, "delivered,", { colour: "good" }), labNote(94, 27, "then queued", { colour: "wait" }), labNote(356, 13, "latest timestamp from", { anchor: "end" }), ...rows],
+            parts: [labNote(33, 12, "message (timestamp, sender)"), labNote(33, 28, "delivered,", { colour: "good" }), labNote(94, 28, "then queued", { colour: "wait" }), labNote(356, 13, "latest timestamp from", { anchor: "end" }), ...rows],
         };
     };
 

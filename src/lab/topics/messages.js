@@ -44,8 +44,8 @@ function labEnvelope(x, y, text, colour, width = 34, height = 24) {
 
 /** Returns the colour and the attributes of a node's figure, which is red and dashed unless the node is up. @param {Scene} scene @param {string} usual */
 function labOutline({ is }, usual) {
-    const colour = is === "up" ? usual : "bad";
-    return { colour, look: { fill: labColour(colour), "fill-opacity": 0.14, "stroke-dasharray": is === "up" ? "none" : "4 4" } };
+    const colour = is === "up" ? usual : is === "paused" ? "wait" : "bad";
+    return { colour, look: { fill: labColour(colour), "fill-opacity": 0.14, "stroke-dasharray": is === "down" ? "4 4" : "none" } };
 }
 
 /** Draws a database around the origin. @param {string} text @param {Scene} scene */

@@ -150,6 +150,9 @@
         const [rival, lacked, added] = [cluster.rival(member), cluster.lacks(member), log.slice(old.log.length)];
         if (rival) return [`${name} also counts a majority, so term ${term} has two leaders, ${rival} and ${name}, whose logs can contradict each other.`, "harm"];
         if (lacked) return [`${name} wins term ${term} without the committed entry ${lacked}, so it can overwrite a message that was already delivered.`, "harm"];
+        const dropped = cluster.members.flatMap((it) => it.log).find((entry) => !log.some((own) => messageOf(own) === messageOf(entry))
+            && !cluster.committed.some((it) => messageOf(it.entry) === messageOf(entry)));
+        if (dropped) return [`${name} becomes the leader of term ${term} without ${messageOf(dropped)}, which does no harm, because ${messageOf(dropped)} was never committed.`, "good"];
         return [`${name} has the votes of a majority, so it becomes the leader of term ${term}${added.length > 0 ? ` and appends ${listed(added)}` : ""}.`];
     };
 
@@ -267,7 +270,7 @@
     // The board
 
     /** The colour and the mark of each status of an entry. */
-    const LOOKS = { committed: ["good", "✓"], uncommitted: ["wait", ""], conflicting: ["bad", "≠"], wrong: ["bad", "✗"] };
+    const LOOKS = { committed: ["good", "✓"], uncommitted: ["wait", ""], conflicting: ["wait", "≠"], wrong: ["bad", "✗"] };
     /** The least height of a row with two lines of text. */
     const TALL = 35;
 
@@ -305,7 +308,7 @@
 
     /** Returns the latest indices that fit. An earlier conflict takes the first column. @type {(cluster: Cluster, many: number) => number[]} */
     const shownIndices = (cluster, many) => {
-        const conflicts = cluster.members.map((member) => member.log.findIndex((_, index) => LOOKS[cluster.status(member, index)][0] === "bad"));
+        const conflicts = cluster.members.map((member) => member.log.findIndex((_, index) => ["conflicting", "wrong"].includes(cluster.status(member, index))));
         const latest = Math.max(many, ...cluster.members.map(({ log }) => log.length)) - many;
         const first = Math.min(latest, ...conflicts.filter((index) => index >= 0));
         return Array.from({ length: many }, (_, place) => (place === 0 ? first : latest + place));
@@ -331,7 +334,7 @@
             ...heading(cluster, member, height >= TALL),
             ...indices.flatMap((index, place) => cell(cluster, member, index, [left + step * place, step - 4, height]))));
         const parts = [
-            labText(left - 8, 13, "log index", { size: 12, colour: "soft", anchor: "end" }),
+            labText(left - 8, 13, height < TALL ? "message/term at index" : "log index", { size: 12, colour: "soft", anchor: "end" }),
             ...indices.map((index, place) => labText(left + step * (place + 0.5) - 2, 13, indices[place + 1] > index + 1 ? `${index} …` : index, { size: 12, colour: "soft" })),
             ...rows,
             ...(harm ? [labText(room.width / 2, room.height - 5, `✗ ${harm}`, { colour: "bad", bold: true })] : legend(room.height - 5)),

@@ -1,6 +1,6 @@
 // The text CRDT: the characters around the latest edit, each tied to its position on a number line.
 /* global LAB_TOPICS, draw, labColour, labFind, labField, labText, labBox, labLine */
-/* global labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labTypists */
+/* global labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labNoChange, labTypists */
 
 {
     /** The number `top` / 2 ** `bits`. @typedef {{ top: bigint, bits: number }} Dyadic */
@@ -60,7 +60,7 @@
             const neighbours = [...(origin.previous?.text ?? "")].slice((origin.request?.index ?? 0) - 1).slice(0, 2).map(labQuoted).join(" and ");
             return { says: `${origin.event.name} typed ${letter} between ${neighbours}, but it lands elsewhere, because no number lies between their equal positions.`, tone: "harm" };
         }
-        if (ids === (change.previous?.ids ?? "")) return { says: `${name} receives an edit that changes nothing, because its character is not in the text.` };
+        if (ids === (change.previous?.ids ?? "")) return labNoChange(run, change);
         if (!origin) return { says: `${name} applies an earlier edit, and now has ${ids.length} characters.` };
         const together = request ? labTypists(run, change) : [];
         if (together.length > 1) return { says: `${together.map((it) => `${it.event.name} ${it.added ? "types" : "deletes"} ${labQuoted(it.letter)}`).join(" and ")} before either edit has reached another node.`, tone: "wait" };

@@ -1,6 +1,6 @@
 // Operational transformation: one edit, from the index at which it was typed to the index at which another node applies it.
 /* global LAB_TOPICS, labText, labBox, labLine, labArrow, labWidth */
-/* global labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labTypists */
+/* global labChanges, labLatest, labAuthorColour, labCell, labQuoted, labTexts, labDivergence, labNoChange, labTypists */
 
 {
     /**
@@ -35,7 +35,7 @@
     /** @param {LabRun} run @param {TextChange} change @returns {Omit<Remark, "record">} */
     const remark = (run, change) => {
         const { event: { name, node }, origin, index, added, letter } = change;
-        if (change.ids === (change.previous?.ids ?? "")) return { says: `${name} receives an edit that changes nothing, because its character is not in the text.` };
+        if (change.ids === (change.previous?.ids ?? "")) return labNoChange(run, change);
         if (!origin) return { says: `${name} applies an earlier edit, and now has ${change.ids.length} characters.` };
         if (change.request) {
             const edits = labTypists(run, change).map(deed);

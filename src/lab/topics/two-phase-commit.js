@@ -59,7 +59,7 @@
                 return log === "commit" ? say(`${name} learns the decision, so it commits ${tx} and releases its lock.`, "good")
                     : say(`${name} learns the decision, so it aborts ${tx} and releases any lock that it held for it.`);
             case "Send Decision":
-                return cause?.kind === "Recover" && log === "commit" ? say(`The coordinator restarts, finds “commit” for ${tx} in its log, and sends that decision again.`, "good") : undefined;
+                return cause?.kind === "Recover" && log === "commit" ? say(`The coordinator restarts, finds “commit” for ${tx} in its log, and sends that decision again.`, "wait") : undefined;
             case "Timeout Acks":
                 return labEffects(run, event, "Send").length > 0 ? say(`The coordinator resends its decision on ${tx}, because an acknowledgement is missing.`, "wait") : undefined;
             default: return undefined;

@@ -87,7 +87,7 @@ export const CHECKS = {
         await it.sees(".lab-says", /T3 commits; it began after T2 .* 112.1 > 68/);
         await breaksOrder(it);
         await it.seesOnBoard(/T5 at B: timestamp [\d.]+, not after T4's/);
-        await breaks(it, { "Wait half as long": /order is broken/, "Take the earliest time": /before it began/, "Read too far back": /3.5 is not after 3.7/ });
+        await breaks(it, { "Wait half as long": /order is broken/, "Take the earliest time": /before it began/, "Read too far back": /reads x as empty.*set it to 5.*3.5 is not after 3.7/ });
     },
 };
 

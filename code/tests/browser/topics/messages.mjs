@@ -54,6 +54,9 @@ export const CHECKS = {
         await it.seesOnBoard(/delivered nothing, and buffers bravo and charlie/);
         await it.sees(".lab-board", /missing/);
         await endsWith(it, /delivered alfa, bravo and charlie, and buffers nothing/, /alfa fills the gap/);
+        await it.enter("Compare");
+        await it.press("Ignore the numbers");
+        await it.sees(".lab-says", /without waiting for alfa.*Without the bug: alfa fills the gap/);
     },
     async "reliable-link"(it) {
         await it.rewind();

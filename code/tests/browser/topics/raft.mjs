@@ -122,6 +122,14 @@ export const CHECKS = {
             await it.sees(".lab-says", sentence);
             await it.seesOnBoard(board);
         }
+        await it.enter("Compare");
+        await it.sees(".lab-says [data-tone=good]", /a1 was never committed/);
+        await it.enter("Story");
+        for (let step = 1; step < STORY.length; step++) await it.press("Next ▸");
+        await it.press("Take over");
+        await it.sees(".lab-outcome", /The story has already done this/);
+        await it.press("Try it yourself");
+        await it.sees(".lab-count", /· Challenge 1 of/);
     },
 };
 
