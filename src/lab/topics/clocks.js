@@ -178,7 +178,7 @@ class LabLifelines {
         }
         const dot = draw("circle", { cx: x, cy: y, r: 7, fill: labColour("packet"), stroke: "transparent", "stroke-width": 18 });
         const name = `Packet from ${run.names[trip.from]} to ${run.names[trip.to]}: ${trip.says}`;
-        return [line, this.room.handle(draw("g", {}, dot, (isStamped && this.tag([[x, y]], time)) || ""), name, { packet: trip.record })];
+        return [line, this.room.handle(dot, name, { packet: trip.record }), draw("g", { "pointer-events": "none" }, (isStamped && this.tag([[x, y]], time)) || "")];
     }
 
     /** Draws a message's timestamp at the first of these places that is free, if any is. @param {number[][]} places @param {number[]} time */

@@ -247,10 +247,11 @@
         const { offset, uncertainty } = clockOf(events, node, past.length - 1);
         const fault = { up: "", down: "crashed", paused: "paused" }[scenes[node]?.is ?? "up"];
         const [x, colour] = [(room.width * (node + 0.5)) / names.length - 58, fault === "paused" ? "wait" : fault || Math.abs(offset) > uncertainty ? "bad" : "ink"];
-        const face = draw("g", {}, labBox(x, 2, 116, 38, colour, { rx: 7, "fill-opacity": 0.06 }), labText(x + 14, 27, name, { size: 16, bold: true, colour }),
+        const face = draw("g", {}, labBox(x, 2, 116, 38, colour, { rx: 7, "fill-opacity": 0.06 }));
+        const texts = draw("g", { "pointer-events": "none" }, labText(x + 14, 27, name, { size: 16, bold: true, colour }),
             labText(x + 27, 18, fault || error(offset), { size: 12, colour, anchor: "start", room: 88 }),
             labText(x + 27, 33, `claims ±${ms(uncertainty)} ms`, { size: 12, colour: "soft", anchor: "start", room: 88 }));
-        return room.handle(face, `Node ${name}`, { node });
+        return draw("g", {}, room.handle(face, `Node ${name}`, { node }), texts);
     });
 
     LAB_TOPICS["commit-wait"] = {
