@@ -135,13 +135,8 @@ pub(super) fn meets(goal: &str, run: &Run, messages: u64) -> bool {
         "raft-second-term" | "raft-two-leaders" | "raft-overwritten" => of_raft(goal, run),
         "commit-in-doubt" => told("Ready").iter().any(|it| is_blocked(run, it)),
         "commit-aborts" => told("Abort").iter().any(|it| {
-            it.node == B
-                && events(run, "deliver", &format!("Ready({})", it.between("(", ",")))
-                    .iter()
-                    .map(|it| it.node)
-                    .collect::<BTreeSet<_>>()
-                    .len()
-                    == 2
+            let votes = events(run, "deliver", &format!("Ready({})", it.between("(", ",")));
+            it.node == B && votes.iter().map(|it| it.node).collect::<BTreeSet<_>>().len() == 2
         }),
         "map-split" => merges(run, "\"title\""),
         "text-apart" => !is_cut(run, A, B) && merges(&run[latest_cut(run)..], ""),
@@ -186,8 +181,8 @@ fn of_raft(goal: &str, run: &Run) -> bool {
         (BTreeSet::new(), BTreeSet::new(), false, false);
     for record in run {
         match &record.what {
-            What::Facts { facts } if facts.iter().any(|it| it.is_leader()) => {
-                _ = now.insert(record.node)
+            What::Facts { facts } if facts.iter().any(distsys::facts::Fact::is_leader) => {
+                now.insert(record.node);
             }
             What::Facts { .. } | What::Crash { .. } => _ = now.remove(&record.node),
             What::Store { changes } => truncates |= changes.concat().contains("Truncate"),

@@ -91,7 +91,7 @@ fn check_board(board: &str, lab: &Lab, run: &[Record<Text>], node: NodeId) {
     let latest = |part| events(run, "request", part).pop();
     match (lab.name, latest("Begin").or(latest("Invoke"))) {
         ("raft", _) => {
-            assert_eq!(board.contains(&format!("{node}, down")), is_down(run, node), "{board}")
+            assert_eq!(board.contains(&format!("{node}, down")), is_down(run, node), "{board}");
         }
         ("two-phase-commit", Some(begun)) => {
             let tx = begun.between("(", ",");
