@@ -458,6 +458,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await visitor.stepTo(/A sends alfa/);
         await visitor.act("Packet alfa", "Drop");
         await visitor.solves(/B receives bravo/);
+        assert.equal(await box.locator(".lab-culprit.lab-good").count(), 1);
         await visitor.sees(".lab-head", /✓ Challenge 1 of 2.*Make a node receive/);
         await page.waitForURL(/#lab=/);
         const stored = (page) => page.evaluate(() => localStorage.getItem("lab-fifo-link"));
@@ -494,7 +495,27 @@ export async function testLabs({ open, test, each, barriers }) {
     special["an address of the first release opens its run, in which a wrong suspicion counts"] = async () => {
         const { page } = await open("glossary");
         await page.goto(new URL(readFileSync(new URL("detector-address.txt", import.meta.url), "utf8").trim(), page.url()).href);
-        await new Visitor(page.locator("#lab-failure-detector")).sees(".lab-outcome", /This run already meets the challenge/);
+        const visitor = new Visitor(page.locator("#lab-failure-detector"));
+        await visitor.sees(".lab-outcome", /This run already meets the challenge/);
+        await visitor.sees(".lab-told", /A.*suspects? B/);
+    };
+    special["the address of a bug without a button says what is wrong, also if something never happens"] = async () => {
+        const { box, page } = await lab(RAFT, "raft", { reducedMotion: "reduce" });
+        await new Visitor(box).enter("Break it");
+        const addresses = await page.evaluate(async () => {
+            const engine = await labEngine("consensus-zoo");
+            const { twins } = engine.ask({ Open: { lab: "raft", prefix: "x" } }).lab;
+            return ["a deposed leader does not start its election timer", "a node acknowledges entries that are only in its memory"].map((words) =>
+                engine.ask({ Show: { state: { lab: "raft", run: labKnown[twins.find(({ bug }) => bug.includes(words)).name] }, prefix: "x" } }).address);
+        });
+        const [path] = page.url().split("#");
+        for (const [place, says] of [/^✗ .*no node leads/, /^✗ /].entries()) {
+            await page.goto("about:blank");
+            await page.goto(`${path}#lab=${addresses[place]}`);
+            await new Visitor(box).sees(".lab-harm", says);
+            await more(box);
+            await box.locator(".lab-culprit").getByText(says).waitFor();
+        }
     };
     special["predict: a run with too few messages leads to one with more"] = async () => {
         const { box } = await lab(BROADCASTS, "reliable-broadcast");
