@@ -36,7 +36,7 @@ use front::project::Project;
 use notes::include;
 use notes::page::Page;
 use pages::diagrams;
-use snippets::recorded;
+use snippets::{Snippet, recorded};
 
 /// What `cargo book test` says after its checks.
 const LEFT_OUT: &str = "\
@@ -89,7 +89,7 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
 
 /// Compiles and runs the Rust on the pages.
 fn check_snippets(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
-    sum.add("snippets", || snippets_of(project, pages, compiled));
+    sum.add("snippets", || tested(project, &marked_snippets(project, pages), compiled));
     sum.add("recorded outputs", || {
         let (passed, problems) = recorded::fresh::check(project, pages, &compiled.externs)?;
         anyhow::Ok(CheckResult::Counted(passed, problems))
@@ -102,7 +102,7 @@ fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &
     sum.add("oldest Rust", || oldest::check(project));
     sum.add("snippets of earlier releases", || {
         let old = Page::read(project, &project.code().join("tests/released.md"))?;
-        snippets_of(project, &[old], compiled)
+        tested(project, &snippets_of(project, &old), compiled)
     });
     sum.add("pairs of a lesson and a broken variant", || {
         variants::check(project, pages, &compiled.with_zoo()?)
@@ -112,9 +112,24 @@ fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &
     });
 }
 
-fn snippets_of(project: &Project, pages: &[Page], compiled: &Compiled) -> Result<CheckResult> {
+fn snippets_of(project: &Project, page: &Page) -> Vec<Snippet> {
+    snippets::snippets_of(&page.name, &include::Expanded::of(project, page))
+}
+
+/// Returns the snippets of the pages, apart from an owner's blocks without a language, which are rarely Rust.
+fn marked_snippets(project: &Project, pages: &[Page]) -> Vec<Snippet> {
+    let all = pages.iter().flat_map(|page| snippets_of(project, page));
+    let (plain, marked): (Vec<_>, _) =
+        all.partition(|it| it.info.is_empty() && !is_of_the_course(&it.page));
+    if let Some(Snippet { page, line, .. }) = plain.first() {
+        println!("note: blocks without a language, as at {page}:{line}, are not tested as Rust");
+    }
+    marked
+}
+
+fn tested(project: &Project, snippets: &[Snippet], compiled: &Compiled) -> Result<CheckResult> {
     let snippets::Outcome { passed, problems } =
-        snippets::test(project, pages, &compiled.externs.arguments())?;
+        snippets::run(project, snippets, &compiled.externs.arguments())?;
     Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
 }
 
@@ -148,12 +163,16 @@ pub fn run_published(project: &Project) -> Result<()> {
     summary.end()
 }
 
-/// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm.
+/// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm. Also checks
+/// the course's tables, which [`run`] leaves out as soon as a page or a question looks like an owner's.
 pub fn run_commands(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
     summary.add("recorded runs", || {
         let (passed, problems) = pages::runs::recorded::check(project, &Page::all(project)?);
         anyhow::Ok(CheckResult::Counted(passed, problems))
+    });
+    summary.add("tables of the course", || {
+        tables::check_course(project).map(|(fresh, stale)| CheckResult::Counted(fresh, stale))
     });
     summary.add("commands", || commands::check(project));
     summary.end()
@@ -222,5 +241,13 @@ mod tests {
                 .to_string()
                 .starts_with("src/introduction.md:7: ../code/x.rs: the anchor `open`")
         );
+    }
+
+    #[test]
+    fn an_owner_s_block_is_tested_only_if_it_is_marked_as_rust() {
+        let page = "```\na\n```\n\n    b\n\n```rust\nc\n```\n";
+        let fixture = Fixture::new(&[("src/introduction.md", page), ("src/own.md", page)]);
+        let snippets = marked_snippets(fixture.project(), &fixture.pages());
+        assert_eq!(Vec::from_iter(snippets.iter().map(|it| it.code.trim())), ["a", "b", "c", "c"]);
     }
 }

@@ -112,8 +112,7 @@ fn additions_pass_without_bless_and_bless_changes_no_id_and_no_line_of_the_owner
     let has = |id| before.0.iter().any(|found| found == id);
     IDS.lines().for_each(|id| assert!(has(id), "the card {id} has lost its id"));
     RETIRED.lines().for_each(|id| assert!(!has(id), "the id {id} belonged to another question"));
-    tables::bless(copy.project()).unwrap();
-    assert!(read(&copy, "src/introduction.md").contains("4.4-mine.md#exercise-923"));
+    assert_eq!(tables::bless(copy.project()).unwrap(), ["own/cards.json"]);
     assert_eq!((ids(copy.project()), read(&copy, "src/SUMMARY.md"), read(&copy, MINE)), before);
     assert_eq!(problems(&copy), [""; 0]);
     assert_eq!(tables::bless(copy.project()).unwrap(), [""; 0], "a second time");
@@ -161,11 +160,10 @@ fn real_faults_are_named_with_page_and_line() {
     let copy = notebook();
     let page = "# Mine\n\n[gone](gone.md)\n\n### Exercise 4\n\n<details class=\"check\">\nNo summary.\n</details>\n";
     write(&copy, "src/loose ends.md", page);
-    let found = problems(&copy);
-    assert_eq!(found.len(), 2, "{found:?}");
+    assert_eq!(problems(&copy), ["src/loose ends.md:3: the link to gone.md leads nowhere"]);
+    let found = pages::outline::duplicates(&Course::read(copy.project()).unwrap());
     let duplicate = "src/loose ends.md:5: there is already an exercise 4, at src/ch02-models/2.4-fifo-links.md:";
-    assert!(found[0].starts_with(duplicate), "{found:?}");
-    assert_eq!(found[1], "src/loose ends.md:3: the link to gone.md leads nowhere");
+    assert!(found[0].to_string().starts_with(duplicate), "{found:?}");
     assert!(Exercises::read(copy.project()).unwrap().find(4).unwrap().is_of_the_course());
     let (course, pages) =
         (Course::read(copy.project()).unwrap(), Page::all(copy.project()).unwrap());
@@ -177,20 +175,32 @@ fn real_faults_are_named_with_page_and_line() {
 }
 
 #[test]
-fn a_table_that_is_wrong_about_the_course_fails() {
+fn a_table_that_is_wrong_about_the_course_fails_only_the_check_of_the_course() {
     let copy = notebook();
     write(
         &copy,
         LESSON,
         &read(&copy, LESSON).replace("### Exercise 10: ", "### Exercise 10: New "),
     );
-    let stale = tables::check(copy.project()).unwrap().1;
+    assert_eq!(tables::check(copy.project()).unwrap().1, []);
+    let stale = tables::check_course(copy.project()).unwrap().1;
     assert!(stale.iter().any(|problem| problem.file == "src/introduction.md"), "{stale:?}");
+}
+
+#[test]
+fn an_owner_s_row_in_a_committed_table_is_noticed() {
+    for (row, is_own) in [("[1](a/index.md)", true), ("[1](introduction.md)", false)] {
+        let page = format!("<!-- generated: sections -->\n{row}\n<!-- end -->\n");
+        let copy = Fixture::new(&[("src/introduction.md", &page), ("src/a/README.md", "")]);
+        assert_eq!(tables::has_own_rows(copy.project()).unwrap(), is_own);
+    }
 }
 
 #[test]
 fn no_command_overwrites_what_a_person_wrote() {
     let copy = notebook();
+    // With an owner's pages, `bless` would not even try to write the tables.
+    write(&copy, "src/SUMMARY.md", "[Front](introduction.md)\n[Glossary](glossary.md)\n");
     for name in ["src/introduction.md", "src/glossary.md", "src/engine/performance.md"] {
         let old = read(&copy, name);
         let typed = old.replacen("<!-- end -->", "My own note.\n<!-- end -->", 1);

@@ -11,7 +11,7 @@ use pages::{cards, outline};
 use crate::CheckResult;
 
 /// Looks for the files of the algorithms, the exercises and their programs, and the videos. A question that cannot be
-/// read is a problem on a page of the course, and a warning on any other.
+/// read, or an exercise whose number is taken, is a problem on a page of the course, and a warning on any other.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let course = Course::read(project).map_err(Error::msg)?;
     let files: Vec<_> = ALGORITHMS.iter().flat_map(|algorithm| algorithm.code).collect();
@@ -20,9 +20,10 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let what = "code/tools/front/src/course/algorithms.rs names it, but it is missing";
     let mut problems: Vec<_> = missing.map(|name| Problem::new(&name, what)).collect();
     problems.extend(missing_exercises(project, &course));
-    problems.extend(outline::duplicates(&course));
     problems.extend(without_video(&course));
-    for problem in cards::unreadable(project, &course, pages)? {
+    for problem in
+        [outline::duplicates(&course), cards::unreadable(project, &course, pages)?].concat()
+    {
         if is_of_the_course(&problem.file) {
             problems.push(problem);
         } else {

@@ -26,7 +26,11 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
         .output()
         .with_context(|| format!("cannot start {}", program.display()))?;
     let said = String::from_utf8_lossy(&output.stderr);
-    let mut problems = complaints(&said);
+    let (ours, rest): (Vec<_>, Vec<_>) = said.lines().partition(|it| it.starts_with("warning: "));
+    ours.iter().for_each(|warning| println!("{warning}"));
+    let (warnings, mut problems): (Vec<_>, Vec<_>) =
+        complaints(&rest.join("\n")).into_iter().partition(|it| is_about_notes(&it.what, pages));
+    warnings.iter().for_each(|warning| println!("warning: {warning}"));
     if !output.status.success() {
         problems.push(Problem::new("book.toml", "mdbook could not build the notebook"));
         return Ok(CheckResult::Checked(problems));
@@ -78,6 +82,13 @@ fn complaints(said: &str) -> Vec<Problem> {
     problems
 }
 
+/// Returns whether a complaint is only a warning, in a notebook with an owner's pages, and names no page of the course.
+fn is_about_notes(complaint: &str, pages: &[Page]) -> bool {
+    let (ours, own): (Vec<_>, Vec<_>) = pages.iter().partition(|it| is_of_the_course(&it.name));
+    let is_named = |page: &Page| complaint.contains(&format!("`{}`", page.below_src()));
+    complaint.starts_with("WARN ") && !own.is_empty() && !ours.into_iter().any(is_named)
+}
+
 /// The first heading that the page built from `page` has not.
 fn missing_ids(page: &Page, built: &Path) -> Option<Problem> {
     let Ok(text) = fs::read_to_string(built) else {
@@ -115,5 +126,14 @@ mod tests {
         assert!(missing_ids(&other.pages()[0], &built(&other)).is_some());
         let unbuilt = Fixture::new(&[page]);
         assert!(missing_ids(&unbuilt.pages()[0], &built(&unbuilt)).is_some());
+    }
+
+    #[test]
+    fn a_warning_about_an_owner_s_notes_fails_nothing() {
+        let pages = Fixture::new(&[("src/glossary.md", ""), ("src/my/glossary.md", "")]).pages();
+        assert!(is_about_notes("WARN unclosed HTML tag `<t>` found in `my/glossary.md`", &pages));
+        assert!(!is_about_notes("WARN unclosed HTML tag `<t>` found in `glossary.md`", &pages));
+        assert!(!is_about_notes("ERROR cannot read `my/glossary.md`", &pages));
+        assert!(!is_about_notes("WARN search index is very large", &pages[..1]));
     }
 }

@@ -1,15 +1,15 @@
 //! The committed files with generated text: the tables in README.md, CONTRIBUTING.md, the introduction, the glossary and
 //! the page on performance, the names of the cards, and the steps of the builders' projects.
 //!
-//! The built notebook gets its tables from the preprocessor. The committed ones may therefore lag behind what an owner
-//! has added, moved or renamed.
+//! The built notebook gets its tables from the preprocessor. So in a notebook with an owner's work, the course's files
+//! are neither rewritten nor checked, and only the names of the owner's cards are stored.
 
 mod file;
 
 use std::fs;
 
 use anyhow::{Context as _, Error, Result, bail};
-use front::course::Course;
+use front::course::{Course, is_of_the_course, listed_pages};
 use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
@@ -29,7 +29,13 @@ const FILES: [(&str, &str); 4] = [
 
 /// Rewrites the files that are out of date, and returns their names. Writes nothing if a table was edited by hand.
 pub fn bless(project: &Project) -> Result<Vec<String>> {
-    let files = compare(project)?;
+    let files = match cards::own_work(project)? {
+        Some(work) => {
+            println!("The course's tables stay as they are, because {work} is your own.");
+            compare_own(project)?
+        }
+        None => compare(project)?,
+    };
     let edited: Vec<_> =
         files.iter().flat_map(|file| &file.edited).map(Problem::to_string).collect();
     if !edited.is_empty() {
@@ -41,17 +47,30 @@ pub fn bless(project: &Project) -> Result<Vec<String>> {
         if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
             wanted = wanted.replace('\n', "\r\n");
         }
-        fs::write(path, wanted).with_context(|| name.clone())?;
+        let folder = fs::create_dir_all(path.with_file_name(""));
+        folder.and_then(|()| fs::write(path, wanted)).with_context(|| name.clone())?;
         changed.push(name);
     }
     Ok(changed)
 }
 
-/// Returns the number of files that are right about the course, and the problems of the others. Prints a note for a
-/// file that only lags behind.
+/// Returns the number of files that [`bless`] maintains and that are right, and the problems of the others.
 pub fn check(project: &Project) -> Result<(usize, Vec<Problem>)> {
+    match cards::own_work(project)? {
+        Some(_) => compare_own(project).map(judge),
+        None => check_course(project),
+    }
+}
+
+/// Like [`check`], for the course's files, whatever an owner has added.
+pub(crate) fn check_course(project: &Project) -> Result<(usize, Vec<Problem>)> {
+    compare(project).map(judge)
+}
+
+/// Counts the files that are right, and collects the problems. Prints a note for a file that only lags behind.
+fn judge(files: Vec<File>) -> (usize, Vec<Problem>) {
     let (mut passed, mut problems) = (0, Vec::new());
-    for File { name, found, wanted, edited, outdated } in compare(project)? {
+    for File { name, found, wanted, edited, outdated } in files {
         if edited.is_empty() && outdated.is_empty() {
             passed += 1;
             if found != wanted {
@@ -62,10 +81,31 @@ pub fn check(project: &Project) -> Result<(usize, Vec<Problem>)> {
         }
         problems.extend(edited.into_iter().chain(outdated));
     }
-    Ok((passed, problems))
+    (passed, problems)
 }
 
-/// Reads all files with generated text, and generates that text again.
+/// Compares the owner's files. Prints a note if the course's files have entries of the owner.
+fn compare_own(project: &Project) -> Result<Vec<File>> {
+    if has_own_rows(project)? {
+        println!(
+            "note: an earlier release wrote your pages into the course's tables, where they conflict with updates; \
+             see \"Conflicts after an update\" in src/manual/teachers.md"
+        );
+    }
+    let (name, wanted) = cards::compare_own(project)?;
+    Ok(vec![File::whole(project, name, wanted, false)?])
+}
+
+/// Returns whether a committed table of the introduction links to a page of the owner.
+pub(crate) fn has_own_rows(project: &Project) -> Result<bool> {
+    let text = file::read(project, "src/introduction.md")?;
+    let tables: String = generated::blocks(&text).iter().map(|block| block.text).collect();
+    let pages = listed_pages(project).map_err(Error::msg)?;
+    let mut own = pages.iter().filter(|page| !is_of_the_course(&format!("src/{page}")));
+    Ok(own.any(|page| tables.contains(contents::link("", "", page, "").trim_start_matches('['))))
+}
+
+/// Reads the course's files with generated text, and generates that text again.
 fn compare(project: &Project) -> Result<Vec<File>> {
     let mut files = course_tables(project)?;
     files.push(measurements(project)?);

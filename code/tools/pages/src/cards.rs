@@ -8,6 +8,7 @@ mod folds;
 #[cfg(test)]
 mod forms;
 mod names;
+mod own;
 mod place;
 mod read;
 
@@ -23,7 +24,8 @@ use serde_json::{Value, json};
 use crate::solutions;
 
 pub(crate) use folds::in_the_usual_form;
-pub use names::{compare, is_of_the_course};
+pub use names::{compare, compare_own, is_of_the_course};
+pub use own::own_work;
 use place::Place;
 use read::Questions;
 pub use read::address;

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use front::course::{ALGORITHMS, Algorithm, Chapter, Course, Exercise, RUNS, Section, lessons_of};
 use notes::page::Page;
 
-use crate::{editions, glossary};
+use crate::{cards, editions, glossary};
 
 /// Returns the table with this name, if there is one. `base` is the way from the table's file to `src/`.
 pub fn table(name: &str, course: &Course, pages: &[Page], base: &str) -> Option<String> {
@@ -30,7 +30,8 @@ pub fn cell(text: &str) -> String {
 pub fn link(text: &str, base: &str, page: &str, id: &str) -> String {
     // mdBook publishes a README.md as index.html, and does not adjust the links to it.
     let is_published = !base.ends_with("src/");
-    let page = if is_published { page.replace("README.md", "index.md") } else { page.to_owned() };
+    let published = cards::address(page).strip_suffix(".html").map(|stem| format!("{stem}.md"));
+    let page = published.filter(|_| is_published).unwrap_or_else(|| page.to_owned());
     let encoded = |c: char| match c {
         ' ' | '(' | ')' | '<' | '>' | '|' | '#' | '?' | '%' => format!("%{:02X}", u32::from(c)),
         _ => c.to_string(),
@@ -114,4 +115,16 @@ fn exercises(course: &Course, base: &str) -> String {
         let _ = writeln!(table, "| {number} | {title} | {} | {section} |", cell(kind));
     }
     table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_published_readme_is_linked_as_the_index_of_its_folder() {
+        assert_eq!(link("x", "", "x/Readme.md", ""), "[x](x/index.md)");
+        assert_eq!(link("x", "", "x/OLD-README.md", ""), "[x](x/OLD-README.md)");
+        assert_eq!(link("x", "src/", "x/README.md", ""), "[x](src/x/README.md)");
+    }
 }

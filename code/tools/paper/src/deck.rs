@@ -60,7 +60,7 @@ pub fn bless(project: &Project) -> Result<Option<&'static str>> {
     let mut times = Times::read(project);
     notes(project, &Course::read(project).map_err(Error::msg)?, &settings, &mut times)?;
     time_of_type(&mut times);
-    times.record()
+    if cards::own_work(project)?.is_some() { times.record_own() } else { times.record() }
 }
 
 /// Returns when the note type last changed: its fields, templates and styles.

@@ -38,7 +38,11 @@ pub fn test<'a>(
     crates: &[String],
 ) -> Result<Outcome> {
     let of_page = |page: &Page| snippets_of(&page.name, &Expanded::of(project, page));
-    let snippets: Vec<_> = pages.into_iter().flat_map(of_page).collect();
+    run(project, &Vec::from_iter(pages.into_iter().flat_map(of_page)), crates)
+}
+
+/// Like [`test()`], for a selection of snippets.
+pub fn run(project: &Project, snippets: &[Snippet], crates: &[String]) -> Result<Outcome> {
     // `mdbook test` and `cargo book test` may run at the same time.
     let dir = project.target().join("doctests").join(process::id().to_string());
     let text: String = snippets.iter().enumerate().map(|(i, it)| section(i, it)).collect();
@@ -50,7 +54,7 @@ pub fn test<'a>(
     let (has_passed, report) = report?;
     let passed = report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
     let passed = passed.filter_map(number_in).count();
-    let problems = failures(&report, &snippets);
+    let problems = failures(&report, snippets);
     if !has_passed && problems.is_empty() {
         bail!("rustdoc failed:\n{report}");
     }

@@ -7,4 +7,4 @@ pub mod externs;
 pub mod recorded;
 pub mod run_buttons;
 
-pub use doctests::{Outcome, Snippet, snippets_of, test};
+pub use doctests::{Outcome, Snippet, run, snippets_of, test};

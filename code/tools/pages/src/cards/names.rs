@@ -3,7 +3,7 @@
 //! A name is made from the page's file name and the words of the question, so it does not depend on other questions or on
 //! SUMMARY.md. `cargo book bless` stores the names with their questions, after which an edited question keeps its name
 //! too. An entry may also name the heading that explains the question (`"see"`), if [`place`](super::place) finds the
-//! wrong one.
+//! wrong one. An owner's names have a file of their own.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -20,8 +20,10 @@ use super::Question;
 use super::place::stems;
 use super::read::Questions;
 
-/// The file of the names, from the root of the notebook.
+/// The file of the course's names, from the root of the notebook.
 const FILE: &str = "code/tools/pages/cards.json";
+/// The file of an owner's names. Release af0492c4 stored them in [`FILE`], where they are still found.
+const OWN_FILE: &str = "own/cards.json";
 /// The start of every name that is made here. The names of the course's questions begin with their section instead.
 const OWN: &str = "own/";
 /// The number of words in a new name.
@@ -63,6 +65,23 @@ pub fn is_of_the_course(id: &str) -> bool {
 
 /// Returns the file's name, its expected text, and whether it has an outdated text for a question of the course.
 pub fn compare(project: &Project) -> Result<(&'static str, String, bool)> {
+    let (mut names, is_outdated) = current(project)?;
+    // No stored name is ever dropped.
+    let stored = read_file(project, FILE)?;
+    names.retain(|name| is_of_the_course(&name.id) || stored.iter().any(|it| it.id == name.id));
+    Ok((FILE, text_of(&names), is_outdated))
+}
+
+/// Returns the name of the owner's file and its expected text, which is empty if the owner has no cards.
+pub fn compare_own(project: &Project) -> Result<(&'static str, String)> {
+    let (mut names, _) = current(project)?;
+    let stored = read_file(project, OWN_FILE)?;
+    names.retain(|name| !is_of_the_course(&name.id) || stored.iter().any(|it| it.id == name.id));
+    Ok((OWN_FILE, if names.is_empty() { String::new() } else { text_of(&names) }))
+}
+
+/// Returns all names with the current texts of their questions, and whether one of the course's texts has changed.
+fn current(project: &Project) -> Result<(Vec<Name>, bool)> {
     let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let questions = Questions::read(project, &course, &pages, true)?.all;
     let (mut names, mut is_outdated) = (of(project, &questions)?, false);
@@ -73,12 +92,16 @@ pub fn compare(project: &Project) -> Result<(&'static str, String, bool)> {
     // An entry whose question is gone stays, because its page may be out of SUMMARY.md only for a while.
     let gone = read(project)?.into_iter().filter(|old| names.iter().all(|name| name.id != old.id));
     names.extend(gone.collect::<Vec<_>>());
+    Ok((names, is_outdated))
+}
+
+fn text_of(names: &[Name]) -> String {
     let mut wanted = String::from("{\n");
     for (i, Name { id, entry }) in names.iter().enumerate() {
         let comma = if i + 1 < names.len() { "," } else { "" };
         let _ = writeln!(wanted, "  {}: {entry}{comma}", json!(id));
     }
-    Ok((FILE, wanted + "}\n", is_outdated))
+    wanted + "}\n"
 }
 
 /// Returns the name of each question.
@@ -87,16 +110,28 @@ pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Na
     Ok(names(&read(project)?, &asked.collect::<Vec<_>>()))
 }
 
-/// Reads the file. Without one, no question has a name yet.
+/// Reads both files. If both have a name, the owner's entry counts.
 fn read(project: &Project) -> Result<Vec<Name>> {
-    let Ok(text) = fs::read(project.root().join(FILE)) else { return Ok(Vec::new()) };
-    let text = shell::decode(text).context(FILE)?;
-    let value: Value = serde_json::from_str(&text).context(FILE)?;
+    let (mut names, own) = (read_file(project, FILE)?, read_file(project, OWN_FILE)?);
+    names.retain(|name| own.iter().all(|it| it.id != name.id));
+    Ok([names, own].concat())
+}
+
+/// Reads a file of names, which may be missing or empty. Both sides of a merge conflict are read.
+fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
+    let bytes = fs::read(project.root().join(file)).unwrap_or_default();
+    let mut text = shell::decode(bytes).context(file)?;
+    if text.is_empty() || text.contains("\n<<<<<<< ") {
+        let lines = text.lines().map(|line| line.trim().trim_end_matches(','));
+        let entries: Vec<_> = lines.filter(|line| line.starts_with('"')).collect();
+        text = format!("{{{}}}", entries.join(","));
+    }
+    let value: Value = serde_json::from_str(&text).context(file)?;
     let name = |(id, entry): (&String, &Value)| {
         entry["question"].is_string().then(|| Name { id: id.clone(), entry: entry.clone() })
     };
     let names = value.as_object().and_then(|all| all.iter().map(name).collect());
-    names.with_context(|| format!("{FILE} holds something else than names with their questions"))
+    names.with_context(|| format!("{file} holds something else than names with their questions"))
 }
 
 /// Names the questions. A question gets the stored name of its `id`, or else of the same text on its page, or else of the
@@ -210,5 +245,21 @@ mod tests {
         assert!(wanted.contains("\"mine\"") && wanted.contains("4.1-gone"), "{wanted}");
         fs::write(fixture.project().root().join(FILE), &wanted).unwrap();
         assert_eq!(compare(fixture.project()).unwrap(), (FILE, wanted, false));
+    }
+
+    #[test]
+    fn an_owner_s_names_move_out_of_the_course_s_file_even_during_a_conflict() {
+        let page = "<details class=\"check\"><summary>Why is it so late?</summary>So.</details>\n";
+        let ours = r#"  "4.1-a": {"question":"A?"}"#;
+        let own = r#"  "own/mine/first": {"question":"Why is it so late?","see":"x"}"#;
+        let conflict = format!("<<<<<<< HEAD\n{ours},\n{own}\n=======\n{ours}\n>>>>>>> main");
+        for old in [format!("{ours},\n{own}"), conflict.replace('\n', "\r\n"), conflict] {
+            let before =
+                Fixture::new(&[("src/mine.md", page), (FILE, &format!("{{\n{old}\n}}\n"))]);
+            let (file, text) = compare_own(before.project()).unwrap();
+            assert_eq!(text, format!("{{\n{own}\n}}\n"));
+            let after = Fixture::new(&[("src/mine.md", page), (file, &text)]);
+            assert_eq!(crate::cards::all(after.project(), true).unwrap()[0].id, "own/mine/first");
+        }
     }
 }

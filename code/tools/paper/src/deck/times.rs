@@ -12,11 +12,15 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
+use pages::cards::is_of_the_course;
 use sha2::{Digest as _, Sha256};
 
-/// The committed record, from the root of the notebook.
+/// The course's record, from the root of the notebook.
 const RECORD: &str = "code/tools/paper/card-times.txt";
-/// The times of the cards that differ from the record.
+/// An owner's record: their cards, and those of the course that differ in their notebook. Release af0492c4 stored these
+/// in [`RECORD`], where they are still found.
+const OWN_RECORD: &str = "own/card-times.txt";
+/// The times of the cards that differ from both records.
 const UNRECORDED: &str = "code/target/card-times.txt";
 
 /// The time in seconds and the hash of each card, by its id.
@@ -26,6 +30,7 @@ type Entries = BTreeMap<String, (i64, String)>;
 pub(super) struct Times {
     root: PathBuf,
     recorded: Entries,
+    own: Entries,
     latest: Entries,
     now: i64,
 }
@@ -34,14 +39,15 @@ impl Times {
     pub(super) fn read(project: &Project) -> Self {
         let root = project.root().to_owned();
         let recorded = entries(&root.join(RECORD));
+        let own = entries(&root.join(OWN_RECORD));
         let mut latest = entries(&root.join(UNRECORDED));
-        for (id, entry) in &recorded {
-            if latest.get(id).is_none_or(|own| own.0 <= entry.0) {
+        for (id, entry) in recorded.iter().chain(&own) {
+            if latest.get(id).is_none_or(|known| known.0 <= entry.0) {
                 latest.insert(id.clone(), entry.clone());
             }
         }
         let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
-        Times { root, recorded, latest, now: i64::try_from(now).unwrap_or_default() }
+        Times { root, recorded, own, latest, now: i64::try_from(now).unwrap_or_default() }
     }
 
     /// Returns the time since which the card has had this content.
@@ -59,18 +65,29 @@ impl Times {
     /// Keeps the times that the record lacks for the next deck. If that fails, these cards only count as changed again.
     pub(super) fn remember(mut self) {
         self.latest.retain(|id, entry| self.recorded.get(id) != Some(entry));
+        self.latest.retain(|id, entry| self.own.get(id) != Some(entry));
         if !self.latest.is_empty() {
             let _ = write(&self.root.join(UNRECORDED), &self.latest);
         }
     }
 
-    /// Writes the record if it is out of date, and then returns its name.
-    pub(super) fn record(self) -> Result<Option<&'static str>> {
-        if self.latest == self.recorded {
+    /// Writes the course's record if it is out of date, and then returns its name.
+    pub(super) fn record(mut self) -> Result<Option<&'static str>> {
+        self.latest.retain(|id, _| is_of_the_course(id) || self.recorded.contains_key(id));
+        self.update(RECORD, &self.recorded)
+    }
+
+    /// Writes the owner's record if it is out of date, and then returns its name.
+    pub(super) fn record_own(mut self) -> Result<Option<&'static str>> {
+        self.latest.retain(|id, it| !is_of_the_course(id) || self.recorded.get(id) != Some(it));
+        self.update(OWN_RECORD, &self.own)
+    }
+
+    fn update(&self, file: &'static str, old: &Entries) -> Result<Option<&'static str>> {
+        if self.latest == *old {
             return Ok(None);
         }
-        let written = write(&self.root.join(RECORD), &self.latest);
-        written.map(|()| Some(RECORD)).context(RECORD)
+        write(&self.root.join(file), &self.latest).map(|()| Some(file)).context(file)
     }
 }
 
@@ -111,11 +128,29 @@ mod tests {
             time
         };
         assert_eq!([deck(10, "a\nb"), deck(20, "a\r\nb"), deck(30, "c")], [10, 10, 30]);
-        assert_eq!(at(40).record().unwrap(), Some(RECORD));
+        assert_eq!(at(40).record_own().unwrap(), Some(OWN_RECORD));
         // Another machine has the record alone.
         fs::remove_file(notebook.project().root().join(UNRECORDED)).unwrap();
         assert_eq!(deck(50, "c"), 30);
         // The clock is set back, and later the edit is undone.
         assert_eq!([deck(5, "d"), deck(60, "c"), deck(70, "c")], [31, 60, 60]);
+    }
+
+    #[test]
+    fn an_owner_s_times_move_out_of_the_record_of_af0492c4_even_during_a_conflict() {
+        // These are the hashes of the contents "a" and "b".
+        let (ours, own) = ("10 ca978112ca1b note-type\n", "20 3e23e8160039 own/week 1/why\n");
+        let conflict = format!("<<<<<<< HEAD\n5 0 note-type\n{own}=======\n{ours}>>>>>>> main\n");
+        for old in [format!("{ours}{own}"), conflict.replace('\n', "\r\n"), conflict] {
+            let notebook = Fixture::new(&[(RECORD, &old)]);
+            let path = |file| notebook.project().root().join(file);
+            Times::read(notebook.project()).record_own().unwrap();
+            let texts = [RECORD, OWN_RECORD].map(|file| fs::read_to_string(path(file)).unwrap());
+            assert_eq!(texts, [&*old, own]);
+            fs::write(path(RECORD), ours).unwrap();
+            let mut times = Times::read(notebook.project());
+            assert_eq!([times.of("note-type", "a"), times.of("own/week 1/why", "b")], [10, 20]);
+            assert_eq!(times.record_own().unwrap(), None);
+        }
     }
 }
