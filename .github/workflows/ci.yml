@@ -1,8 +1,11 @@
+# All checks of the notebook's code, which take about an hour. They run only if the repository's variable DISTSYS_CI is
+# `full`, or if they are started by hand. pages.yml checks an owner's notes.
 name: CI
 
 on:
   push:
   pull_request:
+  workflow_dispatch:
   schedule:
     - cron: "0 3 * * 0"
 
@@ -11,6 +14,7 @@ permissions:
 
 jobs:
   everything:
+    if: vars.DISTSYS_CI == 'full' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 75
     steps:
@@ -27,7 +31,7 @@ jobs:
 
   # The long searches, and the live labs compiled anew, once a week.
   thorough:
-    if: github.event_name == 'schedule'
+    if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -43,7 +47,7 @@ jobs:
 
   # The next Rust, once a week, so that a change in Cargo is noticed before readers get it.
   beta:
-    if: github.event_name == 'schedule'
+    if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -56,7 +60,7 @@ jobs:
 
   # All tests in the unpacked source archive, and the installations with optimisation, once a week.
   packages:
-    if: github.event_name == 'schedule'
+    if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -67,6 +71,7 @@ jobs:
 
   # What readers do on other systems, and with the oldest compiler that is promised.
   readers:
+    if: vars.DISTSYS_CI == 'full' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:

@@ -1,4 +1,4 @@
-# Publishes the notebook to the GitHub Pages of whoever owns this copy of it.
+# Checks the notebook, and publishes it to the GitHub Pages of whoever owns this copy of it.
 name: Pages
 
 on:
@@ -8,17 +8,31 @@ on:
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
 
 concurrency:
   group: pages
   cancel-in-progress: true
 
 jobs:
+  # `publish` does not wait for this job, so a failing snippet or example is reported and the notes still appear.
+  check:
+    # The full CI includes these checks.
+    if: vars.DISTSYS_CI != 'full'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install stable --profile minimal
+      - run: rustup default stable
+      - run: cargo book test
+
   publish:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
@@ -33,7 +47,7 @@ jobs:
       # Says where this copy will stand, and fails clearly where Pages is switched off.
       - id: pages
         uses: actions/configure-pages@v6
-      # With a PDF of each chapter. The job fails if one cannot be made.
+      # With a PDF of each chapter. The job fails if one cannot be made, or if solutions cannot be hidden safely.
       - run: cargo book pdf
         env:
           # The runner's `chromium` cannot start its sandbox, but its Chrome can.
