@@ -15,6 +15,8 @@ const APART: i32 = 26;
 pub(super) const LOOP: i32 = 44;
 /// Smallest distance between two lifelines.
 const GAP: i32 = 120;
+/// Greatest distance to which two lifelines move apart in order to keep a text off the cut between them.
+const CUT_GAP: i32 = 320;
 /// Distance from a lifeline to the text beside it, and that distance if an arrow loops back there.
 const NEAR: i32 = 11;
 pub(super) const BEHIND_LOOP: i32 = 30;
@@ -42,7 +44,7 @@ impl<'a> SketchDraft<'a> {
 
     /// Returns the space that all texts need.
     fn least_gaps(&self) -> Vec<i32> {
-        let Sketch { nodes, events, messages } = self.sketch;
+        let Sketch { nodes, events, messages, .. } = self.sketch;
         let mut gaps = vec![GAP; nodes.len() + 1];
         (gaps[0], gaps[nodes.len()]) = (30, 30);
         let mut need = |gap: usize, width: i32| gaps[gap] = gaps[gap].max(width);
@@ -51,18 +53,29 @@ impl<'a> SketchDraft<'a> {
             need(gap, half(gap) + gap.checked_sub(1).map_or(0, half));
         }
         let beside = |node: usize| node + usize::from(self.side(node) > 0);
-        for event in events {
-            let side = self.side(event.node);
-            need(beside(event.node), self.offset(event, side) + width_beside(event) + 16);
+        for (index, event) in events.iter().enumerate() {
+            let gap = if event.kind == Kind::Network { event.node + 1 } else { beside(event.node) };
+            let width = self.offset(event, self.side(event.node)) + width_beside(event) + 16;
+            need(gap, width.max(self.beside_cut(gap, index, width - 8)));
         }
         for message in messages {
             let (from, width) = (self.sketch.sender(message), text_width(&message.label));
             match from == message.to {
                 true => need(beside(from), width + SIDE + 24),
-                false => need(from + usize::from(message.to > from), width + ARROW),
+                false => {
+                    let gap = from + usize::from(message.to > from);
+                    need(gap, (width + ARROW).max(self.beside_cut(gap, message.sent, width + 40)));
+                }
             }
         }
         gaps
+    }
+
+    /// Returns the size of a gap in which this width fits beside the cut, or 0 if it has no cut during this event.
+    fn beside_cut(&self, gap: usize, event: usize, width: i32) -> i32 {
+        let mut cuts = self.sketch.cuts.iter().filter(|cut| cut.node + 1 == gap);
+        let is_cut = cuts.any(|cut| cut.start < event && cut.end.is_none_or(|end| event < end));
+        if is_cut { CUT_GAP.min(2 * width) } else { 0 }
     }
 
     /// Returns the usual side of a node's texts: the left for the first of several nodes, and else the right.
@@ -95,13 +108,15 @@ impl<'a> SketchDraft<'a> {
 
     /// Returns the height of each event. Every event is lower than the one before it.
     pub(super) fn rows(&self) -> Vec<i32> {
-        let Sketch { nodes, events, messages } = self.sketch;
+        let Sketch { nodes, events, messages, .. } = self.sketch;
         let mut free = vec![TOP; nodes.len()];
         let mut rows: Vec<i32> = Vec::new();
         for (index, event) in events.iter().enumerate() {
             let ending = messages.iter().filter(|message| message.end == Some(index));
             let arrival = ending.map(|message| rows[message.sent] + self.fall(message)).max();
-            let next = rows.last().map_or(TOP, |last| last + STEP);
+            let pair = &events[index.saturating_sub(1)..=index];
+            let step = if pair.iter().any(|it| it.kind == Kind::Network) { APART } else { STEP };
+            let next = rows.last().map_or(TOP, |last| last + step);
             let y = next.max(free[event.node]).max(arrival.unwrap_or(0)) + self.extra[index];
             let loops = messages.iter().any(|it| it.sent == index && it.to == event.node);
             free[event.node] = y + if loops { LOOP } else { APART };

@@ -15,11 +15,24 @@ pub struct Sketch {
     pub nodes: Vec<String>,
     /// The events, from the top.
     pub events: Vec<Event>,
-    /// The messages, one for each receiver.
+    /// The messages, one for each receiver. A second one with the same sending and receiver is a duplicate.
     pub messages: Vec<Message>,
+    /// The lines that show partitions.
+    pub cuts: Vec<Cut>,
 }
 
-/// An event on a lifeline, or the loss of a message on the way to it.
+/// A dashed line between two neighbouring lifelines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cut {
+    /// The node to its left.
+    pub node: usize,
+    /// The event at which it begins.
+    pub start: usize,
+    /// The event at which it ends; `None` if it lasts to the end.
+    pub end: Option<usize>,
+}
+
+/// An event on a lifeline, the loss of a message on the way to it, or a change of the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The node.
@@ -53,6 +66,10 @@ pub enum Kind {
     Loss,
     /// A message arrives while the node is down.
     Miss,
+    /// A message is lost at the [`Cut`] to the right of this node.
+    Blocked,
+    /// Links are cut or healed. The text stands between this node and the next one.
+    Network,
 }
 
 /// A message on its way to one node.
@@ -90,6 +107,12 @@ impl Sketch {
     /// Returns the message with this index of the layout.
     fn message(&self, index: usize) -> Option<&Message> {
         self.messages.get(index.checked_sub(self.events.len())?)
+    }
+
+    /// Returns whether the message with this index is a duplicate of an earlier one.
+    pub fn is_copy(&self, index: usize) -> bool {
+        let Message { sent, to, .. } = self.messages[index];
+        self.messages[..index].iter().any(|other| (other.sent, other.to) == (sent, to))
     }
 
     fn sender(&self, message: &Message) -> usize {

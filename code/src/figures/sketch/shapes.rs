@@ -1,9 +1,9 @@
 //! The lifelines, arrows, marks and labels of a sketch.
 
 use super::draft::{BEHIND_LOOP, LOOP, SketchDraft, name_width, narrow, stamp_width, width_beside};
-use super::{Event, Kind, Message};
+use super::{Cut, Event, Kind, Message};
 use crate::layout::board::Board;
-use crate::layout::measure::{Direction, Point, Room};
+use crate::layout::measure::{Direction, LINE, Point, Room};
 use crate::layout::settle::Attempt;
 use crate::layout::spots::{along, beside_loop};
 use crate::layout::{Arrow, Label, Layout, Look, Mark, MarkKind, Place, Span, SpanKind, Tip};
@@ -33,7 +33,16 @@ pub(super) fn place_all(draft: &SketchDraft, failures: &BTreeMap<usize, u32>) ->
     let numbered = (sketch.events.len()..).zip(&sketch.messages);
     let arrows = numbered.map(|(index, message)| arrow(draft, &columns, &rows, index, message));
     let mut arrows: Vec<Arrow> = arrows.collect();
-    let board = Board::new(arrows.clone(), Vec::new());
+    let ends = arrows.iter().map(|arrow| arrow.to.y);
+    let bottom = ends.chain(rows.last().copied()).fold(LIFELINE, i32::max) + AFTER;
+    let bar = |cut: &Cut| Span {
+        index: Some(cut.start),
+        x: right_of(&columns, cut.node),
+        top: rows[cut.start] + LINE * 2 / 3,
+        bottom: cut.end.map_or(bottom, |end| rows[end] - LINE * 2 / 3),
+        kind: SpanKind::Cut,
+    };
+    let board = Board::new(arrows.clone(), sketch.cuts.iter().map(bar).collect());
     let (marks, homeless, crossed) = (Vec::new(), Vec::new(), Vec::new());
     let mut placer = Placer { draft, columns, rows, board, marks, homeless, crossed };
     for (name, &x) in sketch.nodes.iter().zip(&placer.columns) {
@@ -45,12 +54,18 @@ pub(super) fn place_all(draft: &SketchDraft, failures: &BTreeMap<usize, u32>) ->
     }
     arrows.sort_by_key(|arrow| Reverse(failures.get(&arrow.index)));
     for arrow in arrows {
-        placer.label_arrow(arrow, &sketch.messages[arrow.index - sketch.events.len()].label);
+        let label = &sketch.messages[arrow.index - sketch.events.len()].label;
+        placer.label_arrow(arrow, if arrow.copy { "copy" } else { label });
     }
-    placer.finish()
+    placer.finish(bottom)
 }
 
-/// Returns the arrow of a message. If the message does not arrive, the arrow ends shortly before its receiver.
+/// Returns the position halfway between a node's lifeline and the next one.
+fn right_of(columns: &[i32], node: usize) -> i32 {
+    i32::midpoint(columns[node], columns[node + 1])
+}
+
+/// Returns the arrow of a message. If the message does not arrive, the arrow ends at a cut or near its receiver.
 fn arrow(draft: &SketchDraft, columns: &[i32], rows: &[i32], index: usize, of: &Message) -> Arrow {
     let sender = draft.sketch.sender(of);
     let from = Point::at(columns[sender], rows[of.sent]);
@@ -62,24 +77,29 @@ fn arrow(draft: &SketchDraft, columns: &[i32], rows: &[i32], index: usize, of: &
         None => (Tip::Open, 24),
     };
     let y = of.end.map_or(from.y + draft.fall(of), |end| rows[end]);
-    let to = Point::at(columns[of.to] - direction * short_by, y);
+    let to = match of.end.map(|end| &draft.sketch.events[end]) {
+        Some(end) if end.kind == Kind::Blocked => Point::at(right_of(columns, end.node), y),
+        _ => Point::at(columns[of.to] - direction * short_by, y),
+    };
+    let copy = draft.sketch.is_copy(index - draft.sketch.events.len());
     let loops = if direction == 0 { draft.side(sender) } else { 0 };
-    Arrow { index, end: of.end, from, to, tip, copy: false, quiet: false, loops }
+    Arrow { index, end: of.end, from, to, tip, copy, quiet: false, loops }
 }
 
 impl Placer<'_> {
     /// Places the mark of an event and the texts beside it.
     fn event(&mut self, index: usize, event: &Event) {
         let at = Point::at(self.columns[event.node], self.rows[index]);
-        let side = if width_beside(event) > 0 { self.label_event(index, event, at) } else { 0 };
         let kind = match event.kind {
             Kind::Send | Kind::Receive => MarkKind::Tick,
             Kind::Local => MarkKind::Note,
             Kind::Deliver => MarkKind::Deliver,
             Kind::Crash => MarkKind::Crash,
             Kind::Recover => MarkKind::Back,
-            Kind::Loss | Kind::Miss => return,
+            Kind::Loss | Kind::Miss | Kind::Blocked => return,
+            Kind::Network => return self.label_network(index, event),
         };
+        let side = if width_beside(event) > 0 { self.label_event(index, event, at) } else { 0 };
         self.marks.push(Mark { index, at, side, kind });
         // An arrow that passes through the mark would seem to begin or end there.
         let around = Room::around(at, 12, 16, Direction::LEVEL);
@@ -115,6 +135,15 @@ impl Placer<'_> {
             self.board.add(Label { index: Some(index), text: text.clone(), look, place });
         }
         side
+    }
+
+    fn label_network(&mut self, index: usize, event: &Event) {
+        let centre = Point::at(right_of(&self.columns, event.node), self.rows[index]);
+        let is_cut = self.draft.sketch.cuts.iter().any(|cut| cut.start == index);
+        let look = if is_cut { Look::Fault } else { Look::Note };
+        if let Some(place) = self.best(index, [Place::level(centre, width_beside(event))]) {
+            self.board.add(Label { index: Some(index), text: event.text.clone(), look, place });
+        }
     }
 
     fn label_arrow(&mut self, arrow: Arrow, text: &str) {
@@ -160,13 +189,11 @@ impl Placer<'_> {
         spans
     }
 
-    fn finish(self) -> Attempt {
-        let ends = self.board.arrows.iter().map(|arrow| arrow.to.y);
-        let bottom = ends.chain(self.rows.last().copied()).fold(LIFELINE, i32::max) + AFTER;
+    fn finish(self, bottom: i32) -> Attempt {
         let layout = Layout {
             width: self.draft.width(),
             height: bottom + 8,
-            spans: self.lifelines(bottom),
+            spans: [self.lifelines(bottom), self.board.bars].concat(),
             columns: self.columns,
             arrows: self.board.arrows,
             marks: self.marks,

@@ -20,10 +20,10 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use sha2::{Digest, Sha256};
 
 use figure::Figure;
-use lines::Mistake;
+use lines::{Mistake, Mistakes};
 
 /// Draws the text of a block; the ids in the picture start with the first argument.
-type Draw = fn(&str, &str) -> Result<Figure, Mistake>;
+type Draw = fn(&str, &str) -> Result<Figure, Mistakes>;
 
 /// The words after the opening fence, and their languages.
 const KINDS: [(&str, Draw); 3] = [
@@ -47,16 +47,16 @@ struct Diagram {
 
 /// Replaces the blocks in the `content` of a page by their pictures. `page` is its path below `src/`.
 ///
-/// A block with a mistake is replaced by the message, which is also returned, with its line in the source file.
+/// A block with mistakes is replaced by the messages, which are also returned, with their lines in the source file.
 pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Problem>) {
     let mut source = None;
     let mut problems = Vec::new();
     let whole = |figure: Figure, id: &str| figure.html(id);
-    let content = replaced(content, page, whole, |diagram, mistake| {
+    let content = replaced(content, page, whole, |diagram, mistakes| {
         let source = source.get_or_insert_with(|| Source::read(project, page));
-        let problem = source.locate(diagram, mistake);
-        problems.push(problem.clone());
-        problem.to_string()
+        let found = source.locate(diagram, mistakes);
+        problems.extend_from_slice(&found);
+        found.iter().map(Problem::to_string).collect()
     });
     (content, problems)
 }
@@ -65,7 +65,7 @@ pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Probl
 /// mistakes are shown without their places, because [`drawn`] reports those. No picture has fields to type in.
 pub(crate) fn drawn_in_part(markdown: &str) -> String {
     let plain = |figure: Figure, id: &str| Figure { form: None, ..figure }.html(id);
-    replaced(markdown, markdown, plain, |_, mistake| mistake.what.clone())
+    replaced(markdown, markdown, plain, |_, all| all.iter().map(|it| it.what.clone()).collect())
 }
 
 /// Returns the number of diagrams on these pages that can be drawn, and the mistakes in the others.
@@ -76,20 +76,20 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
         for diagram in &source.diagrams {
             match (diagram.draw)("checked", &diagram.text) {
                 Ok(_) => passed += 1,
-                Err(mistake) => problems.push(source.problem(diagram, &mistake)),
+                Err(all) => problems.extend(all.0.iter().map(|it| source.problem(diagram, it))),
             }
         }
     }
     (passed, problems)
 }
 
-/// Replaces each block by its picture, or by the message that `explain` returns for its mistake. Different `owner`s
+/// Replaces each block by its picture, or by the messages that `explain` returns for its mistakes. Different `owner`s
 /// give different ids, because the print page shows all pages at once.
 fn replaced(
     content: &str,
     owner: &str,
     show: fn(Figure, &str) -> String,
-    mut explain: impl FnMut(&Diagram, &Mistake) -> String,
+    mut explain: impl FnMut(&Diagram, &[Mistake]) -> Vec<String>,
 ) -> String {
     let hash: String =
         Sha256::digest(owner).iter().take(5).map(|byte| format!("{byte:02x}")).collect();
@@ -98,9 +98,12 @@ fn replaced(
         let id = format!("diagram-{hash}-{number}");
         let html = match (diagram.draw)(&id, &diagram.text) {
             Ok(figure) => show(figure, &id),
-            Err(mistake) => {
-                let line = mistake.line.checked_sub(1).and_then(|at| diagram.text.lines().nth(at));
-                figure::complaint(&explain(&diagram, &mistake), line.unwrap_or_default())
+            Err(Mistakes(all)) => {
+                let lines: Vec<_> = std::iter::once("").chain(diagram.text.lines()).collect();
+                let lines = all.iter().map(|it| lines.get(it.line).copied().unwrap_or_default());
+                figure::complaint(
+                    &explain(&diagram, &all).into_iter().zip(lines).collect::<Vec<_>>(),
+                )
             }
         };
         replaced.extend([&content[copied..diagram.range.start], OPENING, &html]);
@@ -174,17 +177,17 @@ impl Source {
         }
     }
 
-    /// Returns a mistake in a diagram of the prepared page, at its place in the source. The lines of the two differ, so
+    /// Returns the mistakes in a diagram of the prepared page, at their places in the source. The lines of the two differ, so
     /// the diagram is recognised by its text. Each diagram of the source is used once.
-    fn locate(&mut self, diagram: &Diagram, mistake: &Mistake) -> Problem {
+    fn locate(&mut self, diagram: &Diagram, mistakes: &[Mistake]) -> Vec<Problem> {
         // mdBook has removed the backslash of `\{{#…}}`.
         let words = |diagram: &Diagram| diagram.text.replace(['\\', '\r', ' ', '\t'], "");
         match self.diagrams.iter().position(|own| words(own) == words(diagram)) {
             Some(index) => {
                 let own = self.diagrams.remove(index);
-                self.problem(&own, mistake)
+                mistakes.iter().map(|it| self.problem(&own, it)).collect()
             }
-            None => Problem::new(&self.name, &mistake.what),
+            None => mistakes.iter().map(|it| Problem::new(&self.name, &it.what)).collect(),
         }
     }
 }

@@ -37,7 +37,16 @@ impl Figure {
 }
 
 /// Returns the HTML that stands in the place of a picture that cannot be drawn.
-pub(super) fn complaint(message: &str, line: &str) -> String {
+pub(super) fn complaint(mistakes: &[(String, &str)]) -> String {
+    let all: Vec<_> = mistakes.iter().map(|(message, line)| explained(message, line)).collect();
+    on_one_line(&format!(
+        "<div class=\"run run-mistake\" role=\"note\"><p><strong>This diagram cannot be drawn.</strong></p>{}</div>",
+        all.concat()
+    ))
+}
+
+/// Returns the HTML of a message and of the line that it is about.
+fn explained(message: &str, line: &str) -> String {
     let parts = (0..).zip(message.split('`')).map(|(number, part)| match number % 2 {
         0 => escape(part),
         _ => format!("<code>{}</code>", escape(part)),
@@ -47,10 +56,7 @@ pub(super) fn complaint(message: &str, line: &str) -> String {
         "" => String::new(),
         line => format!("<pre>{}</pre>", escape(&line.chars().take(200).collect::<String>())),
     };
-    on_one_line(&format!(
-        "<div class=\"run run-mistake\" role=\"note\"><p><strong>This diagram cannot be drawn.</strong> \
-         {message}</p>{line}</div>"
-    ))
+    format!("<p>{message}</p>{line}")
 }
 
 /// Puts HTML on one line, so that it can stand in lists and quotations, and hides `{{…}}` from later steps.

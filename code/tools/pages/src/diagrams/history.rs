@@ -9,7 +9,7 @@ mod verdict;
 use figures::history::{Bar, Place, Window, sketch};
 
 use super::figure::Figure;
-use super::lines::{Block, Mistake, listed};
+use super::lines::{Block, Mistakes, listed};
 use operations::{History, Operation};
 use verdict::Verdict;
 
@@ -21,13 +21,16 @@ const SETTINGS: [&[&str]; 4] = [
 ];
 
 /// Draws a block. The ids in the picture start with `id`.
-pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistake> {
-    let block = Block::read(text, &SETTINGS)?;
-    let history = History::read(&block)?;
-    let wanted = block.setting("verdict").map(|line| line.read(is_wanted)).transpose()?;
-    let verdict = match wanted {
-        Some(true) => Verdict::on(&history, block.setting("initial"))?,
-        _ => Verdict { words: String::new(), places: vec![Place::Open; history.operations.len()] },
+pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistakes> {
+    let mut mistakes = Mistakes::default();
+    let block = Block::read(text, &SETTINGS, &mut mistakes)?;
+    let history = History::read(&block, &mut mistakes);
+    let wanted = block.setting("verdict").and_then(|line| mistakes.note(line.read(is_wanted)));
+    let verdict = if wanted == Some(true) {
+        Verdict::on(&history, block.setting("initial"), mistakes)?
+    } else {
+        mistakes.finish()?;
+        Verdict { words: String::new(), places: vec![Place::Open; history.operations.len()] }
     };
     let title = match block.caption() {
         "" => format!("A history of the operations of {}", listed(&history.clients)),

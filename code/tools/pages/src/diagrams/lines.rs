@@ -22,6 +22,30 @@ impl Mistake {
     }
 }
 
+/// The mistakes of a block, so that all are reported at once.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Mistakes(pub(super) Vec<Mistake>);
+
+impl Mistakes {
+    /// Returns the value of a result, or keeps its mistake.
+    pub(super) fn note<T>(&mut self, result: Result<T, Mistake>) -> Option<T> {
+        result.map_err(|mistake| self.0.push(mistake)).ok()
+    }
+
+    /// Fails with the first mistake of each line, from the top, if there is any.
+    pub(super) fn finish(mut self) -> Result<(), Self> {
+        self.0.sort_by_key(|mistake| mistake.line);
+        self.0.dedup_by_key(|mistake| mistake.line);
+        if self.0.is_empty() { Ok(()) } else { Err(self) }
+    }
+}
+
+impl From<Mistake> for Mistakes {
+    fn from(mistake: Mistake) -> Self {
+        Mistakes(vec![mistake])
+    }
+}
+
 /// A line that is neither empty nor a comment, with single blanks between its words.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
@@ -48,24 +72,31 @@ pub(super) struct Block {
 
 impl Block {
     /// Separates the settings from the other lines. `settings` has the accepted names of each setting.
-    pub(super) fn read(text: &str, settings: &[&[&'static str]]) -> Result<Self, Mistake> {
+    pub(super) fn read(
+        text: &str,
+        settings: &[&[&'static str]],
+        mistakes: &mut Mistakes,
+    ) -> Result<Self, Mistake> {
         if text.len() > MOST_BYTES {
             let what = format!("a block has at most {MOST_BYTES} bytes: split it into several");
             return Err(Mistake::of_block(what));
         }
         let mut block = Block { settings: Vec::new(), lines: Vec::new() };
         for (number, text) in (1..).zip(text.lines().map(with_single_blanks)) {
-            if text.is_empty() || text.starts_with('#') || text.starts_with("//") {
+            if text.is_empty() || ["#", "//", "%%", "' "].iter().any(|mark| text.starts_with(mark))
+            {
                 continue;
             }
             let setting = text.split_once([':', '：']).and_then(|(key, value)| {
                 let is_named = |name: &&str| key.trim().eq_ignore_ascii_case(name);
                 Some((settings.iter().find(|names| names.iter().any(is_named))?[0], value.trim()))
             });
-            match setting {
+            let title =
+                text.strip_prefix("title ").filter(|it| it.starts_with(char::is_alphanumeric));
+            match setting.or(title.map(|title| ("caption", title))) {
                 Some((name, _)) if block.setting(name).is_some() => {
                     let what = format!("`{name}:` is set twice: keep one of the two lines");
-                    return Err(Mistake { line: number, what });
+                    mistakes.0.push(Mistake { line: number, what });
                 }
                 Some((name, value)) => {
                     let value = if name == "caption" { value } else { without_comment(value) };
@@ -178,4 +209,31 @@ pub(super) fn listed(words: &[impl AsRef<str>]) -> String {
         Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
         _ => words.concat(),
     }
+}
+
+/// Returns whether a text is one of a list such as `all|everyone`, in any case.
+pub(super) fn is_among(text: &str, list: &str) -> bool {
+    list.split('|').any(|entry| entry.eq_ignore_ascii_case(text))
+}
+
+/// Returns the runs of letters and digits in a text.
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// Returns what remains of two texts without their common beginning and end.
+pub(super) fn difference(a: &str, b: &str) -> [Vec<char>; 2] {
+    let common = a.chars().zip(b.chars()).take_while(|(a, b)| a == b).count();
+    let [mut a, mut b] = [a, b].map(|text| text.chars().skip(common).collect::<Vec<_>>());
+    while !a.is_empty() && a.last() == b.last() {
+        a.pop();
+        b.pop();
+    }
+    [a, b]
+}
+
+/// Returns whether two texts differ in at most one character, or in the order of two neighbours.
+pub(super) fn is_slip(a: &str, b: &str) -> bool {
+    let [a, b] = difference(a, b);
+    a.len().max(b.len()) <= 1 || (a.len() == 2 && a.iter().eq(b.iter().rev()))
 }

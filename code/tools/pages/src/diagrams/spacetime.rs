@@ -2,16 +2,21 @@
 
 mod ask;
 mod clocks;
+mod foreign;
+mod network;
 mod run;
+mod sentence;
 mod statement;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod wording_tests;
 
 use figures::layout::Layout;
 use figures::sketch::{Kind, Sketch};
 
 use super::figure::Figure;
-use super::lines::{Block, Mistake, listed};
+use super::lines::{Block, Mistake, Mistakes, listed};
 use super::names::Names;
 use ask::Ask;
 use clocks::Clocks;
@@ -26,10 +31,12 @@ const SETTINGS: [&[&str]; 4] = [
 ];
 
 /// Draws a block. The ids in the picture start with `id`.
-pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistake> {
-    let block = Block::read(text, &SETTINGS)?;
-    let (sketch, clocks) = sketch(&block)?;
-    let ask = ask(&block, &sketch)?;
+pub(super) fn figure(id: &str, text: &str) -> Result<Figure, Mistakes> {
+    let mut mistakes = Mistakes::default();
+    let block = Block::read(text, &SETTINGS, &mut mistakes)?;
+    let (sketch, clocks) = sketch(&block, &mut mistakes);
+    let ask = mistakes.note(ask(&block, &sketch, mistakes.0.is_empty())).flatten();
+    mistakes.finish()?;
     let nodes = listed(&sketch.nodes);
     let title = match block.caption() {
         "" => format!("A run of {nodes}"),
@@ -57,8 +64,8 @@ fn laid_out(sketch: &Sketch) -> Result<Layout, Mistake> {
     Ok(layout)
 }
 
-/// Returns the clock whose timestamps the reader is to type, if any.
-fn ask(block: &Block, sketch: &Sketch) -> Result<Option<Ask>, Mistake> {
+/// Returns the clock whose timestamps the reader is to type, if any. The sketch `is_whole` if no line was skipped.
+fn ask(block: &Block, sketch: &Sketch, is_whole: bool) -> Result<Option<Ask>, Mistake> {
     let read = |value| {
         if sketch.events.iter().any(|event| !event.stamp.is_empty()) {
             return Err(
@@ -66,7 +73,7 @@ fn ask(block: &Block, sketch: &Sketch) -> Result<Option<Ask>, Mistake> {
                     .to_owned(),
             );
         }
-        if !sketch.events.iter().any(|event| is_step(event.kind)) {
+        if is_whole && !sketch.events.iter().any(|event| is_step(event.kind)) {
             return Err("no event has a timestamp: write a line such as `A -> B: m1`".to_owned());
         }
         Ask::read(value)
@@ -75,31 +82,45 @@ fn ask(block: &Block, sketch: &Sketch) -> Result<Option<Ask>, Mistake> {
 }
 
 /// Reads the run of a block, with its timestamps.
-fn sketch(block: &Block) -> Result<(Sketch, Clocks), Mistake> {
-    let clocks = block.setting("clocks").map(|line| line.read(Clocks::read));
-    let clocks = clocks.transpose()?.unwrap_or_default();
-    let mut names = Names::of(block, "nodes")?;
-    let mut statements = Vec::new();
-    for line in &block.lines {
-        statements.push(line.read(|text| Statement::read(text, &mut names))?);
-    }
-    let mut run = Run::of(names.in_order());
-    for (line, statement) in block.lines.iter().zip(&statements) {
-        line.read(|_| run.play(statement))?;
+fn sketch(block: &Block, mistakes: &mut Mistakes) -> (Sketch, Clocks) {
+    let clocks = block.setting("clocks").and_then(|line| mistakes.note(line.read(Clocks::read)));
+    let clocks = clocks.unwrap_or_default();
+    let mut names = Names::of(block, "nodes", mistakes);
+    // Only other lines, perhaps later ones, tell where the name ends in `Client times out`.
+    let mut all = names.clone();
+    statements(block, &mut all);
+    names.foresee(all);
+    let statements = statements(block, &mut names);
+    let mut run = Run::of(names);
+    for (line, statement) in block.lines.iter().zip(statements) {
+        let played = line.read(|_| match statement? {
+            Some(statement) if !run.is_too_long() => run.play(&statement),
+            _ => Ok(()),
+        });
+        if mistakes.note(played).is_none() {
+            run.skip(&line.text);
+        }
     }
     let mut sketch = run.sketch;
-    if sketch.nodes.is_empty() {
-        return Err(Mistake::of_block(
-            "the block has no events: write a line such as `A -> B: m1`",
-        ));
+    if sketch.nodes.is_empty() && mistakes.0.is_empty() {
+        mistakes
+            .0
+            .push(Mistake::of_block("the block has no events: write a line such as `A -> B: m1`"));
     }
     clocks.stamp(&mut sketch);
-    Ok((sketch, clocks))
+    (sketch, clocks)
+}
+
+fn statements<'a>(
+    block: &'a Block,
+    names: &mut Names<'a>,
+) -> Vec<Result<Option<Statement<'a>>, String>> {
+    block.lines.iter().map(|line| Statement::read(&line.text, names)).collect()
 }
 
 /// Returns a sentence for each event, and for each message that is still in flight.
 fn sentences(sketch: &Sketch) -> Vec<String> {
-    let open = sketch.messages.iter().filter(|message| message.end.is_none());
+    let open = (0..sketch.messages.len()).filter(|&index| sketch.messages[index].end.is_none());
     let open =
         open.map(|message| format!("{} is still in flight", run::described(sketch, message)));
     sketch.events.iter().map(|event| event.sentence.clone()).chain(open).collect()

@@ -29,10 +29,11 @@ pub(super) fn drawn_texts(svg: &str, class: &str) -> Vec<String> {
         .collect()
 }
 
-/// Asserts that each block is refused in this line, with a message that has these words.
+/// Asserts that each block is refused in this line only, with a message that has these words.
 pub(super) fn assert_refused(draw: Draw, cases: &[(&str, usize, &str)]) {
     for (block, line, words) in cases {
-        let Err(mistake) = draw("d", block) else { panic!("{block:?} is drawn") };
+        let Err(Mistakes(all)) = draw("d", block) else { panic!("{block:?} is drawn") };
+        let [mistake] = &all[..] else { panic!("{block:?}: {all:?}") };
         assert!(mistake.line == *line && mistake.what.contains(words), "{block:?}: {mistake:?}");
     }
 }
@@ -165,27 +166,51 @@ fn a_mistake_is_reported_at_its_line_in_the_source() {
 }
 
 #[test]
+fn a_page_shows_and_reports_every_faulty_line() {
+    let page = "```spacetime\nA snds m to B\nB receives m\nB crashs\n```\n\
+                ```history\nverdict: yes\nA: push(1)\nB cals read\nB returns 1\nC returns 2\n```\n";
+    let fixture = Fixture::new(&[("src/a.md", page)]);
+    let (content, problems) = drawn(fixture.project(), "a.md", page);
+    assert_eq!(problems.iter().filter_map(|it| it.line).collect::<Vec<_>>(), [2, 4, 8, 9, 11]);
+    assert!(
+        content.contains("<pre>A snds m to B</pre>") && content.contains("<pre>B crashs</pre>")
+    );
+    assert_eq!(check(fixture.project(), &fixture.pages()), (0, problems));
+}
+
+const LINES: &[&str] = &[
+    "partition A | B, C",
+    "B is cut off",
+    "== heal ==",
+    "B receives m1 twice",
+    "m1 is duplicated",
+    "A-xB: m1 (twice)",
+    "participant C as Zoë",
+    "Note over A: x",
+    "1. B times out.",
+    "C ← A: m1",
+    "A sends m1 to B, C and A",
+    "B receives m1 from A",
+    "m1 to C is lost",
+    "A -> all: é (lost)",
+    "\"a: b\" -x C",
+    "C crashes",
+    "C recovers",
+    "nodes: A, B, C",
+    "clocks: both",
+    "ask: vector",
+    "B：数 # x",
+    "A calls cas(x, 1, 2)",
+    "A returns true",
+    "B: read x -> 1 from 0.5 to 2",
+    "C: write \"a b\" 1..",
+    "verdict: yes",
+    "initial: x = 1, y = ?",
+    "B: read -> 1",
+];
+
+#[test]
 fn any_text_gives_a_picture_or_a_mistake_in_one_of_its_lines() {
-    let lines = [
-        "A sends m1 to B, C and A",
-        "B receives m1 from A",
-        "m1 to C is lost",
-        "A -> all: é (lost)",
-        "\"a: b\" -x C",
-        "C crashes",
-        "C recovers",
-        "nodes: A, B, C",
-        "clocks: both",
-        "ask: vector",
-        "B：数 # x",
-        "A calls cas(x, 1, 2)",
-        "A returns true",
-        "B: read x -> 1 from 0.5 to 2",
-        "C: write \"a b\" 1..",
-        "verdict: yes",
-        "initial: x = 1, y = ?",
-        "B: read -> 1",
-    ];
     let noise: Vec<&str> =
         " |\"|:|->|→|é|İ|数|\t|\u{301}|,|(|)|=|..|#| to | from |\r|9999999999|\0"
             .split('|')
@@ -194,7 +219,7 @@ fn any_text_gives_a_picture_or_a_mistake_in_one_of_its_lines() {
     for seed in 0..4000 {
         let mut dice = Dice(seed);
         let mut text: Vec<char> =
-            (0..=dice.below(3)).flat_map(|_| dice.pick(&lines).chars().chain(['\n'])).collect();
+            (0..=dice.below(3)).flat_map(|_| dice.pick(LINES).chars().chain(['\n'])).collect();
         for _ in 0..dice.below(4) {
             let at = dice.below(text.len());
             let end = (at + dice.below(6)).min(text.len());
@@ -204,7 +229,9 @@ fn any_text_gives_a_picture_or_a_mistake_in_one_of_its_lines() {
         for draw in [spacetime::figure, history::figure] {
             match draw("d", &text) {
                 Ok(figure) => pictures += usize::from(!figure.html("d").is_empty()),
-                Err(mistake) => assert!(mistake.line <= text.lines().count(), "{text:?}"),
+                Err(all) => {
+                    assert!(all.0.iter().all(|it| it.line <= text.lines().count()), "{text:?}")
+                }
             }
         }
     }

@@ -4,7 +4,7 @@
 //! (`A calls read`, `A returns 1`).
 
 use crate::diagrams::lines::{
-    Block, Mistake, label, split_at_colon, split_first, split_last, without_comment,
+    Block, Mistake, Mistakes, label, split_at_colon, split_first, split_last, without_comment,
 };
 use crate::diagrams::names::{Names, place_of};
 
@@ -14,7 +14,7 @@ pub(super) const MOST_OPERATIONS: usize = 60;
 /// The words that can follow the name of a client.
 const KEYWORDS: [&str; 5] = [":", "：", " calls ", " invokes ", " returns "];
 /// The words between a call and its result.
-const ARROWS: [&str; 4] = ["->", "→", "=>", " returns "];
+const ARROWS: [&str; 6] = ["->", "→", "⟶", "⇒", "=>", " returns "];
 
 const FORMS: &str = "write `A: write(x, 1) from 0 to 3` and `B: read(x) -> 1 from 2 to 5`, or without \
                      times `B calls read(x)` and later `B returns 1`";
@@ -57,48 +57,63 @@ impl Operation {
 }
 
 impl History {
-    pub(super) fn read(block: &Block) -> Result<Self, Mistake> {
-        let mut reader = Reader { names: Names::of(block, "clients")?, operations: Vec::new() };
+    /// Reads the operations of the lines that have no mistake.
+    pub(super) fn read(block: &Block, mistakes: &mut Mistakes) -> Self {
+        let names = Names::of(block, "clients", mistakes);
+        let mut reader = Reader { names, operations: Vec::new(), skipped: Vec::new() };
         for line in &block.lines {
-            line.read(|text| reader.read(line.number, without_comment(text)))?;
+            let read = line.read(|text| reader.read(line.number, without_comment(text)));
+            if mistakes.note(read).is_none() {
+                reader.skipped.push(&line.text);
+                if reader.operations.len() == MOST_OPERATIONS {
+                    break;
+                }
+            }
         }
         let clients = reader.names.in_order();
         let numbered =
             |(name, operation)| Operation { client: place_of(&clients, name) as u32, ..operation };
         let mut operations: Vec<Operation> = reader.operations.into_iter().map(numbered).collect();
-        if operations.is_empty() {
-            return Err(Mistake::of_block(format!("the block has no operations: {FORMS}")));
+        if operations.is_empty() && mistakes.0.is_empty() {
+            mistakes.0.push(Mistake::of_block(format!("the block has no operations: {FORMS}")));
         }
         operations.sort_by_key(|operation| operation.invoked);
         let history = History { clients, operations };
-        history.check_clients_wait()?;
-        Ok(history)
+        history.check_clients_wait(&reader.skipped, mistakes);
+        history
     }
 
     pub(super) fn client_of(&self, operation: &Operation) -> &str {
         &self.clients[operation.client as usize]
     }
 
-    /// Refuses two operations of one client that overlap.
-    fn check_clients_wait(&self) -> Result<(), Mistake> {
+    /// Refuses two operations of one client that overlap, unless a `skipped` line may have ended the first.
+    fn check_clients_wait(&self, skipped: &[&str], mistakes: &mut Mistakes) {
         for (index, later) in self.operations.iter().enumerate() {
             let mut own = self.operations[..index].iter().filter(|it| it.client == later.client);
-            if let Some(earlier) = own.find(|earlier| earlier.overlaps(later)) {
+            if let Some(earlier) = own.find(|earlier| earlier.overlaps(later))
+                && (later.times.is_some() || !has_line_of(skipped, self.client_of(later)))
+            {
                 let (client, call) = (self.client_of(later), &earlier.call);
                 let what = format!(
                     "{client} is still waiting for `{call}`: let that operation return first, or give \
                      this one to another client"
                 );
-                return Err(Mistake { line: later.line, what });
+                mistakes.0.push(Mistake { line: later.line, what });
             }
         }
-        Ok(())
     }
+}
+
+fn has_line_of(lines: &[&str], client: &str) -> bool {
+    lines.iter().any(|line| line.strip_prefix(client).is_some_and(|rest| rest.starts_with(' ')))
 }
 
 /// The operations so far, each with the name of its client.
 struct Reader<'a> {
-    names: Names,
+    names: Names<'a>,
+    /// The faulty lines so far.
+    skipped: Vec<&'a str>,
     operations: Vec<(&'a str, Operation)>,
 }
 
@@ -135,6 +150,9 @@ impl<'a> Reader<'a> {
         let is_open = |it: &Operation| it.returned.is_none() && it.times.is_none();
         let open = self.operations.iter_mut().find(|(name, it)| *name == client && is_open(it));
         let Some((_, operation)) = open else {
+            if has_line_of(&self.skipped, client) {
+                return Ok(());
+            }
             return Err(format!(
                 "{client} waits for no result: write a line such as `{client} calls read(x)` before this one"
             ));
@@ -148,7 +166,8 @@ impl<'a> Reader<'a> {
 /// Reads a call with its result and its times. Without times, it returns at once if the line `is_whole`.
 fn operation(line: usize, text: &str, is_whole: bool) -> Result<Operation, String> {
     let (text, times) = split_times(text)?;
-    let (call, result) = split_last(text, &ARROWS).map_or((text, ""), |(call, _, it)| (call, it));
+    let (call, result) = split_last(text, &ARROWS)
+        .map_or((text, ""), |(call, _, it)| (call.trim_end_matches(" -"), it));
     if call.is_empty() {
         return Err(format!("the operation is missing: {FORMS}"));
     }

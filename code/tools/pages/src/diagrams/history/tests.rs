@@ -91,13 +91,29 @@ fn the_verdict_is_that_of_trying_all_orders() {
             0 => ("initial: 0\n", 0..1, 0..1),
             _ => ("", 0..4, 0..4),
         };
+        let always = x.clone().all(|x| y.clone().all(|y| can_be_ordered(&ops, [x, y])));
         let expected = x.into_iter().any(|x| y.clone().any(|y| can_be_ordered(&ops, [x, y])));
         for block in both_forms(&ops).map(|form| form + setting) {
             assert_eq!(is_linearizable(&block), expected, "{block}");
+            assert_eq!(verdict(&block).contains("rests on"), expected && !always, "{block}");
         }
         linearizable += usize::from(expected);
     }
     assert!((150..450).contains(&linearizable), "{linearizable}");
+}
+
+#[test]
+fn a_verdict_names_the_initial_values_on_which_it_rests() {
+    assert!(
+        verdict("A: read(x) -> 1 0..1\nB: write(x, 1) 2..3").contains("only if x starts as 1.")
+    );
+    assert!(verdict("A: cas(1, 2) -> false").contains("only if the register does not start as 1."));
+}
+
+#[test]
+fn a_read_takes_effect_after_the_write_of_its_value_if_it_can() {
+    let figure = figure("d", "verdict: yes\nA: write 2 0..9\nB: read -> 2 1..2").unwrap();
+    assert!(figure.sentences[1].ends_with("at point 2"), "{:?}", figure.sentences);
 }
 
 #[test]

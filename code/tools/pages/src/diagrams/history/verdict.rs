@@ -8,7 +8,7 @@ use histories::history::{self, Moment, linearizable};
 
 use super::operations::History;
 use super::register::{self, Access, Value};
-use crate::diagrams::lines::{Line, Mistake};
+use crate::diagrams::lines::{Line, Mistake, Mistakes, listed};
 
 /// Limits of the check of one key, which a page waits for.
 const BUDGET: Budget = Budget { steps: 300_000, bytes: 64 << 20 };
@@ -23,52 +23,104 @@ pub(super) struct Verdict {
 }
 
 impl Verdict {
-    pub(super) fn on(history: &History, initial: Option<&Line>) -> Result<Self, Mistake> {
+    /// Checks a history, unless it has `mistakes`, to which those in its operations and initial values are added.
+    pub(super) fn on(
+        history: &History,
+        initial: Option<&Line>,
+        mut mistakes: Mistakes,
+    ) -> Result<Self, Mistakes> {
         let accesses: Vec<Access> =
-            history.operations.iter().map(Access::of).collect::<Result<_, _>>()?;
-        let keys = keys(history, &accesses)?;
+            history.operations.iter().filter_map(|it| mistakes.note(Access::of(it))).collect();
+        let keys = keys(history, &accesses, &mut mistakes);
+        // A faulty line may have the only use of a key, so the initial values are read last.
+        mistakes.finish()?;
         let initial = initial.map(|line| line.read(|text| register::initial(text, &keys)));
         let initial = initial.transpose()?.unwrap_or_else(|| vec![None; keys.len()]);
-        let mut order = Vec::new();
+        let (mut order, mut conditions) = (Vec::new(), Vec::new());
         for (key, initial) in keys.iter().zip(initial) {
-            match check(history, &accesses, key, initial) {
-                Linearizability::Linearizable(points) => order.extend(points),
+            let possible = initial.map_or_else(|| candidates(&accesses, key), |value| vec![value]);
+            match check(history, &accesses, key, &possible, BUDGET) {
+                Linearizability::Linearizable(points) => {
+                    order.extend(unassuming(history, &accesses, key, &possible).unwrap_or(points));
+                    conditions.extend(condition(history, &accesses, key, &possible));
+                }
                 Linearizability::NotLinearizable(rejection) => {
                     return Ok(rejected(history, key, keys.len(), &rejection));
                 }
                 Linearizability::NotDecided(_) => {
                     let what = "too many operations overlap for a quick verdict: shorten the history, or remove `verdict:`";
-                    return Err(Mistake::of_block(what));
+                    return Err(Mistake::of_block(what).into());
                 }
             }
         }
         order.sort_by_key(|point| point.before);
-        let mut words =
-            "The history is linearizable: the operations can take effect at the numbered points."
-                .to_owned();
-        if order.len() < accesses.len() {
-            words += " An operation without a point never returns, and need not take effect.";
-        }
-        Ok(Verdict { words, places: places(history, &order) })
+        Ok(accepted(history, &order, &conditions))
     }
 }
 
 /// Returns the keys in the order of their first use.
-fn keys<'a>(history: &History, accesses: &'a [Access]) -> Result<Vec<&'a str>, Mistake> {
+fn keys<'a>(history: &History, accesses: &'a [Access], mistakes: &mut Mistakes) -> Vec<&'a str> {
     let mut keys: Vec<&str> = Vec::new();
     for access in accesses {
         keys.extend(Some(access.key.as_str()).filter(|key| !keys.contains(key)));
     }
-    let unnamed = accesses.iter().position(|access| access.key.is_empty());
-    match (unnamed, keys.iter().find(|key| !key.is_empty())) {
-        (Some(index), Some(key)) => Err(Mistake {
-            line: history.operations[index].line,
-            what: format!(
-                "this operation names no key, but another one names `{key}`: write `read({key}) -> 1` and `write({key}, 1)`"
-            ),
-        }),
-        _ => Ok(keys),
+    if let Some(key) = keys.iter().find(|key| !key.is_empty()) {
+        let what = format!(
+            "this operation names no key, but another one names `{key}`: write `read({key}) -> 1` and `write({key}, 1)`"
+        );
+        let unnamed =
+            history.operations.iter().filter(|it| Access::of(it).is_ok_and(|it| it.key.is_empty()));
+        mistakes.0.extend(unnamed.map(|it| Mistake { line: it.line, what: what.clone() }));
     }
+    keys
+}
+
+/// Returns the initial values of a key that its operations can tell apart.
+fn candidates(accesses: &[Access], key: &str) -> Vec<Value> {
+    let mentioned = accesses.iter().filter(|it| it.key == key).flat_map(Access::values).cloned();
+    let mut possible: Vec<Value> = mentioned.chain([Value(ANOTHER.to_owned())]).collect();
+    possible.sort_by(|a, b| a.0.cmp(&b.0));
+    possible.dedup();
+    possible
+}
+
+/// Returns an order in which no operation finds its value because it happens to be the unknown initial one.
+fn unassuming(
+    history: &History,
+    accesses: &[Access],
+    key: &str,
+    possible: &[Value],
+) -> Option<Vec<Point>> {
+    let another = possible.chunks(1).find(|value| value[0].0 == ANOTHER)?;
+    match check(history, accesses, key, another, BUDGET) {
+        Linearizability::Linearizable(points) => Some(points),
+        _ => None,
+    }
+}
+
+/// Says with which of the `possible` initial values a key's operations are linearizable, unless they are with all.
+fn condition(
+    history: &History,
+    accesses: &[Access],
+    key: &str,
+    possible: &[Value],
+) -> Option<String> {
+    let subject = if key.is_empty() { "the register" } else { key };
+    let budget = Budget { steps: BUDGET.steps / 10, ..BUDGET };
+    let (mut good, mut bad) = (Vec::new(), Vec::new());
+    for value in possible.chunks(1).filter(|_| possible.len() > 1) {
+        match check(history, accesses, key, value, budget) {
+            Linearizability::Linearizable(_) => good.push(value[0].0.as_str()),
+            Linearizability::NotLinearizable(_) => bad.push(value[0].0.as_str()),
+            Linearizability::NotDecided(_) => {
+                return Some(format!("{subject} starts with a suitable value"));
+            }
+        }
+    }
+    (!bad.is_empty()).then(|| match good.contains(&ANOTHER) {
+        true => format!("{subject} does not start as {}", bad.join(" or ")),
+        false => format!("{subject} starts as {}", good.join(" or ")),
+    })
 }
 
 /// Checks the operations on one key. The verdict refers to them by their indexes in the whole history.
@@ -76,7 +128,8 @@ fn check(
     history: &History,
     accesses: &[Access],
     key: &str,
-    initial: Option<Value>,
+    possible: &[Value],
+    budget: Budget,
 ) -> Linearizability<(), Value> {
     let own: Vec<usize> = (0..accesses.len()).filter(|&index| accesses[index].key == key).collect();
     let moment = |position| Moment { position, at: position };
@@ -91,13 +144,9 @@ fn check(
             returned: written.returned.map(moment),
         }
     };
-    let mentioned = own.iter().flat_map(|&index| accesses[index].values()).cloned();
-    let mut possible: Vec<Value> = mentioned.chain([Value(ANOTHER.to_owned())]).collect();
-    possible.sort_by(|a, b| a.0.cmp(&b.0));
-    possible.dedup();
-    let register = CasRegister::holding_one_of(initial.map_or(possible, |value| vec![value]));
+    let register = CasRegister::holding_one_of(possible.to_vec());
     let mut verdict =
-        linearizable(&register, &own.iter().map(operation).collect::<Vec<_>>(), BUDGET);
+        linearizable(&register, &own.iter().map(operation).collect::<Vec<_>>(), budget);
     let order = match &mut verdict {
         Linearizability::Linearizable(order) => order,
         Linearizability::NotLinearizable(rejection) => {
@@ -108,6 +157,22 @@ fn check(
     };
     order.iter_mut().for_each(|point| point.operation = own[point.operation]);
     verdict
+}
+
+fn accepted(history: &History, order: &[Point], conditions: &[String]) -> Verdict {
+    let mut words =
+        "The history is linearizable: the operations can take effect at the numbered points."
+            .to_owned();
+    if order.len() < history.operations.len() {
+        words += " An operation without a point never returns, and need not take effect.";
+    }
+    if !conditions.is_empty() {
+        words += &format!(
+            " This verdict rests on the unknown initial value: it holds only if {}. A line such as “initial: 0” sets the value.",
+            listed(conditions)
+        );
+    }
+    Verdict { words, places: places(history, order) }
 }
 
 fn rejected(

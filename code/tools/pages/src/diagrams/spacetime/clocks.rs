@@ -1,7 +1,8 @@
 //! Lamport and vector timestamps of a `spacetime` block.
 //!
 //! Every sending, receipt, delivery and local event counts once, however many receivers a message has. A crash does not
-//! count, and a node keeps its clocks across it.
+//! count, and a node keeps its clocks across it. Nor does a partition count.
+//! A duplicate carries the original's timestamp.
 
 use figures::sketch::Sketch;
 

@@ -1,10 +1,14 @@
 //! Plays the lines of a `spacetime` block in order, and refuses what cannot happen.
 
+mod flight;
+
 use figures::sketch::{Event, Kind, Message, Sketch};
 
+use super::network::Network;
+use super::sentence::resembled;
 use super::statement::{Fate, Receivers, Statement};
-use crate::diagrams::lines::{listed, quoted, split_last};
-use crate::diagrams::names::place_of;
+use crate::diagrams::lines::{listed, words};
+use crate::diagrams::names::{Names, place_of};
 
 /// Greatest number of events. The sending of a message is one event, and so is each receipt or loss.
 pub(super) const MOST_EVENTS: usize = 200;
@@ -12,25 +16,58 @@ pub(super) const MOST_EVENTS: usize = 200;
 pub(super) const MOST_MESSAGES: usize = 100;
 
 /// A run up to some line.
-pub(super) struct Run {
+#[derive(Default)]
+pub(super) struct Run<'a> {
     pub(super) sketch: Sketch,
     /// Whether each node is down.
     down: Vec<bool>,
+    network: Network,
+    aliases: Vec<(&'a str, &'a str)>,
+    /// The faulty lines so far, each with the form that it resembles. A line that fails because of them is no mistake.
+    skipped: Vec<(&'a str, &'static str)>,
 }
 
-impl Run {
-    pub(super) fn of(nodes: Vec<String>) -> Self {
-        Run { down: vec![false; nodes.len()], sketch: Sketch { nodes, ..Sketch::default() } }
+impl<'a> Run<'a> {
+    pub(super) fn of(names: Names<'a>) -> Self {
+        let (aliases, nodes) = (names.aliases.clone(), names.in_order());
+        let down = vec![false; nodes.len()];
+        Run { down, aliases, sketch: Sketch { nodes, ..Sketch::default() }, ..Run::default() }
+    }
+
+    /// Goes on after a faulty line, as far as possible as if it had been corrected.
+    pub(super) fn skip(&mut self, line: &'a str) {
+        let form = resembled(line).unwrap_or_default();
+        let node = self.sketch.nodes.iter().position(|name| line.starts_with(&format!("{name} ")));
+        match (form, node) {
+            ("A crashes" | "A recovers", Some(node)) => self.down[node] = form == "A crashes",
+            _ => self.skipped.push((line, form)),
+        }
+    }
+
+    /// Returns whether a faulty line mentions a message: in a receipt, or else in another way.
+    fn is_skipped(&self, message: &str, is_receipt: bool) -> bool {
+        let label = words(message).next();
+        let mut lines =
+            self.skipped.iter().filter(|(_, form)| form.contains("receives") == is_receipt);
+        lines.any(|(line, _)| words(line).skip(1).any(|word| Some(word) == label))
+    }
+
+    fn is_network_in_doubt(&self) -> bool {
+        self.skipped.iter().any(|(_, form)| form.starts_with("partition"))
+    }
+
+    pub(super) fn is_too_long(&self) -> bool {
+        self.sketch.events.len() > MOST_EVENTS || self.sketch.messages.len() > MOST_MESSAGES
     }
 
     pub(super) fn play(&mut self, statement: &Statement<'_>) -> Result<(), String> {
         match *statement {
             Statement::Send { from, ref to, label, fate } => self.send(from, to, label, fate)?,
-            Statement::Receive { node, message } => {
-                let message = self.in_flight(message, Some(self.running(node)?))?;
-                self.end(message, Kind::Receive);
-            }
-            Statement::Lose { message } => self.end(self.in_flight(message, None)?, Kind::Loss),
+            Statement::Receive { node, message } => self.receive(message, self.running(node)?)?,
+            Statement::Befall { message, fate } => self.befall(message, None, fate)?,
+            Statement::Network(_) if self.is_network_in_doubt() => {}
+            Statement::Network(ref change) => self.network.change(change, &mut self.sketch)?,
+            Statement::Sentence { node, text } => self.sentence(node, text)?,
             Statement::Local { node, text } => {
                 let what = if text.is_empty() { "a local event" } else { text };
                 self.add(self.running(node)?, Kind::Local, text, format!("{node}: {what}"));
@@ -54,12 +91,30 @@ impl Run {
                 self.add(node, Kind::Recover, "recovery", format!("{name} recovers"));
             }
         }
-        match self.sketch.events.len() > MOST_EVENTS || self.sketch.messages.len() > MOST_MESSAGES {
+        match self.is_too_long() {
             true => Err(format!(
                 "a diagram has at most {MOST_EVENTS} events and {MOST_MESSAGES} arrows: split it before this line"
             )),
             false => Ok(()),
         }
+    }
+
+    /// Adds a local event, unless it may be the receipt or loss of a message, as `B gets m1` may.
+    fn sentence(&mut self, name: &str, text: &str) -> Result<(), String> {
+        let node = self.running(name)?;
+        let is_meant = |it: &&Message| {
+            it.end.is_none()
+                && it.to == node
+                && format!("{text} ").contains(&format!(" {} ", it.label))
+        };
+        if let Some(Message { label, .. }) = self.sketch.messages.iter().find(is_meant) {
+            return Err(format!(
+                "`{label}` is still in flight: write `{name} receives {label}` or `{label} is lost`, or \
+                 `{name}: {text}` for a local event"
+            ));
+        }
+        self.add(node, Kind::Local, text, format!("{name} {text}"));
+        Ok(())
     }
 
     /// Returns the node with this name, unless it is down.
@@ -92,96 +147,47 @@ impl Run {
         for to in receivers {
             let message = self.sketch.messages.len();
             self.sketch.messages.push(Message { label: label.to_owned(), sent, to, end: None });
+            let arrival = match self.obstacle(&self.sketch.messages[message]) {
+                Some(_) => Kind::Loss,
+                None if self.down[to] => Kind::Miss,
+                None => Kind::Receive,
+            };
             match fate {
                 Fate::InFlight => {}
-                Fate::Arrives if self.down[to] => self.end(message, Kind::Miss),
-                Fate::Arrives => self.end(message, Kind::Receive),
                 Fate::Lost => self.end(message, Kind::Loss),
+                _ => self.end(message, arrival),
+            }
+            if fate == Fate::Twice {
+                let copy = self.copy(message);
+                self.end(copy, arrival);
             }
         }
         Ok(())
+    }
+
+    fn obstacle(&self, message: &Message) -> Option<usize> {
+        self.network.obstacle(self.sketch.events[message.sent].node, message.to, message.sent)
     }
 
     /// Adds the event that ends the flight of a message.
     fn end(&mut self, index: usize, kind: Kind) {
         let (sketch, message) = (&self.sketch, &self.sketch.messages[index]);
         let (from, to) = (sender(sketch, message), &sketch.nodes[message.to]);
+        let (node, kind) = match self.obstacle(message) {
+            Some(gap) if kind == Kind::Loss => (gap, Kind::Blocked),
+            _ => (message.to, kind),
+        };
+        let (short, long) = (called(sketch, index), described(sketch, index));
         let sentence = match kind {
-            Kind::Receive if from == to => {
-                format!("{to} receives {} from itself", in_sentence(&message.label))
-            }
-            Kind::Receive => format!("{to} receives {} from {from}", in_sentence(&message.label)),
-            Kind::Miss => format!("{} is lost, because {to} is down", described(sketch, message)),
-            _ => format!("{} is lost", described(sketch, message)),
+            Kind::Receive if from == to => format!("{to} receives {short} from itself"),
+            Kind::Receive => format!("{to} receives {short} from {from}"),
+            Kind::Miss => format!("{long} is lost, because {to} is down"),
+            Kind::Blocked => format!("{long} is lost, because of the partition"),
+            _ => format!("{long} is lost"),
         };
         self.sketch.messages[index].end = Some(self.sketch.events.len());
-        self.add(self.sketch.messages[index].to, kind, "", sentence);
+        self.add(node, kind, "", sentence);
     }
-
-    /// Returns the message in flight that a line names. Of several with the same label, sender and receiver, it is the
-    /// oldest.
-    fn in_flight(&self, written: &str, receiver: Option<usize>) -> Result<usize, String> {
-        let sketch = &self.sketch;
-        let is_open = |message: &Message| {
-            message.end.is_none() && receiver.is_none_or(|receiver| receiver == message.to)
-        };
-        let open = || (0..).zip(&sketch.messages).filter(|(_, message)| is_open(message));
-        let mut named = open().filter(|(_, message)| is_named(sketch, message, written));
-        let Some((index, first)) = named.next() else {
-            let labels: Vec<_> =
-                open().map(|(_, message)| format!("`{}`", message.label)).collect();
-            return Err(self.not_in_flight(written, receiver, &labels));
-        };
-        let link = |message: &Message| (sender(sketch, message), message.to);
-        if named.all(|(_, other)| link(other) == link(first)) {
-            return Ok(index);
-        }
-        let (label, from, to) = (&first.label, sender(sketch, first), &sketch.nodes[first.to]);
-        let line = match receiver {
-            Some(_) => format!("{to} receives {label} from {from}"),
-            None => format!("{label} from {from} to {to} is lost"),
-        };
-        Err(format!("several messages `{label}` are in flight: say which, as in `{line}`"))
-    }
-
-    /// Explains why no message in flight has this name; `labels` are those that are in flight.
-    fn not_in_flight(&self, written: &str, receiver: Option<usize>, labels: &[String]) -> String {
-        let sketch = &self.sketch;
-        let to = receiver.map_or("B", |node| &sketch.nodes[node]);
-        let has_ended = sketch.messages.iter().any(|message| {
-            receiver.is_none_or(|receiver| receiver == message.to)
-                && is_named(sketch, message, written)
-        });
-        if has_ended {
-            return format!(
-                "`{written}` has already been received or lost: remove this line, or send the message \
-                 with `sends`, because an arrow `->` includes the receipt"
-            );
-        }
-        let whither = receiver.map_or(String::new(), |_| format!(" to {to}"));
-        let others = match labels {
-            [] => String::new(),
-            labels => format!(", or name one of {}", listed(&labels[..labels.len().min(5)])),
-        };
-        format!(
-            "no message `{written}` is in flight{whither}: write a line such as `A sends {written} to {to}` \
-             before this one{others}"
-        )
-    }
-}
-
-/// Returns whether a message is meant by `m1`, `m1 from A`, `m1 to B` or `m1 from A to B`.
-fn is_named(sketch: &Sketch, message: &Message, written: &str) -> bool {
-    let is = |written: &str, name: &str| quoted(written).unwrap_or(written) == name;
-    let without = |text, keyword, name| match split_last(text, &[keyword]) {
-        Some((before, _, after)) if is(after, name) => before,
-        _ => text,
-    };
-    let (from, short) =
-        (sender(sketch, message), without(written, " to ", &sketch.nodes[message.to]));
-    let readings =
-        [written, short, without(written, " from ", from), without(short, " from ", from)];
-    readings.iter().any(|label| is(label, &message.label))
 }
 
 fn sender<'a>(sketch: &'a Sketch, message: &Message) -> &'a str {
@@ -189,9 +195,16 @@ fn sender<'a>(sketch: &'a Sketch, message: &Message) -> &'a str {
 }
 
 /// Describes a message: `m1 from A to B`.
-pub(super) fn described(sketch: &Sketch, message: &Message) -> String {
+pub(super) fn described(sketch: &Sketch, index: usize) -> String {
+    let message = &sketch.messages[index];
     let (from, to) = (sender(sketch, message), &sketch.nodes[message.to]);
-    format!("{} from {from} to {to}", in_sentence(&message.label))
+    format!("{} from {from} to {to}", called(sketch, index))
+}
+
+/// Names a message: `m1` or `a copy of m1`.
+fn called(sketch: &Sketch, index: usize) -> String {
+    let label = in_sentence(&sketch.messages[index].label);
+    if sketch.is_copy(index) { format!("a copy of {label}") } else { label }
 }
 
 /// Puts quotation marks around a label of several words, which would otherwise mingle with its sentence.

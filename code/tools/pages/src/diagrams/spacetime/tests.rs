@@ -3,8 +3,8 @@ use std::collections::BTreeSet;
 use super::*;
 use crate::diagrams::tests::{Dice, assert_refused, drawn_texts, exercise};
 
-fn words(block: &str) -> Vec<String> {
-    figure("d", block).unwrap().sentences
+pub(super) fn words(block: &str) -> Vec<String> {
+    figure("d", block).unwrap_or_else(|all| panic!("{block}: {all:?}")).sentences
 }
 
 /// An event of a random run, with the events right before it: at its node, and the sending of its message.
@@ -64,7 +64,8 @@ impl Author {
             (3..=6, Some(at)) => {
                 let (sent, _) = self.in_flight.remove(at);
                 self.step(node, Some(sent));
-                format!("{name} receives m{sent}")
+                let copy = (self.dice.below(4) == 0).then(|| self.step(node, Some(sent)));
+                format!("{name} receives m{sent}{}", copy.map_or("", |_| " twice"))
             }
             (choice, _) => self.send(node, choice % 2 == 0),
         }
@@ -125,7 +126,7 @@ fn timestamps_count_the_longest_chain_and_the_past_of_each_event() {
 }
 
 /// Returns the data that the script gets for a block.
-fn asked(block: &str) -> serde_json::Value {
+pub(super) fn asked(block: &str) -> serde_json::Value {
     let form =
         figure("d", block).unwrap_or_else(|mistake| panic!("{block}{mistake:?}")).form.unwrap();
     assert!(!form.contains("run-told") && !form.contains("timestamp "), "{form}");
@@ -177,8 +178,7 @@ fn markup_in_a_label_reaches_the_script_as_text() {
 fn every_label_is_inside_the_picture_and_covers_no_other() {
     for seed in 0..100 {
         let block = Author::of(seed).block.replace(": m", ": a rather long label, m");
-        let (sketch, _) = sketch(&Block::read(&block, &SETTINGS).unwrap()).unwrap();
-        let layout = sketch.layout();
+        let layout = super::wording_tests::sketched(&block).layout();
         assert_eq!(layout.left_out, 0, "{block}");
         for (index, label) in layout.labels.iter().enumerate() {
             let (left, right, top, bottom) = label.place.room.bounds();
@@ -276,7 +276,7 @@ fn a_mistake_has_its_line_and_says_what_to_write() {
             ("A recovers", 1, "`A crashes`"),
             ("nodes: A, B\nA -> C: m", 2, "add it to `nodes:`"),
             ("A -> B: m\nb: x", 2, "write `B`"),
-            ("B <- A: m", 1, "`A -> B: m1`"),
+            ("B <-> A: m", 1, "`A -> B: m1`"),
             ("clocks: matrix\nA: x", 1, "`clocks: vector`"),
             ("clcoks: vector\nA: x", 1, "`clocks: vector`"),
             ("clocks: vector\nclocks: lamport", 2, "twice"),
