@@ -2,6 +2,8 @@
 
 /// Greatest size of a block, in bytes.
 pub(super) const MOST_BYTES: usize = 20_000;
+/// Greatest size of the line of an event, in bytes.
+const LONGEST_LINE: usize = 1000;
 /// Greatest number of characters in a label.
 pub(super) const LONGEST_LABEL: usize = 60;
 
@@ -101,6 +103,10 @@ impl Block {
                 Some((name, value)) => {
                     let value = if name == "caption" { value } else { without_comment(value) };
                     block.settings.push((name, Line { number, text: value.to_owned() }));
+                }
+                None if without_comment(&text).len() > LONGEST_LINE => {
+                    let what = "this line is too long: write a line for each event".to_owned();
+                    mistakes.0.push(Mistake { line: number, what });
                 }
                 None => block.lines.push(Line { number, text }),
             }

@@ -13,7 +13,11 @@ const LONGEST_NAME: usize = 30;
 const SUSPICIOUS: [&str; 10] = [":", ",", " and ", "->", "<-", "=>", "→", "←", "--", " -x "];
 
 /// Words that end up in a name when they stand beside a keyword, as in `B never receives m1`.
-const ADVERBS: &str = "then|also|never|not|again|twice|finally|now|later|eventually|immediately|lost|dropped|duplicate|delayed";
+const ADVERBS: &str = "then|also|never|not|again|twice|finally|now|later|eventually|\
+                       immediately|lost|dropped|duplicate|delayed";
+
+/// Words before a colon that would become a name if they were misspelt.
+const SETTINGS: &str = "caption|title|clocks|initial|verdict|partition";
 
 /// The names of a block.
 #[derive(Clone, Default)]
@@ -96,17 +100,24 @@ impl<'a> Names<'a> {
                 "`{name}` and `{other}` are almost the same name: correct one, {otherwise}"
             ));
         }
+        let is_setting = |word: &&str| is_slip(name, word) && !name.starts_with(word);
+        if let Some(word) =
+            SETTINGS.split('|').find(is_setting).filter(|_| name.starts_with(char::is_lowercase))
+        {
+            return Err(format!("`{name}:` looks like `{word}:`; correct it, {otherwise}"));
+        }
         let is_verb = |word: &str| {
             word.len() > 3
                 && word.starts_with(char::is_lowercase)
                 && word.ends_with('s')
                 && !word.ends_with("ss")
         };
-        let is_sign =
-            |word: &str| word.chars().all(|c| "-<>=~x".contains(c) || ('←'..='⇿').contains(&c));
         let goes_on = self.at_start(name).is_some_and(|(_, rest)| {
             let (next, after) = rest.split_once(' ').unwrap_or((rest, ""));
-            is_verb(next) || (is_sign(next) && self.knows(after)) || self.find(rest).is_some()
+            is_verb(next)
+                || is_among(next, "x|at|after|but")
+                || self.knows(after)
+                || self.find(rest).is_some()
         });
         let has_adverb =
             name.split([' ', '(', ')']).any(|word| word != name && is_among(word, ADVERBS));

@@ -159,6 +159,7 @@ fn a_mistake_has_its_line_and_says_what_to_write() {
         &[
             ("caption: x", 0, "`B calls read(x)`"),
             ("A reads 1", 1, "`B: read(x) -> 1 from 2 to 5`"),
+            ("intial: 0\nA: read", 1, "`initial:`"),
             ("A returns 1", 1, "`A calls read(x)`"),
             ("A calls read\nA calls read", 2, "still waiting"),
             ("A: read 0..3\nA: read 2..4", 2, "still waiting"),

@@ -168,7 +168,8 @@ fn accepted(history: &History, order: &[Point], conditions: &[String]) -> Verdic
     }
     if !conditions.is_empty() {
         words += &format!(
-            " This verdict rests on the unknown initial value: it holds only if {}. A line such as “initial: 0” sets the value.",
+            " This verdict rests on the unknown initial value: it holds only if {}. \
+             A line such as “initial: 0” sets the value.",
             listed(conditions)
         );
     }

@@ -17,7 +17,8 @@ const REPAIRS: &str = "end|ends|over|restored|repaired|resolved|recovers|back|up
 const NOUNS: &str = "partition|netsplit|network|link|connection";
 const FILLERS: &str = "the|is|are|gets|goes|comes|of|off|into|between|again";
 
-const FORMS: &str = "write `partition A | B, C`, `A is cut off` or `partition heals`, or `A: any text` for an event at a node";
+const FORMS: &str = "write `partition A | B, C`, `A is cut off` or `partition heals`, \
+                     or `A: any text` for an event at a node";
 
 /// A line that cuts or heals the links between groups. One group stands against all other nodes; none means all links.
 #[derive(Debug)]
@@ -125,7 +126,9 @@ impl Network {
         let Some(&node) = more.difference(fewer).chain(more).next().filter(|_| links != before)
         else {
             return Err(match change.heals {
-                true => "there is no partition to heal: write a line such as `partition A | B, C` before this one, or `A: any text` for an event at a node".to_owned(),
+                true => "there is no partition to heal: write a line such as `partition A | B, C` \
+                         before this one, or `A: any text` for an event at a node"
+                    .to_owned(),
                 false => format!("this line cuts no link that still works: {FORMS}"),
             });
         };

@@ -7,7 +7,7 @@ use super::statement::Statement;
 use crate::diagrams::lines::{is_among, is_slip, label, quoted, split_last, words};
 use crate::diagrams::names::Names;
 
-const CRASHES: &str = "crash|crashed|fails|dies|goes down|is down";
+const CRASHES: &str = "crash|crashed|fails|failed|dies|died|is dead|goes down|is down";
 const RECOVERIES: &str =
     "recover|recovered|restart|restarted|reboots|comes back|comes back up|is back|is back up";
 
@@ -42,7 +42,7 @@ pub(super) fn read<'a>(line: &'a str, names: &mut Names<'a>) -> Result<Statement
     if is_among(text, RECOVERIES) {
         return Ok(Statement::Recover { node: names.mention(node)? });
     }
-    let partner = split_last(text, &[" to ", " from "]).map(|(.., name)| name);
+    let partner = split_last(text, &[" to ", " from ", " reach "]).map(|(.., name)| name);
     let object =
         text.split_once(' ').map(|(_, name)| name).filter(|_| !text.starts_with("suspects "));
     let is_message = !text.starts_with(char::is_alphabetic)
@@ -50,7 +50,9 @@ pub(super) fn read<'a>(line: &'a str, names: &mut Names<'a>) -> Result<Statement
         || [Some(text), partner, object].into_iter().flatten().any(|it| {
             names.knows(it.split(',').next().unwrap_or(it)) || is_among(it, "all|everyone")
         });
-    match resembled(text).or(is_message.then_some("A -> B: m1")) {
+    let is_crash = CRASHES.split('|').any(|crash| is_slip(text, crash));
+    match resembled(text).or(is_crash.then_some("A crashes")).or(is_message.then_some("A -> B: m1"))
+    {
         _ if text.starts_with("and ") => {
             Err("an event happens at one node: write a line for each".to_owned())
         }

@@ -53,7 +53,8 @@ const KEYWORDS: [(Verb, &str); 16] = [
 ];
 
 /// Words at the end of a line that say what becomes of its message.
-const MARKS: [&str; 4] = [" (lost) ", " (twice) ", " (arrives twice) ", " (duplicated) "];
+const MARKS: [&str; 5] =
+    [" (lost) ", " [lost] ", " (twice) ", " (arrives twice) ", " (duplicated) "];
 
 const NO_ARROW: &str =
     "there is no such arrow: write `A -> B: m1` for each direction, or `A -x B: m1` for a loss";
@@ -167,8 +168,9 @@ impl<'a> Statement<'a> {
             }
             Verb::Sends => sends(names.mention(node)?, plain, names)?,
             Verb::Broadcasts => {
-                let (from, label) = (names.mention(node)?, label(plain)?);
-                Statement::Send { from, to: Receivers::AllOthers, label, fate: Fate::InFlight }
+                let (text, fate) = marked(plain, Fate::InFlight)?;
+                let (from, label) = (names.mention(node)?, label(text)?);
+                Statement::Send { from, to: Receivers::AllOthers, label, fate }
             }
             Verb::Receives => Statement::Receive { node: names.mention(node)?, message: plain },
             Verb::Delivers => {
@@ -210,12 +212,6 @@ fn local<'a>(node: &'a str, text: &'a str, names: &mut Names<'a>) -> Result<Stat
         return Err(format!(
             "there is no setting `{node}:`; write `clocks: {text}` or `ask: {text}`"
         ));
-    }
-    let mut settings = ["caption", "title", "clocks", "nodes"].into_iter();
-    if let Some(setting) =
-        settings.find(|it| is_slip(node, it) && !node.starts_with("node") && !names.knows(node))
-    {
-        return Err(format!("there is no setting `{node}:`; write `{setting}:`"));
     }
     Ok(Statement::Local { node: names.mention(node)?, text: label(text)? })
 }
@@ -277,7 +273,7 @@ fn marked(text: &str, otherwise: Fate) -> Result<(&str, Fate), String> {
             && !is_among(last, "(last)|(list)|(host)|(post)|(cost)|(slot)|(duplicate)")
     };
     match (split_last(text, &MARKS), MARKS.map(str::trim).into_iter().find(is_meant)) {
-        (Some((before, " (lost) ", "")), _) => Ok((before, Fate::Lost)),
+        (Some((before, " (lost) " | " [lost] ", "")), _) => Ok((before, Fate::Lost)),
         (Some((before, _, "")), _) if otherwise != Fate::Lost => Ok((before, Fate::Twice)),
         (None, Some(mark)) => Err(format!(
             "`{last}` looks like `{mark}`: correct it, or put the label in quotation marks"
