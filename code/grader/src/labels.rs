@@ -5,6 +5,7 @@
 //! occur in runs of the worked solution, and all others are spelled out.
 
 use distsys::draw::label;
+use distsys::draw::spelled::Speller;
 use distsys::scenarios::{Scenario, scenarios};
 use distsys::sim::printed::{Form, Printed};
 use distsys::sim::trace::What;
@@ -80,44 +81,17 @@ impl Shapes {
     fn label(&self, text: &str, usual: Label) -> String {
         match Printed::parse(text) {
             Ok(value) if value.first(&|it| self.is_foreign(it)).is_none() => usual(text),
-            Ok(value) => label(&self.spelled(&value)),
+            Ok(value) => {
+                Speller { is_own: &|it| self.is_spelled(it), rename: &str::to_owned }.label(&value)
+            }
             Err(_) => label(text),
         }
     }
 
-    /// Replaces each foreign struct or variant by a string with its fields, and each map by one with its keys. [`label()`] shows
-    /// strings as they are.
-    fn spelled(&self, value: &Printed) -> String {
-        let name = value.name();
-        let is_spelled =
-            value.form() == Form::Braces && self.is_foreign(value) && !SERVICES.contains(&name);
-        let is_map = name.is_empty() && value.parts().iter().any(|part| !part.key().is_empty());
-        let parts = value.parts().iter().map(|part| match (part.key(), self.spelled(part)) {
-            ("", part) => part,
-            (field, part) if is_spelled => format!("{field}={}", inner_label(&part)),
-            (key, part) if is_map => format!("{}: {}", inner_label(key), inner_label(&part)),
-            (field, part) => format!("{field}: {part}"),
-        });
-        let parts = parts.collect::<Vec<_>>().join(", ");
-        match value.form() {
-            Form::Braces if is_spelled => format!("{:?}", format!("{name}({parts})")),
-            Form::Braces if is_map => format!("{:?}", format!("{{{parts}}}")),
-            Form::Braces => format!("{name} {{ {parts} }}"),
-            Form::Tuple if self.is_foreign(value) => {
-                let parts = value.parts().iter().map(|part| inner_label(&self.spelled(part)));
-                format!("{:?}", format!("{name}({})", parts.collect::<Vec<_>>().join(", ")))
-            }
-            Form::Tuple => format!("{name}({parts})"),
-            Form::List => format!("[{parts}]"),
-            Form::Word | Form::Quoted | Form::Other => value.text().to_owned(),
-        }
+    fn is_spelled(&self, value: &Printed) -> bool {
+        let is_verb = value.form() == Form::Braces && SERVICES.contains(&value.name());
+        self.is_foreign(value) && !is_verb
     }
-}
-
-/// Returns the label of a value inside another one: a tuple keeps its brackets.
-fn inner_label(text: &str) -> String {
-    let list = label(&format!("[{text}]"));
-    list.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(&list).to_owned()
 }
 
 /// Requests and indications that [`label()`] turns into verbs. Those to a layer below occur in no trace.

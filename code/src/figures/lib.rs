@@ -71,6 +71,8 @@ pub mod shiviz;
 #[cfg(feature = "sketch")]
 pub mod sketch;
 #[cfg(feature = "runs")]
+pub mod spelled;
+#[cfg(feature = "runs")]
 pub mod standing;
 #[cfg(feature = "runs")]
 pub mod story;

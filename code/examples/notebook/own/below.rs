@@ -3,6 +3,7 @@
 //! A picture finds the top layer's message in a packet by the shape of its `{:?}` output, and could mistake an owner's
 //! message for a wrapper of a lower layer. So each stack here begins with a layer that prints the message as one string.
 
+use super::labels::label;
 use distsys::broadcast::{self, Causal, Eager, LamportOrder};
 use distsys::layer::{Context, Layer, Model, NoTimer, Nodes, Timing, Value};
 use distsys::link::{Fifo, Retransmit};
@@ -12,7 +13,6 @@ use distsys::service::{
     FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
 };
 use distsys::sim::Node;
-use distsys::sim::printed::{Form, Printed, satisfies};
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -24,32 +24,6 @@ impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         write!(f, "{:?}", label(&format!("{:?}", self.0)))
     }
-}
-
-/// Returns the label of a value. The course's labels leave out fields with certain names, the keys of maps and the
-/// commas of sets, so an owner's value that has any of these is shown as it is printed.
-pub(super) fn label(printed: &str) -> String {
-    let is_shortened = |it: &Printed| {
-        let is_map_or_set = it.form() == Form::Braces && it.name().is_empty();
-        is_map_or_set || matches!(it.key(), "op" | "base" | "incarnation")
-    };
-    let is_of_the_course = |it: &Printed| match it.name() {
-        "Invoke" | "Return" => it.form() == Form::Braces,
-        "Data" => it.part(0).is_some_and(|first| first.key() == "incarnation"),
-        _ => false,
-    };
-    let loses_something =
-        satisfies(printed, |it| it.first(&is_shortened).is_some() && !is_of_the_course(it));
-    if loses_something && !is_quiet(printed) {
-        printed.to_owned()
-    } else {
-        distsys::draw::label(printed)
-    }
-}
-
-/// Returns whether a packet is an acknowledgement of the reliable link, and not one of the owner's algorithm.
-pub(super) fn is_quiet(packet: &str) -> bool {
-    satisfies(packet, |it| it.name() == "Ack" && it.field("incarnation").is_some())
 }
 
 /// Defines a function that builds a stack, and the layer on top of it that labels messages.

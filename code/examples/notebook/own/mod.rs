@@ -5,10 +5,11 @@ mod command;
 mod course;
 mod events;
 mod lab;
+mod labels;
+mod names;
 mod picture;
 mod search;
 
-use distsys::draw::Style;
 use distsys::layer::{Links, MILLIS, Model, NodeId, Service, Time, Timing, Value};
 use distsys::scenarios::{Check, Guarantee, Parameter, Parameters, Run, Scenario};
 use distsys::sim::{FaultMenu, Node, Synchrony};
@@ -91,7 +92,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         Algorithm { nodes, ..self }
     }
 
-    /// Names the nodes A, B and so on in pictures and explanations, and makes as many nodes as there are names.
+    /// Names the nodes A, B and so on in pictures, labels, states and explanations, and makes as many nodes as there are
+    /// names. A capital letter that stands alone is taken for a node, unless it is in quotes or is the article "A".
     #[must_use]
     pub fn names(self, names: &'static [&'static str]) -> Self {
         Algorithm { names, nodes: names.len() as u32, ..self }
@@ -197,11 +199,15 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         let Algorithm { make, guarantees, nodes, names, faults } = self;
         let mut menu: FaultMenu =
             faults.parse().map_err(|error| format!("faults({faults:?}): {error}"))?;
+        let with_names = |(guarantee, holds): (Guarantee, Holds<R, I>)| {
+            let holds: Holds<R, I> =
+                Arc::new(move |events| holds(events).map_err(|why| names::named(&why, names)));
+            (guarantee, holds)
+        };
+        let guarantees: Vec<_> = guarantees.into_iter().map(with_names).collect();
         let scenario = move |whole: Option<Whole>| {
             let nodes = whole.map_or(nodes, |whole| whole.nodes);
-            let names = names.iter().map(ToString::to_string).collect();
-            let style =
-                Style { names, label: below::label, quiet: below::is_quiet, ..Style::default() };
+            let style = labels::style(names);
             make(&guarantees, nodes, whole).with_style(style).with_worlds(&[], |open| {
                 let mut world = open()?;
                 world.limit(MOST_RECORDS);

@@ -88,7 +88,7 @@ fn a_violation_is_shown_in_a_small_run_with_the_owner_s_messages() {
     let said = failure(|| flawed().assert_correct());
     assert_eq!(said.matches("A gets the request").count(), 2, "two numbers are enough:\n{said}");
     assert!(said.contains("BROKEN  ordered") && said.contains("B got ["), "{said}");
-    assert!(said.contains("op: '+' }") && said.contains("B sends Ack to A"), "{said}");
+    assert!(said.contains("op=+)") && said.contains("B sends Ack to A"), "{said}");
 }
 
 #[test]
@@ -176,4 +176,80 @@ fn aimed_faults_strike_where_random_ones_do_not_unless_the_faults_say_until_when
         said.contains("a crash struck in 0 of them") && said.contains("DISTSYS_EVENTS="),
         "{said}"
     );
+}
+
+const CHAIN: &[&str] = &["head", "middle", "tail"];
+
+#[test]
+fn explanations_have_the_names_of_the_nodes_and_keep_their_other_words() {
+    let check = |names, written: &'static str, shown: &str| {
+        let relay = over_fifo_links(|_| Vec::new()).names(names).faults("none");
+        let said = failure(|| relay.safety("", move |_| Err(written.into())).assert_correct());
+        assert!(said.lines().any(|line| line.trim() == shown), "{said}");
+    };
+    check(CHAIN, "C reads 1, but node A's is 2", "tail reads 1, but the head's is 2");
+    check(
+        CHAIN,
+        "A reads 1. A decided 7. A and B differ",
+        "head reads 1. head decided 7. head and middle differ",
+    );
+    check(
+        CHAIN,
+        "A value was lost at A: {B: [C, D]}",
+        "A value was lost at head: {middle: [tail, D]}",
+    );
+    check(&["monitor", "A", "B"], "node B waits for C", "A waits for B");
+    for kept in [
+        "A read returned 1. A committed write is gone. A process hangs. A client's turn",
+        r#"the keys "A", "x \" B" and 'C' of a B-tree, ÄB, C1"#,
+    ] {
+        check(CHAIN, kept, kept);
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Ballot(u32, NodeId);
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Paxos {
+    Accept(Ballot, u32),
+    Disk { promised: Ballot, accepted: Option<(Ballot, u32)>, op: &'static str },
+    Votes(BTreeMap<NodeId, BTreeSet<u32>>),
+}
+
+#[test]
+fn each_number_in_a_label_can_be_told_apart() {
+    let workload = |_| {
+        let ballot = || Ballot(1, NodeId(0));
+        let messages = [
+            Paxos::Accept(ballot(), 7),
+            Paxos::Disk { promised: ballot(), accepted: Some((ballot(), 7)), op: "B" },
+            Paxos::Votes([(NodeId(2), [1, 2].into())].into()),
+        ];
+        messages.map(|msg| (0, NodeId(0), SendTo { to: NodeId(1), msg })).to_vec()
+    };
+    let links =
+        Algorithm::new("Links", reliable_links::<Paxos>, workload).names(CHAIN).faults("none");
+    let said = failure(|| links.liveness("", |_| Err(String::new())).assert_correct());
+    for label in [
+        "accept Ballot(1, head), 7",
+        "Disk(promised=Ballot(1, head), accepted=(Ballot(1, head), 7), op=B)",
+        "votes {tail: {1, 2}}",
+    ] {
+        assert!(said.contains(&format!("head is asked to send {label} to middle")), "{said}");
+        assert!(said.contains(&format!("head sends \"{label}\" to middle")), "{said}");
+    }
+}
+
+#[test]
+fn a_picture_breaks_a_long_struct_into_lines_and_loses_no_field() {
+    use distsys::draw::{Style, svg};
+    let mut world = distsys::sim::World::new(1, vec![network::<u32>(1)]);
+    world.request_at(0, NodeId(0), SendTo { to: NodeId(0), msg: 1 });
+    world.run().unwrap();
+    let label = |_: &str| "Disk(promised=Ballot(1, 0), accepted=(Ballot(1, 0), 7), größe=2)".into();
+    let picture = svg(&world.trace().text(), &Style { label, ..Style::default() });
+    for line in [">Disk(promised=Ballot(1, 0),<", ">accepted=(Ballot(1, 0), 7),<", ">größe=2)<"] {
+        assert!(picture.contains(line), "{picture}");
+    }
 }

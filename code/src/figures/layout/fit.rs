@@ -5,6 +5,7 @@ use super::measure::text_width;
 use super::rows::{Moment, moments};
 use super::shapes::Frame;
 use super::spots::SIDE;
+use super::texts::{broken, is_spelled};
 use crate::Style;
 use crate::story::{End, Flight, Story};
 use std::cmp::Reverse;
@@ -73,6 +74,10 @@ fn narrowed(mut frame: Frame, gap: i32, labels_quiet: bool) -> Frame {
 /// Breaks a text into as few lines of this width as possible: after commas if that is enough, and otherwise so that the
 /// lines are about equally long.
 fn wrapped(text: &str, width: i32) -> String {
+    if is_spelled(text) {
+        let mut ways = (13..=28).rev().map(|characters| broken(text, characters));
+        return ways.find(|it| text_width(it) <= width).unwrap_or_else(|| broken(text, 12));
+    }
     let words: Vec<&str> = text.split_inclusive(' ').collect();
     let fewest = lines(&words, width).len();
     let clauses = text.split_inclusive(", ").flat_map(|it| it.split_inclusive(": "));

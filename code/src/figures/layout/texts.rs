@@ -20,7 +20,8 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
         What::Store { changes } => {
             let changes: Vec<_> =
                 changes.iter().map(|change| (style.label)(bare(change))).collect();
-            (short(&format!("store {}", changes.join(", "))), Look::Note)
+            let text = format!("store {}", changes.join(", "));
+            (in_lines(&text, style.width).unwrap_or_else(|| short(&text)), Look::Note)
         }
         What::Receive { .. } => {
             let never = story.never.contains(&index).then_some(match style.goes_on {
@@ -52,6 +53,9 @@ pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(S
 /// Shortens a label to `width` characters, after a whole clause if that fills half of the room. The clause that names
 /// a term is kept, because the term decides whether a packet is accepted.
 pub(super) fn abridged(label: &str, width: usize) -> String {
+    if let Some(lines) = in_lines(label, width) {
+        return lines;
+    }
     let short = cut_before(", ", label, width);
     let Some((head, rest)) = label.split_once(", term ") else { return short };
     let term = format!(", term {}", rest.split(',').next().unwrap_or(rest));
@@ -62,6 +66,39 @@ pub(super) fn abridged(label: &str, width: usize) -> String {
         }
         _ => short,
     }
+}
+
+/// Breaks a label into lines of `width` characters if it spells out a value, as in `Disk(term=1, vote=B)`, because any
+/// of its parts may be the one that matters.
+fn in_lines(label: &str, width: usize) -> Option<String> {
+    is_spelled(label).then(|| broken(&cut(label, width.saturating_mul(4)), width))
+}
+
+/// Returns whether a label has the name of a type or a variant with its bracket.
+pub(super) fn is_spelled(label: &str) -> bool {
+    let mut words = label.split_inclusive(|c: char| !c.is_alphanumeric());
+    words.any(|word| word.starts_with(char::is_uppercase) && word.ends_with('('))
+}
+
+/// Breaks a label, which may have been broken before, inside as few brackets as possible. Words stay whole.
+pub(super) fn broken(label: &str, width: usize) -> String {
+    let blank = |line: &str| if line.ends_with(['(', '=']) { "" } else { " " };
+    let whole: String = label.lines().flat_map(|line| [line, blank(line)]).collect();
+    let (mut lines, mut rest) = (Vec::new(), whole.trim_end());
+    while let Some((limit, _)) = rest.char_indices().nth(width) {
+        let (mut depth, mut best) = (0, None);
+        for (at, c) in rest.char_indices() {
+            depth += i32::from("([{".contains(c)) - i32::from(")]}".contains(c));
+            if " (=".contains(c) && (at + usize::from(c != ' ') <= limit || best.is_none()) {
+                best = best.max(Some((at >= width / 4, -depth, c != '=', at + 1)));
+            }
+        }
+        let Some((.., end)) = best else { break };
+        lines.push(rest[..end].trim_end());
+        rest = &rest[end..];
+    }
+    lines.push(rest);
+    lines.join("\n")
 }
 
 /// Cuts a text like [`cut`], but before the last separator in the second half of the room, if there is one.

@@ -1,0 +1,53 @@
+//! The labels of an owner's values.
+
+use super::names::named;
+use distsys::draw::Style;
+use distsys::draw::spelled::Speller;
+use distsys::sim::printed::{Form, Printed, satisfies};
+use std::cell::Cell;
+
+thread_local! {
+    /// The names of the nodes, which neither a style's `label` nor `Debug` can capture. Each test has its own thread.
+    static NAMES: Cell<&'static [&'static str]> = const { Cell::new(&[]) };
+}
+
+/// Returns the style for nodes with these names, which all labels on this thread use from now on.
+pub(super) fn style(names: &'static [&'static str]) -> Style {
+    NAMES.set(names);
+    let names = names.iter().map(ToString::to_string).collect();
+    Style { names, label, quiet: is_quiet, ..Style::default() }
+}
+
+/// Returns the label of a value. Structs keep the names of their fields, and inner values keep their brackets:
+/// `accept Ballot(1, 0), 7`.
+pub(super) fn label(printed: &str) -> String {
+    let rename = |text: &str| named(text, NAMES.get());
+    let Ok(value) = Printed::parse(printed) else { return distsys::draw::label(&rename(printed)) };
+    let mut outermost = &value;
+    while let Some(content) = outermost.parts().last().filter(|_| is_of_the_course(outermost)) {
+        outermost = content;
+    }
+    let is_phrase =
+        |it: &Printed| it.form() == Form::Tuple && std::ptr::eq(it.text(), outermost.text());
+    Speller { is_own: &|it| !is_of_the_course(it) && !is_phrase(it), rename: &rename }.label(&value)
+}
+
+/// Returns whether the usual labels have words for this value, or leave it out as a wrapper.
+fn is_of_the_course(value: &Printed) -> bool {
+    let fields: Vec<_> = value.parts().iter().map(Printed::key).collect();
+    matches!(
+        (value.name(), &fields[..]),
+        ("Some" | "First" | "Second" | "Upper" | "Lower" | "PerNode", [""])
+            | ("SendTo", ["to", "msg"])
+            | ("Broadcast", ["msg"])
+            | ("Deliver", ["from", "msg"])
+            | ("Invoke", ["op", "call"])
+            | ("Return", ["op", "result"])
+            | ("Data" | "Ack", ["incarnation", ..])
+    )
+}
+
+/// Returns whether a packet is an acknowledgement of the reliable link, and not one of the owner's algorithm.
+fn is_quiet(packet: &str) -> bool {
+    satisfies(packet, |it| it.name() == "Ack" && it.field("incarnation").is_some())
+}
