@@ -17,6 +17,8 @@ class LabExhibit {
         this.run = run;
         this.topic = topic;
         this.options = options;
+        /** The events up to the moment shown. @type {LabEvent[]} */
+        this.past = [];
         this.remarks = topic ? labRemarks(run, topic) : [];
         const [hasStage, hasBoard] = [topic?.stage !== false, Boolean(topic?.board ?? options.board)];
         // A stage that is not shown still knows the packets in flight and the timers, on which the reader acts.
@@ -52,6 +54,7 @@ class LabExhibit {
         // A handler is atomic, so the picture shows all of its effects or none.
         while (["Send", "Deliver", "Store", "SetTimer", "CancelTimer", "Choose", "Facts"].includes(run.events[bound]?.kind)) bound += 1;
         const past = run.events.filter(({ at, record }) => at <= now && record < bound);
+        this.past = past;
         stage.at(now, bound, still, past);
         const key = `${past.length} ${topic?.isAnimated && !still ? now : ""}`;
         if (key !== this.drawn) this.showBoard({ run, now, past, scenes: stage.states });

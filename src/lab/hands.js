@@ -22,6 +22,7 @@ class LabHands {
         const offered = this.ofThing();
         if (!offered) return this.menu.close();
         lab.time.pause();
+        if (thing && "node" in thing) lab.fields.select(thing.node);
         this.menu.open(anchor ?? lab.pictures.querySelector(`[data-thing='${JSON.stringify(thing)}']`) ?? lab.pictures, ...offered);
     }
 

@@ -62,6 +62,7 @@ class Lab {
         this.story = new LabStory(this);
         this.hands = new LabHands(this);
         this.panels = new LabPanels(this);
+        this.fields = new LabFields(this);
         this.time = new LabTime(this);
         this.editors = new LabEditors(this);
         this.verdicts = new LabVerdicts(this);
@@ -81,7 +82,7 @@ class Lab {
             make("div", { class: "lab-head" }, challenges.label, challenges.hint, challenges.task),
             tools, this.view.texts && this.editors.box, this.pictures, this.sentence,
             make("div", { class: "lab-bar" }, this.topic?.story && this.story.bar, time.bar, this.undoer, this.opener),
-            challenges.outcome, verdicts.harm, this.message);
+            challenges.outcome, verdicts.harm, this.message, this.fields.element);
         fill(this.more,
             make("div", { class: "lab-foot" }, this.modes.row, button("Start again", () => this.startAgain(), { "data-key": "again" })),
             rest, time.steps, this.diagram, hands.eventRow, hands.packets, layers, verdicts.status, verdicts.list, detail, challenges.list, share);
@@ -276,6 +277,7 @@ class Lab {
         this.say("");
         this.cover(null);
         this.showExhibits(view);
+        if (!this.topic) this.exhibits.forEach(({ run }) => labWholeLabels(run));
         this.editors.show(view);
         this.panels.show(view);
         this.modes.show();
@@ -290,6 +292,7 @@ class Lab {
         this.tell(exhibits.map((exhibit, side) => exhibit.at(times[side], exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
         this.challenges.show();
         this.verdicts.show();
+        this.fields.show();
         if (this.root.classList.contains("lab-covered")) return this.picture.curtain(Infinity);
         if (!this.isUnfolded()) return;
         this.picture.curtain(time.isOver() ? Infinity : time.now);

@@ -130,7 +130,11 @@ class LabPanels {
     /** Renders a node's state with its changes marked. @param {Detail["lines"]} lines */
     state(lines) {
         const marks = { same: " ", gone: "−", new: "+" };
-        const code = lines.map(({ text, is }) => make("span", { class: `lab-line-${is}` }, `${marks[is]} ${text}\n`));
+        const { topic, view: { nodes } } = this.lab;
+        // A node prints as a letter. Strings and characters are matched first, so that they stay as they are.
+        const named = (/** @type {string} */ text) => text.replace(/"(?:\\.|[^"\\])*"|'\\?.'|[\p{L}\p{N}_]+/gu,
+            (word) => (!topic && /^[A-Z]$/.test(word) && nodes[word.charCodeAt(0) - 65]?.name) || word);
+        const code = lines.map(({ text, is }) => make("span", { class: `lab-line-${is}` }, `${marks[is]} ${named(text)}\n`));
         return make("pre", { tabIndex: 0 }, ...code);
     }
 
@@ -168,6 +172,75 @@ class LabPanels {
                 told,
             ),
         );
+    }
+}
+
+/** The fields of the selected node at the cursor, in a lab that has no topic to draw them. */
+class LabFields {
+    /** @param {Lab} lab */
+    constructor(lab) {
+        this.lab = lab;
+        this.element = make("div", { class: "lab-fields", role: "group", "aria-label": "State of the selected node" });
+        /** @type {number | undefined} */
+        this.node = undefined;
+        /** What the engine was last asked about. @type {unknown[]} */
+        this.asked = [];
+    }
+
+    /** @param {number} [node] */
+    select(node) {
+        this.node = this.lab.topic ? undefined : node;
+        this.show();
+    }
+
+    /** Follows the cursor. The engine replays the run for each answer, so it gets one question at a time. */
+    async show() {
+        const { node, element, lab: { view, exhibits, engine } } = this;
+        if (element.ariaBusy) return;
+        if (node === undefined || node >= view.nodes.length || exhibits.length > 1) {
+            this.asked = [];
+            return refill(element, null, () => []);
+        }
+        const [{ run, past, stage }] = exhibits;
+        const isHandled = (/** @type {LabEvent} */ it) => it.node === node && ["Start", "Request", "Receive", "Timeout", "Recover", "Crash"].includes(it.kind);
+        const last = past.findLast(isHandled);
+        const [event, name, asked] = [last ?? run.events.find(isHandled), run.names[node], [view, node, last]];
+        if (asked.every((it, place) => it === this.asked[place])) return;
+        this.asked = asked;
+        if (!event || stage.stateOf(node) === "down") return this.draw(`${name} ${event ? "is down, and has lost its fields" : "has no event in this part of the run"}`, []);
+        element.ariaBusy = "true";
+        try {
+            const question = { Look: { state: view.state, record: event.record } };
+            /** @type {Detail} */
+            const { lines } = await ("askBeside" in engine ? engine.askBeside(question) : engine.ask(question));
+            const says = view.picture.words.find(([record]) => record === event.record)?.[1];
+            // Of a start, the engine knows only the state after it.
+            const hidden = event.kind === "Start" ? "gone" : "new";
+            if (last && last.kind !== "Start") this.draw(`State of ${name}`, lines, `Last event at ${says ?? milliseconds(event.at)}`);
+            else this.draw(`State of ${name}`, lines.filter(({ is }) => is !== hidden).map(({ text }) => ({ text, is: "same" })));
+        } catch (error) {
+            this.draw(String(error), []);
+        }
+        element.ariaBusy = null;
+        this.show();
+    }
+
+    /** Shows the top layer of a stack, and the others in a fold. @param {string} title @param {Detail["lines"]} lines @param {string} [cause] */
+    draw(title, lines, cause) {
+        const { element, lab } = this;
+        const split = lines[0]?.text === "Stack {" ? lines.findIndex(({ text }) => text.startsWith("    lower: ")) : -1;
+        const bare = lines.map(({ text, is }) => ({ text: text.replace(/^ {4}(upper: |lower: )?/, "").replace(/^(\S.*),$/, "$1"), is }));
+        const open = element.querySelector("details")?.open ?? false;
+        const close = () => {
+            this.select();
+            lab.keepFocus();
+        };
+        refill(element, undefined, () => [
+            make("div", { class: "lab-head" }, make("b", {}, title), button("Close", close, { "data-key": "close" })),
+            cause && make("p", {}, cause),
+            lines.length > 0 && lab.panels.state(split < 0 ? lines : bare.slice(1, split)),
+            split >= 0 && make("details", { open }, make("summary", { "data-key": "below" }, "The layers below"), lab.panels.state(bare.slice(split, -1))),
+        ]);
     }
 }
 

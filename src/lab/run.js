@@ -1,6 +1,6 @@
 // A run as the topics read it, and the remarks that all labs make on faults.
 /* global labList */
-/* exported LAB_TOPICS, labRun, labFind, labField, labRemarks */
+/* exported LAB_TOPICS, labRun, labWholeLabels, labFind, labField, labRemarks */
 
 /** The topics that have been loaded, by the name of their lab. @type {Record<string, LabTopic>} */
 const LAB_TOPICS = {};
@@ -21,6 +21,15 @@ function labRun(view, records, side = 0) {
         events.push({ record: events.length, at, node, name: names[node], kind, cause: events[cause], value: values[0], values, details, facts, trip });
     }
     return { subject: (side === 1 && view.state.beside) || view.state.run.subject, names, events, stage, view };
+}
+
+/** Restores the labels of packets that the engine has shortened. An owner's packet contains its whole label. @param {LabRun} run */
+function labWholeLabels({ events }) {
+    for (const { trip, values } of events) {
+        if (!trip?.says.endsWith("…")) continue;
+        const isWhole = (/** @type {unknown} */ it) => typeof it === "string" && it.startsWith(trip.says.slice(0, -1));
+        trip.says = Object.values(labFirst(values, (it) => Object.values(it).some(isWhole)) ?? {}).find(isWhole) ?? trip.says;
+    }
 }
 
 /** Returns the first object that passes a test: the value, or one at any depth in it. @param {any} value @param {(it: any) => boolean} test @returns {any} */

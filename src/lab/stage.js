@@ -172,7 +172,7 @@ class LabStage {
 
     /** Creates the shapes of a packet. @param {Trip} trip */
     launch(trip) {
-        const says = this.look.label?.(trip, this.run) ?? (trip.quiet ? "" : trip.says);
+        const says = this.look.label?.(trip, this.run) ?? (trip.quiet ? "" : labFitted(trip.says, 170));
         const label = draw("g", { class: "stage-label" }, labText(0, 4.5, says, { colour: "packet", bold: true }));
         const body = draw("g", { class: "stage-body" },
             ...(this.look.packet?.(trip, this.run) ?? [draw("circle", { r: trip.quiet ? 3 : 6, fill: labColour(trip.quiet ? "soft" : "packet") })]));

@@ -101,6 +101,24 @@ await test("your nodes: the page draws the nodes of the project, and shows their
     assert.match(await box.locator(".lab-detail pre").innerText(), /Unbuffered \{\s*sent: \d/);
 });
 
+await test("your nodes: a selected node shows its fields and their last change, and follows the cursor", async (page, box) => {
+    const fields = box.getByRole("group", { name: "State of the selected node" });
+    const line = (/** @type {string} */ is, /** @type {RegExp} */ hasText) => fields.locator(`.lab-line-${is}`, { hasText }).first().waitFor();
+    await box.getByRole("button", { name: "Node A" }).click();
+    await page.keyboard.press("Escape");
+    await line("same", /sent: 0/);
+    await click(box, "One event forward");
+    await line("gone", /sent: 0/);
+    await line("new", /sent: 1/);
+    await box.getByRole("button", { name: "Node B" }).click();
+    await fields.getByText("State of B").waitFor();
+    await line("same", /sent: 0/);
+    await click(box, "Crash it");
+    await fields.getByText("B is down").waitFor();
+    await click(fields, "Close");
+    await fields.waitFor({ state: "hidden" });
+});
+
 await test("your nodes: a reader drops, doubles and delivers packets, and crashes a node", async (_, box) => {
     await click(box, "Be the network");
     const pending = box.locator(".lab-pending > li");
