@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
-use pages::preprocess::ONLY;
+use pages::preprocess::{MAY_BE_ABANDONED, ONLY};
 use pages::solutions::{self, refusals::REMOVES_FILES};
 
 use crate::book_toml;
@@ -54,7 +54,7 @@ fn remove_withheld(project: &Project, site: &Path) -> Result<()> {
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
 pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) -> Result<bool> {
     let mut mdbook = command(project, program, build.folder)?;
-    mdbook.envs([PLAIN_NAMES]);
+    mdbook.envs([PLAIN_NAMES, (MAY_BE_ABANDONED, "true")]);
     if let Some(pages) = build.only {
         mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }

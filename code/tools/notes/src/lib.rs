@@ -1,5 +1,6 @@
 //! The notes as they are written: the pages in `src/`, their includes, and the problems that are found in them.
 
+pub mod dialects;
 #[cfg(any(test, feature = "fixture"))]
 #[allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 pub mod fixture;

@@ -9,6 +9,7 @@ use front::project::Project;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 use walkdir::WalkDir;
 
+use crate::dialects::{formulas, masked, without_front_matter};
 use crate::html;
 
 /// A page, read from disk.
@@ -81,8 +82,10 @@ impl Page {
     /// Returns the targets of all links and pictures, in Markdown and in HTML.
     pub fn links(&self) -> Vec<Link> {
         let mut links = Vec::new();
-        for (event, range) in parser(&self.text).into_offset_iter() {
-            let line = line_of(&self.text, range.start);
+        let text = without_front_matter(&self.text);
+        let markdown = masked(&text, &formulas(&text));
+        for (event, range) in parser(&markdown).into_offset_iter() {
+            let line = line_of(&text, range.start);
             match event {
                 Event::Start(Tag::Link { link_type, dest_url, .. })
                     if link_type != LinkType::Email =>
@@ -95,9 +98,9 @@ impl Page {
                 _ => {}
             }
         }
-        for (tag, range) in html::in_markdown(&self.text) {
+        for (tag, range) in html::in_markdown(&markdown) {
             for target in tag.values(&["href", "src"]) {
-                links.push(Link { line: line_of(&self.text, range.start), target });
+                links.push(Link { line: line_of(&text, range.start), target });
             }
         }
         links.sort_by_key(|link| link.line);
@@ -217,15 +220,19 @@ fn unique(id: String, used: &[String]) -> String {
 
 /// Creates a parser with mdBook's options.
 pub fn parser(text: &str) -> Parser<'_> {
-    let options = Options::ENABLE_TABLES
+    Parser::new_ext(text, options())
+}
+
+/// Returns mdBook's options for the parser.
+pub fn options() -> Options {
+    Options::ENABLE_TABLES
         | Options::ENABLE_FOOTNOTES
         | Options::ENABLE_STRIKETHROUGH
         | Options::ENABLE_TASKLISTS
         | Options::ENABLE_HEADING_ATTRIBUTES
         | Options::ENABLE_SMART_PUNCTUATION
         | Options::ENABLE_DEFINITION_LIST
-        | Options::ENABLE_GFM;
-    Parser::new_ext(text, options)
+        | Options::ENABLE_GFM
 }
 
 /// Returns the number of the line that holds the byte `offset`.

@@ -21,6 +21,7 @@ use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
 
+use crate::dialects::{self, Vault};
 use crate::solutions;
 
 pub(crate) use folds::in_the_usual_form;
@@ -65,6 +66,7 @@ pub struct Card {
 
 /// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
 pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
+    let vault = Vault::new(project);
     let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let questions = Questions::read(project, &course, &pages, solutions)?.all;
     let names = names::of(project, &questions)?;
@@ -73,7 +75,7 @@ pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
     let mut places = place::Places::new(&published);
     let cards = names.into_iter().zip(questions).map(|(name, question)| {
         let place = places.find(&question, name.see());
-        card(name.id, &question, place)
+        card(&vault, name.id, &question, place)
     });
     Ok(cards.collect())
 }
@@ -99,14 +101,15 @@ struct Question<'a> {
     answer: String,
 }
 
-fn card(id: String, question: &Question<'_>, place: Place) -> Card {
+fn card(vault: &Vault<'_>, id: String, question: &Question<'_>, place: Place) -> Card {
+    let translated = |text| dialects::part(vault, question.from.below_src(), text);
     Card {
         id,
         page: question.page.to_owned(),
         section: question.section.id.clone(),
         exercise: question.exercise,
-        answer: read::html(&question.answer, question.from),
-        question: read::linked(&question.question, question.from),
+        answer: read::html(&translated(&question.answer), question.from),
+        question: read::linked(&dialects::with_formulas(&question.question), question.from),
         link: place.link,
         lab: place.lab,
         picture: place.picture,

@@ -8,6 +8,7 @@ mod chapters;
 pub mod contents;
 mod dedent;
 pub mod diagrams;
+mod dialects;
 pub mod edited_labs;
 mod editions;
 pub mod generated;

@@ -20,6 +20,7 @@ use crate::cards;
 use crate::chapters;
 use crate::dedent::dedented;
 use crate::diagrams;
+use crate::dialects::{self, Vault};
 use crate::edited_labs;
 use crate::editions;
 use crate::outline::Outline;
@@ -32,6 +33,9 @@ use crate::solutions;
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
 pub const ONLY: &str = "only";
 
+/// The environment variable by which the server says that it stops mdBook if a page is saved during the build.
+pub const MAY_BE_ABANDONED: &str = "DISTSYS_BUILD_MAY_BE_ABANDONED";
+
 /// Answers mdBook.
 pub fn run(project: &Project) -> Result<()> {
     if let Some(result) = chapters::run_job(project) {
@@ -39,8 +43,12 @@ pub fn run(project: &Project) -> Result<()> {
     }
     let mut input = String::new();
     io::stdin().read_to_string(&mut input).context("standard input")?;
-    let (context, mut book) = serde_json::from_str::<(Value, Value)>(&input)
-        .context("`preprocess` is for mdBook, which sends a book as JSON")?;
+    let (context, mut book) = match serde_json::from_str::<(Value, Value)>(&input) {
+        Err(error) if error.is_eof() && std::env::var_os(MAY_BE_ABANDONED).is_some() => {
+            return Ok(());
+        }
+        read => read.context("`preprocess` is for mdBook, which sends a book as JSON")?,
+    };
     if !book["items"].is_array() {
         let version = context["mdbook_version"].as_str().unwrap_or("of this version");
         bail!(
@@ -51,7 +59,10 @@ pub fn run(project: &Project) -> Result<()> {
         Some("test") => test(project, &mut book)?,
         _ => prepare(project, &context["config"], &mut book)?,
     }
-    io::stdout().write_all(book.to_string().as_bytes()).context("output")
+    match io::stdout().write_all(book.to_string().as_bytes()) {
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        written => written.context("output"),
+    }
 }
 
 /// Calls `change` with each chapter of the book that has a page.
@@ -96,10 +107,10 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
     }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
     let outline = Outline::read(project, !settings.hides_solutions)?;
-    let (mut any_has_buttons, mut rendered) = (false, Vec::new());
+    let (mut any_has_buttons, mut rendered, vault) = (false, Vec::new(), Vault::new(project));
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
-        rendered.extend(text_of(&chapter["path"]).zip(outline.page(&page)));
+        rendered.extend(publish(chapter).zip(outline.page(&page)));
         if !is_wanted(&page, keys) {
             chapter["content"] = json!("");
             return Ok(());
@@ -113,7 +124,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         }
         let (content, mistakes) = diagrams::drawn(project, &page, &content);
         report(&mistakes, &settings)?;
-        let content = edited_labs::with_notices(project, &content);
+        let content = edited_labs::with_notices(project, &translated(&vault, &page, &content));
         let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
         let (content, failures) = runs::drawn(project, &page, &content);
@@ -130,6 +141,20 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         add_buttons(project, book, all)?;
     }
     if all { cards::write(project, !settings.hides_solutions) } else { Ok(()) }
+}
+
+/// Gives a chapter a path that mdBook can link to, and returns it.
+fn publish(chapter: &mut Value) -> Option<String> {
+    let path = dialects::published(chapter["path"].as_str()?);
+    chapter["path"] = json!(path);
+    Some(path)
+}
+
+/// Translates a page into mdBook's Markdown. Wrong formulas and links never stop the build.
+fn translated(vault: &Vault<'_>, page: &str, content: &str) -> String {
+    let (content, problems) = dialects::page(vault, page, content);
+    include::warn(&problems);
+    content
 }
 
 /// Warns about pictures that cannot be drawn. With hidden solutions they stop the build, because the message in a

@@ -79,7 +79,7 @@ fn literal(text: &str) -> String {
 /// read, because a fold may hold a solution.
 fn opening(markdown: &str) -> (Option<String>, Option<String>) {
     let (mut title, mut text) = (None, String::new());
-    for event in parser(markdown) {
+    for event in parser(&notes::dialects::without_front_matter(markdown)) {
         let words = || text.split_whitespace().collect::<Vec<_>>().join(" ");
         match event {
             Event::Html(html) | Event::InlineHtml(html)

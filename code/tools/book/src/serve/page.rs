@@ -1,5 +1,8 @@
 //! Additions of the server to a page: its token, live reload, and a content policy.
 
+use std::collections::BTreeSet;
+use std::sync::Mutex;
+
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use sha2::{Digest, Sha256};
 
@@ -24,7 +27,7 @@ pub(super) fn dress(html: &str, token: &str, version: &str) -> Page {
     Page { html, policy }
 }
 
-/// Returns a policy that allows the page's own files and, by their hashes, its current inline scripts.
+/// Returns a policy that allows the page's own files, pictures from the web and, by their hashes, its current inline scripts.
 ///
 /// The editor of mdBook writes inline styles, so these are allowed; `wasm-unsafe-eval` lets the
 /// labs run WebAssembly (and nothing else). Their worker is a text that the page itself makes, and has the page's policy.
@@ -33,10 +36,30 @@ fn policy(html: &str) -> String {
         inline_scripts(html).map(|script| format!(" 'sha256-{}'", hash(script))).collect();
     format!(
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'{hashes}; \
-         style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; \
+         style-src 'self' 'unsafe-inline'; img-src 'self' data: https: http:; font-src 'self'; \
          connect-src 'self'; frame-src 'self'; worker-src blob:; base-uri 'self'; form-action 'none'; \
          frame-ancestors 'self'"
     )
+}
+
+/// Names each script from another site on the terminal, once, because only the browser's console would show it.
+pub(super) fn warn_about_scripts(path: &str, html: &str) {
+    static NAMED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    for script in outside_scripts(html) {
+        if NAMED.lock().is_ok_and(|mut named| named.insert(script.clone())) {
+            eprintln!(
+                "warning: {path}: the script {script} is blocked, because it could run code on your computer \
+                 through this server. If you trust it, save a copy below src/ and load that."
+            );
+        }
+    }
+}
+
+/// Returns the addresses of the scripts that a page loads from other sites.
+fn outside_scripts(html: &str) -> impl Iterator<Item = String> {
+    let tags = html.split("<script").skip(1).filter_map(|rest| rest.split_once('>'));
+    tags.flat_map(|(tag, _)| notes::html::attributes(&format!("<script{tag}>"), &["src"]))
+        .filter(|address| address.starts_with("//") || address.contains("://"))
 }
 
 /// Returns the contents of the `<script>` elements that have no `src`.
@@ -55,7 +78,16 @@ fn hash(script: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{dress, hash};
+    use super::{dress, hash, outside_scripts};
+
+    #[test]
+    fn pictures_may_come_from_the_web_and_scripts_from_there_are_named() {
+        let html = "<script src=a.js></script><script async src='//b.test/b.js'></script>";
+        assert_eq!(Vec::from_iter(outside_scripts(html)), ["//b.test/b.js"]);
+        let policy = dress(html, "", "").policy;
+        let open: Vec<_> = policy.split("; ").filter(|rule| rule.contains("https:")).collect();
+        assert_eq!(open, ["img-src 'self' data: https: http:"]);
+    }
 
     #[test]
     fn a_hash_is_in_base64_with_padding() {

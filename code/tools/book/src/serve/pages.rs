@@ -48,8 +48,10 @@ impl Builder {
     /// Builds these pages and puts them among the others. `first` is the one that is also index.html.
     pub(super) fn build_only(&self, pages: &[String], first: Option<&str>) -> Result<()> {
         (self.build)(&Build { folder: &self.single, only: Some(pages), is_outdated: &|| false })?;
-        let mut files: Vec<_> =
-            pages.iter().map(|page| Path::new(page).with_extension("html")).collect();
+        let mut files: Vec<_> = pages
+            .iter()
+            .map(|page| PathBuf::from(::pages::cards::address(page)).with_extension("html"))
+            .collect();
         if pages.iter().any(|page| Some(page.as_str()) == first) {
             files.push("index.html".into());
         }

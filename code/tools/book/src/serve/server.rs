@@ -166,6 +166,7 @@ impl Notebook {
         }
         let version = self.version(&content);
         let page = page::dress(&String::from_utf8_lossy(&content), self.guard.token(), &version);
+        page::warn_about_scripts(path, &page.html);
         let mut answer = answer(status, content_type, page.html);
         set(&mut answer, "content-security-policy", &page.policy);
         answer

@@ -26,6 +26,23 @@ pub(super) fn prose(text: &str) -> Vec<(usize, &str)> {
     shown.map(|(number, line, _)| (number, line)).collect()
 }
 
+/// Returns the number of lines of a page's front matter, which begins with a key of YAML or TOML.
+pub fn front_matter(text: &str) -> usize {
+    let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_end);
+    let Some(rule @ ("---" | "+++")) = lines.next() else { return 0 };
+    let Some(length) = lines.clone().position(|line| line == rule || line == "...") else {
+        return 0;
+    };
+    let has_key = |line: &str| {
+        line.split_once([':', '='])
+            .is_some_and(|(key, _)| key.split_whitespace().count() < 4 && !key.contains('*'))
+    };
+    let mut lines = lines.take(length).filter(|line| !line.is_empty()).peekable();
+    let is_data = lines.peek().is_none_or(|line| has_key(line))
+        && lines.all(|line| line.contains([':', '=']) || !line.starts_with(char::is_alphabetic));
+    if is_data { length + 2 } else { 0 }
+}
+
 /// Starts and ends of the blocks in which Markdown is not parsed.
 const RAW: [(&str, &str); 4] =
     [("<!--", "-->"), ("<script", "</script>"), ("<style", "</style>"), ("<pre", "</pre>")];
@@ -37,7 +54,9 @@ fn classified(text: &str) -> Vec<(usize, &str, bool)> {
     let (mut fence, mut raw): (Option<&str>, Option<&str>) = (None, None);
     // The column at which the text of the open list item begins.
     let mut margin = 0;
-    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
+    for (number, line) in
+        (1..).zip(text.trim_start_matches('\u{feff}').lines()).skip(front_matter(text))
+    {
         let mut content = line.trim_start();
         let column = column_of(content, line);
         if column < margin && !content.is_empty() {

@@ -73,9 +73,14 @@ fn paragraphs(page: &Page) -> Vec<Paragraph> {
     let mut paragraphs: Vec<Paragraph> = Vec::new();
     let mut headings: Vec<(HeadingLevel, String, String)> = Vec::new();
     let mut ids = page.headings().into_iter();
+    let front_matter =
+        page.text.split_inclusive('\n').take(front::course::markdown::front_matter(&page.text));
+    let start: usize = front_matter.map(str::len).sum();
     let mut text = String::new();
     for (event, range) in parser(&page.text).into_offset_iter() {
         match event {
+            Event::End(TagEnd::Heading(_)) if range.start < start => drop(ids.next()),
+            _ if range.start < start => {}
             Event::Start(Tag::Paragraph | Tag::Heading { .. }) => text.clear(),
             Event::Text(more) | Event::Code(more) => text += &more,
             Event::SoftBreak => text.push(' '),

@@ -163,6 +163,9 @@ pub(super) fn html(markdown: &str, from: &Page) -> String {
             let dest_url = CowStr::from(from_root(&dest_url, from));
             Event::Start(Tag::Image { link_type, dest_url, title, id })
         }
+        Event::InlineHtml(tag) if tag.starts_with("<img ") => {
+            Event::InlineHtml(rebased(&tag, "src=\"", from).into())
+        }
         other => other,
     });
     let mut html = String::new();
@@ -172,11 +175,16 @@ pub(super) fn html(markdown: &str, from: &Page) -> String {
 
 /// Returns inline HTML of the page `from`, with links relative to the root of the notebook.
 pub(super) fn linked(html: &str, from: &Page) -> String {
-    let mut parts = html.split("href=\"");
+    rebased(html, "href=\"", from)
+}
+
+/// Makes the address after each `opening` of an attribute relative to the root of the notebook.
+fn rebased(html: &str, opening: &str, from: &Page) -> String {
+    let mut parts = html.split(opening);
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |html, part| {
         let (target, rest) = part.split_at(part.find('"').unwrap_or(part.len()));
-        format!("{html}href=\"{}{rest}", from_root(target, from))
+        format!("{html}{opening}{}{rest}", from_root(target, from))
     })
 }
 
@@ -188,19 +196,20 @@ fn from_root(target: &str, from: &Page) -> String {
     let page = Path::new(from.below_src());
     let (file, id) = target.split_once('#').map_or((target, None), |(file, id)| (file, Some(id)));
     let file = match file {
-        "" => page.to_path_buf(),
+        "" => address(from.below_src()).into(),
         file => clean(&page.parent().unwrap_or(Path::new("")).join(file)),
     };
-    let file = address(&file.display().to_string().replace('\\', "/"));
+    let file = file.display().to_string().replace('\\', "/");
+    // In an address, these signs are not part of a file's name.
+    let file = if file.contains(['%', '?']) { as_html(&file) } else { address(&file) };
     id.map_or_else(|| file.clone(), |id| format!("{file}#{id}"))
 }
 
 /// Returns the address of a page, or of another file, below `src/`.
 pub fn address(file: &str) -> String {
-    // mdBook publishes a README.md as the index of its folder.
-    let (folder, name) = file.split_at(file.rfind('/').map_or(0, |slash| slash + 1));
-    if name.eq_ignore_ascii_case("README.md") {
-        return format!("{folder}index.html");
-    }
+    as_html(&crate::dialects::published(file))
+}
+
+fn as_html(file: &str) -> String {
     file.strip_suffix(".md").map_or_else(|| file.to_owned(), |page| format!("{page}.html"))
 }

@@ -1,0 +1,67 @@
+//! Formulas as MathML, which browsers and Anki show without a script.
+
+use std::panic::catch_unwind;
+
+use notes::dialects::Formula;
+use notes::html::{Token, in_html};
+use pulldown_latex::config::DisplayMode;
+use pulldown_latex::{Parser, ParserError, RenderConfig, Storage, push_mathml};
+
+use super::{Changes, literal};
+
+/// Replaces the formulas. A wrong one stays as it was typed.
+pub(super) fn translate(formulas: &[Formula], changes: &mut Changes) {
+    for formula in formulas {
+        // A panic of the library must not stop the build.
+        match catch_unwind(|| mathml(formula)).unwrap_or_else(|_| Err("it is malformed".into())) {
+            Ok(mathml) => changes.edits.push((formula.range.clone(), inline_html(&mathml))),
+            Err(why) => {
+                let start = formula.latex.split_whitespace().take(8).collect::<Vec<_>>().join(" ");
+                let what = format!(
+                    "the formula `{start}` is shown as text: {why} (write \\$ for a dollar sign)"
+                );
+                changes.mistakes.push((formula.range.start, what));
+            }
+        }
+    }
+}
+
+fn mathml(formula: &Formula) -> Result<String, String> {
+    // The summary of a fold is HTML.
+    let latex = formula.latex.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+    let mode = if formula.is_block { DisplayMode::Block } else { DisplayMode::Inline };
+    // Unlike LaTeX, the editors allow line breaks outside an environment.
+    rendered(latex.trim(), mode).or_else(|why| {
+        rendered(&format!("\\begin{{gathered}}{latex}\n\\end{{gathered}}"), mode).map_err(|_| why)
+    })
+}
+
+fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
+    let storage = Storage::new();
+    let events = Parser::new(latex, &storage).collect::<Result<Vec<_>, _>>().map_err(|error| {
+        error.to_string().lines().next().unwrap_or_default().replace("parsing error: ", "")
+    })?;
+    let (mut mathml, config) = (String::new(), RenderConfig { display_mode, ..Default::default() });
+    push_mathml(&mut mathml, events.into_iter().map(Ok::<_, ParserError>), config)
+        .map_err(|error| error.to_string())?;
+    Ok(mathml)
+}
+
+/// Protects the text between the tags from the Markdown parser, and closes empty elements as HTML does.
+fn inline_html(mathml: &str) -> String {
+    let (mut html, mut at) = (String::new(), 0);
+    // The library does not escape operators.
+    let mathml = mathml.replace("><<", ">&lt;<").replace("><\u{338}", ">&lt;\u{338}");
+    for (token, range) in in_html(&mathml) {
+        html += &mathml[at..range.start].split('&').map(literal).collect::<Vec<_>>().join("&");
+        at = range.end;
+        match (token, mathml[range.clone()].strip_suffix("/>")) {
+            (Token::Start { name, .. }, Some(tag)) => html.extend([tag, "></", &name, ">"]),
+            (Token::Start { name, .. } | Token::End { name }, _) if name.starts_with('m') => {
+                html += &mathml[range]
+            }
+            _ => html += &literal(&mathml[range]),
+        }
+    }
+    html
+}
