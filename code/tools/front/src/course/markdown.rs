@@ -37,8 +37,8 @@ pub fn front_matter(text: &str) -> usize {
         line.split_once([':', '='])
             .is_some_and(|(key, _)| key.split_whitespace().count() < 4 && !key.contains('*'))
     };
-    let mut lines = lines.take(length).filter(|line| !line.is_empty()).peekable();
-    let is_data = lines.peek().is_none_or(|line| has_key(line))
+    let mut lines = lines.take(length).filter(|line| !line.is_empty());
+    let is_data = lines.clone().find(|line| !line.starts_with('#')).map_or(length == 0, has_key)
         && lines.all(|line| line.contains([':', '=']) || !line.starts_with(char::is_alphabetic));
     if is_data { length + 2 } else { 0 }
 }

@@ -9,6 +9,9 @@ use pulldown_latex::{Parser, ParserError, RenderConfig, Storage, push_mathml};
 
 use super::{Changes, literal};
 
+/// Commands that the editors know and the library does not.
+const MACROS: &str = r"\def\tag#1{\qquad(#1)}\def\label#1{}\def\nonumber{}\def\notag{}";
+
 /// Replaces the formulas. A wrong one stays as it was typed.
 pub(super) fn translate(formulas: &[Formula], changes: &mut Changes) {
     for formula in formulas {
@@ -37,8 +40,8 @@ fn mathml(formula: &Formula) -> Result<String, String> {
 }
 
 fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
-    let storage = Storage::new();
-    let events = Parser::new(latex, &storage).collect::<Result<Vec<_>, _>>().map_err(|error| {
+    let (storage, latex) = (Storage::new(), format!("{MACROS}{latex}"));
+    let events = Parser::new(&latex, &storage).collect::<Result<Vec<_>, _>>().map_err(|error| {
         error.to_string().lines().next().unwrap_or_default().replace("parsing error: ", "")
     })?;
     let (mut mathml, config) = (String::new(), RenderConfig { display_mode, ..Default::default() });

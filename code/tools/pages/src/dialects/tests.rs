@@ -23,6 +23,7 @@ fn translated(text: &str) -> (String, Vec<Problem>) {
 fn notes_are_rendered_with_either_line_ending() {
     for (text, expected) in [
         ("$a < b * c * d$", "<mo>&lt;</mo>"),
+        ("$$a \\tag{1}$$", "<mn>1</mn>"),
         ("the $n$th", "</math>th"),
         ("$`a`$", "<mi>a</mi>"),
         ("$\\text{<b>*a*}$", "&lt;b&gt;*a*"),
@@ -44,7 +45,7 @@ fn notes_are_rendered_with_either_line_ending() {
             assert!(html.contains(expected) && problems.is_empty(), "{text}: {html} {problems:?}");
         }
     }
-    assert_eq!(translated("\u{feff}---\r\ntags:\r\n- a\r\n---\r\nb").0, "\n\n\n\nb");
+    assert_eq!(translated("\u{feff}---\r\n# c\r\ntags: a\r\n---\r\nb").0, "\n\n\n\nb");
 }
 
 #[test]

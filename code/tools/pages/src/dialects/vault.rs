@@ -97,6 +97,6 @@ pub(crate) fn published(file: &str) -> String {
     let (folder, name) = file.split_at(file.rfind('/').map_or(0, |slash| slash + 1));
     let name = if name.eq_ignore_ascii_case("README.md") { "index.md" } else { name };
     let safe =
-        |c| if "'\"#?%".contains(c) { format!("_{:x}", u32::from(c)) } else { String::from(c) };
+        |c| if "'\"#?%:".contains(c) { format!("_{:x}", u32::from(c)) } else { String::from(c) };
     folder.chars().chain(name.chars()).map(safe).collect()
 }
