@@ -230,7 +230,7 @@ fn any_text_gives_a_picture_or_a_mistake_in_one_of_its_lines() {
             match draw("d", &text) {
                 Ok(figure) => pictures += usize::from(!figure.html("d").is_empty()),
                 Err(all) => {
-                    assert!(all.0.iter().all(|it| it.line <= text.lines().count()), "{text:?}")
+                    assert!(all.0.iter().all(|it| it.line <= text.lines().count()), "{text:?}");
                 }
             }
         }

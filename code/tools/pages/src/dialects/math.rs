@@ -61,7 +61,7 @@ fn inline_html(mathml: &str) -> String {
         match (token, mathml[range.clone()].strip_suffix("/>")) {
             (Token::Start { name, .. }, Some(tag)) => html.extend([tag, "></", &name, ">"]),
             (Token::Start { name, .. } | Token::End { name }, _) if name.starts_with('m') => {
-                html += &mathml[range]
+                html += &mathml[range];
             }
             _ => html += &literal(&mathml[range]),
         }

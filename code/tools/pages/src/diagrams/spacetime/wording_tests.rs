@@ -132,7 +132,7 @@ fn every_slip_in_a_keyword_is_reported_in_its_line_alone_or_changes_nothing() {
                 match figure("d", &typed) {
                     Ok(figure) => assert_eq!(figure.sentences, words(block), "{typed}"),
                     Err(all) => {
-                        assert!(all.0.iter().map(|it| it.line).eq([line]), "{typed}{all:?}")
+                        assert!(all.0.iter().map(|it| it.line).eq([line]), "{typed}{all:?}");
                     }
                 }
             }
