@@ -153,7 +153,7 @@ fn an_owner_s_commit_merges_with_a_newer_notebook_and_builds() {
 #[test]
 fn the_lines_around_an_owner_s_chapters_are_those_of_the_last_release() {
     let project = Project::find().unwrap();
-    let summary = shell::read_text(&project.root().join(SUMMARY)).unwrap().replace('\r', "");
+    let summary = shell::read_text(project.root().join(SUMMARY)).unwrap().replace('\r', "");
     let pages = front::course::listed_pages(&project).unwrap();
     let has_own = pages.iter().any(|page| !is_of_the_course(&format!("src/{page}")));
     assert!(has_own || summary.contains(&format!("{LAST}\n# Study and reference\n")));
