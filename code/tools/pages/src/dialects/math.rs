@@ -10,7 +10,38 @@ use pulldown_latex::{Parser, ParserError, RenderConfig, Storage, push_mathml};
 use super::{Changes, literal};
 
 /// Commands that the editors know and the library does not.
-const MACROS: &str = r"\def\tag#1{\qquad(#1)}\def\label#1{}\def\nonumber{}\def\notag{}";
+const MACROS: [&str; 30] = [
+    r"\tag#1{\qquad(#1)}",
+    r"\label#1{}",
+    r"\nonumber{}",
+    r"\notag{}",
+    r"\space{\;}",
+    r"\newline{\\}",
+    r"\mod{\quad\operatorname{mod}}",
+    r"\argmin{\operatorname{argmin}}",
+    r"\argmax{\operatorname{argmax}}",
+    r"\N{\mathbb{N}}",
+    r"\Z{\mathbb{Z}}",
+    r"\R{\mathbb{R}}",
+    r"\Bbb#1{\mathbb{#1}}",
+    r"\bold#1{\mathbf{#1}}",
+    r"\bm#1{\boldsymbol{#1}}",
+    r"\rarr{\rightarrow}",
+    r"\larr{\leftarrow}",
+    r"\Rarr{\Rightarrow}",
+    r"\Larr{\Leftarrow}",
+    r"\empty{\emptyset}",
+    r"\exist{\exists}",
+    r"\infin{\infty}",
+    r"\sub{\subset}",
+    r"\sube{\subseteq}",
+    r"\and{\land}",
+    r"\or{\lor}",
+    r"\lang{\langle}",
+    r"\rang{\rangle}",
+    r"\mbox#1{\text#1}",
+    r"\set#1{\{#1\}}",
+];
 
 /// Replaces the formulas. A wrong one stays as it was typed.
 pub(super) fn translate(formulas: &[Formula], changes: &mut Changes) {
@@ -40,7 +71,18 @@ fn mathml(formula: &Formula) -> Result<String, String> {
 }
 
 fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
-    let (storage, latex) = (Storage::new(), format!("{MACROS}{latex}"));
+    let is_used = |it: &&str| it.split(['#', '{']).next().is_some_and(|name| latex.contains(name));
+    let macros: String = MACROS.into_iter().filter(is_used).flat_map(|it| [r"\def", it]).collect();
+    // To the editors, a bracket gives the height of a line break only if it follows at once.
+    let guard = |row: &str| {
+        if row.starts_with(char::is_whitespace) && row.trim_start().starts_with('[') {
+            "{}"
+        } else {
+            ""
+        }
+    };
+    let rows: String = latex.split_inclusive(r"\\").flat_map(|row| [guard(row), row]).collect();
+    let (storage, latex) = (Storage::new(), macros + &rows);
     let events = Parser::new(&latex, &storage).collect::<Result<Vec<_>, _>>().map_err(|error| {
         error.to_string().lines().next().unwrap_or_default().replace("parsing error: ", "")
     })?;

@@ -24,6 +24,8 @@ fn notes_are_rendered_with_either_line_ending() {
     for (text, expected) in [
         ("$a < b * c * d$", "<mo>&lt;</mo>"),
         ("$$a \\tag{1}$$", "<mn>1</mn>"),
+        (r"$a \mod n \space \rarr \set{\R \or \mbox{no}} \subset b$", "<mtext>no</mtext>"),
+        (r"$$\begin{matrix} a \\ [b] \\[1em] c \end{matrix}$$", "<mi>b</mi>"),
         ("the $n$th", "</math>th"),
         ("$`a`$", "<mi>a</mi>"),
         ("$\\text{<b>*a*}$", "&lt;b&gt;*a*"),
