@@ -4,7 +4,7 @@
 use crate::task::{Answer, Task};
 use distsys::facts::Fact;
 use distsys::layer::{MILLIS, SECONDS, Time};
-use distsys::scenarios::{Run, Scenario, scenarios};
+use distsys::scenarios::{Run, Scenario};
 use distsys::sim::trace::What;
 use serde::{Deserialize, Serialize};
 
@@ -45,11 +45,10 @@ pub(crate) fn cost(scenario: &Scenario) -> Result<Cost, String> {
 /// Measures the builder's nodes with `ask`, and describes how they compare with the worked
 /// solution.
 pub(crate) fn compared(
-    scenario: &Scenario,
+    worked: &Scenario,
     ask: impl FnOnce(&Task) -> Answer,
 ) -> Result<String, String> {
-    let worked = scenarios().into_iter().find(|it| it.name == scenario.name);
-    let worked = cost(&worked.ok_or_else(|| format!("there is no scenario {}", scenario.name))?)?;
+    let worked = cost(worked)?;
     match ask(&Task::Measure) {
         Answer::Cost(own) => Ok(in_words(own, worked)),
         other => Err(format!("the nodes' packets cannot be counted: {other:?}")),
@@ -82,6 +81,7 @@ fn in_words(own: Cost, worked: Cost) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use distsys::scenarios::scenarios;
 
     #[test]
     fn only_ten_times_as_much_is_worth_a_warning() {

@@ -17,6 +17,7 @@ use distsys::draw::{Style, svg};
 use distsys::node::NodeId;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::trace::{Text, Trace, What};
+use serde::Serialize;
 use templates::{Step, Template};
 
 /// The greatest number of characters that are printed of a field.
@@ -44,10 +45,14 @@ pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
         println!("Your code has changed: this run keeps the guarantee now. Try `cargo test`.");
         return Ok(());
     }
-    match kept.hints {
-        0 => states(scenario, &kept, &shown)?,
-        1 => wanted(template, step, &kept.guarantee, &shown),
-        _ => worked(template, scenario, &shown, &kept.run)?,
+    let (guarantee, run) = (&kept.guarantee, &kept.run);
+    let stuck = Stuck { template, step, scenario, guarantee, run, shown: &shown };
+    let Hint { text, svg } = stuck.hint(kept.hints, crate::worked(template)?)?;
+    println!("{text}");
+    if let Some(svg) = svg {
+        failure::write("solution.svg", &svg)?;
+        println!("  The picture       {FOLDER}/solution.svg");
+        println!("  How it is done    {}", page(template));
     }
     kept.hints = (kept.hints + 1).min(2);
     kept.write()
@@ -68,12 +73,49 @@ fn show(kept: &StoredFailure) -> Result<Shown, String> {
     }
 }
 
-/// Prints the state of the node that goes wrong, or else the final states of the nodes.
-fn states(scenario: &Scenario, kept: &StoredFailure, shown: &Shown) -> Result<(), String> {
-    let report = kept.run.report(scenario)?;
+/// A failure about which a builder wants a hint.
+#[derive(Clone, Copy)]
+pub struct Stuck<'a> {
+    /// The project's template.
+    pub template: &'a Template,
+    /// The step that fails.
+    pub step: &'a Step,
+    /// The scenario with the builder's nodes.
+    pub scenario: &'a Scenario,
+    /// The name of the broken guarantee.
+    pub guarantee: &'a str,
+    /// The run that breaks it.
+    pub run: &'a Run,
+    /// The description of that run.
+    pub shown: &'a Shown,
+}
+
+/// A hint.
+#[derive(Serialize)]
+pub struct Hint {
+    /// Its text, for a terminal.
+    pub text: String,
+    /// The picture of the worked solution's run, in the last hint.
+    pub svg: Option<String>,
+}
+
+impl Stuck<'_> {
+    /// Returns the hint with this index, from 0 to 2.
+    pub fn hint(self, index: usize, solution: Scenario) -> Result<Hint, String> {
+        match index {
+            0 => Ok(Hint { text: states(self)?, svg: None }),
+            1 => Ok(Hint { text: wanted(self), svg: None }),
+            _ => worked(self, solution),
+        }
+    }
+}
+
+/// Describes the state of the node that goes wrong, or else the final states of the nodes.
+fn states(Stuck { scenario, guarantee, run, shown, .. }: Stuck) -> Result<String, String> {
+    let report = run.report(scenario)?;
     let Trace { records, nodes, .. } = &report.trace;
-    let fields = |node, records| fields_after(scenario, &kept.run, node, records);
-    let last = report.breaks(&kept.guarantee).and_then(|it| it.records.iter().max());
+    let fields = |node, records| fields_after(scenario, run, node, records);
+    let last = report.breaks(guarantee).and_then(|it| it.records.iter().max());
     let event = match &shown.finding {
         Some((finding, event)) => Some((finding.record, event)),
         None => shown.wrong_at.and(last).map(|&last| (last as usize, &shown.last_event)),
@@ -83,84 +125,71 @@ fn states(scenario: &Scenario, kept: &StoredFailure, shown: &Shown) -> Result<()
         let node = records[record].node;
         let (before, mut after) = (fields(node, record), fields(node, record + 1));
         after.retain(|field| !before.contains(field));
-        print_fields(&format!("{text}\n\nThe state of {node} before this event:"), &before);
-        print_fields("The fields that the event changes:", &after);
-        println!(
-            "Which of these values should have made {node} act differently, or is already wrong?"
-        );
-        return Ok(());
+        return Ok(format!(
+            "{text}\n\n{}{}Which of these values should have made {node} act differently, or is already wrong?",
+            listed(&format!("The state of {node} before this event:"), &before),
+            listed("The fields that the event changes:", &after),
+        ));
     }
-    let named = named(&shown.explanation, *nodes);
+    let (named, mut text) = (named(&shown.explanation, *nodes), String::new());
     for node in NodeId::all(*nodes).filter(|node| named.len() < 2 || named.contains(node)) {
-        print_fields(&format!("The state of {node} at the end:"), &fields(node, records.len()));
+        text += &listed(&format!("The state of {node} at the end:"), &fields(node, records.len()));
     }
-    println!("Which of these values did you not expect, and which event should have changed it?");
-    Ok(())
+    Ok(text + "Which of these values did you not expect, and which event should have changed it?")
 }
 
-fn print_fields(title: &str, fields: &[String]) {
-    println!("{title}{}", if fields.is_empty() { " none" } else { "" });
+fn listed(title: &str, fields: &[String]) -> String {
+    let mut text = format!("{title}{}\n", if fields.is_empty() { " none" } else { "" });
     for field in fields {
-        println!("  {field:.WIDTH$}{}", if field.chars().count() > WIDTH { " …" } else { "" });
+        let more = if field.chars().count() > WIDTH { " …" } else { "" };
+        text += &format!("  {field:.WIDTH$}{more}\n");
     }
-    println!();
+    text + "\n"
 }
 
-/// Prints the task of the function to look at, or else those of the step's functions, or else those of all functions.
-fn wanted(template: &Template, step: &Step, guarantee: &str, shown: &Shown) {
+/// Describes the task of the function to look at, or else those of the step's functions, or else those of all functions.
+fn wanted(Stuck { template, step, guarantee, shown, .. }: Stuck) -> String {
     let named = shown.finding.as_ref().map(|(finding, _)| &*finding.function);
     let named = named.filter(|name| template.bodies.iter().any(|it| it.0 == *name));
     let functions = if named.is_some() { named.as_slice() } else { step.write };
-    println!(
+    let mut text =
         "The template describes the work like this. You may have divided it in another way.\n"
-    );
+            .to_string();
     for (name, wanted) in template.bodies {
         if functions.is_empty() || functions.contains(name) {
-            println!("  `{name}`: {wanted}");
+            text += &format!("\n  `{name}`: {wanted}");
         }
     }
     if step.ask != question_for(template, guarantee, step, shown) {
-        println!("\nAsk yourself: {}", step.ask);
+        text += &format!("\n\nAsk yourself: {}", step.ask);
     }
+    text
 }
 
-fn worked(
-    template: &Template,
-    scenario: &Scenario,
-    shown: &Shown,
-    run: &Run,
-) -> Result<(), String> {
-    let worked = crate::worked(template)?;
+fn worked(Stuck { scenario, run, shown, .. }: Stuck, worked: Scenario) -> Result<Hint, String> {
     let (mine, mut report) = (run.report(scenario)?.trace, run.report(&worked)?);
     let is_same = report.broken().is_none() && decided(run, &mine) == decided(run, &report.trace);
-    if is_same {
+    let opening = if is_same {
         // The run ends at the time at which the builder's nodes go wrong.
         report.trace.records.retain(|record| shown.wrong_at.is_none_or(|at| record.at <= at));
-        println!("Under the same faults, the worked solution does this:\n");
+        "Under the same faults, the worked solution does this:"
     } else {
         let mut run = fair(run.clone());
         run.script.fates.clear();
         run.script.crashes.clear();
         run.script.torn.clear();
         report = run.report(&worked)?;
-        println!(
-            "The worked solution has other packets and timers than yours, so it cannot repeat your run, and may"
-        );
-        println!(
-            "never get into the same situation. With the same requests, and only those faults that do not depend"
-        );
-        println!("on a packet or a timer, the worked solution does this:\n");
-    }
+        "The worked solution has other packets and timers than yours, so it cannot repeat your run, and may\n\
+         never get into the same situation. With the same requests, and only those faults that do not depend\n\
+         on a packet or a timer, the worked solution does this:"
+    };
     let trace = report.trace;
     let last = trace.records.iter().rposition(|it| matches!(it.what, What::Deliver { .. }));
     let decisive: Vec<_> =
         last.filter(|_| !is_same || shown.wrong_at.is_none()).into_iter().collect();
     let style = Style { only: focus(&trace, &worked.style, &decisive, SCREEN), ..worked.style };
-    println!("{}", for_terminal(&trace, is_coloured(), &style));
-    failure::write("solution.svg", &svg(&trace, &style))?;
-    println!("  The picture       {FOLDER}/solution.svg");
-    println!("  How it is done    {}", page(template));
-    Ok(())
+    let text = format!("{opening}\n\n{}", for_terminal(&trace, is_coloured(), &style));
+    Ok(Hint { text, svg: Some(svg(&trace, &style)) })
 }
 
 /// Returns the packets and timers of a trace about which the run's script decides.

@@ -28,6 +28,8 @@ mod explain;
 mod failed;
 mod failure;
 mod focus;
+#[doc(hidden)]
+pub mod foreign;
 mod hint;
 mod judge;
 mod labels;

@@ -89,13 +89,7 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
 /// Prints a run with its verdict, and returns whether the nodes kept their guarantees.
 fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Result<bool, String> {
     let Report { mut trace, verdicts, error, .. } = run.report(scenario)?;
-    let for_good = run.permanently_broken(scenario)?;
-    let mut broken = None;
-    for (guarantee, violation) in verdicts.into_iter().rev() {
-        if for_good.contains(&guarantee.name) && applies(scenario, run, &guarantee)? {
-            broken = violation.map(|violation| (guarantee, violation)).or(broken);
-        }
-    }
+    let broken = first_broken(scenario, run, verdicts)?;
     let Some((Guarantee { name, says, kind }, Violation { explanation, records })) = broken else {
         output.print(&trace, &scenario.style, "")?;
         match &error {
@@ -116,6 +110,22 @@ fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Res
     println!("\n{}", format!("{}\n{}", capitalised(&shown.explanation), shown.ending).trim_end());
     println!("The broken guarantee: {says} ({name})");
     Ok(false)
+}
+
+/// Returns the first guarantee that applies to a run and stays broken if the nodes get more time.
+pub fn first_broken(
+    scenario: &Scenario,
+    run: &Run,
+    verdicts: Vec<(Guarantee, Option<Violation>)>,
+) -> Result<Option<(Guarantee, Violation)>, String> {
+    let for_good = run.permanently_broken(scenario)?;
+    let mut broken = None;
+    for (guarantee, violation) in verdicts.into_iter().rev() {
+        if for_good.contains(&guarantee.name) && applies(scenario, run, &guarantee)? {
+            broken = violation.map(|violation| (guarantee, violation)).or(broken);
+        }
+    }
+    Ok(broken)
 }
 
 impl Output {
@@ -156,7 +166,7 @@ fn applies(scenario: &Scenario, run: &Run, guarantee: &Guarantee) -> Result<bool
 }
 
 /// Returns the verdict on a run that breaks no guarantee which applies to it.
-fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
+pub fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
     Ok(match [excuse(scenario, run, Kind::Safety)?, excuse(scenario, run, Kind::Liveness)?] {
         [Some(reason), _] => format!("No guarantee applies to this run: {reason}."),
         [None, Some(reason)] => {

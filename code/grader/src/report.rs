@@ -32,27 +32,36 @@ pub(crate) fn grade(scenario: &Scenario, caller: Caller) -> Result<bool, String>
     let template = Template::of_scenario(scenario.name)?;
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());
-    let (all, Grade { failure, situations, tried }) = steps(template, scenario, effort, &mut pool)?;
-    let Some(failure) = failure else {
+    let (all, grade) = steps(template, scenario, effort, &mut pool)?;
+    let Some(failure) = &grade.failure else {
         failure::forget();
-        println!(
-            "\nYour solution kept every guarantee in {all} runs. That is no proof: some mistakes show only in rare runs."
-        );
-        if let Some(tried) = tried {
-            print!("\nIn the last step, a search aimed faults at your nodes.\n{tried}");
-        }
-        println!("{}", reach(&situations));
+        println!("\n{}", passed(all, &grade, &crate::worked(template)?, |task| pool.ask(task))?);
         if let Some(note) = unchecked(template, scenario) {
-            println!("{note}");
+            println!("\n{note}");
         }
-        println!("{}", budget::compared(scenario, |task| pool.ask(task))?);
         if effort != Effort::Thorough {
             println!("To try twenty times as many runs: cargo test -- --thorough");
         }
         return Ok(true);
     };
-    failed::explain(template, scenario, &mut pool, &failure)?;
+    failed::explain(template, scenario, &mut pool, failure)?;
     Ok(false)
+}
+
+/// Describes a grading in which all of this many runs have passed. `ask` carries out a task with the builder's nodes.
+pub fn passed(
+    runs: usize,
+    grade: &Grade,
+    worked: &Scenario,
+    ask: impl FnOnce(&Task) -> Answer,
+) -> Result<String, String> {
+    let mut text = format!(
+        "Your solution kept every guarantee in {runs} runs. That is no proof: some mistakes show only in rare runs.\n"
+    );
+    if let Some(tried) = &grade.tried {
+        text += &format!("\nIn the last step, a search aimed faults at your nodes.\n{tried}");
+    }
+    Ok(format!("{text}{}\n{}", reach(&grade.situations), budget::compared(worked, ask)?))
 }
 
 /// Tries the steps, and prints the result of each. Returns the number of runs, too.
@@ -76,7 +85,7 @@ fn steps(
 
 /// Returns the line about a step, given the number of its runs if it has passed. Adds that number to `all`, unless an
 /// earlier step has judged the same runs.
-fn result(template: &Template, step: usize, runs: Option<usize>, all: &mut usize) -> String {
+pub fn result(template: &Template, step: usize, runs: Option<usize>, all: &mut usize) -> String {
     let Step { name, runs: class, .. } = template.steps[step];
     let Some(runs) = runs else { return format!("{} {}. {name}", paint("31", "✗"), step + 1) };
     let head = format!("{} {}. {name:<28}", paint("32", "✓"), step + 1);
@@ -180,7 +189,8 @@ pub(crate) fn print_indented(text: &str) {
     text.lines().for_each(|line| println!("  {line}"));
 }
 
-pub(crate) fn capitalised(text: &str) -> String {
+/// Turns a clause into a sentence.
+pub fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
     first + letters.as_str() + if text.ends_with(['.', '?']) { "" } else { "." }

@@ -112,7 +112,10 @@ impl Show<'_> {
         is_never: bool,
         trace: &Trace<Text>,
     ) -> Option<Finding> {
-        if self.guarantee == NO_PANIC.name {
+        if cfg!(target_family = "wasm") {
+            // The rules read Rust sources and call stacks.
+            None
+        } else if self.guarantee == NO_PANIC.name {
             evidence::of_panic(&violation.explanation, trace.records.len().saturating_sub(1))
         } else if self.guarantee == SAME_AGAIN.name {
             evidence::of_chance(scenario, self.run, trace)

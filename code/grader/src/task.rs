@@ -135,7 +135,7 @@ impl Answer {
 }
 
 /// Carries out a task, and passes progress reports to `tell`.
-pub(crate) fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(Answer)) -> Answer {
+pub fn carry_out(scenario: &Scenario, task: Task, tell: &mut dyn FnMut(Answer)) -> Answer {
     let done = match task {
         Task::Play { run, twice } => play(scenario, &run, twice),
         Task::Steer { template, situation, number } => {

@@ -3,12 +3,14 @@
 use crate::limits;
 use crate::trials::Trials;
 use distsys::facts::Fact;
+use distsys::layer::Env;
 use distsys::node::{NodeId, Time};
 use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario, scenarios};
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
 use std::any::Any;
+use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use templates::Template;
@@ -54,21 +56,46 @@ pub fn watched(mut scenario: Scenario) -> Scenario {
         title => it.title == title,
     };
     let original = || all.iter().filter(is_original).find_map(template);
-    if let Some(template) = worked.map_or_else(original, template) {
-        scenario = (Trials::of(template.name).graded)(scenario);
-        // The nodes keep the letters of the README, because a node can have several roles in the grader's runs.
-        scenario.style.names.clear();
+    match worked.map_or_else(original, template) {
+        Some(template) => watched_as(template, scenario),
+        None => guarded(scenario),
     }
+}
+
+/// Does the same as [`watched`] for a scenario of this template that already has the template's model.
+pub fn watched_as(template: &Template, scenario: Scenario) -> Scenario {
+    let mut scenario = (Trials::of(template.name).graded)(scenario);
+    // The nodes keep the letters of the README, because a node can have several roles in the grader's runs.
+    scenario.style.names.clear();
+    guarded(scenario)
+}
+
+fn guarded(scenario: Scenario) -> Scenario {
     scenario.with_worlds(&[NO_PANIC, ANSWERS, LEADS], |open| {
         limits::begin_run();
-        match catch_unwind(AssertUnwindSafe(open)) {
-            Ok(Ok(world)) => Ok(Box::new(Watched { world, panicked: None })),
-            Ok(Err(error)) => Err(error),
-            Err(panic) => {
-                Err(format!("a node panics as soon as it starts: {}", panic_message(&*panic)))
-            }
-        }
+        let world = caught(open)
+            .map_err(|words| format!("a node panics as soon as it starts: {words}"))??;
+        Ok(Box::new(Watched { world, panicked: None }))
     })
+}
+
+thread_local! {
+    /// The message of the last call of [`raise`].
+    static RAISED: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Ends the run as a panic in this handler would, because WebAssembly cannot unwind.
+pub fn raise(env: &mut Env, message: &str) {
+    RAISED.set(Some(message.to_string()));
+    // This is the only way in which a handler can stop the simulator.
+    env.endless = true;
+}
+
+/// Returns the result of `act`, or the message with which a node has panicked or has called [`raise`].
+fn caught<T>(act: impl FnOnce() -> T) -> Result<T, String> {
+    RAISED.set(None);
+    let result = catch_unwind(AssertUnwindSafe(act)).map_err(|panic| panic_message(&*panic))?;
+    RAISED.take().map_or(Ok(result), Err)
 }
 
 struct Watched {
@@ -84,14 +111,14 @@ impl Watched {
         if let Some(words) = &self.panicked {
             return Err(words.clone());
         }
-        match catch_unwind(AssertUnwindSafe(|| act(&mut *self.world))) {
-            Ok(result) => result,
-            Err(panic) => {
-                let words = panic_message(&*panic);
-                self.panicked = Some(words.clone());
-                Err(words)
+        caught(|| act(&mut *self.world)).inspect_err(|words| {
+            self.panicked = Some(words.clone());
+            // After a panic, the trace ends with the event. After `raise`, the simulator has recorded more.
+            if let Some(Trace { records, .. }) = self.simulator().and_then(|it| it.trace.as_mut()) {
+                let end = records.iter().rposition(|it| matches!(it.what, What::Endless));
+                records.truncate(end.unwrap_or(usize::MAX));
             }
-        }
+        })?
     }
 }
 
