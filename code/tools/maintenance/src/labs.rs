@@ -6,6 +6,7 @@
 
 mod build;
 mod pack;
+pub(crate) mod python;
 mod share;
 mod sources;
 mod toolchain;

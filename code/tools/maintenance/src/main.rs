@@ -23,10 +23,13 @@ fn labs(mut arguments: Parser) -> Result<()> {
     match arguments.next()? {
         None => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
+        Some(Arg::Long("python")) => labs::python::write(&project),
         Some(Arg::Long("record")) => labs::record(&project),
         Some(Arg::Long("check")) => report(|| {
             labs::warnings(&project)?.iter().for_each(|warning| eprintln!("warning: {warning}"));
-            labs::check(&project).map(|(same, problems)| CheckResult::Counted(same, problems))
+            let (same, mut problems) = labs::check(&project)?;
+            problems.extend(labs::python::check(&project)?);
+            Ok(CheckResult::Counted(same, problems))
         }),
         Some(Arg::Long("compare")) => report(|| labs::compare(&project)),
         Some(other) => Err(unexpected(other)),

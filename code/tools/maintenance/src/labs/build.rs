@@ -39,13 +39,19 @@ pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> R
     };
     let mut builds = Vec::new();
     for (profile, names) in groups.iter().filter(|(_, names)| !names.is_empty()) {
-        let mut cargo = command(project, toolchain, effort, profile)?;
+        let in_part = if effort == Effort::ForReaders { &USED_IN_PART[..] } else { &[] };
+        let mut cargo =
+            command(project, toolchain, &["build", "--package", "lab"], profile, in_part)?;
         cargo.args(names.iter().flat_map(|name| ["--example", name]));
-        cargo.arg("--message-format=json-render-diagnostics").stderr(Stdio::inherit());
         // Two progress bars would overwrite each other.
         cargo.args((!builds.is_empty()).then_some("--quiet"));
         builds.push(cargo);
     }
+    run(toolchain, builds)
+}
+
+/// Runs these builds, and returns the modules that they make.
+pub(super) fn run(toolchain: &Toolchain, builds: Vec<Command>) -> Result<Modules> {
     let mut built = Modules::new();
     // The profiles are compiled side by side, because each keeps only one core busy for a long time.
     for output in checks::side_by_side(builds, |mut cargo| cargo.output()) {
@@ -71,21 +77,23 @@ fn module(artifact: &Value) -> Option<(&str, &str)> {
     Some((artifact["target"]["name"].as_str()?, files.find(|file| file.ends_with(".wasm"))?))
 }
 
-fn command(
+/// Returns the cargo command with these arguments. Of the packages `in_part`, only the code that is used is generated.
+pub(super) fn command(
     project: &Project,
     toolchain: &Toolchain,
-    effort: Effort,
+    arguments: &[&str],
     profile: &str,
+    in_part: &[&str],
 ) -> Result<Command> {
     let mut cargo = toolchain.cargo();
-    cargo.args(["build", "--package", "lab", "--profile", profile]);
+    cargo.args(arguments).args(["--profile", profile]);
     cargo.arg("--manifest-path").arg(project.code().join("Cargo.toml"));
     cargo.arg("--target-dir").arg(project.target().join("labs")).args(["--target", TARGET]);
-    if effort == Effort::ForReaders {
-        cargo.args(USED_IN_PART.iter().flat_map(|package| {
-            let hint = format!("profile.{profile}.package.{package}.hint-mostly-unused=true");
-            ["--config".to_string(), hint]
-        }));
+    cargo.arg("--message-format=json-render-diagnostics").stderr(Stdio::inherit());
+    for package in in_part {
+        cargo
+            .arg("--config")
+            .arg(format!("profile.{profile}.package.{package}.hint-mostly-unused=true"));
     }
     cargo.env("CARGO_ENCODED_RUSTFLAGS", flags(project, &toolchain.sysroot()?));
     cargo.env("CARGO_INCREMENTAL", "0");

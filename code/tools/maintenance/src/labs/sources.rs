@@ -76,7 +76,7 @@ fn record(project: &Project) -> PathBuf {
 }
 
 /// Returns a hash of a folder's Rust without comments, blank lines and files of tests, which need no new modules.
-fn hash(project: &Project, folder: &str) -> Result<String> {
+pub(super) fn hash(project: &Project, folder: &str) -> Result<String> {
     let root = project.code().join(folder);
     let mut files = files_below(&root, "rs")?;
     files.retain(|path| !path.starts_with(root.join("tests")) && !path.ends_with("tests.rs"));

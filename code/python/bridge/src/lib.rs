@@ -1,0 +1,54 @@
+//! The grader as a WebAssembly module, for nodes that are written in Python. `../README.md` explains the design.
+
+mod grading;
+mod host;
+mod node;
+mod pickled;
+mod projects;
+mod reaction;
+mod stage;
+
+use distsys::scenarios::Run;
+use projects::Project;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// A question of the host about a project.
+#[derive(Deserialize)]
+enum Question {
+    /// Grades the nodes.
+    Grade { thorough: bool },
+    /// Plays this run, given as JSON, and describes it.
+    Replay(String),
+    /// Gives the hint with this index about a failure.
+    Hint { index: usize, step: usize, guarantee: String, run: String },
+    /// Passes a question to the lab of the run that was described last.
+    Lab(String),
+}
+
+/// The module's only export: gets a question from the host, and gives it the answer.
+#[allow(unsafe_code, reason = "the host calls it by this name")]
+#[unsafe(no_mangle)]
+pub extern "C" fn enter() {
+    let (project, question): (String, Question) = host::ask(&["question"], &[]);
+    let answer = Project::named(&project).and_then(|project| answer(project, question));
+    host::tell(&("answer", answer));
+}
+
+fn answer(project: Project, question: Question) -> Result<Value, String> {
+    let read = |text: &str| {
+        let run: Run = serde_json::from_str(text).map_err(|it| format!("this is no run: {it}"))?;
+        match run.subject == project.template.scenario {
+            true => Ok(run),
+            false => Err(format!("this is a run of {}, not of this project", run.subject)),
+        }
+    };
+    match question {
+        Question::Grade { thorough } => grading::grade(project, thorough),
+        Question::Replay(run) => grading::replay(project, &read(&run)?),
+        Question::Hint { index, step, guarantee, run } => {
+            grading::hint(project, index, step, &guarantee, &read(&run)?)
+        }
+        Question::Lab(question) => stage::answer(&question).map(Value::from),
+    }
+}

@@ -1,0 +1,174 @@
+//! A Python node as a layer.
+
+use crate::host;
+use crate::pickled::{Disk, Item, Pickled};
+use crate::reaction::{Call, Effect, Event, Observed, Outcome};
+use distsys::layer::{Context, Fact, Layer, Model, NodeId, Nodes, Service, Timing};
+use distsys::scenarios::{AnyWorld, OpenWorld};
+use distsys::service::{Broadcast, Deliver, SendTo};
+use grader::foreign::raise;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::cell::Cell;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::marker::PhantomData;
+use std::rc::Rc;
+
+/// The number of events after which the host is told that a run still goes on.
+const BUSY: u64 = 512;
+
+thread_local! {
+    /// The number of nodes in the world that is being opened.
+    static NODES: Cell<u32> = const { Cell::new(0) };
+    /// The numbers of events and of requests since a world was last opened.
+    static PLAYED: Cell<(u64, u64)> = const { Cell::new((0, 0)) };
+}
+
+/// Opens a world whose nodes know how many they are. Some scenarios do not tell their nodes, so a first world, in
+/// which they do nothing, is opened to count them.
+pub(crate) fn open(world: &OpenWorld) -> Result<Box<dyn AnyWorld>, String> {
+    NODES.set(0);
+    NODES.set(world()?.beginning(0).nodes);
+    PLAYED.set((0, 0));
+    world()
+}
+
+/// A layer that implements the service `S`, and uses the service `U`.
+pub(crate) struct Python<S, U> {
+    nodes: u32,
+    state: Option<Pickled>,
+    pub(crate) observed: Rc<Observed>,
+    services: PhantomData<(S, U)>,
+}
+
+/// A service that a Python node can implement.
+pub(crate) trait Upper: Service<Request: Serialize, Indication: DeserializeOwned> {}
+impl<S: Service<Request: Serialize, Indication: DeserializeOwned>> Upper for S {}
+
+/// A service that a Python node can use.
+pub(crate) trait Lower: Service<Request: Carries, Indication = Deliver<Pickled>> {}
+impl<S: Service<Request: Carries, Indication = Deliver<Pickled>>> Lower for S {}
+
+/// A request that carries a packet.
+pub(crate) trait Carries {
+    fn of(to: NodeId, msg: Pickled) -> Self;
+}
+
+impl Carries for SendTo<Pickled> {
+    fn of(to: NodeId, msg: Pickled) -> Self {
+        SendTo { to, msg }
+    }
+}
+
+impl Carries for Broadcast<Pickled> {
+    fn of(_: NodeId, msg: Pickled) -> Self {
+        Broadcast { msg }
+    }
+}
+
+impl<S: Upper, U: Lower> Python<S, U> {
+    pub(crate) fn new() -> Self {
+        Python { nodes: NODES.get(), state: None, observed: Rc::default(), services: PhantomData }
+    }
+
+    fn handle(&mut self, event: Event, ctx: &mut Context<Self>) {
+        if self.nodes == 0 {
+            return;
+        }
+        count(&event);
+        let (nodes, state) = (self.nodes, self.state.clone());
+        let mut call = Call { me: ctx.me, nodes, state, event, choices: Vec::new() };
+        loop {
+            let reaction = call.reaction(ctx.clock());
+            match &reaction.outcome {
+                Outcome::Choose(bound) => call.choices.push(ctx.choose(*bound)),
+                Outcome::Raised(message) => return raise(ctx.env(), message),
+                Outcome::Done(new, effects) => {
+                    if let Some((state, observed)) = new {
+                        self.state = Some(reaction.values[*state].clone());
+                        self.observed = Rc::clone(observed);
+                    }
+                    return effects.iter().for_each(|it| Self::ask_for(it, &reaction.values, ctx));
+                }
+            }
+        }
+    }
+
+    fn ask_for(effect: &Effect, values: &[Pickled], ctx: &mut Context<Self>) {
+        let value = |index: usize| values[index].clone();
+        match *effect {
+            Effect::Send(to, packet) => ctx.request(Carries::of(to, value(packet))),
+            Effect::Indicate(ref indication) => match S::Indication::deserialize(indication) {
+                Ok(indication) => ctx.indicate(indication),
+                Err(error) => raise(ctx.env(), &format!("it indicates {indication}: {error}")),
+            },
+            Effect::Store(key, content) => ctx.store(Item(value(key), value(content))),
+            Effect::SetTimer(timer, least, most) => ctx.set_timer(value(timer), least..most),
+            Effect::CancelTimer(timer) => ctx.cancel_timer(value(timer)),
+        }
+    }
+}
+
+/// Counts an event, and lets the host end a run that has no end.
+fn count(event: &Event) {
+    let (events, requests) = PLAYED.get();
+    PLAYED.set((events + 1, requests + u64::from(matches!(event, Event::Request(_)))));
+    if events > 0 && events % BUSY == 0 {
+        host::tell(&("busy", events == BUSY, requests));
+    }
+}
+
+impl<S: Upper, U: Lower> Layer for Python<S, U> {
+    type Implements = S;
+    type Uses = U;
+    type Timer = Pickled;
+    type Stable = Disk;
+    /// Not used, because each scenario gets the model of its worked solution.
+    const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
+
+    fn on_start(&mut self, ctx: &mut Context<Self>) {
+        self.handle(Event::Start, ctx);
+    }
+    fn on_request(&mut self, request: S::Request, ctx: &mut Context<Self>) {
+        self.handle(Event::Request(serde_json::to_string(&request).unwrap_or_default()), ctx);
+    }
+    fn on_receive(&mut self, Deliver { from, msg }: Deliver<Pickled>, ctx: &mut Context<Self>) {
+        self.handle(Event::Receive(from, msg), ctx);
+    }
+    fn on_timeout(&mut self, timer: Pickled, ctx: &mut Context<Self>) {
+        self.handle(Event::Timeout(timer), ctx);
+    }
+    fn on_recovery(mut fresh: Self, disk: Disk, ctx: &mut Context<Self>) -> Self {
+        fresh.handle(Event::Recover(disk), ctx);
+        fresh
+    }
+    fn facts(&self) -> Vec<Fact> {
+        self.observed.facts.clone()
+    }
+}
+
+// These are not derived, because the services would then need them, too.
+impl<S, U> Clone for Python<S, U> {
+    fn clone(&self) -> Self {
+        Python { state: self.state.clone(), observed: Rc::clone(&self.observed), ..*self }
+    }
+}
+impl<S, U> PartialEq for Python<S, U> {
+    fn eq(&self, other: &Self) -> bool {
+        self.state == other.state
+    }
+}
+impl<S, U> Eq for Python<S, U> {}
+impl<S, U> Hash for Python<S, U> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.state.hash(hasher);
+    }
+}
+
+/// Prints the node's attributes as the fields of a struct, which hints and labs can take apart.
+impl<S, U> fmt::Debug for Python<S, U> {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "Python {{\n{}}}", self.state.as_ref().map_or("", Pickled::text))
+    }
+}

@@ -1,0 +1,147 @@
+//! Asks Python how a node reacts to an event. Most runs repeat parts of earlier ones, so the answers are cached.
+
+use crate::host;
+use crate::pickled::{Disk, Item, Pickled};
+use distsys::layer::{Fact, NodeId, Reading, Time};
+use serde::Deserialize;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, HashMap};
+use std::rc::Rc;
+
+/// The estimated size in bytes at which the cache is emptied.
+const MOST_BYTES: usize = 192 << 20;
+
+/// All that a reaction depends on, unless the handler reads a clock.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct Call {
+    pub(crate) me: NodeId,
+    pub(crate) nodes: u32,
+    /// `None` if the node must be constructed first.
+    pub(crate) state: Option<Pickled>,
+    pub(crate) event: Event,
+    /// The results of the handler's first random choices.
+    pub(crate) choices: Vec<u32>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) enum Event {
+    Start,
+    /// A request, as JSON.
+    Request(String),
+    Receive(NodeId, Pickled),
+    Timeout(Pickled),
+    Recover(Disk),
+}
+
+/// The result of a call. Its numbers of type `usize` are indexes into [`Reaction::values`].
+#[derive(Deserialize)]
+pub(crate) enum Outcome {
+    /// The handler has returned, with a new state unless that is unchanged, and with these effects.
+    Done(Option<(usize, Rc<Observed>)>, Vec<Effect>),
+    /// The handler must be called again, with one more choice below this bound.
+    Choose(u32),
+    /// The handler has raised an exception with this message.
+    Raised(String),
+}
+
+#[derive(Deserialize)]
+pub(crate) enum Effect {
+    /// A packet for this node, or for all nodes.
+    Send(NodeId, usize),
+    Indicate(serde_json::Value),
+    Store(usize, usize),
+    SetTimer(usize, Time, Time),
+    CancelTimer(usize),
+}
+
+/// The part of a node's state that guarantees read.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Observed {
+    pub(crate) facts: Vec<Fact>,
+    pub(crate) data: BTreeMap<char, u64>,
+}
+
+pub(crate) struct Reaction {
+    pub(crate) outcome: Outcome,
+    pub(crate) values: Vec<Pickled>,
+}
+
+#[derive(Default)]
+struct Cache {
+    reactions: HashMap<Call, Rc<Reaction>>,
+    bytes: usize,
+}
+
+thread_local! {
+    static CACHE: RefCell<Cache> = RefCell::default();
+    static IS_BYPASSED: Cell<bool> = const { Cell::new(false) };
+    static WORK: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Runs `act` so that every call reaches Python.
+pub(crate) fn uncached<T>(act: impl FnOnce() -> T) -> T {
+    IS_BYPASSED.set(true);
+    let result = act();
+    IS_BYPASSED.set(false);
+    result
+}
+
+/// Returns an estimate of the work so far that needs no clock. A cached call counts as 1.
+pub(crate) fn work() -> u64 {
+    WORK.get()
+}
+
+impl Call {
+    pub(crate) fn reaction(&self, clock: Reading) -> Rc<Reaction> {
+        WORK.set(WORK.get() + 1);
+        let known = CACHE.with_borrow(|cache| cache.reactions.get(self).cloned());
+        if let Some(known) = known.filter(|_| !IS_BYPASSED.get()) {
+            return known;
+        }
+        let (reaction, reads_clock) = self.ask(clock);
+        // The facts of a state take about as much room as its pickle.
+        let bytes =
+            400 + reaction.values.iter().map(|it| 100 + 2 * it.bytes().len()).sum::<usize>();
+        WORK.set(
+            WORK.get() + 20 + self.state.as_ref().map_or(0, |it| it.bytes().len() as u64 / 50),
+        );
+        if !reads_clock {
+            CACHE.with_borrow_mut(|cache| {
+                if cache.bytes > MOST_BYTES {
+                    *cache = Cache::default();
+                }
+                cache.bytes += bytes;
+                cache.reactions.insert(self.clone(), Rc::clone(&reaction));
+            });
+        }
+        reaction
+    }
+
+    /// Returns the reaction, and whether the handler has read a clock.
+    fn ask(&self, Reading { monotonic, earliest, latest }: Reading) -> (Rc<Reaction>, bool) {
+        let (event, detail, given) = match &self.event {
+            Event::Start => ("start", String::new(), vec![]),
+            Event::Request(request) => ("request", request.clone(), vec![]),
+            Event::Receive(from, packet) => ("receive", from.to_string(), vec![packet]),
+            Event::Timeout(timer) => ("timeout", String::new(), vec![timer]),
+            Event::Recover(Disk(items)) => {
+                ("recovery", String::new(), items.iter().flat_map(|Item(k, v)| [k, v]).collect())
+            }
+        };
+        let state = self.state.as_ref().map_or(&[][..], Pickled::bytes);
+        let values: Vec<_> = [state].into_iter().chain(given.iter().map(|it| it.bytes())).collect();
+        let lengths: Vec<_> = values.iter().map(|it| it.len()).collect();
+        let clocks = (monotonic, earliest.midpoint(latest));
+        let head = ("handle", self.me, self.nodes, event, detail, &self.choices, clocks, lengths);
+        host::exchange(&head, &values, |(outcome, reads_clock, sizes): (_, _, Vec<_>), mut rest| {
+            let next = |(length, shape): (usize, u32)| {
+                Pickled::new(rest.split_off(..length).unwrap_or_default(), shape)
+            };
+            (
+                Rc::new(Reaction { outcome, values: sizes.into_iter().map(next).collect() }),
+                reads_clock,
+            )
+        })
+    }
+}

@@ -1,0 +1,31 @@
+"""Write a node of a distributed algorithm, and have it graded.
+
+Derive a class from the service that you implement, and end your file with `grade(YourClass)`. `node.py` describes what every
+node can do, and `services.py` the requests and indications of each service.
+"""
+
+from .node import Node
+from .services import (
+    AtomicCommit,
+    EventualStore,
+    Facts,
+    FifoLink,
+    MultiValueMap,
+    RaftNode,
+    Registers,
+    TotalOrderBroadcast,
+)
+from .start import grade
+
+__all__ = [
+    "AtomicCommit",
+    "EventualStore",
+    "Facts",
+    "FifoLink",
+    "MultiValueMap",
+    "Node",
+    "RaftNode",
+    "Registers",
+    "TotalOrderBroadcast",
+    "grade",
+]

@@ -1,0 +1,81 @@
+"""Mistakes in the reader's code, and the lines at which they show."""
+
+import linecache
+import sys
+import traceback
+from types import FrameType
+
+#: The name of the reader's file, as Python's frames have it.
+file = "main.py"
+
+
+class Mistake(Exception):
+    """A wrong use of the library. Like any exception in a handler, it is reported with its run."""
+
+    def __init__(self, message: str, line: int | None = None) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+class Fatal(BaseException):
+    """A mistake after which no further run can be played or trusted."""
+
+    def __init__(self, message: str, line: int | None = None) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+def own_frames(frame: FrameType | None) -> list[FrameType]:
+    """Returns the reader's frames from this one outwards, as far as the call of the grader."""
+    frames = []
+    while frame and frame.f_globals.get("__name__") != "distsys.session":
+        if frame.f_code.co_filename == file:
+            frames.append(frame)
+        frame = frame.f_back
+    return frames
+
+
+def current_line() -> int | None:
+    """Returns the reader's line that has called the library."""
+    frame: FrameType | None = sys._getframe(2)
+    while frame and frame.f_code.co_filename != file:
+        frame = frame.f_back
+    return frame.f_lineno if frame else None
+
+
+def lines_of(error: BaseException) -> list[int]:
+    """Returns the reader's lines that have led to an error, the innermost first."""
+    if isinstance(error, Mistake | Fatal) and error.line:
+        return [error.line]
+    if isinstance(error, SyntaxError) and error.filename == file and error.lineno:
+        return [error.lineno]
+    lines = [line for frame, line in traceback.walk_tb(error.__traceback__) if frame.f_code.co_filename == file]
+    return list(dict.fromkeys(reversed(lines)))[:5]
+
+
+def source() -> str:
+    """Returns the text of the reader's file."""
+    return "".join(linecache.getlines(file))
+
+
+def quoted(line: int) -> str:
+    """Returns a line of the reader's file with its number."""
+    return f"line {line}: {linecache.getline(file, line).strip():.200}"
+
+
+def message_of(error: BaseException, node: object = None) -> str:
+    """Describes an error that has been raised in this node."""
+    if isinstance(error, Mistake | Fatal):
+        return str(error)
+    if isinstance(error, NotImplementedError):
+        return f"`{traceback.extract_tb(error.__traceback__)[-1].name}` is not yet implemented."
+    if isinstance(error, RecursionError):
+        return "A function calls itself without end (RecursionError)."
+    if isinstance(error, SyntaxError):
+        return f"{type(error).__name__}: {error.msg}"
+    text = f"{type(error).__name__}: {error!s:.500}".removesuffix(": ")
+    if isinstance(error, TypeError) and "not callable" in text:
+        for name in getattr(node, "__dict__", ()):
+            if callable(getattr(type(node), name, None)):
+                return f"{text}. Your attribute `self.{name}` hides the method of that name, so rename the attribute."
+    return text

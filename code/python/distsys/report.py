@@ -1,0 +1,87 @@
+"""Lays out the grader's results, for the page and the terminal alike."""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from . import mistakes
+from .handlers import Entry
+
+#: The greatest numbers of printed lines and of effects that a report shows, and the width of each.
+MOST_LINES, MOST_EFFECTS, WIDTH = 200, 16, 300
+
+_NOT_THE_SAME = "What does your node use besides `self` and the event? `id`, files and sets of plain objects differ each time."
+
+
+@dataclass
+class Report:
+    """The result of a grading or a replay. Its texts are plain, with code in backticks, and empty if they do not apply."""
+
+    passed: bool
+    #: What has gone wrong, or what has been checked.
+    verdict: str
+    #: The lines of a mistake in the use of Python or of the library, the innermost first.
+    lines: list[int] = field(default_factory=list)
+    #: What the failed step requires.
+    wanted: str = ""
+    #: The name of the broken guarantee, and its sentence.
+    guarantee: str = ""
+    says: str = ""
+    #: The run as a table, and remarks about its end.
+    table: str = ""
+    ending: str = ""
+    #: The handlers that ran in the event that goes wrong, with their effects.
+    event: str = ""
+    #: What the reader's code has printed in this run.
+    output: str = ""
+    #: A question that leads to the mistake.
+    ask: str = ""
+    #: The run as JSON, as a picture, and as the address of its lab.
+    run: str = ""
+    svg: str = ""
+    address: str = ""
+
+
+def of_mistake(error: BaseException, call: str = "") -> Report:
+    """Reports a mistake that has no run, and that was found in this call."""
+    return Report(False, mistakes.message_of(error), mistakes.lines_of(error), event=_cut(call))
+
+
+def of_run(result: Any, journal: list[Entry], last: list[Entry], raised: tuple[str, list[int]] | None) -> Report:
+    """Reports a result of `grading.rs`, given the calls in its run, and those in the last event."""
+    run, shown = result["run"], result["run"]["shown"]
+    report = Report(
+        result["passed"],
+        result["verdict"],
+        wanted=result.get("wanted", ""),
+        guarantee=run["guarantee"],
+        says=run["says"] or "",
+        table=shown["terminal"],
+        ending=shown["ending"],
+        event="\n".join(map(_described, last[-3:])) if run["ends_at_violation"] else "",
+        output=_output(journal),
+        ask=_NOT_THE_SAME if run["guarantee"] == "node::deterministic" else result.get("ask", ""),
+        run=run["json"],
+        svg=shown["svg"],
+        address=run["address"],
+    )
+    if report.guarantee == "node::no_panic" and raised:
+        (report.verdict, report.lines), report.says = raised, ""
+    return report
+
+
+def _described(entry: Entry) -> str:
+    effects = [f"  line {line}: {effect}" for line, effect in entry.effects]
+    if len(effects) > MOST_EFFECTS:
+        effects[MOST_EFFECTS:] = [f"  … and {len(effects) - MOST_EFFECTS} more"]
+    return "\n".join(map(_cut, [f"{entry.time}: {entry.call}", *effects]))
+
+
+def _output(journal: list[Entry]) -> str:
+    lines = [_cut(f"{entry.time}, {entry.node}: {line}") for entry in journal for line in entry.output.splitlines()]
+    if len(lines) > MOST_LINES:
+        lines[MOST_LINES // 4 : -MOST_LINES * 3 // 4] = [f"… {len(lines) - MOST_LINES} more lines"]
+    return "\n".join(lines)
+
+
+def _cut(text: str) -> str:
+    return text if len(text) <= WIDTH else f"{text:.{WIDTH}} …"

@@ -1,0 +1,104 @@
+"""One call of a handler: what the node is told, and the effects that it asks for."""
+
+from typing import Any
+
+from .mistakes import Fatal, Mistake, current_line
+from .values import pickled, pickled_name, shape, show
+
+MOST_EFFECTS = 20_000
+MOST_CHOICES = 1_000
+MOST_OUTPUT = 100_000
+
+
+class ChoiceNeeded(BaseException):
+    """Ends a handler. It is called again once the simulator has made one more random choice."""
+
+
+class Turn:
+    """The event that a node is handling."""
+
+    #: Why the node may have no effects at the moment; empty if it may.
+    closed = "outside a handler"
+    reads_clock = False
+    printed = 0
+    chosen = 0
+    #: What ends the handler, even if the reader's code catches it.
+    ending: BaseException | None = None
+    #: The effects with their lines, and the output, if they are wanted for a report.
+    notes: list[tuple[int | None, str]] | None = None
+    output: list[str] | None = None
+
+    def __init__(self, nodes: list[str], choices: list[int], clocks: list[int]) -> None:
+        self.nodes, self.choices, self.clocks = nodes, choices, clocks
+        self.effects: list[dict[str, Any]] = []
+        self.values: list[bytes] = []
+        self.sizes: list[tuple[int, int]] = []
+        self.sent: list[tuple[object, bytes, int | None]] = []
+
+    def add(self, kind: str, effect: object, method: str, *arguments: object) -> None:
+        """Adds an effect, for which the reader has called this method."""
+        if self.closed:
+            raise Mistake(f"`{method}` cannot be called {self.closed}.")
+        if len(self.effects) == MOST_EFFECTS:
+            raise self.end(Fatal(f"One handler has more than {MOST_EFFECTS:,} effects. Is this an endless loop?"))
+        self.effects.append({kind: effect})
+        if self.notes is not None:
+            self.notes.append((current_line(), f"{method}({', '.join(map(show, arguments))})"))
+
+    def end(self, ending: BaseException) -> BaseException:
+        """Notes why the handler ends, and returns the exception to raise."""
+        self.ending = self.ending or ending
+        return ending
+
+    def attach(self, snapshot: bytes, kind: int) -> int:
+        """Adds a value to the reply, and returns its index."""
+        self.values.append(snapshot)
+        self.sizes.append((len(snapshot), kind))
+        return len(self.values) - 1
+
+    def packet(self, packet: object) -> int:
+        """Attaches a packet as it is now."""
+        snapshot = pickled(packet, "This packet")
+        self.sent.append((packet, snapshot, current_line()))
+        if self.values and self.values[-1] == snapshot:
+            return len(self.values) - 1
+        return self.attach(snapshot, shape(packet))
+
+    def name(self, name: object) -> int:
+        """Attaches the name of a timer, or a key of stable storage."""
+        if not _is_name(name):
+            raise Mistake(f"{show(name):.80} cannot name a timer or a stored value. Use a string, a number or a tuple of these.")
+        return self.attach(*pickled_name(name))
+
+    def number(self, node: object) -> int:
+        """Returns the number of the node with this name."""
+        if not isinstance(node, str) or node not in self.nodes:
+            raise Mistake(f"{show(node):.80} is not a node. The first argument must be one of {self.nodes}.")
+        return self.nodes.index(node)
+
+    def choose(self, bound: int) -> int:
+        """Returns the next random number below the bound."""
+        if self.chosen == MOST_CHOICES:
+            raise self.end(Fatal(f"One handler makes more than {MOST_CHOICES:,} random choices. Is this an endless loop?"))
+        if self.chosen == len(self.choices):
+            raise self.end(ChoiceNeeded(bound))
+        self.chosen += 1
+        return self.choices[self.chosen - 1]
+
+    def write(self, text: str) -> None:
+        """Takes what the handler prints."""
+        self.printed += len(text)
+        if self.printed > MOST_OUTPUT:
+            raise self.end(Fatal(f"Your code prints more than {MOST_OUTPUT:,} characters at once. Is this an endless loop?"))
+        if self.output is not None:
+            self.output.append(text)
+
+
+def _is_name(name: object) -> bool:
+    """Returns whether a value can be the key of a dictionary, and is equal to its copies."""
+    if isinstance(name, tuple):
+        return all(map(_is_name, name))
+    return name is None or type(name).__hash__ is not None and type(name).__hash__ is not object.__hash__ and not callable(name)
+
+
+current = Turn([], [], [0, 0])

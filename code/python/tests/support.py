@@ -1,0 +1,34 @@
+"""Runs a reader's file as `python3 main.py` does."""
+
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PYTHON = Path(__file__).resolve().parent.parent
+FIFO = (PYTHON / "tests/fifo.py").read_text(encoding="utf-8")
+
+
+def edited(source, *edits):
+    """Applies pairs of an old and a new text."""
+    for old, new in zip(edits[::2], edits[1::2], strict=True):
+        assert source.count(old) == 1, old
+        source = source.replace(old, new)
+    return source
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory(prefix="my lïnk ")
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def main(self, source, *options):
+        """Returns the exit status and the output. No program, such as cargo, is on the PATH."""
+        (self.folder / "main.py").write_bytes(source.encode())
+        variables = {**os.environ, "PYTHONPATH": str(PYTHON), "PATH": ""}
+        command = [sys.executable, "main.py", *options]
+        done = subprocess.run(command, cwd=self.folder, env=variables, capture_output=True, encoding="utf-8")
+        return done.returncode, done.stdout + done.stderr

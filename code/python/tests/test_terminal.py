@@ -1,0 +1,87 @@
+"""The options, files and exit statuses of `python3 main.py`."""
+
+import re
+from xml.etree import ElementTree
+
+from support import FIFO, InFolder, edited
+
+STALLS = edited(FIFO, "while (sender", "if (sender", "= packet", "= packet; print('got', number)")
+
+ORDINARY_PYTHON = """
+import enum, heapq
+from collections import defaultdict
+from dataclasses import dataclass, field
+from distsys import FifoLink, grade
+
+class Kind(enum.Enum):
+    DATA = 1
+
+@dataclass(order=True)
+class Packet:
+    number: int
+    msg: str
+    extra: dict = field(compare=False)
+
+EXTRA = {1: {"x", "y"}, (2, 3): Kind.DATA}
+
+class Fifo(FifoLink):
+    def on_start(self):
+        self.numbers = defaultdict(lambda: 1)
+        self.heaps = self.same = defaultdict(list)
+        self.set_timer(("once", 1), 5, 9)
+        self.began = self.now()
+
+    def on_timeout(self, timer):
+        assert timer == ("once", 1) and self.now() - self.began >= 4.9
+        print("chose", self.choose(range(1000)), self.choose(range(1000)))
+
+    def on_request(self, to, msg):
+        self.send(to, Packet(self.numbers["to", to], msg, EXTRA))
+        self.numbers["to", to] += 1
+
+    def on_receive(self, sender, packet):
+        assert packet.extra == EXTRA and packet.extra is not EXTRA
+        heapq.heappush(self.heaps[sender], (packet.number, packet.msg))
+        while self.same[sender] and self.same[sender][0][0] == self.numbers[sender]:
+            self.deliver(sender, heapq.heappop(self.same[sender])[1])
+            self.numbers[sender] += 1
+
+if __name__ == "__main__":
+    grade(Fifo)
+"""
+
+
+class Terminal(InFolder):
+    def test_a_correct_link_passes_as_windows_saves_it(self):
+        status, output = self.main("\ufeff" + FIFO.replace("\n", "\r\n"))
+        self.assertEqual((status, output.count("✓")), (0, 5), output)
+
+    def test_ordinary_python_passes(self):
+        status, output = self.main(ORDINARY_PYTHON)
+        self.assertEqual(status, 0, output)
+        self.assertEqual(len(set(sum(re.findall(r"chose (\d+) (\d+)", output), ()))), 4, output)
+
+    def test_a_failure_has_a_picture_three_hints_and_a_replay(self):
+        status, output = self.main(STALLS)
+        self.assertEqual((status, output.count("is asked to send")), (1, 2), output)
+        self.assertEqual(re.findall(r"B: got (\d)", output), ["2", "1"])
+        self.assertIn("bravo", "".join(ElementTree.parse(self.folder / "grade/run.svg").getroot().itertext()))
+        for hint in ["buffer: {('A', 2): 'bravo'}", "`on_receive`: Buffer", "B delivers bravo", "hint 3 of 3"]:
+            self.assertIn(hint, self.main(STALLS, "--hint")[1])
+        self.assertEqual(self.main(STALLS, "--replay")[0], 1)
+        self.assertEqual(self.main(FIFO, "--replay", "grade/run.json")[0], 0)
+        self.assertIn("Your code has changed", self.main(FIFO, "--hint")[1])
+
+    def test_a_wrong_effect_is_shown_with_its_line(self):
+        source = edited(FIFO, "= packet", "= packet; return self.deliver(sender, msg)")
+        line = source[: source.index("= packet")].count("\n") + 1
+        output = self.main(source)[1]
+        self.assertIn("✗ 2.", output)
+        self.assertRegex(output, rf"runs on_receive\(.*\n +line {line}: deliver\(")
+
+    def test_files_that_are_no_runs_are_refused(self):
+        self.assertEqual(self.main(FIFO, "--hint")[0], 2)
+        for text in [b"", b"\xff\x00x", b"[1]", b"{}"]:
+            (self.folder / "run.json").write_bytes(text)
+            status, output = self.main(FIFO, "--replay", "run.json")
+            self.assertEqual((status, output[:6]), (2, "error:"), output)
