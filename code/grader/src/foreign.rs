@@ -6,3 +6,6 @@ pub use crate::program::{first_broken, kept};
 pub use crate::report::{capitalised, passed, result};
 pub use crate::task::carry_out;
 pub use crate::watch::{raise, watched_as};
+
+/// Whether the grader is being compiled for such nodes.
+pub(crate) const IS_FOREIGN: bool = cfg!(target_family = "wasm");

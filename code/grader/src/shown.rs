@@ -112,7 +112,7 @@ impl Show<'_> {
         is_never: bool,
         trace: &Trace<Text>,
     ) -> Option<Finding> {
-        if cfg!(target_family = "wasm") {
+        if crate::foreign::IS_FOREIGN {
             // The rules read Rust sources and call stacks.
             None
         } else if self.guarantee == NO_PANIC.name {

@@ -1,5 +1,6 @@
 //! Worlds in which the panic of a node ends the run and breaks a guarantee.
 
+use crate::foreign::IS_FOREIGN;
 use crate::limits;
 use crate::trials::Trials;
 use distsys::facts::Fact;
@@ -16,8 +17,11 @@ use std::sync::Mutex;
 use templates::Template;
 
 /// The guarantee that nodes do not panic.
-pub const NO_PANIC: Guarantee =
-    Guarantee { name: "node::no_panic", says: "no node panics", kind: Kind::Safety };
+pub const NO_PANIC: Guarantee = Guarantee {
+    name: "node::no_panic",
+    says: if IS_FOREIGN { "no node raises an exception" } else { "no node panics" },
+    kind: Kind::Safety,
+};
 /// The guarantee that nodes are deterministic: a run that is repeated has the same trace.
 pub const SAME_AGAIN: Guarantee = Guarantee {
     name: "node::deterministic",
@@ -243,7 +247,8 @@ impl AnyWorld for Watched {
         if guarantee == NO_PANIC.name {
             let words = self.panicked.as_ref()?;
             let last = self.records().saturating_sub(1) as u64;
-            let explanation = format!("a node panics: {words}");
+            let verb = if IS_FOREIGN { "raises an exception" } else { "panics" };
+            let explanation = format!("a node {verb}: {words}");
             return Some(Violation { explanation, records: vec![last] });
         }
         if guarantee == ANSWERS.name {

@@ -74,10 +74,11 @@ fn in_lines(label: &str, width: usize) -> Option<String> {
     is_spelled(label).then(|| broken(&cut(label, width.saturating_mul(4)), width))
 }
 
-/// Returns whether a label has the name of a type or a variant with its bracket.
+/// Returns whether a label has the name of a type or a variant with its bracket, or is a tuple or a dictionary of Python.
 pub(super) fn is_spelled(label: &str) -> bool {
     let mut words = label.split_inclusive(|c: char| !c.is_alphanumeric());
     words.any(|word| word.starts_with(char::is_uppercase) && word.ends_with('('))
+        || matches!(label.as_bytes(), [b'(' | b'{', b'\'', ..])
 }
 
 /// Breaks a label, which may have been broken before, inside as few brackets as possible. Words stay whole.
