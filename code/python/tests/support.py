@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 PYTHON = Path(__file__).resolve().parent.parent
-FIFO = (PYTHON / "tests/fifo.py").read_text(encoding="utf-8")
+FIFO = (PYTHON / "projects/fifo-link/solution.py").read_text(encoding="utf-8")
 
 
 def edited(source, *edits):

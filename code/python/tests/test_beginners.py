@@ -57,3 +57,9 @@ class Beginners(InFolder):
         status, output = self.main(edited(FIFO, "self.last_sent[to]))", chance, "number = packet", "number, _ = packet"))
         self.assertEqual(status, 1)
         self.assertIn("went differently the second time", output)
+
+    def test_a_run_without_end_is_stopped(self):
+        timer = "    def on_timeout(self, timer):\n        self.set_timer(timer, 0)\n"
+        status, output = self.main(edited(FIFO, CLASS, f"{CLASS}\n{timer}", COUNT, "self.on_timeout(1)"))
+        self.assertEqual(status, 1)
+        self.assertIn("far too often", output)
