@@ -4,9 +4,9 @@
 /** The marker that identifies a progress file. */
 const REVIEW_FILE = "progress in Distributed Systems, runnable";
 
-/** Serialises all progress that the browser has stored. @param {Progress} progress @param {Record<string, string[]>} challenges */
-function reviewSaved(progress, challenges) {
-    return `${JSON.stringify({ what: REVIEW_FILE, ...progress, challenges }, null, 1)}\n`;
+/** Serialises all progress that the browser has stored. @param {Progress} progress @param {Record<string, string[]>} challenges @param {PythonDraft[]} drafts */
+function reviewSaved(progress, challenges, drafts) {
+    return `${JSON.stringify({ what: REVIEW_FILE, ...progress, challenges, drafts }, null, 1)}\n`;
 }
 
 /** Decodes a file in UTF-8, or in UTF-16 as PowerShell writes it. @param {Uint8Array} bytes */
@@ -19,7 +19,7 @@ function reviewText(bytes) {
 /**
  * Parses a progress file. Throws a descriptive error if it is invalid.
  * @param {string} text
- * @returns {{ progress: Progress, challenges: Record<string, string[]> }}
+ * @returns {{ progress: Progress, challenges: Record<string, string[]>, drafts: unknown }}
  */
 function reviewRead(text) {
     /** @type {any} */
@@ -54,7 +54,7 @@ function reviewRead(text) {
     const { read, solved, labs, cards, challenges, last } = file;
     const isPlace = last === null || (isText(last?.page) && isText(last.id) && isText(last.title) && isTime(last.at));
     if (!isPlace) throw new Error(`last: this is not a place in the notebook: ${JSON.stringify(last)?.slice(0, 80)}`);
-    return { progress: { version: 1, read, begun: {}, solved, labs, cards, last, next: 0 }, challenges };
+    return { progress: { version: 1, read, begun: {}, solved, labs, cards, last, next: 0 }, challenges, drafts: file.drafts ?? [] };
 }
 
 /**

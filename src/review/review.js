@@ -187,12 +187,12 @@ class Review {
             if (!confirm("Delete the record of the sections you have read, the exercises you have solved and your answers in the review?")) return;
             notebookProgress.set((progress) => Object.assign(progress, notebookProgress.nothing()));
             this.asked = 0;
-            say("Your progress has been deleted, except for the challenges that you have solved in the live labs.");
+            say("Your progress has been deleted, except for the challenges that you have solved in the live labs, and your drafts in Python.");
             void this.go();
         };
         return make("details", { class: "review-file" },
             make("summary", {}, "Your progress as a file"),
-            make("p", {}, "What you have read, solved and answered stays in this browser, and is sent nowhere. With a file you can take it to another browser."),
+            make("p", {}, "What you have read, solved, answered and written in Python stays in this browser, and is sent nowhere. With a file you can take it to another browser."),
             make("p", {}, "The notebook asks your browser to keep it, but the browser may refuse. The progress also belongs to this address: at another one, even if only the port differs, the notebook starts empty until you load the file there."),
             make("div", { class: "review-row" },
                 button("Save to a file", () => this.save()),
@@ -202,7 +202,7 @@ class Review {
     }
 
     save() {
-        const text = reviewSaved(notebookProgress.get(), notebookProgress.challenges());
+        const text = reviewSaved(notebookProgress.get(), notebookProgress.challenges(), pythonDrafts.all().map(({ draft }) => draft));
         const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
         make("a", { href, download: "notebook-progress.json" }).click();
         setTimeout(() => URL.revokeObjectURL(href), 60_000);
@@ -215,7 +215,8 @@ class Review {
         const [file] = input.files ?? [];
         if (!file) return;
         try {
-            const { progress, challenges } = reviewRead(reviewText(new Uint8Array(await file.arrayBuffer())));
+            const { progress, challenges, drafts } = reviewRead(reviewText(new Uint8Array(await file.arrayBuffer())));
+            pythonDrafts.merge(drafts);
             notebookProgress.set((here) => reviewMerge(here, progress, Date.now()));
             notebookProgress.protect();
             notebookProgress.meet(challenges);

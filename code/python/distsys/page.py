@@ -1,5 +1,6 @@
 """The grader under Pyodide, as the worker of a page calls it. All results are JSON."""
 
+import gc
 import json
 import linecache
 import signal
@@ -34,6 +35,12 @@ class Page:
         self.watchdog = Watchdog()
         signal.signal(signal.SIGINT, self._look)
 
+    def close(self) -> None:
+        """Lets go of the module's instance, and so of its memory."""
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
+        vars(self).clear()
+        gc.collect()
+
     def _look(self, _: int, frame: FrameType | None) -> None:
         if mistake := self.watchdog.look(frame):
             report = of_mistake(mistake, self.session.handlers.call() if self.session else "")
@@ -64,7 +71,7 @@ class Page:
         assert self.session
         failure = {"index": index, "step": self.session.passed, "guarantee": self.report.guarantee, "run": self.report.run}
         try:
-            return json.dumps({"ok": self.session.ask({"Hint": failure})})
+            return json.dumps({"ok": self.session.hint(failure)})
         except (Fatal, Refused) as error:
             return json.dumps({"error": str(error)})
 

@@ -39,6 +39,8 @@ class Report:
     run: str = ""
     svg: str = ""
     address: str = ""
+    #: The number of the node whose state the lab shows first.
+    node: int = 0
 
 
 def of_mistake(error: BaseException, call: str = "") -> Report:
@@ -63,6 +65,7 @@ def of_run(result: Any, journal: list[Entry], last: list[Entry], raised: tuple[s
         run=run["json"],
         svg=shown["svg"],
         address=run["address"],
+        node=ord(journal[-1].node) - ord("A") if journal else 0,
     )
     if report.guarantee == "node::no_panic" and raised:
         (report.verdict, report.lines), report.says = raised, ""

@@ -16,6 +16,22 @@ from .watchdog import Watchdog, endless_run
 
 _decode = json.JSONDecoder().raw_decode
 
+#: The names in the hints of a Rust project that differ in Python, in the order in which they are replaced.
+_IN_PYTHON = {
+    "abd": {"`on_set`": "`on_write`", "`self.replica`": "this node's replica", "`on_request`": "`on_get`, `on_set`"},
+    "multi-value-map": {"`on_request`": "`on_read`, `on_set`"},
+    "raft": {"`broadcast`": "`on_request`"},
+    "eventual-consistency": {"`on_request`": "`on_read`, `on_set`", "`store`": "`keep`", "`Part::parts`": "`parts_of`"},
+    "two-phase-commit": {
+        "`on_commit`": "`coordinate`",
+        "`on_request`": "`on_begin`, `on_commit`",
+        "`Ready`": "`ready`",
+        "`Decided`": "`decided`",
+        "`Ended`": "`ended`",
+        "`WasOver`": "`was_over`",
+    },
+}
+
 
 class Refused(Exception):
     """The grader cannot answer a question, for instance because a stored run is damaged."""
@@ -100,6 +116,13 @@ class Session:
         if (raised := self.handlers.raised) and raised[0] in self.answer["Err"]:
             raise Fatal(raised[0], raised[1][0])
         raise Refused(self.answer["Err"])
+
+    def hint(self, failure: object) -> Any:
+        """Returns the text and the picture of a hint, or None if the run no longer fails."""
+        if hint := self.ask({"Hint": failure}):
+            for old, new in _IN_PYTHON.get(self.handlers.node._project, {}).items():
+                hint["text"] = hint["text"].replace(old, new)
+        return hint
 
     def report(self, question: object) -> Report:
         """Grades the nodes or replays a run."""

@@ -126,7 +126,7 @@ class Terminal:
         failure = self._read(self.folder / "failure.json")
         match failure:
             case {"index": 0 | 1 | 2 as index, "step": int(step), "guarantee": str(), "run": str()} if 0 <= step < 100:
-                hint = self.session.ask({"Hint": failure})
+                hint = self.session.hint(failure)
             case _:
                 raise Refused(f"the stored failure is damaged. Run `{self.command}` again")
         if not hint:

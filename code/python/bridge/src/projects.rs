@@ -12,8 +12,8 @@ use templates::Template;
 type OverNetwork<S> = Python<S, FairLossLink<Pickled>>;
 type Make = fn(&'static str) -> Scenario;
 
-/// The greatest number of characters in a label. Python's packets name their fields.
-const WIDTH: usize = 90;
+/// The greatest number of characters in a line of a label.
+const WIDTH: usize = 36;
 
 /// Each template's name, with its scenario for Python and its worked one. `distsys::scenarios::scenarios` has the worked
 /// ones, too, but would bring all other algorithms into the module.

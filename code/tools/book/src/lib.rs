@@ -5,4 +5,5 @@ pub mod command;
 mod editor;
 pub mod mdbook;
 pub mod offers;
+pub mod pyodide;
 pub mod serve;

@@ -3,7 +3,7 @@
 use crate::folders::{absolute, quoted};
 use crate::reference::{Library, reference};
 use crate::{ladder, projects};
-use anyhow::{Context, Error, Result, bail};
+use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
@@ -12,11 +12,12 @@ use templates::{Source, Template, Texts};
 
 /// Creates a new project, or lists the templates if no name is given.
 pub(crate) fn run(mut arguments: Parser) -> Result<()> {
-    let (mut values, mut git) = (Vec::new(), None);
+    let (mut values, mut git, mut is_python) = (Vec::new(), None, false);
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Value(value) if values.len() < 2 => values.push(value),
             Arg::Long("git") => git = Some(arguments.value()?.string()?),
+            Arg::Long("python") => is_python = true,
             other => bail!("{}; try `cargo book help`", other.unexpected()),
         }
     }
@@ -30,6 +31,16 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         format!("where to? As in `cargo book new {0} ../my-{0}`", template.name)
     })?;
     let folder = free_folder(&project, Path::new(folder))?;
+    if is_python {
+        ensure!(
+            git.is_none(),
+            "a project for Python has its own copy of the grader: leave out --git"
+        );
+        starters::write(&project.code(), template.name, &folder)?;
+        println!("{} is yours to write: main.py in {}.\n", template.title, folder.display());
+        println!("  cd {}\n  pip install wasmtime\n  python3 main.py", quoted(&folder));
+        return Ok(());
+    }
     write(&project, template, &folder, git)?;
     // Before the first line, because the program ends if its output is closed.
     projects::remember(&project, &folder);

@@ -7,8 +7,10 @@ use front::project::Project;
 use serde_json::Value;
 use snippets::externs::{LIBRARY, artifacts};
 
-const FOLDERS: [&str; 10] =
-    ["benches", "common", "examples", "grader", "live", "net", "src", "tests", "tools", "zoo"];
+const FOLDERS: [&str; 11] = [
+    "benches", "common", "examples", "grader", "live", "net", "python", "src", "tests", "tools",
+    "zoo",
+];
 
 /// Packages or folders, each with those that it imports.
 type Graph = BTreeMap<String, BTreeSet<String>>;
@@ -50,7 +52,7 @@ fn reachable<'a>(graph: &'a Graph, start: &str) -> BTreeSet<&'a str> {
 }
 
 #[test]
-fn the_packages_are_in_ten_folders() {
+fn the_packages_are_in_the_folders_of_the_map() {
     let (folders, _) = workspace();
     assert_eq!(BTreeSet::from_iter(folders.values().map(String::as_str)), FOLDERS.into());
 }

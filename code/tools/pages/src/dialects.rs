@@ -115,7 +115,7 @@ fn problems(vault: &Vault<'_>, page: &str) -> Vec<Problem> {
 }
 
 /// Escapes a text so that it means the same in Markdown and in HTML, and takes one line.
-fn literal(text: &str) -> String {
+pub(crate) fn literal(text: &str) -> String {
     let escaped = |c| {
         if "\\`*_[]<>&|~$\"'{}\r\n".contains(c) {
             format!("&#{};", u32::from(c))

@@ -17,6 +17,7 @@ pub mod outline;
 pub mod page_test;
 pub mod preprocess;
 pub mod previews;
+pub mod python;
 pub mod runs;
 pub mod settings;
 pub mod solutions;

@@ -26,6 +26,7 @@ use crate::editions;
 use crate::outline::Outline;
 use crate::page_test;
 use crate::previews;
+use crate::python;
 use crate::runs;
 use crate::settings::Settings;
 use crate::solutions;
@@ -129,7 +130,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         let content = withheld.without_terms(&page, outline.shown(&page, &content));
         let (content, failures) = runs::drawn(project, &page, &content);
         report(&failures, &settings)?;
-        let content = editions::with_places(&page, &content);
+        let content = python::with_project(project, &page, editions::with_places(&page, &content))?;
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())

@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Error, Result, anyhow};
 use book::command::{project, unexpected};
-use book::{book_toml, mdbook, offers};
+use book::{book_toml, mdbook, offers, pyodide};
 use front::course::{Chapter, Course};
 use front::project::Project;
 use lexopt::{Arg, Parser};
 
-use crate::{deck, paper};
+use crate::{deck, paper, published};
 
 /// Builds the notebook in `folder`, below that of all build results.
 pub fn build(folder: &str) -> Result<()> {
@@ -67,6 +67,9 @@ fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
 /// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
 fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
     make_downloads(project, book)?;
+    if !book.ends_with(published::FOLDER) {
+        pyodide::add_to(project, book)?;
+    }
     offers::link(book, chapters)
 }
 

@@ -13,6 +13,7 @@ mod page;
 
 mod pages;
 mod processes;
+mod python;
 mod sandbox;
 mod server;
 mod watch;

@@ -17,7 +17,7 @@ use super::downloads::{self, MakeDownloads};
 use super::evaluate::{Evaluator, Limits};
 use super::labs::{CompileRun, Labs};
 use super::library::CompileCrates;
-use super::{files, page};
+use super::{files, page, python};
 
 /// Configuration of a server.
 pub struct Setup {
@@ -121,7 +121,7 @@ impl Notebook {
             _ if !is_reading => Err(Refusal { status: 405, reason: "use GET" }),
             path => Ok(match path.strip_prefix("/notebook-version") {
                 Some(page) => text(200, self.version_of(page)),
-                None => self.file(path),
+                None => python::pyodide_file(path).unwrap_or_else(|| self.file(path)),
             }),
         }
     }
@@ -160,6 +160,9 @@ impl Notebook {
         let Some((status, file, content)) = self.read(path) else {
             return text(404, "There is no such page.\n".to_owned());
         };
+        if file.ends_with(python::FRAME) {
+            return python::frame(content);
+        }
         let content_type = files::content_type(&file);
         if !content_type.starts_with("text/html") {
             return answer(status, content_type, content);

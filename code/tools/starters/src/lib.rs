@@ -1,0 +1,132 @@
+//! The texts and files of the projects for Python. Steps and requirements are those of the Rust project.
+
+mod reference;
+mod wording;
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context as _, Error, Result};
+use templates::Template;
+
+/// Each project, with the class of its service.
+pub const PROJECTS: [(&str, &str); 7] = [
+    ("fifo-link", "FifoLink"),
+    ("lamport-total-order", "TotalOrderBroadcast"),
+    ("abd", "Registers"),
+    ("multi-value-map", "MultiValueMap"),
+    ("raft", "RaftNode"),
+    ("two-phase-commit", "AtomicCommit"),
+    ("eventual-consistency", "EventualStore"),
+];
+
+/// The path of the compiled grader, in a project and below `code/python`.
+pub const MODULE: &str = "distsys/grader.wasm.gz";
+
+/// A project as a reader gets it.
+pub struct Starter {
+    /// The Rust project.
+    pub template: &'static Template,
+    /// The text of `main.py`.
+    pub code: String,
+    /// The requirements, the guarantees and the methods of the service, as Markdown.
+    pub manual: String,
+    /// The text of `README.md`.
+    pub readme: String,
+}
+
+impl Starter {
+    /// Reads a project from the notebook's folder `code`.
+    pub fn read(code: &Path, name: &str) -> Result<Self> {
+        let (_, class) = PROJECTS.into_iter().find(|it| it.0 == name).with_context(|| {
+            format!(
+                "{name} is no project for Python; there are {}",
+                PROJECTS.map(|it| it.0).join(", ")
+            )
+        })?;
+        let template = Template::named(name).map_err(Error::msg)?;
+        let of_rust = |folder: &str| read(code, &format!("grader/templates/{folder}/{name}.md"));
+        let own = |file: &str| read(code, &format!("python/projects/{file}"));
+        let wording = format!("{name}/wording.txt");
+        let about = wording::translated(&of_rust("about")?, &own(&wording)?).context(wording)?;
+        let library =
+            read(code, "python/distsys/node.py")? + &read(code, "python/distsys/services.py")?;
+        let manual = format!(
+            "{about}\n\n## The guarantees\n\n{}\n## The methods\n\n{}\n| `{class}` | meaning |\n| --- | --- |\n{}",
+            of_rust("guarantees")?,
+            own("rules.md")?,
+            reference::rows(&library, class).concat(),
+        );
+        let steps =
+            (1..).zip(template.steps).map(|(n, it)| format!("{n}. **{}**: {}", it.name, it.wanted));
+        let readme = own("README.md.txt")?
+            .replace("{title}", template.title)
+            .replace("{terminal}", own("terminal.md")?.trim_end())
+            .replace("{steps}", &Vec::from_iter(steps).join("\n"))
+            .replace("{manual}", manual.trim_end());
+        Ok(Starter { template, code: own(&format!("{name}/starter.py"))?, manual, readme })
+    }
+}
+
+/// Returns the text files that all projects have, each with its path.
+pub fn common_files(code: &Path) -> Result<Vec<(String, String)>> {
+    let mut files = vec![
+        (".gitignore".to_owned(), "/grade/\n/.venv/\n__pycache__/\n".to_owned()),
+        ("distsys/LICENSE-MIT".to_owned(), read(code, "../LICENSE-MIT")?),
+        ("distsys/NOTICES.txt".to_owned(), read(code, "../src/lab/NOTICES.txt")?),
+    ];
+    for entry in fs::read_dir(code.join("python/distsys")).context("code/python/distsys")? {
+        let path = format!("distsys/{}", entry?.file_name().display());
+        if path.ends_with(".py") || path.ends_with("py.typed") {
+            files.push((path.clone(), read(code, &format!("python/{path}"))?));
+        }
+    }
+    files.sort();
+    Ok(files)
+}
+
+/// Writes a new project into a folder.
+pub fn write(code: &Path, name: &str, folder: &Path) -> Result<()> {
+    let starter = Starter::read(code, name)?;
+    let own = [("main.py".to_owned(), starter.code), ("README.md".to_owned(), starter.readme)];
+    let failed = || format!("cannot write {}", folder.display());
+    fs::create_dir_all(folder.join("distsys")).with_context(failed)?;
+    for (path, text) in common_files(code)?.into_iter().chain(own) {
+        fs::write(folder.join(path), text).with_context(failed)?;
+    }
+    fs::copy(code.join("python").join(MODULE), folder.join(MODULE)).map(drop).context(MODULE)
+}
+
+fn read(code: &Path, path: &str) -> Result<String> {
+    Ok(shell::read_text(code.join(path))
+        .with_context(|| format!("code/{path}"))?
+        .replace("\r\n", "\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_manual_has_all_requirements_of_the_rust_project_and_no_rust() {
+        let code = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let required = |text: &str| text.split("## ").nth(2).unwrap().matches("\n- ").count();
+        for (name, class) in PROJECTS {
+            let starter = Starter::read(&code, name).unwrap();
+            let about = read(&code, &format!("grader/templates/about/{name}.md")).unwrap();
+            assert!(
+                required(&about) > 2 && required(&starter.manual) == required(&about),
+                "{name}"
+            );
+            for rust in [".rs", "ctx", "u64", "Some(", "`Uses`", "cargo", "Fact::", "Request::"] {
+                assert!(!starter.readme.contains(rust), "{name}: {rust}");
+            }
+            assert!(starter.code.contains(&format!("({class}):")), "{name}");
+            assert_eq!(
+                starter.manual.matches("| `store(key, value)` | Writes").count(),
+                1,
+                "{name}"
+            );
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! Reads the documented members of a class from the source of the Python library, which ruff has formatted.
+
+/// Returns a row of a table for each public attribute and method of a class, those of its bases last.
+pub(crate) fn rows(library: &str, class: &str) -> Vec<String> {
+    let is_it = |it: &&str| it.strip_prefix(class).is_some_and(|rest| rest.starts_with(['(', ':']));
+    let Some(source) = library.split("\nclass ").find(is_it) else { return Vec::new() };
+    let attributes = source.split("\n    #: ").skip(1).filter_map(attribute);
+    let mut found: Vec<_> =
+        source.split("\n    def ").skip(1).filter_map(method).chain(attributes).collect();
+    for base in source.lines().take(1).flat_map(|it| it.split(['(', ',', ')'])).skip(1) {
+        for row in rows(library, base.trim()) {
+            found.retain(|it| *it != row);
+            found.push(row);
+        }
+    }
+    found
+}
+
+fn attribute(text: &str) -> Option<String> {
+    let (comment, rest) = text.split_once('\n')?;
+    Some(format!("| `{}` | {comment} |\n", rest.trim_start().split([':', ' ']).next()?))
+}
+
+fn method(text: &str) -> Option<String> {
+    let (name, rest) = text.split_once('(').filter(|(name, _)| !name.starts_with("_distsys"))?;
+    let (signature, rest) = rest.split_once(") -> ")?;
+    let parameters = signature.split(", ").filter_map(|it| {
+        Some(format!(
+            "{}{}",
+            it.split_once(": ")?.0,
+            if it.ends_with("= None") { "=None" } else { "" }
+        ))
+    });
+    let words = Vec::from_iter(rest.split("\"\"\"").nth(1)?.split_whitespace());
+    Some(format!("| `{name}({})` | {} |\n", Vec::from_iter(parameters).join(", "), words.join(" ")))
+}

@@ -1,0 +1,64 @@
+// Fetches what a project needs: for the sandbox, which has no network, and for a download.
+/* global make, path_to_root, pythonLibraries */
+/* exported pythonParts, pythonDownload */
+
+/** The project's text files, and the path and size of the others. @typedef {{ files: Record<string, string>, module: [string, number], pyodide: [string, number][] }} PythonManifest */
+
+/** The scripts of the sandbox's frame, in order. */
+const PYTHON_FRAME = [
+    ...["dom", "shapes", "picture", "lettering", "stage", "run", "exhibit", "menu", "hands", "steps", "story", "modes", "hunt", "guess", "editors", "panels",
+        "challenges", "verdicts", "lab"].map((name) => `lab/${name}.js`), "python/lab.js", "python/frame.js",
+];
+
+/** Fetches a file of the site. The error says what to do. @param {string} path */
+async function pythonFetch(path) {
+    if (location.protocol === "file:") throw new Error("This needs a web server. Run `python3 -m http.server` in the folder of the site, or use `cargo book serve`.");
+    const response = await fetch(path_to_root + path).catch(() => undefined);
+    if (response?.ok) return response;
+    if (response?.status === 503 && response.headers.get("content-type")?.startsWith("text/plain")) throw new Error(await response.text());
+    if (response?.status !== 404 || !path.includes("pyodide")) throw new Error(`${path} cannot be loaded. Check your connection, and try again.`);
+    throw new Error("This copy of the notebook has no Pyodide, which runs Python in the page. Press Download to be graded in a terminal instead. "
+        + "If the copy is yours, use `cargo book serve` or `cargo book build`, which include Pyodide.");
+}
+
+/** @param {string} project @returns {Promise<PythonManifest>} */
+async function pythonManifest(project) {
+    return (await pythonFetch(`bundles/python/${project}.json`)).json();
+}
+
+/** Returns all that the sandbox is made of. @param {string} project @param {(done: number, all: number) => void} progress in bytes */
+async function pythonParts(project, progress) {
+    const { files, module, pyodide } = await pythonManifest(project);
+    const all = pyodide.reduce((sum, [, size]) => sum + size, module[1]);
+    let done = 0;
+    const bytes = async (/** @type {[string, number]} */ [path]) => {
+        const counter = new TransformStream({ transform: (chunk, next) => (progress(done += chunk.length, all), next.enqueue(chunk)) });
+        return [path.split("/").at(-1), await new Response((await pythonFetch(path)).body?.pipeThrough(counter)).arrayBuffer()];
+    };
+    const texts = (/** @type {string[]} */ paths) => Promise.all(paths.map(async (path) => (await pythonFetch(path)).text()));
+    const rules = [...document.styleSheets].filter((it) => it.href?.startsWith(location.origin) && it.media.length === 0).flatMap((it) => [...it.cssRules]);
+    const [binaries, scripts, [worker, ...styles], fonts] = await Promise.all([
+        Promise.all([module, ...pyodide].map(bytes)), texts(PYTHON_FRAME), texts(["python/worker.js", "lab/lab.css", "lab/diagram.css"]), pythonFonts(rules),
+    ]);
+    const style = [...rules.filter((it) => !(it instanceof CSSFontFaceRule)).map((it) => it.cssText), ...styles].join("\n");
+    return { files, binaries: /** @type {Record<string, ArrayBuffer>} */ (Object.fromEntries(binaries)), scripts, worker, style, fonts };
+}
+
+/** Returns the fonts with which labs measure their labels. @param {CSSRule[]} rules */
+function pythonFonts(rules) {
+    return Promise.all(rules.filter((it) => it instanceof CSSFontFaceRule).flatMap(({ style, parentStyleSheet }) => {
+        const [, file] = /url\("([^"]*open-sans[^"]*-(regular|600)\b[^"]*)"/.exec(style.getPropertyValue("src")) ?? [];
+        const weight = style.getPropertyValue("font-weight");
+        return file ? [fetch(new URL(file, parentStyleSheet?.href ?? "")).then(async (it) => ({ weight, bytes: await it.arrayBuffer() }))] : [];
+    }));
+}
+
+/** Saves a folder for a terminal, with this code as `main.py`. @param {string} project @param {string} code */
+async function pythonDownload(project, code) {
+    const { files, module } = await pythonManifest(project);
+    const folder = Object.fromEntries(Object.entries({ ...files, "main.py": code }).map(([path, text]) => [path, new TextEncoder().encode(text)]));
+    folder["distsys/grader.wasm.gz"] = new Uint8Array(await (await pythonFetch(module[0])).arrayBuffer());
+    const href = URL.createObjectURL(new Blob([pythonLibraries.zipSync({ [`my-${project}`]: folder })], { type: "application/zip" }));
+    make("a", { href, download: `my-${project}.zip` }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

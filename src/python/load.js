@@ -1,0 +1,14 @@
+// Turns the starter on a project's page into an editor. Python itself is loaded only when the reader presses Grade.
+/* global labLoad, PythonProject */
+
+(async () => {
+    const box = document.querySelector(".python-project");
+    if (!(box instanceof HTMLElement) || location.pathname.endsWith("/print.html")) return;
+    const own = ["python.css", "libraries", "drafts", "editor", "files", "sandbox", "result", "project"];
+    try {
+        await labLoad(["dom", ...own.map((name) => `../python/${name}`)]);
+    } catch {
+        return box.prepend("The editor cannot be loaded. Try to load the page again.");
+    }
+    new PythonProject(box);
+})();

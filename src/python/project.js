@@ -1,0 +1,85 @@
+// A project's page: the editor, the buttons, and the steps that turn green.
+/* global button, fill, make, notebookProgress, pythonDownload, PythonEditor, PythonResult, PythonSandbox */
+/* exported PythonProject */
+
+class PythonProject {
+    /** @param {HTMLElement} box */
+    constructor(box) {
+        this.name = box.dataset.project ?? "";
+        this.editor = new PythonEditor(this.name, box.querySelector("pre")?.textContent ?? "", () => void this.grade());
+        this.sandbox = new PythonSandbox(this.name, (news) => this.tell(news));
+        this.result = new PythonResult(this.editor, this.sandbox);
+        this.steps = [...box.querySelectorAll("li")];
+        this.steps.forEach((step) => step.prepend(make("i", { role: "img", "aria-label": "not graded" })));
+        this.grader = button("Grade", () => void this.grade(), { class: "lab-button python-grade", title: "Ctrl+Enter" });
+        this.stopper = button("Stop", () => this.sandbox.stop(), { disabled: true });
+        this.bar = make("progress", { hidden: true, "aria-label": "Progress" });
+        this.status = make("span", { class: "python-status" });
+        this.editor.tools.append(button("Download", () => void this.download(), { title: "A folder in which a terminal grades this draft" }));
+        fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.bar, this.status),
+            box.querySelector("ol"), this.result.above, this.result.below, this.sandbox.element);
+        // Elsewhere, mdBook turns the page with the arrow keys, and opens the search with S.
+        box.addEventListener("keydown", (event) => event.stopPropagation());
+    }
+
+    async grade() {
+        if (this.grader.ariaDisabled) return;
+        const code = this.editor.text();
+        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = ["true", false, false];
+        this.steps.forEach((_, index) => this.mark(index, "not graded"));
+        this.result.say();
+        this.progress(this.sandbox.frame ? "Grading …" : "Loading Python …");
+        /** @type {PythonReport | undefined} */
+        let report;
+        try {
+            report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code));
+            this.result.show(report, code);
+            if (report.passed) this.solve();
+        } catch (error) {
+            this.result.say(error instanceof Error ? error.message : String(error));
+        }
+        this.mark(this.steps.findIndex((it) => it.dataset.is === "running"), report ? "failed" : "not graded");
+        if (document.activeElement === this.stopper) this.grader.focus();
+        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = [null, true, true];
+        const passed = this.steps.filter((it) => it.dataset.is === "passed").length;
+        this.progress(report ? `${passed} of ${this.steps.length} steps passed` : "");
+        if (document.activeElement === this.grader) this.result.above.scrollIntoView({ block: "nearest" });
+    }
+
+    /** @param {any[]} news */
+    tell([kind, first, second]) {
+        if (kind === "loading") this.progress(`Loading Python: ${(first / 1e6).toFixed(1)} of ${(second / 1e6).toFixed(1)} MB`, first / second);
+        if (kind === "starting") this.progress("Starting Python …");
+        if (kind === "begin") this.mark(0, "running");
+        if (kind === "progress") {
+            const step = this.steps.findIndex((it) => it.dataset.is === "running");
+            this.progress(step < 0 ? "Shrinking the run that fails …" : `Grading step ${step + 1} …`, first / second);
+        }
+        if (kind === "step") this.mark(Number(first), second ? "passed" : "failed");
+        if (kind === "step" && second) this.mark(Number(first) + 1, "running");
+    }
+
+    /** @param {string} says @param {number} [part] */
+    progress(says, part) {
+        fill(this.status, says);
+        if (part) this.bar.value = part;
+        else this.bar.removeAttribute("value");
+    }
+
+    /** @param {number} index @param {"not graded" | "running" | "passed" | "failed"} is */
+    mark(index, is) {
+        this.steps[index]?.setAttribute("data-is", is);
+        this.steps[index]?.firstElementChild?.setAttribute("aria-label", is);
+    }
+
+    /** Ticks the exercise to which the page links, if there is one. */
+    solve() {
+        const link = document.querySelector("main a[href*='#exercise-']")?.getAttribute("href");
+        const [, page, number] = /^\.\.\/(.*)\.html#exercise-(\d+)$/.exec(link ?? "") ?? [];
+        if (page) notebookProgress.set(({ solved }) => void (solved[number] ??= { page, at: Date.now() }));
+    }
+
+    async download() {
+        await pythonDownload(this.name, this.editor.text()).catch((error) => fill(this.editor.notice, error.message));
+    }
+}
