@@ -130,10 +130,12 @@ class LabPanels {
     /** Renders a node's state with its changes marked. @param {Detail["lines"]} lines */
     state(lines) {
         const marks = { same: " ", gone: "−", new: "+" };
-        const { topic, view: { nodes } } = this.lab;
+        const { topic, view: { nodes, picture } } = this.lab;
+        // Letters that the labels have kept are an owner's data.
+        const renames = !topic && !picture.words.some(([, says]) => /\b[A-Z]\b/.test(says));
         // A node prints as a letter. Strings and characters are matched first, so that they stay as they are.
         const named = (/** @type {string} */ text) => text.replace(/"(?:\\.|[^"\\])*"|'\\?.'|[\p{L}\p{N}_]+/gu,
-            (word) => (!topic && /^[A-Z]$/.test(word) && nodes[word.charCodeAt(0) - 65]?.name) || word);
+            (word) => (renames && /^[A-Z]$/.test(word) && nodes[word.charCodeAt(0) - 65]?.name) || word);
         const code = lines.map(({ text, is }) => make("span", { class: `lab-line-${is}` }, `${marks[is]} ${named(text)}\n`));
         return make("pre", { tabIndex: 0 }, ...code);
     }

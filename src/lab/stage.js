@@ -260,7 +260,8 @@ function labVanishes({ leaves, ends, lost }) {
 /** Returns the text in the circle of a node with a long name: its number, or enough letters to tell it from the others. @param {string} name @param {string[]} names */
 function labInitial(name, names) {
     const isUnique = names.filter((other) => other[0].toUpperCase() === name[0].toUpperCase()).length === 1;
-    return /\d+$/.exec(name)?.[0] ?? name[0].toUpperCase() + (isUnique ? "" : name.slice(1, 2));
+    const telling = [...name].find((letter, at) => at > 0 && !names.some((other) => other !== name && other[0] === name[0] && other[at] === letter));
+    return /\d+$/.exec(name)?.[0] ?? name[0].toUpperCase() + (isUnique ? "" : telling ?? "");
 }
 
 /** Describes the state of a node in sentences. @param {string} name @param {Scene} scene */

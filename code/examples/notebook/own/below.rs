@@ -3,7 +3,7 @@
 //! A picture finds the top layer's message in a packet by the shape of its `{:?}` output, and could mistake an owner's
 //! message for a wrapper of a lower layer. So each stack here begins with a layer that prints the message as one string.
 
-use super::labels::label;
+use super::labels::{label, mind};
 use distsys::broadcast::{self, Causal, Eager, LamportOrder};
 use distsys::layer::{Context, Layer, Model, NoTimer, Nodes, Timing, Value};
 use distsys::link::{Fifo, Retransmit};
@@ -22,6 +22,7 @@ struct Labelled<M>(M);
 
 impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        mind(&self.0);
         write!(f, "{:?}", label(&format!("{:?}", self.0)))
     }
 }

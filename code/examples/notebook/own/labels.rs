@@ -1,10 +1,11 @@
 //! The labels of an owner's values.
 
-use super::names::named;
+use super::names::{has_other_letters, named};
 use distsys::draw::Style;
 use distsys::draw::spelled::Speller;
 use distsys::sim::printed::{Form, Printed, satisfies};
 use std::cell::Cell;
+use std::fmt::Debug;
 
 thread_local! {
     /// The names of the nodes, which neither a style's `label` nor `Debug` can capture. Each test has its own thread.
@@ -16,6 +17,13 @@ pub(super) fn style(names: &'static [&'static str]) -> Style {
     NAMES.set(names);
     let names = names.iter().map(ToString::to_string).collect();
     Style { names, label, quiet: is_quiet, ..Style::default() }
+}
+
+/// Lets the labels keep their letters if this value has a letter that is no node, such as `Row::B`.
+pub(super) fn mind(value: &impl Debug) {
+    if has_other_letters(value, NAMES.get()) {
+        NAMES.set(&[]);
+    }
 }
 
 /// Returns the label of a value. Structs keep the names of their fields, and inner values keep their brackets:

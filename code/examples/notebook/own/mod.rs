@@ -200,8 +200,18 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         let mut menu: FaultMenu =
             faults.parse().map_err(|error| format!("faults({faults:?}): {error}"))?;
         let with_names = |(guarantee, holds): (Guarantee, Holds<R, I>)| {
-            let holds: Holds<R, I> =
-                Arc::new(move |events| holds(events).map_err(|why| names::named(&why, names)));
+            let holds: Holds<R, I> = Arc::new(move |events| {
+                holds(events).map_err(|why| {
+                    let values =
+                        (Vec::from_iter(events.requests()), Vec::from_iter(events.indications()));
+                    labels::mind(&values);
+                    if names::has_other_letters(&values, names) {
+                        why
+                    } else {
+                        names::named(&why, names)
+                    }
+                })
+            });
             (guarantee, holds)
         };
         let guarantees: Vec<_> = guarantees.into_iter().map(with_names).collect();
@@ -232,7 +242,8 @@ fn parameters(nodes: u32, is_fixed: bool) -> &'static [Parameter] {
 }
 
 /// Refuses a workload that asks a node that does not exist.
-fn checked<R>(workload: Workload<R>, nodes: u32) -> Result<Workload<R>, String> {
+fn checked<R: Value>(workload: Workload<R>, nodes: u32) -> Result<Workload<R>, String> {
+    labels::mind(&workload);
     match workload.iter().find(|(_, node, _)| node.0 >= nodes) {
         Some((_, node, _)) => Err(format!(
             "the workload has a request for node {node}, but the run has {nodes} nodes"

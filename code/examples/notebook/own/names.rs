@@ -24,6 +24,13 @@ pub(super) fn named(text: &str, names: &[&str]) -> String {
     shown
 }
 
+/// Returns whether a value prints a letter that [`named`] would wrongly take for a node.
+pub(super) fn has_other_letters(value: &impl std::fmt::Debug, names: &[&str]) -> bool {
+    // A `NodeId` pads its letter, which makes it part of a word. A derived variant does not.
+    let is_renamed = |text: String| named(&text, names) != text;
+    !names.is_empty() && is_renamed(format!("{value:_<2?}"))
+}
+
 /// Appends a name, so that `node C` becomes `the tail` or `Leeds`.
 fn append(text: &mut String, name: &str) {
     if let Some(before) = text.strip_suffix("node ").filter(|it| !it.ends_with(is_in_word)) {

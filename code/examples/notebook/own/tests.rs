@@ -253,3 +253,19 @@ fn a_picture_breaks_a_long_struct_into_lines_and_loses_no_field() {
         assert!(picture.contains(line), "{picture}");
     }
 }
+
+#[test]
+fn a_variant_with_the_letter_of_a_node_is_not_renamed() {
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    enum Row {
+        C,
+    }
+    let workload = |_| vec![(0, NodeId(0), SendTo { to: NodeId(1), msg: (Row::C, 7) })];
+    let links =
+        Algorithm::new("Seats", reliable_links::<(Row, u32)>, workload).names(CHAIN).faults("none");
+    let said = failure(|| links.liveness("", |_| Err("row C is full".into())).assert_correct());
+    assert!(
+        said.contains("row C is full") && said.contains("head sends \"C, 7\" to middle"),
+        "{said}"
+    );
+}
