@@ -24,6 +24,42 @@ pub fn without_front_matter(text: &str) -> String {
     "\n".repeat(length) + &page.split_inclusive('\n').skip(length).collect::<String>()
 }
 
+/// Returns the page without Obsidian's `%%comments%%`, but with their line breaks.
+pub fn without_comments(text: &str) -> String {
+    let (mut shown, mut at) = (String::new(), 0);
+    for comment in between(text, "%%") {
+        shown += &text[at..comment.start];
+        at = comment.end;
+        shown.extend(text[comment].matches('\n'));
+    }
+    shown + &text[at..]
+}
+
+/// Returns the places that a pair of these marks encloses, with the marks. Marks in code and in HTML do not count, nor
+/// does an opening one within a word.
+pub fn between(text: &str, mark: &str) -> Vec<Range<usize>> {
+    let (mut found, mut open, mut is_code) = (Vec::new(), None, false);
+    for (event, range) in parser(if text.contains(mark) { text } else { "" }).into_offset_iter() {
+        match event {
+            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => is_code = !is_code,
+            Event::Text(_) if !is_code => {
+                for at in text[range.clone()].match_indices(mark).map(|it| range.start + it.0) {
+                    // `a == b` is a comparison.
+                    let is_operator = mark == "==" && text[at + 2..].starts_with([' ', '=', '>']);
+                    let is_in_word = text[..at]
+                        .ends_with(|c: char| c.is_ascii_alphanumeric() || "\\=)]".contains(c));
+                    match open.take() {
+                        Some(start) => found.push(start..at + mark.len()),
+                        None => open = (!is_in_word && !is_operator).then_some(at),
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    found
+}
+
 /// Returns the text with letters in place of the formulas, so that all offsets stay the same.
 pub fn masked(text: &str, formulas: &[Formula]) -> String {
     let mut text = text.to_owned();

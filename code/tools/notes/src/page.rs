@@ -9,7 +9,7 @@ use front::project::Project;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 use walkdir::WalkDir;
 
-use crate::dialects::{formulas, masked, without_front_matter};
+use crate::dialects::{formulas, masked, without_comments, without_front_matter};
 use crate::html;
 
 /// A page, read from disk.
@@ -82,7 +82,7 @@ impl Page {
     /// Returns the targets of all links and pictures, in Markdown and in HTML.
     pub fn links(&self) -> Vec<Link> {
         let mut links = Vec::new();
-        let text = without_front_matter(&self.text);
+        let text = without_comments(&without_front_matter(&self.text));
         let markdown = masked(&text, &formulas(&text));
         for (event, range) in parser(&markdown).into_offset_iter() {
             let line = line_of(&text, range.start);

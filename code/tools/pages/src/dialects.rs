@@ -10,7 +10,7 @@ mod vault;
 use std::ops::Range;
 
 use front::project::Project;
-use notes::dialects::{formulas, masked, without_front_matter};
+use notes::dialects::{between, formulas, masked, without_comments, without_front_matter};
 use notes::include;
 use notes::page::{Page, parser};
 use notes::problem::Problem;
@@ -32,11 +32,24 @@ impl Changes {
         let markdown = masked(text, &formulas);
         links::translate(vault, page, &markdown, &mut changes);
         links::translate_wiki(vault, page, text, &markdown, &mut changes);
+        changes.highlight(&markdown);
         changes.keep_ids(text);
         callouts::translate(&markdown, &mut changes);
         changes.edits.sort_by_key(|(range, _)| range.start);
         changes.mistakes.sort();
         changes
+    }
+
+    /// Marks `==highlighted text==` within a line.
+    fn highlight(&mut self, text: &str) {
+        for Range { start, end } in between(text, "==") {
+            if !text[start..end].contains('\n') && !text[..end - 2].ends_with(' ') {
+                self.edits.extend([
+                    (start..start + 2, "<mark>".into()),
+                    (end - 2..end, "</mark>".into()),
+                ]);
+            }
+        }
     }
 
     /// Gives each changed heading the id of its source, which is the one that links and cards use.
@@ -81,7 +94,7 @@ fn heading_ids(text: &str) -> Vec<String> {
 
 /// Translates the `content` of the page with this path below `src/`, and returns its mistakes too.
 pub(crate) fn page(vault: &Vault<'_>, page: &str, content: &str) -> (String, Vec<Problem>) {
-    let text = without_front_matter(content);
+    let text = without_comments(&without_front_matter(content));
     let changes = Changes::of(vault, page, &text);
     let problems = if changes.mistakes.is_empty() { Vec::new() } else { problems(vault, page) };
     (changes.applied(&text), problems)
@@ -89,7 +102,8 @@ pub(crate) fn page(vault: &Vault<'_>, page: &str, content: &str) -> (String, Vec
 
 /// Translates a part of a page.
 pub(crate) fn part(vault: &Vault<'_>, page: &str, text: &str) -> String {
-    Changes::of(vault, page, text).applied(text)
+    let text = without_comments(text);
+    Changes::of(vault, page, &text).applied(&text)
 }
 
 /// Translates only the formulas, in a line of HTML.
@@ -105,7 +119,7 @@ fn problems(vault: &Vault<'_>, page: &str) -> Vec<Problem> {
     let Ok(source) = Page::read(project, &project.src().join(page)) else { return Vec::new() };
     let (lines, _) = include::expand(project, &source);
     let text: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
-    let text = without_front_matter(&text);
+    let text = without_comments(&without_front_matter(&text));
     let ends: Vec<_> = text.match_indices('\n').map(|(at, _)| at).collect();
     let located = |(at, what)| {
         let line = lines.get(ends.partition_point(|end| *end < at))?;

@@ -9,6 +9,7 @@ use std::fs;
 use anyhow::{Context as _, Result};
 use figures::drawing::escape;
 use front::project::Project;
+use notes::dialects::{without_comments, without_front_matter};
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::json;
@@ -79,7 +80,7 @@ fn literal(text: &str) -> String {
 /// read, because a fold may hold a solution.
 fn opening(markdown: &str) -> (Option<String>, Option<String>) {
     let (mut title, mut text) = (None, String::new());
-    for event in parser(&notes::dialects::without_front_matter(markdown)) {
+    for event in parser(&without_comments(&without_front_matter(markdown))) {
         let words = || text.split_whitespace().collect::<Vec<_>>().join(" ");
         match event {
             Event::Html(html) | Event::InlineHtml(html)

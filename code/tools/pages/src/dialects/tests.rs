@@ -26,6 +26,8 @@ fn notes_are_rendered_with_either_line_ending() {
         ("$$a \\tag{1}$$", "<mn>1</mn>"),
         (r"$a \mod n \space \rarr \set{\R \or \mbox{no}} \subset b$", "<mtext>no</mtext>"),
         (r"$$\begin{matrix} a \\ [b] \\[1em] c \end{matrix}$$", "<mi>b</mi>"),
+        ("a == b is ==*very* true==", "a == b is <mark><em>very</em> true</mark>"),
+        ("a %%x [[gone]]%%b\n\n%%\ny\n\nz\n%%\n\nc", "<p>a b</p>\n<p>c</p>"),
         ("the $n$th", "</math>th"),
         ("$`a`$", "<mi>a</mi>"),
         ("$\\text{<b>*a*}$", "&lt;b&gt;*a*"),
@@ -55,6 +57,8 @@ fn text_stays_text() {
     for text in [
         "$5 and $10",
         "$5-$10",
+        "a==b, c==d, e == f ==> g ====",
+        "5%% and 6%%, `%%a%%`\n```\n%% a\n%% b\n```",
         "5$/10$",
         "$HOME/$USER",
         "$A:$B",

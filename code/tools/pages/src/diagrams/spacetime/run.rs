@@ -7,7 +7,7 @@ use figures::sketch::{Event, Kind, Message, Sketch};
 use super::network::Network;
 use super::sentence::resembled;
 use super::statement::{Fate, Receivers, Statement};
-use crate::diagrams::lines::{listed, words};
+use crate::diagrams::lines::{is_among, listed, words};
 use crate::diagrams::names::{Names, place_of};
 
 /// Greatest number of events. The sending of a message is one event, and so is each receipt or loss.
@@ -111,6 +111,14 @@ impl<'a> Run<'a> {
             return Err(format!(
                 "`{label}` is still in flight: write `{name} receives {label}` or `{label} is lost`, or \
                  `{name}: {text}` for a local event"
+            ));
+        }
+        let is_named = |it: &&Message| it.to == node && words(text).any(|word| word == it.label);
+        if words(text).next().is_some_and(|verb| is_among(verb, "gets|got|hears"))
+            && let Some(Message { label, .. }) = self.sketch.messages.iter().find(is_named)
+        {
+            return Err(format!(
+                "write `{name} receives {label} again`, or `{name}: {text}` for a local event"
             ));
         }
         self.add(node, Kind::Local, text, format!("{name} {text}"));

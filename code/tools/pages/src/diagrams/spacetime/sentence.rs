@@ -12,13 +12,15 @@ const RECOVERIES: &str =
     "recover|recovered|restart|restarted|reboots|comes back|comes back up|is back|is back up";
 
 /// Verbs that mean more than a local event, each with the line to write.
-const VERBS: [(&str, &str); 8] = [
+const VERBS: [(&str, &str); 10] = [
     ("sends|send|sent|sending|resends|retransmits", "A sends m1 to B"),
     ("broadcasts|broadcast|multicasts", "A broadcasts m1"),
     ("receives|receive|received|recv|recvs", "B receives m1"),
     ("delivers|deliver|delivered", "A delivers m1"),
     ("crashes|crash|crashed", "A crashes"),
     ("recovers|recover|recovered|restarts|restart|reboots", "A recovers"),
+    ("offline", "A crashes"),
+    ("online", "A recovers"),
     (CUTS, "partition A | B, C"),
     (HEALS, "partition heals"),
 ];

@@ -53,8 +53,18 @@ const KEYWORDS: [(Verb, &str); 16] = [
 ];
 
 /// Words at the end of a line that say what becomes of its message.
-const MARKS: [&str; 5] =
-    [" (lost) ", " [lost] ", " (twice) ", " (arrives twice) ", " (duplicated) "];
+const MARKS: [&str; 8] = [
+    " (lost) ",
+    " [lost] ",
+    " (dropped) ",
+    " [dropped] ",
+    " (never arrives) ",
+    " (twice) ",
+    " (arrives twice) ",
+    " (duplicated) ",
+];
+/// The number of the first marks, which mean a loss.
+const LOSSES: usize = 5;
 
 const NO_ARROW: &str =
     "there is no such arrow: write `A -> B: m1` for each direction, or `A -x B: m1` for a loss";
@@ -273,7 +283,9 @@ fn marked(text: &str, otherwise: Fate) -> Result<(&str, Fate), String> {
             && !is_among(last, "(last)|(list)|(host)|(post)|(cost)|(slot)|(duplicate)")
     };
     match (split_last(text, &MARKS), MARKS.map(str::trim).into_iter().find(is_meant)) {
-        (Some((before, " (lost) " | " [lost] ", "")), _) => Ok((before, Fate::Lost)),
+        (Some((before, mark, "")), _) if MARKS[..LOSSES].contains(&mark) => {
+            Ok((before, Fate::Lost))
+        }
         (Some((before, _, "")), _) if otherwise != Fate::Lost => Ok((before, Fate::Twice)),
         (None, Some(mark)) => Err(format!(
             "`{last}` looks like `{mark}`: correct it, or put the label in quotation marks"

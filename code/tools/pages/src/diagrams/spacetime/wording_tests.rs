@@ -28,7 +28,10 @@ fn messages_and_crashes_have_many_wordings() {
         "A -> B: m; A ⟶ B: m; A => B: m; B <- A: m; B ← A: m; A->>+B: m; A-)B: m; A -> B ++ : m; \
          1. A —> B: m; - A ---> B: m; A sends m to B.\nB receives m.",
     );
-    assert_same("", "A -x B: m; A-xB: m; A--xB: m; A ->x B: m; A ↛ B: m; A -/-> B: m");
+    assert_same(
+        "",
+        "A -x B: m; A-xB: m; A--xB: m; A ->x B: m; A ↛ B: m; A -/-> B: m; A -> B: m (dropped)",
+    );
     assert_same("A sends m to B", "m is lost; m is dropped.; The network drops m; m never arrives");
     assert_same(
         "A sends m to B",
@@ -97,6 +100,8 @@ fn a_line_that_may_mean_something_else_is_refused() {
             ("A sends M1 to B\nM1 is slow", 2, "no other line"),
             ("A to B: m", 1, "one name"),
             ("A sends m to B at 3", 1, "one name"),
+            ("A -> B: m\nB goes offline", 2, "`A crashes`"),
+            ("A -> B: m\nB gets a duplicate of m", 2, "`B receives m again`"),
             ("A fials", 1, "`A crashes`"),
             ("partiton: A | B", 1, "`partition:`"),
             (&"A | ".repeat(300), 1, "too long"),
