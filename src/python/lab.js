@@ -85,7 +85,12 @@ class PythonLab extends Lab {
         time.advance = (passed) => pythonTry(() => advance.call(time, passed), () => {});
         this.opener.replaceWith(...time.steps.querySelectorAll("button"));
         fill(this.more, this.diagram, hands.eventRow, panels.layers, verdicts.status);
+        const { state } = panels;
+        panels.state = (lines) => state.call(panels, lines.map((it) => ({ ...it, text: it.text.replace(/^Python \{/, "self {") })));
         super.open(isShared);
+        // Further events may have the same time as the one that goes wrong.
+        const last = Math.max(...verdicts.violation()?.records ?? []);
+        if (this.view.state.now && this.view.times[last] === time.now) time.stand(time.now, last + 1);
     }
 
     /** @override @param {unknown} action @param {Cursor} [cursor] */

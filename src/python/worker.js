@@ -36,11 +36,10 @@
         const buffer = () => (view.length > 0 ? view : (view = library.buffer.getBuffer("u8").data));
         const call = (/** @type {number} */ address, /** @type {number} */ length) => {
             const message = new Uint8Array(exports.memory.buffer, address >>> 0);
-            if (exports.memory.buffer.byteLength > 1.5 * 2 ** 30) return 0;
+            if (exports.memory.buffer.byteLength > 1.5 * 2 ** 30) throw new WebAssembly.RuntimeError("out of memory");
             buffer().set(message.subarray(0, length));
             const reply = serve(length);
             message.set(buffer().subarray(0, reply));
-            return reply;
         };
         /** @type {any} */
         const exports = new WebAssembly.Instance(module, { host: { call } }).exports;

@@ -1,5 +1,8 @@
 //! How long builders wait to be graded: each worked solution is written into a real project, and compiled before the
-//! clock starts. Linux only. Names of templates as arguments select some of them.
+//! clock starts. Linux only. Names of templates as arguments select some of them, and `--python` compares the
+//! projects for Python with these.
+
+mod python;
 
 use benches::{Figure, Section, children};
 use std::path::Path;
@@ -18,6 +21,9 @@ fn main() -> Result<(), String> {
     let code = Path::new(env!("CARGO_MANIFEST_DIR")).parent().ok_or("no folder above")?;
     // All templates use one folder, so that the simulator is compiled once.
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("graded");
+    if env::args().any(|it| it == "--python") {
+        return python::compare(&templates, code, &folder);
+    }
     let (mut figures, mut slow) = (Vec::new(), Vec::new());
     for template in templates {
         write(template, code, &folder)?;

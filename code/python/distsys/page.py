@@ -48,7 +48,7 @@ class Page:
 
     def serve(self, length: int) -> int:
         """Replaces the message in the buffer by its reply, and returns the reply's length."""
-        reply = self.session.serve(buffer[:length].tobytes()) if self.session else b""
+        reply = self.session.serve(buffer[:length].tobytes()) if self.session else b"\n"
         buffer[: len(reply)] = reply
         return len(reply)
 

@@ -22,13 +22,12 @@ def instantiate(serve: Callable[[bytes], bytes]) -> Callable[[], bool]:
     store.set_limits(memory_size=MEMORY)
     module = wasmtime.Module(store.engine, gzip.decompress(Path(__file__).with_name("grader.wasm.gz").read_bytes()))
 
-    def call(offset: int, length: int) -> int:
+    def call(offset: int, length: int) -> None:
         assert isinstance(memory, wasmtime.Memory)
         # This is several times quicker than `memory.read` and `memory.write`.
         address = ctypes.addressof(memory.data_ptr(store).contents) + offset
         reply = serve(ctypes.string_at(address, length))
         ctypes.memmove(address, reply, len(reply))
-        return len(reply)
 
     def enter() -> bool:
         assert isinstance(export, wasmtime.Func)
@@ -39,7 +38,7 @@ def instantiate(serve: Callable[[bytes], bytes]) -> Callable[[], bool]:
         return True
 
     number = wasmtime.ValType.i32
-    signature = wasmtime.FuncType([number(), number()], [number()])
+    signature = wasmtime.FuncType([number(), number()], [])
     exports = wasmtime.Instance(store, module, [wasmtime.Func(store, signature, call)]).exports(store)
     memory, export = exports["memory"], exports["enter"]
     return enter

@@ -74,7 +74,7 @@ class Session:
         self.last_event = 0
 
     def serve(self, message: bytes) -> bytes:
-        """Returns the reply to a message of the module. An empty reply makes the module trap."""
+        """Returns the reply to a message of the module. An empty line makes the module trap."""
         try:
             line, _, body = message.partition(b"\n")
             head = _decode(line.decode())[0]
@@ -83,7 +83,7 @@ class Session:
             return json.dumps(self._reply(head, body)).encode() + b"\n"
         except BaseException as error:
             self.ending = error
-            return b""
+            return b"\n"
 
     def _reply(self, head: list[Any], body: bytes) -> object:
         match head:

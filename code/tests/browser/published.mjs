@@ -5,8 +5,9 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { extname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { startPlayground } from "./playground.mjs";
+import { testPython } from "./python.mjs";
 import { testReviewFromDisk } from "./review.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
@@ -49,6 +50,9 @@ export async function testPublished({ root, all, browser, test }) {
     const folder = /The notebook is in (.*)\.\n$/.exec(built.stdout)?.[1];
     if (!folder) throw new Error(`the notebook cannot be built:\n${built.stderr}`);
     await testReviewFromDisk({ browser, folder, test });
+    const above = await serveFiles(dirname(folder));
+    await testPython({ browser, test, url: `${above.url}${basename(folder)}/` });
+    above.stop();
     const site = await serveFiles(folder);
     const playground = await startPlayground(join(folder, "../playground/stand-in"), join(root, "code/Cargo.lock"));
     const context = await browser.newContext();

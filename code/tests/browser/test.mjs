@@ -21,6 +21,7 @@ import { testLabs } from "./labs.mjs";
 import { testPlaying } from "./playing.mjs";
 import { testPrinting } from "./printing.mjs";
 import { testPublished } from "./published.mjs";
+import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
 import { testSnippets } from "./snippets.mjs";
 import { testTimestamps } from "./timestamps.mjs";
@@ -290,6 +291,7 @@ await testFigures({ open, test, each });
 await testLabs({ open, test, each, barriers });
 await testReview({ open, test, each, barriers });
 await testTimestamps({ open, test, barriers });
+await testServedPython({ browser, test, barriers, url: server.url });
 
 // Last, since the server compiles the crate meanwhile.
 await test("Run prints what the snippet prints", async () => {

@@ -36,6 +36,13 @@ impl Nodes {
             // With cached reactions, every node would seem deterministic.
             Task::Play { twice: true, .. } => uncached(answer),
             Task::Show { guarantee, .. } if guarantee == SAME_AGAIN.name => uncached(answer),
+            // The shrinker would crash the nodes that have had no event yet, which only distracts.
+            Task::Shrink { run, guarantee }
+                if guarantee == grader::NO_PANIC.name
+                    && run.report(&self.0).is_ok_and(|it| it.trace.records.len() < 30) =>
+            {
+                Answer::Smallest(run.clone())
+            }
             Task::Shrink { .. } => {
                 LIMIT.set(work() + WORK_TO_SHRINK);
                 let answer = answer();

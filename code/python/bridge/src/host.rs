@@ -11,15 +11,16 @@ const ROOM: usize = 16 << 20;
 #[allow(unsafe_code, reason = "an import cannot be declared without it")]
 #[link(wasm_import_module = "host")]
 unsafe extern "C" {
-    /// Replaces the message at this address by the reply, and returns the reply's length, or 0 to end the grading.
-    fn call(message: *mut u8, length: usize) -> usize;
+    /// Replaces the message at this address by the reply, or by an empty line to end the grading. A result would cost a
+    /// fifth of a grading's time under wasmtime for Python.
+    fn call(message: *mut u8, length: usize);
 }
 
 thread_local! {
     static BUFFER: RefCell<Vec<u8>> = RefCell::new(vec![0; ROOM]);
 }
 
-/// Sends a message, and passes both parts of the reply to `read`. Traps if the host ends the grading.
+/// Sends a message, and passes the JSON of the reply and the bytes after it to `read`. Traps if the host ends the grading.
 pub(crate) fn exchange<R: DeserializeOwned, T>(
     head: &impl Serialize,
     values: &[&[u8]],
@@ -32,8 +33,8 @@ pub(crate) fn exchange<R: DeserializeOwned, T>(
         buffer.resize(ROOM.max(message.len()), 0);
         buffer[..message.len()].copy_from_slice(&message);
         #[allow(unsafe_code, reason = "the host writes at most ROOM bytes")]
-        let length = unsafe { call(buffer.as_mut_ptr(), message.len()) };
-        let reply = &buffer[..length];
+        let () = unsafe { call(buffer.as_mut_ptr(), message.len()) };
+        let reply = &buffer[..];
         let end = reply.iter().position(|byte| *byte == b'\n').unwrap_or_else(|| abort());
         read(serde_json::from_slice(&reply[..end]).unwrap_or_else(|_| abort()), &reply[end + 1..])
     })

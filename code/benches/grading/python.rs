@@ -1,0 +1,94 @@
+//! The projects for Python, in a terminal and in the page, by turns with the Rust projects.
+
+use super::{ROUNDS, cargo_test, write};
+use benches::{Figure, Section, Wanted, children};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::{env, fs};
+use templates::Template;
+
+/// Grades a file of a project, which must pass or fail as given, and returns the processor time.
+type Grade = fn(&Path, &str, &Path, bool) -> Result<f64, String>;
+const PLACES: [(&str, Grade); 2] = [("terminal", terminal), ("page", page)];
+
+/// Projects with a text of their solution, and the mistake that replaces it.
+const MISTAKES: [(&str, &str, &str); 2] =
+    [("fifo-link", "while (", "if ("), ("raft", ">= own_log", "> own_log")];
+
+pub(crate) fn compare(templates: &[&Template], code: &Path, folder: &Path) -> Result<(), String> {
+    let mut section = Section::new(
+        "The processor time for grading a worked solution: in Rust, in Python in a terminal once wasmtime has cached the \
+         module, and in Chromium once Pyodide has started.",
+        "cargo bench --manifest-path code/Cargo.toml --profile dev -p benches --bench grading -- --python --record",
+        Vec::new(),
+    );
+    let solution = |name: &str| code.join(format!("python/projects/{name}/solution.py"));
+    fs::create_dir_all(folder).map_err(|error| error.to_string())?;
+    for (name, old, new) in MISTAKES {
+        let file = folder.join("main.py");
+        let text = fs::read_to_string(solution(name));
+        text.and_then(|it| fs::write(&file, it.replace(old, new))).map_err(|it| it.to_string())?;
+        terminal(code, name, &file, false)?;
+        for (place, grade) in PLACES {
+            let runs =
+                (0..ROUNDS).map(|_| grade(code, name, &file, false)).collect::<Result<_, _>>()?;
+            let title = format!("{name}, a mistake in step 1, {place}");
+            section.add_with_limit(Figure::new(&title, "CPU s", runs), 2.0);
+        }
+    }
+    for template in templates.iter().filter(|it| solution(it.name).is_file()) {
+        write(template, code, folder)?;
+        measure(&mut section, template.name, &solution(template.name), code, folder)?;
+    }
+    section.finish("python")
+}
+
+fn measure(
+    section: &mut Section,
+    name: &str,
+    solution: &Path,
+    code: &Path,
+    folder: &Path,
+) -> Result<(), String> {
+    cargo_test(folder, &["--no-run"])?;
+    let (mut in_rust, mut in_python) = (Vec::new(), [Vec::new(), Vec::new()]);
+    for _ in 0..ROUNDS {
+        in_rust.push(cargo_test(folder, &[])?);
+        for (runs, (_, grade)) in in_python.iter_mut().zip(PLACES) {
+            runs.push(grade(code, name, solution, true)?);
+        }
+    }
+    let rust = format!("{name}, Rust");
+    section.figures.push(Figure::new(&rust, "CPU s", in_rust));
+    for (runs, (place, _)) in in_python.into_iter().zip(PLACES) {
+        let title = format!("{name}, {place}");
+        section.figures.push(Figure::new(&title, "CPU s", runs));
+        section.claim(&format!("{title}, compared with Rust"), &title, &rust, Wanted::AtMost(6.0));
+    }
+    Ok(())
+}
+
+fn terminal(code: &Path, _: &str, file: &Path, passes: bool) -> Result<f64, String> {
+    let mut python = Command::new(env::var_os("PYTHON").unwrap_or_else(|| "python3".into()));
+    let before = children()?;
+    run(python.arg(file).env("PYTHONPATH", code.join("python")), passes)?;
+    Ok(children()? - before)
+}
+
+fn page(code: &Path, name: &str, file: &Path, passes: bool) -> Result<f64, String> {
+    let script = code.join("tests/browser/python-bench.mjs");
+    let site = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("book");
+    let said = run(Command::new("node").arg(script).arg(site).arg(name).arg(file), passes)?;
+    said.trim().parse().map_err(|_| said.clone())
+}
+
+fn run(command: &mut Command, passes: bool) -> Result<String, String> {
+    let output =
+        command.stderr(Stdio::inherit()).output().map_err(|it| format!("{command:?}: {it}"))?;
+    let said = String::from_utf8_lossy(&output.stdout).into_owned();
+    if output.status.code() == Some(i32::from(!passes)) {
+        Ok(said)
+    } else {
+        Err(format!("{command:?}: {said}"))
+    }
+}

@@ -1,0 +1,90 @@
+"""Solutions pass, starters fail, and the zoo's mistakes fail at the step at which they fail in Rust."""
+
+import json
+import re
+
+from support import PYTHON, InFolder, edited
+
+#: A test of the Rust grader writes this file.
+GOLDEN = (PYTHON / "../tests/golden/grader-zoo.txt").read_text(encoding="utf-8")
+STEP_IN_RUST = {it["twin"]: it["step"] for it in map(json.loads, GOLDEN.splitlines())}
+
+#: For each project, mutants of the zoo as edits of its solution.
+MISTAKES = {
+    "fifo-link": {
+        "fifo-if-for-while": ("while (", "if ("),
+        "fifo-on-arrival": ("self.buffer[sender, number] = msg", "self.deliver(sender, msg)"),
+    },
+    "lamport-total-order": {
+        "lamport-order-no-acknowledgement": ("sender != self.me", "False"),
+        "lamport-order-ties-by-arrival": (".sort()", ".sort(key=lambda it: it[0])"),
+        "lamport-order-clock-not-raised": ("max(self.time, stamp) + 1", "self.time + 1"),
+    },
+    "abd": {
+        "abd-no-write-back": ("len(have_it) < self.majority", "False"),
+        "abd-last-answer-wins": ("max(answers.values())", "pair"),
+        "abd-replica-in-memory": ('self.store("replica", self.replica)', "pass"),
+        "abd-writer-begins-again": ('stored.get("last_set", 0)', "0"),
+    },
+    "multi-value-map": {
+        "multi-value-nothing-replaced": ("t not in replaces", "True"),
+        "multi-value-replaces-whatever-is-there": ("t not in replaces", "False"),
+    },
+    "two-phase-commit": {
+        "two-phase-locks-kept": ("self.workspace.pop(tx, None)", "pass"),
+        "two-phase-late-work": (" if not self.has_voted(tx):", ":"),
+        "two-phase-promise-in-memory": ('self.save("prepared")', "pass"),
+        "two-phase-locks-lost": ("dict(self.prepared)", "{}"),
+    },
+    "eventual-consistency": {
+        "entropy-never-compares": ("if self.others:", "if False:"),
+        "entropy-arrival-decides": ("record[:2] > ", "record[:2] != "),
+        "entropy-not-on-what-it-has": ("self.records.get(key, UNKNOWN)[0] + 1", "1"),
+    },
+    "raft": {
+        "raft-votes-twice": (" and is_free", ""),
+        "raft-counts-old-votes": ("term == self.term and granted", "granted"),
+        "raft-always-truncates": ("self.log[prefix_len:end] != suffix", "True"),
+        "raft-prefix-term-not-checked": (" and self.last_term(prefix_len) == prefix_term", ""),
+        "raft-no-log-check": (" and log_ok and is_free", " and is_free"),
+        "raft-compares-lengths-only": ("(log_term, log_length) >= own_log", "log_length >= own_log[1]"),
+        "raft-vote-in-memory": ('self.save("voted_for")', "pass"),
+        "raft-commits-old-terms": (" and self.last_term(ready) == self.term", ""),
+    },
+}
+
+
+def source(project, file):
+    return (PYTHON / "projects" / project / file).read_text(encoding="utf-8")
+
+
+class Projects(InFolder):
+    def failed_step(self, code):
+        status, output = self.main(code)
+        self.assertEqual(status, 1, output)
+        return int(re.search(r"^✗ (\d+)\.", output, re.MULTILINE)[1]), output
+
+    def test_each_solution_passes(self):
+        self.assertEqual({it.parent.name for it in PYTHON.glob("projects/*/solution.py")}, set(MISTAKES))
+        for project in MISTAKES:
+            with self.subTest(project):
+                status, output = self.main(source(project, "solution.py"))
+                self.assertEqual(status, 0, output)
+
+    def test_each_starter_fails_early_and_gets_its_hints(self):
+        for project in MISTAKES:
+            with self.subTest(project):
+                starter = source(project, "starter.py")
+                step, output = self.failed_step(starter)
+                self.assertLessEqual(step, 2)
+                self.assertRegex(output, "not yet implemented|The broken guarantee")
+                for hint in ["The state of", "describes the work", "the worked solution does this"]:
+                    self.assertIn(hint, self.main(starter, "--hint")[1])
+
+    def test_mistakes_fail_at_the_same_step_as_in_rust(self):
+        for project, mistakes in MISTAKES.items():
+            for name, edits in mistakes.items():
+                with self.subTest(name):
+                    step, output = self.failed_step(edited(source(project, "solution.py"), *edits))
+                    self.assertEqual(step, STEP_IN_RUST[name], output)
+                    self.assertIn("The broken guarantee", output)

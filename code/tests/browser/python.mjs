@@ -1,0 +1,195 @@
+// Python in the page: grading, the lab, drafts, the download and the sandbox.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+const solution = (name) => readFileSync(new URL(`../../python/projects/${name}/solution.py`, import.meta.url), "utf8");
+const FIFO = solution("fifo-link");
+const COUNT = "self.last_sent[to] += 1";
+const LINE = FIFO.split(COUNT)[0].split("\n").length;
+/** A draft and a file of progress in version 1. They must open in every later release. */
+const DRAFT = '{"version":1,"project":"fifo-link","text":"# größer <b>\\n","at":1798000000000}';
+const PROGRESS = '{"what":"progress in Distributed Systems, runnable","version":1,"read":{},"solved":{},"labs":{},"cards":{},"last":null,"challenges":{}}';
+
+const press = (inside, name) => inside.getByRole("button", { name, exact: true }).click();
+const drafts = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("python-")).map((key) => JSON.parse(localStorage[key]).text).sort());
+const steps = (page) => page.locator(".python-steps i").evaluateAll((all) => all.map((it) => it.ariaLabel[0]).join(""));
+
+async function type(page, code) {
+    await page.locator(".cm-content").press("ControlOrMeta+a");
+    await page.locator(".cm-content").evaluate((editor, code) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", code);
+        editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+    }, code);
+}
+
+async function grade(page, code) {
+    if (code) await type(page, code);
+    await press(page, "Grade");
+    return page.locator(".python-verdict:not(:empty)").innerText({ timeout: 400_000 });
+}
+
+async function downloaded(page, name) {
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, name)]);
+    return download.path();
+}
+
+/** Returns a function that makes a test on a project's page. */
+const tester = ({ browser, test, url }) => (name, body, project = "fifo-link") => test(`Python: ${name}`, async () => {
+    const [context, errors] = [await browser.newContext(), []];
+    try {
+        const page = await context.newPage();
+        page.on("pageerror", (error) => errors.push(String(error)));
+        await page.goto(`${url}python/${project}.html`);
+        await page.locator(".cm-content").waitFor();
+        await body(page, page.frameLocator(".python-lab iframe"));
+        assert.deepEqual(errors, []);
+    } finally {
+        await context.close();
+    }
+});
+
+/** Tests a published site. */
+export async function testPython(tools) {
+    const [test, { url }] = [tester(tools), tools];
+
+    await test("a failing link has a lab and hints, and a correct one solves the exercise", async (page, lab) => {
+        assert.match(await grade(page), /delivered "bravo" from A before "alfa"[^]*line \d+: deliver/);
+        assert.equal(await steps(page), "pfnnn");
+        await grade(page, FIFO.replace("while (", "print('<b>', number)\n        if ("));
+        await page.getByText("B: <b> 2").waitFor();
+        await lab.getByRole("slider").press("End");
+        await lab.getByText("buffer: {('A', 2): 'bravo'}").waitFor();
+        await lab.getByRole("slider").press("Home");
+        await press(lab, "One event forward");
+        await lab.getByText("buffer: {},").waitFor();
+        await press(lab, "Node B");
+        await press(lab, "Crash it");
+        await lab.getByText("B is down").waitFor();
+        await press(lab, "Undo");
+        await lab.getByText("State of B").waitFor();
+        for (const hint of [1, 2, 3]) await press(page, `Hint ${hint} of 3`);
+        await page.getByText("the worked solution does this").waitFor();
+        assert.match(await grade(page, FIFO), /kept every guarantee/);
+        assert.equal(await steps(page), "ppppp");
+        await page.goto(`${url}ch02-models/2.4-fifo-links.html`);
+        assert.ok(await page.getByLabel("I have solved exercise 4.").isChecked());
+    });
+
+    await test("a Raft's run has its logs, and plays from its start", async (page, lab) => {
+        assert.match(await grade(page, solution("raft").replace(" and is_free", "")), /term/);
+        assert.equal(await steps(page), "pfnnnnnnn");
+        await lab.locator(".lab-board svg").first().waitFor();
+        await lab.locator(".lab-line-new", { hasText: "role: 'leader'" }).waitFor();
+        await lab.getByRole("slider").press("Home");
+        await lab.locator(".lab-line-same", { hasText: "role: 'follower'" }).waitFor();
+        await press(lab, "▶ Play");
+        await lab.getByText("role: 'candidate'").first().waitFor({ timeout: 120_000 });
+    }, "raft");
+
+    await test("beginners' mistakes get their line, and keep the draft", async (page) => {
+        for (const [mistake, answer] of [
+            ["if to = 1: pass", "SyntaxError"], ["[][0]", "IndexError"], ["self.on_request(to, msg)", "calls itself"], ["input()", "EOFError"],
+            ["while True: print(msg)", "prints more than"], ["import time; time.sleep(99)", "time is simulated"], ["Fifo.sent = 1", "class attribute"],
+            ["while True: pass", "endless loop"], ["raise SystemExit(0)", "SystemExit"],
+        ]) {
+            const verdict = await grade(page, FIFO.replace(COUNT, mistake));
+            assert.ok(verdict.includes(answer) && verdict.includes(`line ${LINE}: ${mistake}`), verdict);
+            assert.equal((await page.locator(".python-faulty").innerText()).trim(), mistake);
+        }
+        const loopInC = FIFO.replace(COUNT, "sum(iter(int, 1))");
+        await type(page, loopInC);
+        await press(page, "Grade");
+        await page.locator("[data-is=running]").waitFor();
+        await press(page, "Stop");
+        await page.getByText("Stopped.").waitFor();
+        assert.deepEqual(await drafts(page), [loopInC]);
+        assert.match(await grade(page, "x = 1"), /Nothing was graded/);
+    });
+
+    await test("no draft is overwritten, and progress carries them all", async (page) => {
+        await page.evaluate((draft) => localStorage.setItem("python-draft-a", draft), DRAFT);
+        await page.reload();
+        const other = await page.context().newPage();
+        await other.goto(page.url());
+        for (const tab of [page, other]) await tab.getByText("# größer <b>").waitFor();
+        await type(page, "one");
+        await other.waitForFunction(() => localStorage["python-draft-a"].includes("one"));
+        await type(other, "two");
+        await press(page, "Start again");
+        await page.locator(".cm-content").press("ControlOrMeta+a");
+        await page.keyboard.type("s?");
+        await page.reload();
+        assert.equal(await page.locator(".cm-content").innerText(), "s?");
+        await page.goto(`${url}review.html`);
+        await page.getByText("Your progress as a file").click();
+        const saved = readFileSync(await downloaded(page, "Save to a file"), "utf8");
+        await page.evaluate((draft) => (localStorage.clear(), localStorage.setItem("python-draft-a", draft)), DRAFT);
+        for (const [name, text, says] of [["a", saved, "is"], ["b", saved, "is"], ["c", PROGRESS, "is"], ["d", saved.replace('"one"', "1"), "cannot be"]]) {
+            await page.setInputFiles("input[type=file]", { name, mimeType: "application/json", buffer: Buffer.from(text) });
+            await page.getByText(`${name} ${says} loaded`).waitFor();
+            assert.deepEqual(await drafts(page), ["# größer <b>\n", "one", "s?", "two"]);
+        }
+        await other.evaluate(() => void (Storage.prototype.setItem = () => JSON.parse("full")));
+        await type(other, "three");
+        await other.getByText("cannot store your draft").waitFor();
+    });
+
+    await test("nothing is loaded or run unasked, and without Pyodide the download is that of `cargo book new`", async (page) => {
+        const asked = [];
+        page.on("request", (request) => asked.push(request.url()));
+        await type(page, FIFO);
+        await page.goto(`${url}index.html`);
+        assert.deepEqual(asked.filter((it) => it.includes("python")), []);
+        await page.locator("main").getByRole("link", { name: "a FIFO link", exact: true }).click();
+        await page.locator(".cm-content").waitFor();
+        assert.deepEqual(asked.filter((it) => /pyodide|bundles|frame/.test(it)), []);
+        await page.route("**/pyodide-*/*", (route) => route.fulfill({ status: 404 }));
+        assert.match(await grade(page), /no Pyodide.*Press Download/);
+        const folder = mkdtempSync(join(tmpdir(), "python-"));
+        execFileSync("python3", ["-m", "zipfile", "-e", await downloaded(page, "Download"), folder]);
+        execFileSync("cargo", ["book", "new", "fifo-link", join(folder, "new"), "--python"], { cwd: new URL("../../..", import.meta.url), stdio: "pipe" });
+        writeFileSync(join(folder, "new/main.py"), FIFO);
+        execFileSync("diff", ["-r", "new", "my-fifo-link"], { cwd: folder });
+        execFileSync("python3", ["my-fifo-link/main.py", "--help"], { cwd: folder });
+        rmSync(folder, { recursive: true });
+    });
+
+    await test("outside a sandbox, the frame runs no scripts", async (page) => {
+        await page.goto(`${url}python/frame.html`);
+        assert.equal(await page.evaluate(() => onmessage), null);
+    });
+}
+
+/** Tests the pages of `cargo book serve`. */
+export async function testServedPython(tools) {
+    await tester(tools)("under the local server, the code reaches no server, token or storage", async (page) => {
+        let requests = 0;
+        const mock = createServer((_, response) => (requests++, response.writeHead(200, { "Access-Control-Allow-Origin": "*" }).end())).listen(0, "127.0.0.1").unref();
+        await new Promise((done) => mock.on("listening", done));
+        await grade(page, `
+import js
+def get(address):
+    request = js.XMLHttpRequest.new()
+    request.open("GET", address, False)
+    request.send()
+for act in [lambda: get("http://127.0.0.1:${mock.address().port}/"), lambda: get("${page.url()}"), lambda: js.indexedDB.open("a"), lambda: js.localStorage]:
+    try: act()
+    except Exception: print("refused", end=" ")
+print(js.origin)`);
+        mock.close();
+        assert.equal(await page.locator(".python-details pre").innerText(), `${"refused ".repeat(4)}null`);
+        assert.equal(requests, 0);
+        assert.deepEqual(await page.frames().at(-1).evaluate(() => [origin, typeof notebook]), ["null", "undefined"]);
+        await grade(page, FIFO.replace(COUNT, "[][0]  # 'oops'"));
+        for (const theme of ["light", "rust", "coal", "navy", "ayu"]) {
+            await page.evaluate((theme) => document.getElementById(`mdbook-theme-${theme}`).click(), theme);
+            await page.frameLocator(".python-lab iframe").locator(`html.${theme} .lab-live`).waitFor();
+            assert.deepEqual(await tools.barriers(page, { include: [".python-project"], exclude: ["iframe"] }), [], theme);
+        }
+    });
+}
