@@ -9,39 +9,13 @@ use pulldown_latex::{Parser, ParserError, RenderConfig, Storage, push_mathml};
 
 use super::{Changes, literal};
 
-/// Commands that the editors know and the library does not.
-const MACROS: [&str; 30] = [
-    r"\tag#1{\qquad(#1)}",
-    r"\label#1{}",
-    r"\nonumber{}",
-    r"\notag{}",
-    r"\space{\;}",
-    r"\newline{\\}",
-    r"\mod{\quad\operatorname{mod}}",
-    r"\argmin{\operatorname{argmin}}",
-    r"\argmax{\operatorname{argmax}}",
-    r"\N{\mathbb{N}}",
-    r"\Z{\mathbb{Z}}",
-    r"\R{\mathbb{R}}",
-    r"\Bbb#1{\mathbb{#1}}",
-    r"\bold#1{\mathbf{#1}}",
-    r"\bm#1{\boldsymbol{#1}}",
-    r"\rarr{\rightarrow}",
-    r"\larr{\leftarrow}",
-    r"\Rarr{\Rightarrow}",
-    r"\Larr{\Leftarrow}",
-    r"\empty{\emptyset}",
-    r"\exist{\exists}",
-    r"\infin{\infty}",
-    r"\sub{\subset}",
-    r"\sube{\subseteq}",
-    r"\and{\land}",
-    r"\or{\lor}",
-    r"\lang{\langle}",
-    r"\rang{\rangle}",
-    r"\mbox#1{\text#1}",
-    r"\set#1{\{#1\}}",
-];
+/// Commands that the editors know and the library does not: those that move an argument, and plain synonyms.
+const MACROS: &str =
+    r"\def\tag#1{\qquad(#1)}\def\label#1{}\def\nonumber{}\def\notag{}\def\set#1{\{#1\}}";
+const SYNONYMS: &str = r"space=; newline=\ mod=quad\operatorname{mod} argmin=operatorname{argmin} argmax=operatorname{argmax}
+    N=mathbb{N} Z=mathbb{Z} R=mathbb{R} Bbb=mathbb bold=mathbf bm=boldsymbol mbox=text rarr=rightarrow larr=leftarrow
+    Rarr=Rightarrow Larr=Leftarrow empty=emptyset exist=exists infin=infty sub=subset sube=subseteq and=land or=lor
+    lang=langle rang=rangle";
 
 /// Replaces the formulas. A wrong one stays as it was typed.
 pub(super) fn translate(formulas: &[Formula], changes: &mut Changes) {
@@ -71,32 +45,50 @@ fn mathml(formula: &Formula) -> Result<String, String> {
 }
 
 fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
-    let is_used = |it: &&str| it.split(['#', '{']).next().is_some_and(|name| latex.contains(name));
-    let macros: String = MACROS.into_iter().filter(is_used).flat_map(|it| [r"\def", it]).collect();
-    // To the editors, a bracket gives the height of a line break only if it follows at once.
-    let guard = |row: &str| {
-        if row.starts_with(char::is_whitespace) && row.trim_start().starts_with('[') {
-            "{}"
-        } else {
-            ""
-        }
-    };
-    let rows: String = latex.split_inclusive(r"\\").flat_map(|row| [guard(row), row]).collect();
-    let (storage, latex) = (Storage::new(), macros + &rows);
+    let (storage, latex) = (
+        Storage::new(),
+        format!("{MACROS}{}", String::from_iter(latex.split_inclusive(r"\\").map(standard))),
+    );
     let events = Parser::new(&latex, &storage).collect::<Result<Vec<_>, _>>().map_err(|error| {
         error.to_string().lines().next().unwrap_or_default().replace("parsing error: ", "")
     })?;
     let (mut mathml, config) = (String::new(), RenderConfig { display_mode, ..Default::default() });
     push_mathml(&mut mathml, events.into_iter().map(Ok::<_, ParserError>), config)
         .map_err(|error| error.to_string())?;
+    // In `n \log_2 n`, the library makes the space before the function the base of the subscript.
+    for script in ["<msub>", "<msup>", "<msubsup>", "<munder>", "<mover>", "<munderover>"] {
+        let space = r#"<mspace width="0.1667em" />"#;
+        mathml = mathml.replace(&format!("{script}{space}<mi"), &format!("{space}{script}<mi"));
+    }
     Ok(mathml)
+}
+
+/// Rewrites a row of a formula as the library reads it.
+fn standard(row: &str) -> String {
+    // To the editors, a bracket gives the height of a line break only if it follows at once.
+    let is_text = row.starts_with(char::is_whitespace) && row.trim_start().starts_with('[');
+    let mut parts = row.split('\\');
+    let mut result =
+        format!("{}{}", if is_text { "{}" } else { "" }, parts.next().unwrap_or_default());
+    for part in parts {
+        let rest = part.trim_start_matches(|c: char| c.is_ascii_alphabetic());
+        let name = &part[..part.len() - rest.len()];
+        let synonym =
+            SYNONYMS.split_whitespace().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
+        let is_defined = row.contains(r"\def") || row.contains("newcommand");
+        result.extend(["\\", synonym.filter(|_| !is_defined).unwrap_or(name), rest]);
+    }
+    result
 }
 
 /// Protects the text between the tags from the Markdown parser, and closes empty elements as HTML does.
 fn inline_html(mathml: &str) -> String {
     let (mut html, mut at) = (String::new(), 0);
-    // The library does not escape operators.
-    let mathml = mathml.replace("><<", ">&lt;<").replace("><\u{338}", ">&lt;\u{338}");
+    // The library does not escape operators, and escapes the blanks of `\ ` and `~` twice.
+    let mathml = mathml
+        .replace("&amp;nbsp;", "&nbsp;")
+        .replace("><<", ">&lt;<")
+        .replace("><\u{338}", ">&lt;\u{338}");
     for (token, range) in in_html(&mathml) {
         html += &mathml[at..range.start].split('&').map(literal).collect::<Vec<_>>().join("&");
         at = range.end;

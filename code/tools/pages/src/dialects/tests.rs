@@ -28,6 +28,8 @@ fn notes_are_rendered_with_either_line_ending() {
         (r"$$\begin{matrix} a \\ [b] \\[1em] c \end{matrix}$$", "<mi>b</mi>"),
         ("a == b is ==*very* true==", "a == b is <mark><em>very</em> true</mark>"),
         ("a %%x [[gone]]%%b\n\n%%\ny\n\nz\n%%\n\nc", "<p>a b</p>\n<p>c</p>"),
+        (r"$A\sub V^\infin\ x$", "<mtext>\u{a0}</mtext>"),
+        (r"$n \log_2 n$", "<msub><mi>log</mi><mn>2</mn></msub>"),
         ("the $n$th", "</math>th"),
         ("$`a`$", "<mi>a</mi>"),
         ("$\\text{<b>*a*}$", "&lt;b&gt;*a*"),
