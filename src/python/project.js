@@ -62,7 +62,7 @@ class PythonProject {
     /** @param {string} says @param {number} [part] */
     progress(says, part) {
         fill(this.status, says);
-        if (part) this.bar.value = part;
+        if (part !== undefined) this.bar.value = part;
         else this.bar.removeAttribute("value");
     }
 

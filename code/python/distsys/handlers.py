@@ -44,6 +44,7 @@ class Handlers:
         values.literals = {it.value for it in ast.walk(self.tree) if isinstance(it, ast.Constant) and isinstance(it.value, str)}
         values.literals -= set(_NAMES)
         values.pickled_name.cache_clear()
+        values.shape_of.cache_clear()
         #: The node and the event of the call that is running.
         self.running: tuple[int, str, str, list[bytes]] | None = None
         #: The message and the lines of the last exception.
@@ -97,7 +98,7 @@ class Handlers:
                 raise now.ending from None
             lines = mistakes.lines_of(error) or [line_of(part, self.tree) or line_of(self.node.__name__, self.tree) or 1]
             self.raised = mistakes.message_of(error, node), lines
-            return {"Raised": f"{self.raised[0]} (line {lines[0]})"}
+            return {"Raised": [self.raised[0], lines[0]]}
 
     def _construct(self, now: Turn, me: str) -> Node:
         now.closed = "in `__init__`, which also runs after a crash. Call it in `on_start`"

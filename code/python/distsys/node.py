@@ -5,7 +5,7 @@ from typing import Any, ClassVar, TypeVar
 
 from . import turn
 from .mistakes import Mistake
-from .values import pickled, shape, show
+from .values import pickled, shape_of, show
 
 T = TypeVar("T")
 
@@ -50,6 +50,8 @@ class Node:
             raise Mistake(
                 'A timer needs a name and milliseconds: `set_timer("retry", 100)`, or `set_timer("election", 150, 300)`.'
             )
+        if 0 < latest < 1 and not turn.current.reads_clock:
+            raise Mistake(f"Timers are set in milliseconds, not in seconds. Did you mean {latest * 1000:g}?")
         effect = turn.current.name(timer), round(after * _NANOSECONDS), round(latest * _NANOSECONDS)
         turn.current.add("SetTimer", effect, "set_timer", timer, after, *([] if up_to is None else [up_to]))
 
@@ -63,7 +65,8 @@ class Node:
         A crash can come between any two effects of a handler, so store first and then send. Stores that have no packet or
         indication between them are atomic.
         """
-        effect = turn.current.name(key), turn.current.attach(pickled(value), shape(value))
+        snapshot = pickled(value)
+        effect = turn.current.name(key), turn.current.attach(snapshot, shape_of(snapshot))
         turn.current.add("Store", effect, "store", key, value)
 
     def choose(self, options: Sequence[T]) -> T:

@@ -75,9 +75,9 @@ def _check_spelling(missing: list[str], handlers: list[str], tree: ast.Module) -
             continue
         if it.name in missing and it not in methods:
             raise Fatal(f"`{it.name}` is not a method of your class. Indent it as far as the other methods.", it.lineno)
-        # With `getattr`, any method may be called.
-        if it.name not in handlers and "getattr" not in used:
-            for meant in difflib.get_close_matches(it.name.lower(), missing, 1, 0.77):
+        if it.name not in handlers:
+            # With `getattr`, any method may be called, so the names must be closer.
+            for meant in difflib.get_close_matches(it.name.lower(), missing, 1, 0.88 if "getattr" in used else 0.77):
                 raise Fatal(f"Nothing calls `{it.name}`. Did you mean the handler `{meant}`?", it.lineno)
 
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 from .mistakes import Fatal, Mistake, current_line
-from .values import pickled, pickled_name, shape, show
+from .values import pickled, pickled_name, shape_of, show
 
 MOST_EFFECTS = 20_000
 MOST_CHOICES = 1_000
@@ -62,7 +62,7 @@ class Turn:
         self.sent.append((packet, snapshot, current_line()))
         if self.values and self.values[-1] == snapshot:
             return len(self.values) - 1
-        return self.attach(snapshot, shape(packet))
+        return self.attach(snapshot, shape_of(snapshot))
 
     def name(self, name: object) -> int:
         """Attaches the name of a timer, or a key of stable storage."""
@@ -96,6 +96,8 @@ class Turn:
 
 def _is_name(name: object) -> bool:
     """Returns whether a value can be the key of a dictionary, and is equal to its copies."""
+    if type(name) in (str, int):
+        return True
     if isinstance(name, tuple):
         return all(map(_is_name, name))
     return name is None or type(name).__hash__ is not None and type(name).__hash__ is not object.__hash__ and not callable(name)

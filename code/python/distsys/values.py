@@ -7,7 +7,7 @@ import pickle
 import sys
 import zlib
 from collections import deque
-from functools import cache
+from functools import cache, lru_cache
 from types import CellType, CodeType, FunctionType
 from typing import Any
 
@@ -67,6 +67,12 @@ def pickled(value: object, what: str = "This value") -> bytes:
 def pickled_name(name: object) -> tuple[bytes, int]:
     """Returns the snapshot and the shape of a timer's name or a key. Equal names have equal snapshots."""
     return pickled(name), shape(name)
+
+
+@lru_cache(maxsize=4096)
+def shape_of(snapshot: bytes) -> int:
+    """Returns the shape of a pickled value. Most values occur in many runs."""
+    return shape(pickle.loads(snapshot))
 
 
 def shape(value: Any) -> int:

@@ -28,6 +28,7 @@ MISTAKES = {
     "time": ("self.now()", CLASS, f"import time\n{CLASS}", COUNT, f"time.sleep(99); {COUNT}  # here"),
     "changed_packet": ("changes that packet", SEND, f"p = [msg]; self.send(to, p)  # here{NEXT}p.append(1)"),
     "flood": ("prints more than", COUNT, "while msg: print(msg)  # here"),
+    "seconds": ("not in seconds", COUNT, "self.set_timer('retry', 0.2)  # here"),
     "swapped_arguments": ("'alfa' is not a node", SEND, "self.send('alfa', to)  # here"),
     "generator": ("`self.rest` cannot be copied", INIT, f"{INIT}; self.rest = (it for it in nodes)  # here"),
     "hidden_method": ("hides the method", INIT, f"{INIT}; self.store = []", COUNT, "self.store(1, 2)  # here"),
@@ -63,3 +64,8 @@ class Beginners(InFolder):
         status, output = self.main(edited(FIFO, CLASS, f"{CLASS}\n{timer}", COUNT, "self.on_timeout(1)"))
         self.assertEqual(status, 1)
         self.assertIn("far too often", output)
+
+    def test_shrinking_keeps_the_exception(self):
+        late = f"assert self.last_sent[to] or msg == 'alfa' or len(self.nodes) != 2, 'only if shrunk'{NEXT}{COUNT}"
+        source = edited(FIFO, COUNT, late, "= packet", "= packet; assert number < 5, 'the real one'")
+        self.assertIn("AssertionError: the real one", self.main(source)[1])

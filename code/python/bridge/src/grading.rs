@@ -2,7 +2,7 @@
 
 use crate::projects::Project;
 use crate::reaction::{uncached, work};
-use crate::{host, stage};
+use crate::{host, node, stage};
 use distsys::draw::terminal;
 use distsys::node::ms;
 use distsys::scenarios::{Run, Scenario};
@@ -36,16 +36,14 @@ impl Nodes {
             // With cached reactions, every node would seem deterministic.
             Task::Play { twice: true, .. } => uncached(answer),
             Task::Show { guarantee, .. } if guarantee == SAME_AGAIN.name => uncached(answer),
-            // The shrinker would crash the nodes that have had no event yet, which only distracts.
-            Task::Shrink { run, guarantee }
-                if guarantee == grader::NO_PANIC.name
-                    && run.report(&self.0).is_ok_and(|it| it.trace.records.len() < 30) =>
-            {
-                Answer::Smallest(run.clone())
-            }
-            Task::Shrink { .. } => {
+            Task::Shrink { run, guarantee } => {
+                let is_short = || run.report(&self.0).is_ok_and(|it| it.trace.records.len() < 30);
+                // The shrinker would crash the nodes that have had no event yet, which only distracts.
+                if guarantee == grader::NO_PANIC.name && is_short() {
+                    return Answer::Smallest(run.clone());
+                }
                 LIMIT.set(work() + WORK_TO_SHRINK);
-                let answer = answer();
+                let answer = node::with_same_exception(answer);
                 LIMIT.set(u64::MAX);
                 answer
             }
@@ -67,7 +65,9 @@ impl Player for &Nodes {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
         let mut answers = Vec::new();
         while answers.len() < tasks.len() && !answers.last().is_some_and(enough) {
-            host::tell(&("progress", answers.len(), tasks.len()));
+            if answers.len() % tasks.len().div_ceil(20) == 0 {
+                host::tell(&("progress", answers.len(), tasks.len()));
+            }
             answers.push(self.ask(&tasks[answers.len()]));
         }
         answers

@@ -1,9 +1,9 @@
 //! A Python node as a layer.
 
 use crate::host;
-use crate::pickled::{Disk, Item, Pickled};
+use crate::pickled::{Disk, Item, Pickled, Timer};
 use crate::reaction::{Call, Effect, Event, Observed, Outcome};
-use distsys::layer::{Context, Fact, Layer, Model, NodeId, Nodes, Service, Timing};
+use distsys::layer::{Context, Env, Fact, Layer, Model, NodeId, Nodes, Service, Timing};
 use distsys::scenarios::{AnyWorld, OpenWorld};
 use distsys::service::{Broadcast, Deliver, SendTo};
 use grader::foreign::raise;
@@ -23,6 +23,27 @@ thread_local! {
     static NODES: Cell<u32> = const { Cell::new(0) };
     /// The numbers of events and of requests since a world was last opened.
     static PLAYED: Cell<(u64, u64)> = const { Cell::new((0, 0)) };
+    /// The line of the last exception, and the only line whose exceptions count, if any.
+    static RAISED_IN: Cell<Option<u32>> = const { Cell::new(None) };
+    static WANTED_LINE: Cell<Option<u32>> = const { Cell::new(None) };
+}
+
+/// Runs `act` so that only exceptions in the line of the last one count. Otherwise, the shrinker could exchange one
+/// mistake for another.
+pub(crate) fn with_same_exception<T>(act: impl FnOnce() -> T) -> T {
+    WANTED_LINE.set(RAISED_IN.get());
+    let result = act();
+    WANTED_LINE.set(None);
+    result
+}
+
+/// Ends a run after an exception.
+fn fail(env: &mut Env, message: &str, line: u32) {
+    RAISED_IN.set(Some(line));
+    match WANTED_LINE.get() {
+        Some(wanted) if wanted != line => env.endless = true,
+        _ => raise(env, &format!("{message} (line {line})")),
+    }
 }
 
 /// Opens a world whose nodes know how many they are. Some scenarios do not tell their nodes, so a first world, in
@@ -83,7 +104,7 @@ impl<S: Upper, U: Lower> Python<S, U> {
             let reaction = call.reaction(ctx.clock());
             match &reaction.outcome {
                 Outcome::Choose(bound) => call.choices.push(ctx.choose(*bound)),
-                Outcome::Raised(message) => return raise(ctx.env(), message),
+                Outcome::Raised(message, line) => return fail(ctx.env(), message, *line),
                 Outcome::Done(new, effects) => {
                     if let Some((state, observed)) = new {
                         self.state = Some(reaction.values[*state].clone());
@@ -104,8 +125,8 @@ impl<S: Upper, U: Lower> Python<S, U> {
                 Err(error) => raise(ctx.env(), &format!("it indicates {indication}: {error}")),
             },
             Effect::Store(key, content) => ctx.store(Item(value(key), value(content))),
-            Effect::SetTimer(timer, least, most) => ctx.set_timer(value(timer), least..most),
-            Effect::CancelTimer(timer) => ctx.cancel_timer(value(timer)),
+            Effect::SetTimer(timer, least, most) => ctx.set_timer(Timer(value(timer)), least..most),
+            Effect::CancelTimer(timer) => ctx.cancel_timer(Timer(value(timer))),
         }
     }
 }
@@ -122,7 +143,7 @@ fn count(event: &Event) {
 impl<S: Upper, U: Lower> Layer for Python<S, U> {
     type Implements = S;
     type Uses = U;
-    type Timer = Pickled;
+    type Timer = Timer;
     type Stable = Disk;
     /// Not used, because each scenario gets the model of its worked solution.
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
@@ -136,7 +157,7 @@ impl<S: Upper, U: Lower> Layer for Python<S, U> {
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Pickled>, ctx: &mut Context<Self>) {
         self.handle(Event::Receive(from, msg), ctx);
     }
-    fn on_timeout(&mut self, timer: Pickled, ctx: &mut Context<Self>) {
+    fn on_timeout(&mut self, Timer(timer): Timer, ctx: &mut Context<Self>) {
         self.handle(Event::Timeout(timer), ctx);
     }
     fn on_recovery(mut fresh: Self, disk: Disk, ctx: &mut Context<Self>) -> Self {

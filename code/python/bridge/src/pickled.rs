@@ -61,6 +61,23 @@ impl fmt::Debug for Pickled {
     }
 }
 
+/// The name of a timer.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct Timer(pub(crate) Pickled);
+
+/// Prints a word as Rust prints a variant. Random durations depend on this text, so timers with the same name expire at
+/// the same times in both languages.
+impl fmt::Debug for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        match self.0.text().strip_prefix('\'').and_then(|it| it.strip_suffix('\'')) {
+            Some(word) if !word.is_empty() && word.chars().all(char::is_alphabetic) => {
+                f.write_str(word)
+            }
+            _ => self.0.fmt(f),
+        }
+    }
+}
+
 /// A key of stable storage, and its value.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct Item(pub(crate) Pickled, pub(crate) Pickled);

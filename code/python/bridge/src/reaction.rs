@@ -40,8 +40,8 @@ pub(crate) enum Outcome {
     Done(Option<(usize, Rc<Observed>)>, Vec<Effect>),
     /// The handler must be called again, with one more choice below this bound.
     Choose(u32),
-    /// The handler has raised an exception with this message.
-    Raised(String),
+    /// The handler has raised an exception with this message, in this line.
+    Raised(String, u32),
 }
 
 #[derive(Deserialize)]

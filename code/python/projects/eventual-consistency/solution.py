@@ -57,11 +57,11 @@ class AntiEntropy(EventualStore):
 
     def on_start(self):
         if self.others:
-            self.set_timer("compare", EVERY, 2 * EVERY)
+            self.set_timer("Compare", EVERY, 2 * EVERY)
 
     def on_timeout(self, timer):
         self.send_hashes(self.choose(self.others), ALL)
-        self.set_timer("compare", EVERY, 2 * EVERY)
+        self.set_timer("Compare", EVERY, 2 * EVERY)
 
     def send_hashes(self, to, part):
         self.send(to, ("hashes", part, [self.hash_of(it) for it in parts_of(part)]))

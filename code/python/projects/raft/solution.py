@@ -47,7 +47,7 @@ class Raft(RaftNode):
                 self.send(self.leader, ("forward", number, msg))
 
     def on_timeout(self, timer):
-        if timer == "election":
+        if timer == "Election":
             self.start_election()
         else:
             self.on_heartbeat()
@@ -57,6 +57,8 @@ class Raft(RaftNode):
         kind, *fields = packet
         if kind != "forward" and fields[0] > self.term:
             self.step_down(fields[0])
+            if kind in ("vote_response", "log_response"):
+                self.set_timer("Election", *ELECTION)
         match kind:
             case "vote_request":
                 self.on_vote_request(sender, *fields)
@@ -70,28 +72,29 @@ class Raft(RaftNode):
                 self.on_forward(sender, *fields)
 
     def on_start(self):
-        self.set_timer("election", *ELECTION)
-        self.set_timer("heartbeat", HEARTBEAT)
+        self.set_timer("Election", *ELECTION)
+        self.set_timer("Heartbeat", HEARTBEAT)
 
     def start_election(self):
         self.term, self.voted_for = self.term + 1, self.me
         self.save("term", "voted_for")
-        self.role, self.leader, self.votes = "candidate", None, set()
+        self.role, self.leader, self.votes = "candidate", None, {self.me}
         length = len(self.log)
         request = ("vote_request", self.term, length, self.last_term(length))
-        for node in self.others:
+        for node in self.nodes:
             self.send(node, request)
-        self.set_timer("election", *ELECTION)
-        self.on_vote_response(self.me, self.term, True)
+        self.set_timer("Election", *ELECTION)
 
     def step_down(self, term):
         self.term, self.voted_for = term, None
         self.save("term", "voted_for")
         if self.role == "leader":
-            self.set_timer("election", *ELECTION)
+            self.set_timer("Election", *ELECTION)
         self.role, self.leader = "follower", None
 
     def on_vote_request(self, candidate, term, log_length, log_term):
+        if candidate == self.me and self.role == "leader":
+            return
         own_log = (self.last_term(len(self.log)), len(self.log))
         log_ok = (log_term, log_length) >= own_log
         is_free = self.voted_for in (None, candidate)
@@ -99,7 +102,7 @@ class Raft(RaftNode):
         if granted:
             self.voted_for = candidate
             self.save("voted_for")
-            self.set_timer("election", *ELECTION)
+            self.set_timer("Election", *ELECTION)
         self.send(candidate, ("vote_response", self.term, granted))
 
     def on_vote_response(self, voter, term, granted):
@@ -110,7 +113,7 @@ class Raft(RaftNode):
 
     def lead(self):
         self.role, self.leader = "leader", self.me
-        self.cancel_timer("election")
+        self.cancel_timer("Election")
         self.sent_length = {node: len(self.log) for node in self.others}
         self.acked_length = {node: 0 for node in self.nodes}
         for follower in self.others:
@@ -122,7 +125,7 @@ class Raft(RaftNode):
             for follower in self.others:
                 self.replicate_log(follower)
         self.forward(self.waiting)
-        self.set_timer("heartbeat", HEARTBEAT)
+        self.set_timer("Heartbeat", HEARTBEAT)
 
     def replicate_log(self, follower):
         length = self.sent_length[follower]
@@ -143,7 +146,7 @@ class Raft(RaftNode):
 
     def follow(self, leader):
         self.role = "follower"
-        self.set_timer("election", *ELECTION)
+        self.set_timer("Election", *ELECTION)
         if self.leader != leader:
             self.leader = leader
             self.forward(self.waiting)
@@ -180,7 +183,7 @@ class Raft(RaftNode):
         if success and ack >= self.acked_length[follower]:
             self.sent_length[follower] = self.acked_length[follower] = ack
             self.commit_log_entries()
-        elif not success and self.sent_length[follower] > 0:
+        elif self.sent_length[follower] > 0:
             self.sent_length[follower] -= 1
             self.replicate_log(follower)
 

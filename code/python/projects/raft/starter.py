@@ -47,7 +47,7 @@ class Raft(RaftNode):
                 self.send(self.leader, ("forward", number, msg))
 
     def on_timeout(self, timer):
-        if timer == "election":
+        if timer == "Election":
             self.start_election()
         else:
             self.on_heartbeat()
@@ -57,6 +57,8 @@ class Raft(RaftNode):
         kind, *fields = packet
         if kind != "forward" and fields[0] > self.term:
             self.step_down(fields[0])
+            if kind in ("vote_response", "log_response"):
+                self.set_timer("Election", *ELECTION)
         match kind:
             case "vote_request":
                 self.on_vote_request(sender, *fields)
@@ -70,9 +72,8 @@ class Raft(RaftNode):
                 self.on_forward(sender, *fields)
 
     def on_start(self):
-        """Set both timers: `self.set_timer("election", *ELECTION)`, and the one for
-        heartbeats."""
-        raise NotImplementedError
+        self.set_timer("Election", *ELECTION)
+        self.set_timer("Heartbeat", HEARTBEAT)
 
     def start_election(self):
         """Begin a new term, vote for yourself, and ask all nodes for their votes.
