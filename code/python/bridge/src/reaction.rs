@@ -5,7 +5,7 @@ use crate::pickled::{Disk, Item, Pickled};
 use distsys::layer::{Fact, NodeId, Reading, Time};
 use serde::Deserialize;
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
 /// The estimated size in bytes at which the cache is emptied.
@@ -70,7 +70,18 @@ pub(crate) struct Reaction {
 #[derive(Default)]
 struct Cache {
     reactions: HashMap<Call, Rc<Reaction>>,
+    values: HashSet<Pickled>,
     bytes: usize,
+}
+
+impl Cache {
+    /// Returns the first copy of a value, so that Python is asked for its text only once.
+    fn shared(&mut self, value: Pickled) -> Pickled {
+        self.values.get(&value).cloned().unwrap_or_else(|| {
+            self.values.insert(value.clone());
+            value
+        })
+    }
 }
 
 thread_local! {
@@ -106,15 +117,15 @@ impl Call {
         WORK.set(
             WORK.get() + 20 + self.state.as_ref().map_or(0, |it| it.bytes().len() as u64 / 50),
         );
-        if !reads_clock {
-            CACHE.with_borrow_mut(|cache| {
-                if cache.bytes > MOST_BYTES {
-                    *cache = Cache::default();
-                }
-                cache.bytes += bytes;
+        CACHE.with_borrow_mut(|cache| {
+            if cache.bytes > MOST_BYTES {
+                *cache = Cache::default();
+            }
+            cache.bytes += bytes;
+            if !reads_clock {
                 cache.reactions.insert(self.clone(), Rc::clone(&reaction));
-            });
-        }
+            }
+        });
         reaction
     }
 
@@ -136,7 +147,8 @@ impl Call {
         let head = ("handle", self.me, self.nodes, event, detail, &self.choices, clocks, lengths);
         host::exchange(&head, &values, |(outcome, reads_clock, sizes): (_, _, Vec<_>), mut rest| {
             let next = |(length, shape): (usize, u32)| {
-                Pickled::new(rest.split_off(..length).unwrap_or_default(), shape)
+                let value = Pickled::new(rest.split_off(..length).unwrap_or_default(), shape);
+                CACHE.with_borrow_mut(|cache| cache.shared(value))
             };
             (
                 Rc::new(Reaction { outcome, values: sizes.into_iter().map(next).collect() }),
