@@ -100,10 +100,11 @@ class PythonEditor {
     /** Fills the menu, which is shown once there is a choice. */
     list() {
         const options = this.drafts().map(({ key, draft: { at, text } }) => make("option", { value: key, selected: key === this.stored?.key },
-            `${new Date(at).toLocaleString(undefined, { dateStyle: "short", timeStyle: "short" })}, ${text.split("\n").length} lines`));
+            `${new Date(at).toLocaleString(undefined, { dateStyle: "short", timeStyle: "medium" })}, ${text.split("\n").length} lines`));
         fill(this.menu, !this.stored && make("option", { value: "", selected: true }, "New draft"), ...options);
         this.menu.hidden = this.menu.length < 2;
         this.remover.hidden = this.menu.hidden || !this.stored;
+        this.element.dispatchEvent(new Event("draft"));
     }
 
     /** Returns a line by its number, or the nearest one. @param {number} number */

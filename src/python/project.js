@@ -18,13 +18,18 @@ class PythonProject {
         this.editor.tools.append(button("Download", () => void this.download(), { title: "A folder in which a terminal grades this draft" }));
         fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.bar, this.status),
             box.querySelector("ol"), this.result.above, this.result.below, this.sandbox.element);
+        /** The code that the report is about. @type {string | undefined} */
+        this.graded = undefined;
+        const compare = () => this.status.classList.toggle("python-stale", this.graded !== this.editor.text());
+        this.editor.element.addEventListener("draft", compare);
         // Elsewhere, mdBook turns the page with the arrow keys, and opens the search with S.
         box.addEventListener("keydown", (event) => event.stopPropagation());
     }
 
     async grade() {
         if (this.grader.ariaDisabled) return;
-        const code = this.editor.text();
+        const code = (this.graded = this.editor.text());
+        this.status.classList.remove("python-stale");
         [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = ["true", false, false];
         this.steps.forEach((_, index) => this.mark(index, "not graded"));
         this.result.say();

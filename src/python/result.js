@@ -48,12 +48,13 @@ class PythonResult {
             this.prose(headline, "python-headline"),
             lines.length > 0 && this.listing(lines.map((line) => `line ${line}: ${code.split("\n")[line - 1]?.trim() ?? ""}`).join("\n")),
             says && this.prose(`The broken guarantee: ${says}.`), ending && this.prose(ending),
-            event && this.prose("It goes wrong in this event:"), event && this.listing(event),
+            event && this.prose("It shows in this event, although its cause may be earlier:"), event && this.listing(event),
             ask && this.prose(`Ask yourself: ${ask}`),
             passed && this.prose("Below is one run without faults. Select a node or a packet to add your own."));
         fill(this.below,
             output && this.fold("What your code prints in this run", this.listing(output), true),
-            table && this.fold("The run as text", this.listing(table)),
+            // The lab shows only the end of a long run at first.
+            table && this.fold("The run as text", this.listing(table), Boolean(says) && table.split("\n").length > 14),
             passed ? this.fold("What was tried", this.prose(rest.join("\n").trim())) : address && this.hinter(0));
     }
 

@@ -74,6 +74,12 @@ def message_of(error: BaseException, node: object = None) -> str:
     if isinstance(error, SyntaxError):
         return f"{type(error).__name__}: {error.msg}"
     text = f"{type(error).__name__}: {error!s:.500}".removesuffix(": ")
+    if isinstance(error, NameError) and error.name and hasattr(node, error.name):
+        return f"{text}. Did you mean `self.{error.name}`?"
+    if isinstance(error, TypeError) and text.startswith(
+        ("TypeError: OverLinks.send() takes", "TypeError: OverBroadcast.broadcast() takes")
+    ):
+        return "A packet is one value. To send several, put them into a tuple, as in `(number, msg)`."
     if isinstance(error, TypeError) and "not callable" in text:
         for name in getattr(node, "__dict__", ()):
             if callable(getattr(type(node), name, None)):

@@ -2,6 +2,7 @@
 
 import io
 import json
+import re
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -120,6 +121,9 @@ class Session:
     def hint(self, failure: object) -> Any:
         """Returns the text and the picture of a hint, or None if the run no longer fails."""
         if hint := self.ask({"Hint": failure}):
+            # Before a node's first effect, the grader cannot tell it from the layers below.
+            if "\n  down: _" in hint["text"]:
+                hint["text"] = re.sub(r"(?m)^  (lower|up|down)\b.*\n|(?<=^  )upper\.", "", hint["text"])
             for old, new in _IN_PYTHON.get(self.handlers.node._project, {}).items():
                 hint["text"] = hint["text"].replace(old, new)
         return hint

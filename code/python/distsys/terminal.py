@@ -169,7 +169,7 @@ class Terminal:
             report.says and f"The broken guarantee: {report.says} ({report.guarantee})",
             indent(report.table, "  ") if with_run else "",
             report.ending,
-            report.event and f"It goes wrong in this event:\n{indent(report.event, '  ')}",
+            report.event and f"It shows in this event, although its cause may be earlier:\n{indent(report.event, '  ')}",
             report.output and f"Your code prints in {'this' if with_run else 'one calm'} run:\n{indent(report.output, '  ')}",
             report.ask and f"Ask yourself: {report.ask}",
         ]

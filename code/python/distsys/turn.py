@@ -1,8 +1,9 @@
 """One call of a handler: what the node is told, and the effects that it asks for."""
 
+import sys
 from typing import Any
 
-from .mistakes import Fatal, Mistake, current_line
+from .mistakes import Fatal, Mistake, current_line, own_frames
 from .values import pickled, pickled_name, shape_of, show
 
 MOST_EFFECTS = 20_000
@@ -43,7 +44,8 @@ class Turn:
             raise self.end(Fatal(f"One handler has more than {MOST_EFFECTS:,} effects. Is this an endless loop?"))
         self.effects.append({kind: effect})
         if self.notes is not None:
-            self.notes.append((current_line(), f"{method}({', '.join(map(show, arguments))})"))
+            caller = "".join(f", called from line {it.f_lineno}" for it in own_frames(sys._getframe())[1:2])
+            self.notes.append((current_line(), f"{method}({', '.join(map(show, arguments)):.230}){caller}"))
 
     def end(self, ending: BaseException) -> BaseException:
         """Notes why the handler ends, and returns the exception to raise."""

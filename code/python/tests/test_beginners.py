@@ -29,6 +29,8 @@ MISTAKES = {
     "changed_packet": ("changes that packet", SEND, f"p = [msg]; self.send(to, p)  # here{NEXT}p.append(1)"),
     "flood": ("prints more than", COUNT, "while msg: print(msg)  # here"),
     "seconds": ("not in seconds", COUNT, "self.set_timer('retry', 0.2)  # here"),
+    "no_tuple": ("into a tuple", SEND, "self.send(to, msg, 1)  # here"),
+    "bare_method": ("mean `self.send`", SEND, "send(to, msg)  # here"),
     "swapped_arguments": ("'alfa' is not a node", SEND, "self.send('alfa', to)  # here"),
     "generator": ("`self.rest` cannot be copied", INIT, f"{INIT}; self.rest = (it for it in nodes)  # here"),
     "hidden_method": ("hides the method", INIT, f"{INIT}; self.store = []", COUNT, "self.store(1, 2)  # here"),
@@ -69,3 +71,8 @@ class Beginners(InFolder):
         late = f"assert self.last_sent[to] or msg == 'alfa' or len(self.nodes) != 2, 'only if shrunk'{NEXT}{COUNT}"
         source = edited(FIFO, COUNT, late, "= packet", "= packet; assert number < 5, 'the real one'")
         self.assertIn("AssertionError: the real one", self.main(source)[1])
+
+    def test_a_hint_shows_no_layer_below(self):
+        source = edited(FIFO, COUNT, "self.buffer[to]")
+        self.main(source)
+        self.assertRegex(self.main(source, "--hint")[1], r"event:\n  last_sent: .*\n  expected: .*\n  buffer: {}\n\n")

@@ -76,6 +76,8 @@ export async function testPython(tools) {
         await page.getByText("the worked solution does this").waitFor();
         assert.match(await grade(page, FIFO), /kept every guarantee/);
         assert.equal(await steps(page), "ppppp");
+        await press(page, "Start again");
+        await page.locator(".python-stale").waitFor();
         await page.goto(`${url}ch02-models/2.4-fifo-links.html`);
         assert.ok(await page.getByLabel("I have solved exercise 4.").isChecked());
     });
