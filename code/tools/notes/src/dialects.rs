@@ -35,13 +35,22 @@ pub fn without_comments(text: &str) -> String {
     shown + &text[at..]
 }
 
-/// Returns the places that a pair of these marks encloses, with the marks. Marks in code and in HTML do not count, nor
-/// does an opening one within a word.
+/// Returns the places that a pair of these marks encloses, with the marks. Marks in code do not count, nor do those
+/// in HTML other than a summary, nor does an opening one within a word.
 pub fn between(text: &str, mark: &str) -> Vec<Range<usize>> {
     let (mut found, mut open, mut is_code) = (Vec::new(), None, false);
     for (event, range) in parser(if text.contains(mark) { text } else { "" }).into_offset_iter() {
         match event {
             Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => is_code = !is_code,
+            Event::Start(Tag::HtmlBlock) if open.is_none() => {
+                for Range { start, end } in summaries(text, range) {
+                    found.extend(
+                        between(&text[start..end], mark)
+                            .iter()
+                            .map(|it| start + it.start..start + it.end),
+                    );
+                }
+            }
             Event::Text(_) if !is_code => {
                 for at in text[range.clone()].match_indices(mark).map(|it| range.start + it.0) {
                     // `a == b` is a comparison.

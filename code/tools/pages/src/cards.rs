@@ -71,7 +71,10 @@ pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
     let questions = Questions::read(project, &course, &pages, solutions)?.all;
     let names = names::of(project, &questions)?;
     // A card quotes the paragraph that it links to, so that paragraph must be a published one.
-    let published = solutions::pages(project, solutions)?;
+    let mut published = solutions::pages(project, solutions)?;
+    for page in &mut published {
+        page.text = notes::dialects::without_comments(&page.text);
+    }
     let mut places = place::Places::new(&published);
     let cards = names.into_iter().zip(questions).map(|(name, question)| {
         let place = places.find(&question, name.see());

@@ -102,8 +102,7 @@ pub(crate) fn page(vault: &Vault<'_>, page: &str, content: &str) -> (String, Vec
 
 /// Translates a part of a page.
 pub(crate) fn part(vault: &Vault<'_>, page: &str, text: &str) -> String {
-    let text = without_comments(text);
-    Changes::of(vault, page, &text).applied(&text)
+    Changes::of(vault, page, text).applied(text)
 }
 
 /// Translates only the formulas, in a line of HTML.

@@ -118,7 +118,8 @@ impl<'a> Source<'a> {
         let text = lines.flat_map(|line| [line, "\n"]).collect();
         let (name, path) = (page.name.clone(), page.path.clone());
         let (lines, _) = include::expand(project, &Page { name, path, text });
-        let mut text: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
+        let text: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
+        let mut text = notes::dialects::without_comments(&text);
         if !solutions {
             text = solutions::hidden(page.below_src(), &text)?;
         }

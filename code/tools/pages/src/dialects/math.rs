@@ -37,6 +37,7 @@ pub(super) fn translate(formulas: &[Formula], changes: &mut Changes) {
 fn mathml(formula: &Formula) -> Result<String, String> {
     // The summary of a fold is HTML.
     let latex = formula.latex.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+    let latex = latex.replace(r"\operatorname*", r"\operatorname");
     let mode = if formula.is_block { DisplayMode::Block } else { DisplayMode::Inline };
     // Unlike LaTeX, the editors allow line breaks outside an environment.
     rendered(latex.trim(), mode).or_else(|why| {

@@ -97,6 +97,18 @@ fn cards_have_formulas_links_and_pictures() {
 }
 
 #[test]
+fn a_comment_reaches_neither_the_page_nor_a_card() {
+    let text = "# A\n\n%% secret %% Quorums overlap in one replica.\n\n<details class=\"check\">\n\
+                <summary>Do quorums overlap? %%secret%%</summary>\n\nIn one replica. %%secret%%\n\n</details>\n";
+    let fixture = notebook(text);
+    crate::cards::write(fixture.project(), true).unwrap();
+    let cards = std::fs::read_to_string(fixture.project().src().join("bundles/cards.js")).unwrap();
+    for shown in [cards, translated(text).0] {
+        assert!(shown.contains("Do quorums overlap?") && !shown.contains("secret"), "{shown}");
+    }
+}
+
+#[test]
 fn the_lessons_do_not_change() {
     let project = Project::find().unwrap();
     let vault = Vault::new(&project);
