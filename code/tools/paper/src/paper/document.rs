@@ -146,12 +146,12 @@ pub(super) fn documents(main: &[Node], course: &Course, code: FoldedCode) -> Vec
     documents
 }
 
-/// Returns whether a page is of no use on paper: the page *Review*, and those of the bug zoo, which have riddles.
+/// Returns whether a page is of no use on paper: the page *Review*, those of the bug zoo, which have riddles,
+/// and those with an editor for Python.
 fn is_for_the_screen(page: &[Node]) -> bool {
-    let is_riddle =
-        |node: &Node| matches!(node, Node::Element(element) if element.has_class("riddles"));
+    let is_interactive = |node: &Node| matches!(node, Node::Element(it) if it.has_class("riddles") || it.has_class("python-project"));
     let title = page.iter().find(|node| is(node, "h1")).map(std::slice::from_ref);
-    title.is_some_and(|title| text_of(title) == "Review") || page.iter().any(is_riddle)
+    title.is_some_and(|title| text_of(title) == "Review") || page.iter().any(is_interactive)
 }
 
 /// Returns the section that each id of the chapters is in: `4.1`.
