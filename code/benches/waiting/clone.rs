@@ -1,0 +1,179 @@
+//! A fresh clone of the notebook, and the cost of the commands that are typed in it.
+
+use benches::{below, children};
+use std::fs;
+use std::io::{Read as _, Write as _};
+use std::net::TcpStream;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+use tempfile::TempDir;
+
+const RAFT: &str = "code/src/algorithms/raft/course";
+const PORT: u16 = 4_321;
+
+/// The wait, in seconds.
+pub(crate) struct Cost {
+    pub(crate) wall: f64,
+    pub(crate) cpu: f64,
+}
+
+/// A clone of the repository, and a cargo that knows nothing yet.
+pub(crate) struct Clone(TempDir);
+
+/// The server of the notebook.
+pub(crate) struct Server {
+    pub(crate) child: Child,
+}
+
+impl Server {
+    /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
+    pub(crate) fn rest(&self) -> Result<(), String> {
+        loop {
+            let before = below(self.child.id())?;
+            sleep(Duration::from_secs(2));
+            if below(self.child.id())? - before < 0.4 {
+                return Ok(());
+            }
+        }
+    }
+}
+
+impl Clone {
+    pub(crate) fn new() -> Result<Self, String> {
+        let clone = Clone(TempDir::with_prefix("waiting-").map_err(|error| error.to_string())?);
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let mut git = Command::new("git");
+        run(git.args(["clone", "--quiet"]).arg(root).arg(clone.root()))?;
+        run(clone
+            .cargo(&["fetch", "--quiet", "--manifest-path", "code/Cargo.toml"])
+            .stdin(Stdio::null()))?;
+        Ok(clone)
+    }
+
+    pub(crate) fn root(&self) -> PathBuf {
+        self.0.path().join("notebook")
+    }
+
+    pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
+        let mut cargo = Command::new("cargo");
+        // Cargo has set variables for this program, which name another folder.
+        for (name, _) in std::env::vars_os() {
+            if name.to_string_lossy().starts_with("CARGO") {
+                cargo.env_remove(name);
+            }
+        }
+        // Hides an installed mdBook, which would shorten the wait.
+        let path = std::env::var_os("PATH").unwrap_or_default();
+        let folders = std::env::split_paths(&path).filter(|folder| !folder.join("mdbook").exists());
+        cargo.env("PATH", std::env::join_paths(folders).unwrap_or(path.clone()));
+        cargo
+            .args(arguments)
+            .current_dir(self.root())
+            .env("CARGO_HOME", self.0.path().join("home"));
+        cargo
+    }
+
+    /// Deletes everything that was compiled.
+    pub(crate) fn forget(&self) -> Result<(), String> {
+        fs::remove_dir_all(self.root().join("code/target")).map_err(|error| error.to_string())
+    }
+
+    /// Returns the disk space that the build results take.
+    pub(crate) fn gigabytes(&self) -> Result<f64, String> {
+        let du = Command::new("du").arg("-sk").arg(self.root().join("code/target")).output();
+        let printed = du.map_err(|error| format!("cannot start du: {error}"))?.stdout;
+        let printed = String::from_utf8_lossy(&printed);
+        let kibibytes = printed.split('\t').next().and_then(|size| size.parse::<f64>().ok());
+        kibibytes.map(|size| size * 1024.0 / 1e9).ok_or_else(|| format!("du printed {printed:?}"))
+    }
+
+    /// Returns the cost of a command. A broken guarantee does not count as a failure here.
+    pub(crate) fn book(&self, arguments: &[&str]) -> Result<Cost, String> {
+        cost(&mut self.cargo(&[&["book"], arguments].concat()), &[0, 1])
+    }
+
+    /// Starts a project in this folder beside the notebook, and grades it as it is.
+    pub(crate) fn new_project(&self, template: &str, folder: &str) -> Result<Cost, String> {
+        let folder = self.0.path().join(folder);
+        let made = self.book(&["new", template, &folder.to_string_lossy()])?;
+        let graded = cost(self.cargo(&["test"]).current_dir(&folder), &[1, 101])?;
+        Ok(Cost { wall: made.wall + graded.wall, cpu: made.cpu + graded.cpu })
+    }
+
+    /// Writes the worked solution into a project, and grades it.
+    pub(crate) fn write_raft(&self, folder: &str) -> Result<Cost, String> {
+        let (worked, folder) = (self.root().join(RAFT), self.0.path().join(folder));
+        let with_path = |error: std::io::Error| format!("{}: {error}", worked.display());
+        for file in fs::read_dir(&worked).map_err(with_path)? {
+            let file = file.map_err(with_path)?;
+            let name = file.file_name().to_string_lossy().replace("mod.rs", "lib.rs");
+            let text =
+                fs::read_to_string(file.path()).map_err(with_path)?.replace("crate::", "distsys::");
+            fs::write(folder.join("src").join(name), text).map_err(with_path)?;
+        }
+        cost(self.cargo(&["test"]).current_dir(&folder), &[0])
+    }
+
+    pub(crate) fn edit(&self, file: &str, old: &str, new: &str) -> Result<(), String> {
+        let path = self.root().join(file);
+        let text = fs::read_to_string(&path).map_err(|error| format!("{file}: {error}"))?;
+        if !text.contains(old) {
+            return Err(format!("{file} has no {old:?}"));
+        }
+        fs::write(&path, text.replacen(old, new, 1)).map_err(|error| format!("{file}: {error}"))
+    }
+
+    pub(crate) fn serve(&self) -> Result<Server, String> {
+        let mut command = self.cargo(&["book", "serve", "--port", &PORT.to_string()]);
+        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        let child = command.spawn().map_err(|error| format!("cannot start cargo: {error}"))?;
+        Ok(Server { child })
+    }
+}
+
+/// Returns the cost of a command that must end with one of the statuses in `wanted`.
+pub(crate) fn cost(command: &mut Command, wanted: &[i32]) -> Result<Cost, String> {
+    command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    let (start, spent) = (Instant::now(), children()?);
+    let status = command.status().map_err(|error| format!("cannot start cargo: {error}"))?;
+    match status.code() {
+        Some(code) if wanted.contains(&code) => {
+            Ok(Cost { wall: start.elapsed().as_secs_f64(), cpu: children()? - spent })
+        }
+        _ => Err(format!("{command:?}: {status}")),
+    }
+}
+
+fn run(command: &mut Command) -> Result<(), String> {
+    let status = command.status().map_err(|error| format!("{command:?}: {error}"))?;
+    if status.success() { Ok(()) } else { Err(format!("{command:?}: {status}")) }
+}
+
+/// Returns the cost until the page is as `wanted`.
+pub(crate) fn until(
+    server: &mut Server,
+    name: &str,
+    wanted: impl Fn(&str) -> bool,
+) -> Result<Cost, String> {
+    let (start, spent) = (Instant::now(), below(server.child.id())?);
+    while !page(name).is_ok_and(|page| wanted(&page)) {
+        if let Ok(Some(status)) = server.child.try_wait() {
+            return Err(format!("cargo book serve: {status}"));
+        }
+        sleep(Duration::from_millis(50));
+    }
+    let cpu = below(server.child.id())? - spent;
+    Ok(Cost { wall: start.elapsed().as_secs_f64(), cpu })
+}
+
+/// The page, as the server sends it now.
+fn page(name: &str) -> std::io::Result<String> {
+    let mut server = TcpStream::connect(("127.0.0.1", PORT))?;
+    let path = name.trim_start_matches("src/").replace(".md", ".html");
+    write!(server, "GET /{path} HTTP/1.1\r\nHost: 127.0.0.1:{PORT}\r\nConnection: close\r\n\r\n")?;
+    let mut answer = Vec::new();
+    server.read_to_end(&mut answer)?;
+    Ok(String::from_utf8_lossy(&answer).into_owned())
+}
