@@ -4,8 +4,9 @@ use crate::wire::{Real, decode, encode, put_frame};
 use contract::layer::Time;
 use serde::{Deserialize, Serialize};
 use simulator::What;
+use siphasher::sip::SipHasher13;
 use std::fs::{self, File, OpenOptions};
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::hash::{Hash, Hasher};
 use std::io::{self, Seek as _, SeekFrom, Write};
 use std::path::Path;
 
@@ -85,8 +86,11 @@ fn frames(bytes: &[u8]) -> (Vec<&[u8]>, usize) {
 }
 
 /// Returns a hash of the state, by which states are compared.
+///
+/// Recordings store it, so it is fixed as SipHash-1-3 with a key of zeros. The standard library may change the algorithm
+/// of its `DefaultHasher`.
 pub fn fingerprint(state: &impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
+    let mut hasher = SipHasher13::new_with_keys(0, 0);
     state.hash(&mut hasher);
     hasher.finish()
 }

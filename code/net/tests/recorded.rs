@@ -127,3 +127,12 @@ fn the_text_of_a_client_changes_neither_the_label_nor_the_look_of_a_packet() {
     assert!(!(style().quiet)(packet));
     assert!((style().quiet)("LogRequest(LogRequest { term: 1, suffix: [] })"));
 }
+
+/// The number is that of the first release. If a new Rust feeds a hasher other bytes, stored recordings no longer replay.
+#[test]
+#[cfg(all(target_pointer_width = "64", target_endian = "little"))]
+fn the_fingerprint_of_a_state_never_changes() {
+    let map = std::collections::BTreeMap::from([(1_u32, 'x')]);
+    let state = (7_u8, 1_u64 << 40, -3_i32, "größer", vec![Some(true), None], map);
+    assert_eq!(net::journal::fingerprint(&state), 0xd9eab8c8c80638d);
+}
