@@ -3,6 +3,8 @@
 
 #![allow(dead_code, reason = "each example has a `main`")]
 
+mod released;
+
 #[path = "../examples"]
 mod examples {
     mod chandy_lamport;
