@@ -1,95 +1,176 @@
 //! Gets the pinned version of Pyodide, which is too large for git, when it is first needed.
 
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
-use std::{env, fs};
+use std::time::Duration;
+use std::{env, fs, thread};
 
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use front::project::Project;
 use pages::python::{PYODIDE, PYODIDE_FILES, pyodide_path};
 use sha2::{Digest as _, Sha256};
 
-/// The environment variable that names a folder with the files, for machines without a network.
+/// The environment variable that chooses a [`Source`].
 const VARIABLE: &str = "DISTSYS_PYODIDE";
+
+/// The pauses before the second and the third attempt at a download.
+const PAUSES: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(4)];
+
+/// Where Pyodide comes from.
+enum Source {
+    /// npm, or else its public mirror.
+    Npm,
+    /// The address of a folder on a web server.
+    Mirror(String),
+    Folder(PathBuf),
+    /// The owner publishes without Pyodide.
+    Nowhere,
+}
+
+impl Source {
+    fn of(setting: &OsStr) -> Self {
+        match setting.to_str() {
+            Some("" | "required") => Self::Npm,
+            Some("none") => Self::Nowhere,
+            Some(address) if address.starts_with("http://") || address.starts_with("https://") => {
+                Self::Mirror(address.trim_end_matches('/').to_owned())
+            }
+            _ => Self::Folder(setting.into()),
+        }
+    }
+}
+
+fn setting() -> OsString {
+    env::var_os(VARIABLE).unwrap_or_default()
+}
 
 /// Returns a folder whose files have the right hashes. The error says what to do.
 pub(crate) fn folder(project: &Project) -> Result<PathBuf> {
-    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
-    let _turn = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
-    let cache = project.target().join(format!("tools/pyodide-{PYODIDE}"));
-    let found = match env::var_os(VARIABLE).filter(|it| !it.is_empty()) {
-        Some(given) => checked(given.into()),
-        None => checked(cache.join("package")).or_else(|_| download(&cache)),
-    };
-    found.map_err(|why| {
-        anyhow!(
-            "Python cannot be graded in the page without Pyodide ({why:#}). Try again with a network and with npm or \
-             curl, or set {VARIABLE} to a folder with the files of npm's package pyodide@{PYODIDE}."
-        )
-    })
+    get(project, Source::of(&setting()))
 }
 
-/// Copies Pyodide into a site. Only warns if there is none, because the rest of the site works without it.
+/// Copies Pyodide into a site. If there is none, a build for which the variable is set fails, and any other only warns,
+/// so that a reader can build the notebook without a network.
 pub fn add_to(project: &Project, site: &Path) -> Result<()> {
-    let Ok(from) = folder(project).inspect_err(|why| eprintln!("warning: {why}")) else {
-        return Ok(());
+    add(project, &setting(), site)
+}
+
+fn add(project: &Project, setting: &OsStr, site: &Path) -> Result<()> {
+    let from = match Source::of(setting) {
+        Source::Nowhere => return Ok(()),
+        source => get(project, source),
     };
-    let to = site.join(pyodide_path());
+    if let (Err(why), true) = (&from, setting.is_empty()) {
+        eprintln!("warning: {why}");
+        return Ok(());
+    }
+    let (from, to) = (from?, site.join(pyodide_path()));
     let copy = |(name, ..): (&str, _, _)| fs::copy(from.join(name), to.join(name)).map(drop);
     fs::create_dir_all(&to)
         .and_then(|()| PYODIDE_FILES.into_iter().try_for_each(copy))
         .with_context(|| to.display().to_string())
 }
 
-fn download(cache: &Path) -> Result<PathBuf> {
+fn get(project: &Project, source: Source) -> Result<PathBuf> {
+    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
+    let _turn = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
+    // npm's archive has its files in a folder of this name.
+    let cache = project.target().join(format!("tools/pyodide-{PYODIDE}/package"));
+    let found = match source {
+        Source::Nowhere => bail!("Python is not graded in the page, because {VARIABLE} is `none`."),
+        Source::Folder(folder) => checked(folder),
+        _ if checked(cache.clone()).is_ok() => Ok(cache),
+        Source::Mirror(address) => download(&cache, &PAUSES, || by_curl(&address, &cache)),
+        Source::Npm => download(&cache, &PAUSES, || {
+            let mirror = format!("https://cdn.jsdelivr.net/npm/pyodide@{PYODIDE}");
+            by_npm(&cache).or_else(|first| {
+                by_curl(&mirror, &cache).map_err(|second| anyhow!("{first:#}; {second:#}"))
+            })
+        }),
+    };
+    found.map_err(|why| {
+        anyhow!(
+            "Python cannot be graded in the page without Pyodide ({why:#}). Try again with a network and with npm or \
+             curl, or set {VARIABLE} to a folder with the files of npm's package pyodide@{PYODIDE}, or to `none` to do \
+             without."
+        )
+    })
+}
+
+/// Makes an attempt to fill `folder`, and another after each of the pauses if it has failed.
+fn download<T>(folder: &Path, pauses: &[Duration], attempt: impl Fn() -> Result<T>) -> Result<T> {
     eprintln!("Downloading Pyodide {PYODIDE}, which runs Python in the page …");
-    fs::create_dir_all(cache.join("package")).with_context(|| cache.display().to_string())?;
-    let run = |program: &str, arguments: &[&str]| {
-        let output = Command::new(program).args(arguments).current_dir(cache).output();
-        let output = output.with_context(|| format!("cannot start {program}"))?;
-        let said = String::from_utf8_lossy(&output.stderr);
-        ensure!(
-            output.status.success(),
-            "{program} failed: {}",
-            said.lines().next().unwrap_or_default()
-        );
-        Ok(())
-    };
-    let by_npm = || {
-        let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
-        run(npm, &["pack", "--fetch-retries=0", &format!("pyodide@{PYODIDE}")])?;
-        run("tar", &["-xzf", &format!("pyodide-{PYODIDE}.tgz")])?;
-        checked(cache.join("package"))
-    };
-    let by_curl = || {
-        for (name, ..) in PYODIDE_FILES {
-            let address = format!("https://cdn.jsdelivr.net/npm/pyodide@{PYODIDE}/{name}");
-            run(
-                "curl",
-                &["-fsSL", "--connect-timeout", "15", "-o", &format!("package/{name}"), &address],
-            )?;
+    fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
+    for pause in pauses {
+        match attempt() {
+            Ok(done) => return Ok(done),
+            Err(why) => eprintln!("The download has failed, and is tried again: {why:#}"),
         }
-        checked(cache.join("package"))
-    };
-    by_npm().or_else(|first| by_curl().map_err(|second| anyhow!("{first:#}; {second:#}")))
+        thread::sleep(*pause);
+    }
+    attempt()
+}
+
+fn by_npm(folder: &Path) -> Result<PathBuf> {
+    let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
+    let above = folder.with_file_name("");
+    run(&above, npm, &["pack", "--fetch-retries=0", &format!("pyodide@{PYODIDE}")])?;
+    run(&above, "tar", &["-xzf", &format!("pyodide-{PYODIDE}.tgz")])?;
+    checked(folder.into())
+}
+
+fn by_curl(address: &str, folder: &Path) -> Result<PathBuf> {
+    PYODIDE_FILES.iter().try_for_each(|(name, _, hash)| fetch(address, folder, name, hash))?;
+    Ok(folder.into())
+}
+
+/// Downloads a file, unless an earlier attempt has.
+fn fetch(address: &str, folder: &Path, name: &str, hash: &str) -> Result<()> {
+    if check(&folder.join(name), hash).is_ok() {
+        return Ok(());
+    }
+    // `--speed-time` ends a download that has stalled.
+    let options = ["-fsSL", "--connect-timeout", "15", "--speed-time", "30", "-o", name];
+    run(folder, "curl", &[&options[..], &[&format!("{address}/{name}")]].concat())?;
+    check(&folder.join(name), hash)
+}
+
+fn run(folder: &Path, program: &str, arguments: &[&str]) -> Result<()> {
+    let output = Command::new(program).args(arguments).current_dir(folder).output();
+    let output = output.with_context(|| format!("cannot start {program}"))?;
+    let said = String::from_utf8_lossy(&output.stderr);
+    ensure!(
+        output.status.success(),
+        "{program} failed: {}",
+        said.lines().next().unwrap_or_default()
+    );
+    Ok(())
 }
 
 fn checked(folder: PathBuf) -> Result<PathBuf> {
-    for (name, _, hash) in PYODIDE_FILES {
-        let path = folder.join(name);
-        let bytes = fs::read(&path).with_context(|| path.display().to_string())?;
-        ensure!(
-            format!("{:x}", Sha256::digest(bytes)) == hash,
-            "{} has the wrong hash",
-            path.display()
-        );
-    }
+    PYODIDE_FILES.iter().try_for_each(|(name, _, hash)| check(&folder.join(name), hash))?;
     Ok(folder)
+}
+
+fn check(file: &Path, hash: &str) -> Result<()> {
+    let bytes = fs::read(file).with_context(|| file.display().to_string())?;
+    ensure!(
+        format!("{:x}", Sha256::digest(bytes)) == hash,
+        "{} has the wrong hash",
+        file.display()
+    );
+    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
+    use std::io::{BufRead as _, BufReader, Write as _};
+    use std::net::TcpListener;
+
+    use notes::fixture::Fixture;
+
     use super::*;
 
     #[test]
@@ -99,5 +180,44 @@ mod tests {
             fs::write(folder.path().join(name), vec![0; size]).unwrap();
         }
         assert!(checked(folder.path().into()).unwrap_err().to_string().ends_with("wrong hash"));
+    }
+
+    #[test]
+    fn a_site_lacks_pyodide_only_if_its_owner_says_so() {
+        let fixture = Fixture::new(&[]);
+        let (project, site) = (fixture.project(), fixture.project().root().join("site"));
+        let missing = add(project, project.src().as_os_str(), &site).unwrap_err();
+        assert!(missing.to_string().contains("or to `none`"), "{missing}");
+        add(project, "none".as_ref(), &site).unwrap();
+        assert!(!site.exists());
+    }
+
+    /// Downloads a file from a server on this machine that gives these answers, one for each request.
+    fn fetched(answers: [&'static str; 3]) -> Result<String> {
+        let server = TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = format!("http://{}", server.local_addr().unwrap());
+        thread::spawn(move || {
+            for (answer, client) in answers.iter().zip(server.incoming()) {
+                let mut client = client.unwrap();
+                BufReader::new(&client).lines().map(Result::unwrap).find(String::is_empty);
+                write!(client, "HTTP/1.1 {answer}").unwrap();
+            }
+        });
+        let folder = tempfile::tempdir().unwrap();
+        let (folder, hash) = (folder.path(), format!("{:x}", Sha256::digest("whole")));
+        download(folder, &PAUSES.map(|_| Duration::ZERO), || fetch(&address, folder, "a", &hash))?;
+        Ok(fs::read_to_string(folder.join("a")).unwrap())
+    }
+
+    #[test]
+    #[ignore = "needs curl"]
+    fn a_download_that_is_refused_cut_off_or_wrong_is_tried_three_times() {
+        let busy = "503 Busy\r\nContent-Length: 0\r\n\r\n";
+        let cut_off = "200 OK\r\nContent-Length: 5\r\n\r\nwh";
+        let wrong = "200 OK\r\nContent-Length: 5\r\n\r\nlogin";
+        let whole = "200 OK\r\nContent-Length: 5\r\n\r\nwhole";
+        assert_eq!(fetched([busy, cut_off, whole]).unwrap(), "whole");
+        assert_eq!(fetched([wrong, wrong, whole]).unwrap(), "whole");
+        assert!(fetched([busy, busy, wrong]).unwrap_err().to_string().ends_with("wrong hash"));
     }
 }

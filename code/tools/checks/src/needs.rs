@@ -18,6 +18,7 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
             "--thorough" => (mode == Mode::Thorough, ""),
             "mdBook" => (succeeds("mdbook", &["--version"]), " on the PATH"),
             "Node" => (succeeds("node", &["--version"]), " on the PATH"),
+            "curl" => (succeeds("curl", &["--version"]), " on the PATH"),
             "git" => (succeeds("git", &["--version"]), " on the PATH"),
             "Anki" => {
                 let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
