@@ -17,6 +17,8 @@ use crate::serve::Build;
 
 /// The prefix of supported versions.
 const SERIES: &str = "0.5.";
+/// The oldest supported version of that series. Earlier ones mishandle preprocessors in `mdbook test` (mdBook#2980).
+const OLDEST_PATCH: u32 = 2;
 /// The setting that turns off content hashes in file names, with which an edit would change every page.
 pub const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
 /// The interval at which a build is polled.
@@ -29,7 +31,7 @@ pub fn find(project: &Project) -> Result<PathBuf> {
         return Ok(installed.to_path_buf());
     }
     eprintln!(
-        "There is no mdbook {SERIES}x on the PATH, so its renderer is used. It is compiled only once."
+        "There is no mdbook {SERIES}x ({SERIES}{OLDEST_PATCH} or newer) on the PATH, so its renderer is used. It is compiled only once."
     );
     // The same packages as for this tool, so that the crates that both use are compiled already.
     front::compile::compile(project, &front::programs::tool_arguments("renderer"), &[])
@@ -139,7 +141,8 @@ fn fits(program: &Path) -> bool {
 /// Returns whether the output of `mdbook --version` names a supported version.
 fn version_fits(said: &str) -> bool {
     let version = said.trim().trim_start_matches("mdbook").trim_start().trim_start_matches('v');
-    version.starts_with(SERIES)
+    let patch = version.strip_prefix(SERIES).and_then(|rest| rest.split(['-', ' ']).next());
+    patch.and_then(|patch| patch.parse::<u32>().ok()).is_some_and(|patch| patch >= OLDEST_PATCH)
 }
 
 #[cfg(test)]
@@ -180,7 +183,8 @@ mod tests {
 
     #[test]
     fn only_the_series_the_notebook_is_written_for_fits() {
-        assert!(version_fits("mdbook v0.5.4\n") && version_fits("mdbook 0.5.0"));
+        assert!(version_fits("mdbook v0.5.4\n") && version_fits("mdbook 0.5.2"));
+        assert!(version_fits("mdbook v0.5.10-beta.1") && !version_fits("mdbook v0.5.1"));
         assert!(!version_fits("mdbook v0.4.52\n") && !version_fits("") && !version_fits("0.50.1"));
     }
 
