@@ -1,6 +1,7 @@
 //! A fresh clone of the notebook, and the cost of the commands that are typed in it.
 
 use benches::{below, children};
+use std::ffi::OsString;
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -24,10 +25,30 @@ pub(crate) struct Clone(TempDir);
 
 /// The server of the notebook.
 pub(crate) struct Server {
-    pub(crate) child: Child,
+    child: Child,
+}
+
+impl Drop for Server {
+    /// Also stops the compiler that the server has started, which would disturb the next measurement.
+    fn drop(&mut self) {
+        let _ = Command::new("pkill")
+            .args(["-KILL", "--session", &self.child.id().to_string()])
+            .status();
+        let _ = self.child.wait();
+    }
 }
 
 impl Server {
+    /// Starts a command that begins with `setsid`, so that all of its processes have a session of their own.
+    fn start(mut command: Command) -> Result<Self, String> {
+        command.args(["--port", &PORT.to_string()]);
+        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        command
+            .spawn()
+            .map(|child| Server { child })
+            .map_err(|error| format!("{command:?}: {error}"))
+    }
+
     /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
     pub(crate) fn rest(&self) -> Result<(), String> {
         loop {
@@ -41,11 +62,12 @@ impl Server {
 }
 
 impl Clone {
-    pub(crate) fn new() -> Result<Self, String> {
+    pub(crate) fn new(commit: &str) -> Result<Self, String> {
         let clone = Clone(TempDir::with_prefix("waiting-").map_err(|error| error.to_string())?);
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let mut git = Command::new("git");
         run(git.args(["clone", "--quiet"]).arg(root).arg(clone.root()))?;
+        run(clone.command("git").args(["checkout", "--quiet", commit]))?;
         run(clone
             .cargo(&["fetch", "--quiet", "--manifest-path", "code/Cargo.toml"])
             .stdin(Stdio::null()))?;
@@ -57,27 +79,26 @@ impl Clone {
     }
 
     pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
-        let mut cargo = Command::new("cargo");
-        // Cargo has set variables for this program, which name another folder.
-        for (name, _) in std::env::vars_os() {
-            if name.to_string_lossy().starts_with("CARGO") {
-                cargo.env_remove(name);
-            }
-        }
-        // Hides an installed mdBook, which would shorten the wait.
-        let path = std::env::var_os("PATH").unwrap_or_default();
-        let folders = std::env::split_paths(&path).filter(|folder| !folder.join("mdbook").exists());
-        cargo.env("PATH", std::env::join_paths(folders).unwrap_or(path.clone()));
-        cargo
-            .args(arguments)
-            .current_dir(self.root())
-            .env("CARGO_HOME", self.0.path().join("home"));
+        let mut cargo = self.command("cargo");
+        cargo.args(arguments).env("PATH", path_without_mdbook());
         cargo
     }
 
-    /// Deletes everything that was compiled.
+    fn command(&self, program: &str) -> Command {
+        let mut command = Command::new(program);
+        // Cargo has set variables for this program, which name another folder.
+        for (name, _) in std::env::vars_os() {
+            if name.to_string_lossy().starts_with("CARGO") {
+                command.env_remove(name);
+            }
+        }
+        command.current_dir(self.root()).env("CARGO_HOME", self.0.path().join("home"));
+        command
+    }
+
+    /// Deletes everything that was compiled or built.
     pub(crate) fn forget(&self) -> Result<(), String> {
-        fs::remove_dir_all(self.root().join("code/target")).map_err(|error| error.to_string())
+        run(self.command("git").args(["clean", "--quiet", "-ffdX"]))
     }
 
     /// Returns the disk space that the build results take.
@@ -126,11 +147,23 @@ impl Clone {
     }
 
     pub(crate) fn serve(&self) -> Result<Server, String> {
-        let mut command = self.cargo(&["book", "serve", "--port", &PORT.to_string()]);
-        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
-        let child = command.spawn().map_err(|error| format!("cannot start cargo: {error}"))?;
-        Ok(Server { child })
+        let mut command = self.command("setsid");
+        command.args(["cargo", "book", "serve"]).env("PATH", path_without_mdbook());
+        Server::start(command)
     }
+
+    pub(crate) fn serve_with_mdbook(&self) -> Result<Server, String> {
+        let mut command = self.command("setsid");
+        command.args(["mdbook", "serve", "--hostname", "127.0.0.1"]);
+        Server::start(command)
+    }
+}
+
+/// Returns the PATH without an installed mdBook, which would shorten the wait.
+fn path_without_mdbook() -> OsString {
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    let folders = std::env::split_paths(&path).filter(|folder| !folder.join("mdbook").exists());
+    std::env::join_paths(folders).unwrap_or(path.clone())
 }
 
 /// Returns the cost of a command that must end with one of the statuses in `wanted`.
@@ -160,7 +193,7 @@ pub(crate) fn until(
     let (start, spent) = (Instant::now(), below(server.child.id())?);
     while !page(name).is_ok_and(|page| wanted(&page)) {
         if let Ok(Some(status)) = server.child.try_wait() {
-            return Err(format!("cargo book serve: {status}"));
+            return Err(format!("the server has ended: {status}"));
         }
         sleep(Duration::from_millis(50));
     }

@@ -2,9 +2,11 @@
 //!
 //! The program clones the repository into a temporary folder, gives cargo an empty home there, and then does the same
 //! as a reader, in the same order. Crates are downloaded before the clock starts. With `--tests`, it times `cargo book
-//! test` as well. Linux only: it reads the processor time of child processes from `/proc`.
+//! test` after an edit as well. With `--first-minute`, it measures only the first commands, beside an earlier release.
+//! Linux only: it reads the processor time of child processes from `/proc`.
 
 mod clone;
+mod first_minute;
 
 use benches::{Figure, Section};
 use clone::{Clone, Cost, Server, cost, until};
@@ -16,7 +18,10 @@ const EXAMPLE: &str = "code/examples/chandy_lamport.rs";
 const HISTORY: &str = "code/tests/fuzz/corpus/edn/lines";
 
 fn main() -> Result<(), String> {
-    let clone = Clone::new()?;
+    if std::env::args().any(|argument| argument == "--first-minute") {
+        return first_minute::measure();
+    }
+    let clone = Clone::new("HEAD")?;
     let mut rows = Vec::new();
     let mut row = |name: &str, cost: Result<Cost, String>| -> Result<(), String> {
         let Cost { wall, cpu } = cost?;
@@ -25,7 +30,7 @@ fn main() -> Result<(), String> {
         rows.push(Figure::new(&format!("{name}: processor time"), "CPU s", vec![cpu]));
         Ok(())
     };
-    row("fresh clone → exercise 4 prints its verdict", clone.book(&["exercise", "4"]))?;
+    clone.book(&["exercise", "4"])?;
     clone.edit(FIFO, "self.next_received[from] += 1;", "self.next_received[from] += 2;")?;
     row("one line of the FIFO link changed → exercise 4 again", clone.book(&["exercise", "4"]))?;
     clone.edit(FIFO, "self.next_received[from] += 2;", "self.next_received[from] += 1;")?;
@@ -38,18 +43,16 @@ fn main() -> Result<(), String> {
     own_algorithms(&clone, &mut row)?;
     pages(&clone, &mut row)?;
     examples(&clone, &mut row)?;
-    let mut limited = Vec::new();
     if std::env::args().any(|argument| argument == "--tests") {
-        limited = tests(&clone, &mut row)?;
+        tests(&clone, &mut row)?;
     }
-    let mut section = Section::new(
+    let section = Section::new(
         "A reader types these commands one after the other, in a fresh clone without any compiled crates. The \
          crates were downloaded before. If other programs run on the machine, the processor time says more than the \
          time on the clock.",
         "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --tests --record",
         rows,
     );
-    limited.into_iter().for_each(|(figure, most)| section.add_with_limit(figure, most));
     section.finish("waiting")
 }
 
@@ -66,25 +69,18 @@ fn examples(
     row("then `cargo book build`", clone.book(&["build"]))
 }
 
-/// The tests, from a fresh clone and after an edit. Returns the figures that have a limit, with their limits.
+/// The tests, after an edit.
 fn tests(
     clone: &Clone,
     row: &mut impl FnMut(&str, Result<Cost, String>) -> Result<(), String>,
-) -> Result<Vec<(Figure, f64)>, String> {
-    clone.forget()?;
-    let (first, disk) = (cost(&mut clone.cargo(&["book", "test"]), &[0])?, clone.gigabytes()?);
+) -> Result<(), String> {
+    clone.book(&["test"])?;
     // After an edit, all checks are made, but the recorded outputs of some snippets are stale.
     clone.edit(FIFO, "BTreeMap::new()", "BTreeMap::default()")?;
     row("one line changed → `cargo book test` again", clone.book(&["test"]))?;
     clone.book(&["test", "link"])?;
     clone.edit(FIFO, "BTreeMap::default()", "BTreeMap::new()")?;
-    row("one line changed → `cargo book test link` again", clone.book(&["test", "link"]))?;
-    let name = "fresh clone → `cargo book test`";
-    Ok(vec![
-        (Figure::new(name, "s", vec![first.wall]), 300.0),
-        (Figure::new(&format!("{name}: processor time"), "CPU s", vec![first.cpu]), 600.0),
-        (Figure::new("`code/target` after this test", "GB", vec![disk]), 2.0),
-    ])
+    row("one line changed → `cargo book test link` again", clone.book(&["test", "link"]))
 }
 
 /// The commands of builders, who write algorithms of their own.
@@ -107,13 +103,12 @@ fn pages(
 ) -> Result<(), String> {
     clone.forget()?;
     let mut server = clone.serve()?;
-    let first_page = until(&mut server, PAGE, |page| page.contains("FIFO"));
-    row("fresh clone, no mdBook installed → `cargo book serve` shows the first page", first_page)?;
+    until(&mut server, PAGE, |page| page.contains("FIFO"))?;
     clone.edit(PAGE, "\n## ", "\n## Edited just now: ")?;
     let edited = until(&mut server, PAGE, |page| page.contains("Edited just now"));
     row("a page changed → the browser can show it", edited)?;
     own_pages(clone, &mut server, row)?;
-    server.child.kill().and_then(|()| server.child.wait()).map_err(|error| error.to_string())?;
+    drop(server);
     clone.edit(PAGE, "\n## Edited just now: ", "\n## ")
 }
 
