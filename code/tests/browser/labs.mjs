@@ -2,6 +2,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { drawn, skip, skipUntil } from "./clock.mjs";
 import { FIRST_CLICKS } from "./first-clicks.mjs";
 import { Visitor } from "./visitor.mjs";
 
@@ -68,13 +69,13 @@ const ABILITIES = {
         await slider.evaluate(async (input) => {
             const player = input.parentElement.querySelector(".lab-play");
             player.click();
-            while (input.valueAsNumber <= 2) await new Promise(requestAnimationFrame);
+            for (let frame = 0; input.valueAsNumber <= 2 && frame < 1000; frame += 1) skipTime(50);
             if (player.textContent.includes("Pause")) player.click();
         });
         assert.notEqual(await stage(), end);
         assert.ok(await box.locator(".lab-curtain").evaluate((it) => it.y.baseVal.value < it.ownerSVGElement.viewBox.baseVal.height), "what comes later is veiled");
         const place = await slider.inputValue();
-        await box.page().waitForTimeout(300);
+        await skip(box.page(), 300);
         assert.equal(await slider.inputValue(), place);
         await slider.press("End");
         assert.equal(await stage(), end);
@@ -179,7 +180,7 @@ const ABILITIES = {
         const shown = await picture(box);
         await page.waitForURL(/#lab=/);
         // The address follows a little later than the picture.
-        await page.waitForTimeout(250);
+        await skip(page, 250);
         await page.reload();
         await page.locator(`#${id}.lab-live`).waitFor();
         await more(box);
@@ -280,7 +281,7 @@ export async function testLabs({ open, test, each, barriers }) {
                 await box.getByLabel("delay", { exact: true }).selectOption("1ms..20ms", { force: true });
                 for (let run = 0; run < 8; run += 1) {
                     await box.getByRole("button", { name: "Next seed", includeHidden: true }).dispatchEvent("click");
-                    await box.page().waitForTimeout(100);
+                    await drawn(box.page());
                     const covered = await box.evaluate((root) => {
                         const invites = root.querySelector(".lab-invites");
                         if (!invites) return null;
@@ -545,7 +546,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await centre();
         await engine.continue();
         await page.locator("#lab-raft.lab-live").waitFor();
-        await page.waitForTimeout(200);
+        await drawn(page);
         const [bottom, empty] = await page.locator("#lab-raft").evaluate((root) => {
             const { bottom } = root.getBoundingClientRect();
             const ends = [...root.querySelectorAll(":scope > *, figure.run")].map((part) => part.getBoundingClientRect().bottom);
@@ -677,7 +678,8 @@ export async function testLabs({ open, test, each, barriers }) {
         const { box, page } = await lab(LINKS, "fifo-link");
         const address = await box.evaluate((root) => new Promise((resolve) => {
             /** @type {HTMLElement} */ (root.querySelector("[data-key='Random seed']")).click();
-            setTimeout(() => resolve(location.href), 400);
+            skipTime(400);
+            resolve(location.href);
         }));
         await page.goto("about:blank");
         // The page as it would be with the lab folded away.
@@ -689,20 +691,20 @@ export async function testLabs({ open, test, each, barriers }) {
         await page.goto(String(address));
         await page.locator("#lab-fifo-link.lab-live .lab-play").waitFor();
     };
-    // This test mostly waits for animations, so others run beside it.
-    const firstPage = test("the first page: a run plays by itself, a reader loses packets, and a memory of requests helps", async () => {
+    special["the first page: a run plays by itself, a reader loses packets, and a memory of requests helps"] = async () => {
         const { page, troubles } = await open("introduction");
         const told = page.locator("#start output");
-        const end = () => told.filter({ hasText: /^[✓✗]/ }).waitFor({ timeout: 300_000 });
+        const end = () => skipUntil(told.filter({ hasText: /^[✓✗]/ }));
         await end();
         assert.match(await told.innerText(), /paid twice/);
         await page.getByRole("button", { name: "Play again" }).click();
         await page.getByRole("button", { name: "Restart" }).waitFor();
         const packet = page.getByRole("button", { name: "Packet success" });
         for (let lost = 0; lost < 2; lost += 1) {
+            await skipUntil(packet);
             await packet.press("Enter");
-            await page.locator("#start .stage-lost").waitFor();
-            await packet.waitFor({ state: "detached" });
+            await skipUntil(page.locator("#start .stage-lost"));
+            await skipUntil(packet, { isGone: true });
         }
         await end();
         assert.match(await told.innerText(), /paid three times/);
@@ -715,11 +717,11 @@ export async function testLabs({ open, test, each, barriers }) {
         await page.emulateMedia({ reducedMotion: "reduce" });
         await page.reload();
         await page.locator("#start .stage").waitFor();
-        await page.waitForTimeout(500);
+        await drawn(page);
+        await skip(page, 500);
         assert.equal(await told.innerText(), "", "nothing plays by itself");
-    });
+    };
     await each(Object.entries(special), ([name, body]) => test(name, body));
-    await firstPage;
 
     await test("a page without a lab loads none, and one without code to edit no editor", async () => {
         const { page, troubles } = await open("glossary");

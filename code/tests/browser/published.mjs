@@ -6,6 +6,7 @@ import { spawnSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { basename, dirname, extname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { startPlayground } from "./playground.mjs";
 import { testPython } from "./python.mjs";
 import { testReviewFromDisk } from "./review.mjs";
@@ -20,6 +21,14 @@ const LONGEST = 100_000;
 const MOST_REFERENCES = 1.3;
 /** Of these pages, the first snippet is run where not all are. */
 const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft"];
+
+/** Builds the notebook, and returns its folder. @param {string} root */
+function build(root) {
+    const built = spawnSync("cargo", ["book", "build"], { cwd: root, encoding: "utf8" });
+    const folder = /The notebook is in (.*)\.\n$/.exec(built.stdout)?.[1];
+    if (!folder) throw new Error(`the notebook cannot be built:\n${built.stderr}`);
+    return folder;
+}
 
 /** Serves the files of a folder. @param {string} folder */
 async function serveFiles(folder) {
@@ -46,10 +55,18 @@ async function serveFiles(folder) {
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  */
 export async function testPublished({ root, all, browser, test }) {
-    const built = spawnSync("cargo", ["book", "build"], { cwd: root, encoding: "utf8" });
-    const folder = /The notebook is in (.*)\.\n$/.exec(built.stdout)?.[1];
-    if (!folder) throw new Error(`the notebook cannot be built:\n${built.stderr}`);
+    const folder = process.env.SITE ?? build(root);
     await testReviewFromDisk({ browser, folder, test });
+    await test("a published page has the figure and no lab", async () => {
+        const [page, errors] = [await browser.newPage(), []];
+        page.on("pageerror", (error) => errors.push(String(error)));
+        await page.goto(pathToFileURL(join(folder, "write.html")).href);
+        const box = page.locator("[data-program]").first();
+        await box.scrollIntoViewIfNeeded();
+        assert.match(await box.locator("figcaption").innerText(), /satisfies every guarantee/);
+        assert.deepEqual([await box.getAttribute("data-chapter"), errors], [null, []]);
+        await page.close();
+    });
     const above = await serveFiles(dirname(folder));
     await testPython({ browser, test, url: `${above.url}${basename(folder)}/` });
     above.stop();

@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { installClock, skipUntil } from "./clock.mjs";
 
 const solution = (name) => readFileSync(new URL(`../../python/projects/${name}/solution.py`, import.meta.url), "utf8");
 const FIFO = solution("fifo-link");
@@ -42,6 +43,7 @@ async function downloaded(page, name) {
 const tester = ({ browser, test, url }) => (name, body, project = "fifo-link") => test(`Python: ${name}`, async () => {
     const [context, errors] = [await browser.newContext(), []];
     try {
+        await context.addInitScript(installClock);
         const page = await context.newPage();
         page.on("pageerror", (error) => errors.push(String(error)));
         await page.goto(`${url}python/${project}.html`);
@@ -90,7 +92,7 @@ export async function testPython(tools) {
         await lab.getByRole("slider").press("Home");
         await lab.locator(".lab-line-same", { hasText: "role: 'follower'" }).waitFor();
         await press(lab, "▶ Play");
-        await lab.getByText("role: 'candidate'").first().waitFor({ timeout: 120_000 });
+        await skipUntil(lab.getByText("role: 'candidate'").filter({ visible: true }));
     }, "raft");
 
     await test("beginners' mistakes get their line, and keep the draft", async (page) => {
@@ -111,6 +113,15 @@ export async function testPython(tools) {
         await page.getByText("Stopped.").waitFor();
         assert.deepEqual(await drafts(page), [loopInC]);
         assert.match(await grade(page, "x = 1"), /Nothing was graded/);
+    });
+
+    await test("a draft of release 159baee4 opens whole", async (page) => {
+        const draft = readFileSync(new URL("../../python/tests/released/draft.json", import.meta.url), "utf8");
+        await page.evaluate((draft) => localStorage.setItem("python-draft-released", draft), draft);
+        await page.reload();
+        await page.getByText("A draft of release 159baee4").waitFor();
+        const unzip = "import sys, zipfile; sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read('my-fifo-link/main.py'))";
+        assert.equal(execFileSync("python3", ["-c", unzip, await downloaded(page, "Download")], { encoding: "utf8" }), JSON.parse(draft).text);
     });
 
     await test("no draft is overwritten, and progress carries them all", async (page) => {

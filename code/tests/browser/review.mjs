@@ -128,7 +128,7 @@ const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem
 async function read(page) {
     for (const heading of await page.locator("main h2").all()) {
         await heading.scrollIntoViewIfNeeded();
-        await page.waitForTimeout(50);
+        await heading.evaluate((it) => new Promise((seen) => new IntersectionObserver(() => seen()).observe(it)));
     }
 }
 

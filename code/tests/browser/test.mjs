@@ -4,7 +4,8 @@
 //
 // The page is a path in the book without its extension. With --all, every snippet of the notebook is run as on a
 // published site, and not only a few. CHROMIUM names the browser; NOTEBOOK a
-// server that runs already; ONLY a pattern for the names of the tests to run.
+// server that runs already; SITE the folder of a notebook that is built already; ONLY a pattern for the names of the
+// tests to run; PART the sample or the sweeps (sweeps.mjs).
 // @ts-check
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
@@ -12,6 +13,7 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
+import { installClock, navigationsAfter } from "./clock.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
 import { testExplorers } from "./explorers.mjs";
@@ -23,7 +25,9 @@ import { testPrinting } from "./printing.mjs";
 import { testPublished } from "./published.mjs";
 import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
+import { testServedRuns } from "./served-runs.mjs";
 import { testSnippets } from "./snippets.mjs";
+import { isInPart } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
 
@@ -42,7 +46,7 @@ async function serve() {
     if (process.env.NOTEBOOK) return { url: process.env.NOTEBOOK, stop: () => {} };
     // All of its output passes through here. A server that outlived the tests would otherwise hold their output open,
     // and a program that reads this output to its end would wait for ever.
-    const server = spawn("cargo", ["book", "serve"], { cwd: ROOT, stdio: ["ignore", "pipe", "pipe"] });
+    const server = spawn("cargo", ["book", "serve", "--port", "0"], { cwd: ROOT, stdio: ["ignore", "pipe", "pipe"] });
     server.stderr.pipe(process.stderr);
     process.on("exit", () => server.kill());
     for await (const line of createInterface({ input: server.stdout })) {
@@ -66,6 +70,7 @@ async function open(path, { theme = "light", width = 1200, height = 900, ...rest
     const viewport = { width, height };
     const context = await browser.newContext({ viewport, ...rest });
     opened.getStore()?.push(context);
+    await context.addInitScript(installClock);
     await context.addInitScript((theme) => {
         localStorage.setItem("mdbook-theme", theme);
         window.print = () => {};
@@ -113,7 +118,7 @@ async function run(page, code) {
 
 // ---- the tests ----
 
-const isWanted = (name) => new RegExp(process.env.ONLY ?? "").test(name);
+const isWanted = (name) => new RegExp(process.env.ONLY ?? "").test(name) && isInPart(name);
 let passed = 0;
 let failed = 0;
 
@@ -321,10 +326,9 @@ await test("a long output ends in its box, which the arrow keys scroll", async (
     const box = page.locator(".result").first();
     assert.ok(((await box.boundingBox())?.height ?? Infinity) < 900);
     await box.focus();
-    const address = page.url();
-    await page.keyboard.press("ArrowRight");
-    await page.waitForTimeout(200);
-    assert.equal(page.url(), address);
+    assert.deepEqual(await navigationsAfter(page, "ArrowRight"), []);
+    await box.blur();
+    assert.equal((await navigationsAfter(page, "ArrowRight")).length, 1, "elsewhere, the key turns the page");
 });
 
 await test("the first link leads past the sidebar", async () => {
@@ -360,8 +364,10 @@ await test("a published page sends the snippet with the crate to the Playground"
     assert.match(await run(page, "fn main() {}"), /^You are offline/);
 });
 
+await testServedRuns({ open, test });
+
 server.stop();
 if (isWanted("published")) await testPublished({ root: ROOT, all: ALL, browser, test });
 await browser.close();
 console.log(`${passed} passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+process.exit(failed === 0 && passed > 0 ? 0 : 1);

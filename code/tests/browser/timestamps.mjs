@@ -1,5 +1,6 @@
 // Tests of the diagrams in which the reader types the timestamps: exercises 10 and 12.
 import assert from "node:assert/strict";
+import { navigationsAfter } from "./clock.mjs";
 import { readFileSync } from "node:fs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -119,8 +120,8 @@ export async function testTimestamps({ open, test, barriers }) {
             assert.equal(await student.status.innerText(), "✓ Every timestamp is right.");
             assert.ok(await student.solved.isChecked());
             assert.equal(await page.locator(".progress-tick input:checked").count(), 1);
-            for (const key of ["Tab", "ArrowRight"]) await page.keyboard.press(key);
-            await page.waitForTimeout(200);
+            await page.keyboard.press("Tab");
+            assert.deepEqual(await navigationsAfter(page, "ArrowRight"), []);
             assert.equal(page.url(), address);
             await page.reload();
             assert.match(await student.field("A sends m1").inputValue(), /1/, "the answers survive a reload");

@@ -1,6 +1,7 @@
 // A visitor of one lab, who does only what the page offers.
 
 import assert from "node:assert/strict";
+import { drawn, skipUntil } from "./clock.mjs";
 import { layoutFaults } from "./layout.mjs";
 
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -55,9 +56,7 @@ export class Visitor {
     async resize(screen) {
         await this.box.page().addStyleTag({ content: ".sidebar { display: none !important; } .page-wrapper { margin: 0 !important; transform: none !important; transition: none !important; }" });
         await this.box.page().setViewportSize(screen);
-        await this.box.evaluate(async () => {
-            for (let frame = 0; frame < 4; frame += 1) await new Promise(requestAnimationFrame);
-        });
+        await drawn(this.box.page());
     }
 
     /** Asserts that the lab fits the screen, and that its text can be read. */
@@ -112,7 +111,7 @@ export class Visitor {
 
     /** Waits until a part of the lab has this text. @param {string} part @param {RegExp} text */
     async sees(part, text) {
-        await this.box.locator(part).filter({ hasText: text }).first().waitFor({ state: "attached", timeout: PATIENCE }).catch(async () => {
+        await skipUntil(this.box.locator(part).filter({ hasText: text }), { patience: PATIENCE }).catch(async () => {
             assert.fail(`${part} has ${JSON.stringify(await this.box.locator(part).allTextContents())}, not ${text}`);
         });
     }
@@ -120,7 +119,7 @@ export class Visitor {
     /** Waits until the board is described in these words. @param {RegExp} description */
     async seesOnBoard(description) {
         const board = this.box.locator(".lab-board");
-        await board.getByLabel(description).first().waitFor({ timeout: PATIENCE }).catch(async () => {
+        await skipUntil(board.getByLabel(description).filter({ visible: true }), { patience: PATIENCE }).catch(async () => {
             assert.fail(`the board is ${await board.ariaSnapshot()}, not ${description}`);
         });
     }

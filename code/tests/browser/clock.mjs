@@ -1,0 +1,68 @@
+// Lets tests move a page's time forward, so that none waits for an animation or a timer.
+//
+// Playwright's own clock would replace the browser's frames by timers, and tests of the layout need real frames.
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** The milliseconds of a skipped frame. No animation of the notebook moves further in one frame. */
+const FRAME = 100;
+
+/** Gives a page the function `skipTime`, which calls the frames and timers that are then due. Runs in the page. */
+export function installClock() {
+    const [page, realNow] = [/** @type {any} */ (window), performance.now.bind(performance)];
+    let skipped = 0;
+    performance.now = () => realNow() + skipped;
+    const queues = [["setTimeout", "clearTimeout"], ["requestAnimationFrame", "cancelAnimationFrame"]].map(([start, stop]) => {
+        const [realStart, realStop] = [page[start], page[stop]];
+        /** @type {Map<number, { due: number, run: () => void }>} */
+        const queue = new Map();
+        page[stop] = (/** @type {number} */ id) => void (queue.delete(id), realStop(id));
+        page[start] = (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
+            const run = () => {
+                page[stop](id);
+                callback(...(start === "setTimeout" ? values : [performance.now()]));
+            };
+            const id = realStart(run, delay);
+            queue.set(id, { due: performance.now() + delay, run });
+            return id;
+        };
+        return queue;
+    });
+    page.skipTime = (/** @type {number} */ milliseconds) => {
+        skipped += milliseconds;
+        for (const queue of queues) {
+            for (const [id, { due, run }] of [...queue]) if (queue.has(id) && due <= performance.now()) run();
+        }
+    };
+}
+
+/** Skips time in a page and its frames. @param {Page} page @param {number} milliseconds */
+export async function skip(page, milliseconds) {
+    // A frame that is loading has no clock, and nothing to skip.
+    await Promise.allSettled(page.frames().map((frame) => frame.evaluate(`skipTime(${milliseconds})`)));
+}
+
+/**
+ * Skips frame after frame until there is such an element, or none.
+ * @param {import("playwright-core").Locator} locator
+ * @param {{ isGone?: boolean, patience?: number }} [how] the patience is in real milliseconds
+ */
+export async function skipUntil(locator, { isGone = false, patience = 90_000 } = {}) {
+    const end = Date.now() + patience;
+    while ((await locator.count()) > 0 === isGone) {
+        if (Date.now() > end) throw new Error(`${locator} never ${isGone ? "goes" : "comes"}`);
+        await skip(locator.page(), FRAME);
+    }
+}
+
+/** Waits until the browser has drawn a few frames, and its observers have answered. @param {Page} page */
+export const drawn = (page) => page.evaluate(async () => {
+    for (let frame = 0; frame < 4; frame += 1) await new Promise(requestAnimationFrame);
+});
+
+/** Presses a key, and returns the addresses to which the page then tries to go. @param {Page} page @param {string} key */
+export async function navigationsAfter(page, key) {
+    await page.evaluate("tried = []; navigation.onnavigate = (event) => (tried.push(event.destination.url), event.preventDefault()); 0");
+    await page.keyboard.press(key);
+    return page.evaluate("navigation.onnavigate = null; tried");
+}
