@@ -17,6 +17,8 @@ pub const PDFS: &str = "pdf";
 pub const MAKE_DOWNLOADS: &str = "make-downloads";
 /// Its hidden command that notes which cards have changed.
 pub const DATE_CARDS: &str = "date-cards";
+/// Its hidden command that prints the name of the record which [`DATE_CARDS`] would rewrite.
+pub const UNDATED_CARDS: &str = "undated-cards";
 /// Its hidden command that prints what a copy with hidden solutions gives away. With `pdfs`, it searches these too.
 pub const FIND_SOLUTIONS: &str = "find-solutions";
 /// Its hidden command that prints why the PDFs cannot be searched on this machine, if they cannot.

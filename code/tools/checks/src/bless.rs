@@ -1,9 +1,14 @@
-//! `cargo book bless`: rewrites the golden files, the recordings and the generated tables.
+//! `cargo book bless`: rewrites the golden files, the recordings, the generated tables and the compiled modules.
 
-use anyhow::{Result, anyhow};
+use std::process::Command;
+
+use anyhow::{Error, Result, anyhow, ensure};
 use book::command::{project, unexpected};
 use checks::downloads::date_cards;
+use checks::stamps::MODULES;
 use checks::{Mode, Tests, tables};
+use front::compile::compile;
+use front::programs::tool_arguments;
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
@@ -13,24 +18,38 @@ use snippets::recorded;
 
 pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let project = project()?;
-    let rewrite_tables = || -> Result<()> {
-        tables::bless(&project)?.iter().for_each(|name| println!("{name} rewritten"));
-        Ok(())
-    };
     match arguments.next()? {
-        None => rewrite_tables()?,
-        Some(Arg::Long("outputs")) => {
-            return record(&project, &Externs::build(&project)?);
-        }
-        Some(Arg::Long("tables")) => return rewrite_tables().and_then(|()| date_cards(&project)),
-        Some(other) => return Err(unexpected(other)),
+        None => without_modules(&project),
+        Some(Arg::Long("all")) => without_modules(&project).and_then(|()| modules(&project)),
+        Some(Arg::Long("outputs")) => record(&project, &Externs::build(&project)?),
+        Some(Arg::Long("tables")) => rewrite_tables(&project).and_then(|()| date_cards(&project)),
+        Some(other) => Err(unexpected(other)),
     }
-    let compiled = checks::compile(&project, Tests::All)?;
-    record(&project, &compiled.externs)?;
+}
+
+fn without_modules(project: &Project) -> Result<()> {
+    rewrite_tables(project)?;
+    let compiled = checks::compile(project, Tests::All)?;
+    record(project, &compiled.externs)?;
     let blessed = checks::run_only(&compiled, Mode::Bless);
     blessed.map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;
     // Cards show pictures from golden files.
-    date_cards(&project)
+    date_cards(project)
+}
+
+/// Compiles the modules that are stale. This comes last, so that code that fails a test is never compiled into them.
+fn modules(project: &Project) -> Result<()> {
+    for module in MODULES.iter().filter(|module| module.check(project).is_some()) {
+        let program = compile(project, &tool_arguments("maintenance"), &[]).map_err(Error::msg)?;
+        let status = Command::new(program).args(module.command.split(' ')).status()?;
+        ensure!(status.success(), "`cargo book {}` has failed", module.command);
+    }
+    Ok(())
+}
+
+fn rewrite_tables(project: &Project) -> Result<()> {
+    tables::bless(project)?.iter().for_each(|name| println!("{name} rewritten"));
+    Ok(())
 }
 
 /// Records the outputs of the snippets, and the pictures of `{{#run}}`.

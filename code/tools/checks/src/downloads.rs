@@ -4,7 +4,7 @@
 use std::process::Command;
 
 use anyhow::{Context as _, Error, Result, ensure};
-use book::offers::{DATE_CARDS, FIND_SOLUTIONS, WITHOUT_PDFS};
+use book::offers::{DATE_CARDS, FIND_SOLUTIONS, UNDATED_CARDS, WITHOUT_PDFS};
 use front::compile::compile;
 use front::programs::tool_arguments;
 use front::project::Project;
@@ -35,6 +35,13 @@ pub(crate) fn hidden_solutions(project: &Project, summary: &mut Summary, with_pd
 pub fn date_cards(project: &Project) -> Result<()> {
     print!("{}", paper(project, &[DATE_CARDS])?);
     Ok(())
+}
+
+/// Checks that [`date_cards`] has noted every change of a card.
+pub(crate) fn check_card_times(project: &Project) -> Result<CheckResult> {
+    let what = "a card has changed since its time was recorded: run `cargo book bless --tables`";
+    let records = paper(project, &[UNDATED_CARDS])?;
+    Ok(CheckResult::Checked(records.lines().map(|file| Problem::new(file, what)).collect()))
 }
 
 /// Compiles and runs `paper`, and returns its output.

@@ -5,6 +5,7 @@ mod commands;
 mod coverage;
 mod crates;
 pub mod downloads;
+pub mod generated;
 #[cfg(test)]
 mod layout;
 mod lessons;
@@ -19,6 +20,7 @@ mod pseudocode;
 mod registry;
 mod rendered;
 mod report;
+pub mod stamps;
 mod study;
 mod summary;
 pub mod tables;
@@ -163,17 +165,10 @@ pub fn run_published(project: &Project) -> Result<()> {
     summary.end()
 }
 
-/// Types the commands that README and the pages print, and checks that the first of them compiles no algorithm. Also checks
-/// the course's tables, which [`run`] leaves out as soon as a page or a question looks like an owner's.
+/// Types the commands that README and the pages print, and checks the recorded runs and the course's tables.
 pub fn run_commands(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
-    summary.add("recorded runs", || {
-        let (passed, problems) = pages::runs::recorded::check(project, &Page::all(project)?);
-        anyhow::Ok(CheckResult::Counted(passed, problems))
-    });
-    summary.add("tables of the course", || {
-        tables::check_course(project).map(|(fresh, stale)| CheckResult::Counted(fresh, stale))
-    });
+    generated::check_recordings_and_tables(project, &mut summary);
     summary.add("commands", || commands::check(project));
     summary.end()
 }

@@ -27,6 +27,9 @@ fn test(mut arguments: Parser) -> Result<()> {
             Arg::Long("commands") if topic.is_none() => {
                 return no_more(arguments).and_then(|()| checks::run_commands(&project()?));
             }
+            Arg::Long("generated") if topic.is_none() => {
+                return no_more(arguments).and_then(|()| checks::generated::run(&project()?));
+            }
             Arg::Long("all") => tier = Some(Tests::All),
             Arg::Long("rest") => tier = tier.or(Some(Tests::Rest)),
             Arg::Long("thorough") => is_thorough = true,

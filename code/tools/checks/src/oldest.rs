@@ -1,6 +1,6 @@
 //! Checks that all files name the same oldest version of Rust, and that no dependency needs a newer one.
 //!
-//! `.ci/run` compiles the libraries and programs with that compiler, but not the dependencies of tests or of other
+//! `.ci/run all` compiles the libraries and programs with that compiler, but not the dependencies of tests or of other
 //! systems. The workflow runs all tests with it.
 
 use std::collections::BTreeSet;

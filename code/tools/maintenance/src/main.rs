@@ -21,17 +21,11 @@ fn main() -> ExitCode {
 fn labs(mut arguments: Parser) -> Result<()> {
     let project = project()?;
     match arguments.next()? {
-        None => labs::write(&project, false),
+        None | Some(Arg::Long("record")) => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
         Some(Arg::Long("python")) => labs::python::write(&project),
-        Some(Arg::Long("record")) => labs::record(&project),
-        Some(Arg::Long("check")) => report(|| {
-            labs::warnings(&project)?.iter().for_each(|warning| eprintln!("warning: {warning}"));
-            let (same, mut problems) = labs::check(&project)?;
-            problems.extend(labs::python::check(&project)?);
-            Ok(CheckResult::Counted(same, problems))
-        }),
-        Some(Arg::Long("compare")) => report(|| labs::compare(&project)),
+        Some(Arg::Long("check")) => report("compiled modules", || labs::check(&project)),
+        Some(Arg::Long("compare")) => report("runs of the labs", || labs::compare(&project)),
         Some(other) => Err(unexpected(other)),
     }
 }
@@ -49,8 +43,8 @@ fn mutants(mut arguments: Parser) -> Result<()> {
 }
 
 /// Makes a check of the labs, and prints its result.
-fn report(check: impl FnOnce() -> Result<CheckResult>) -> Result<()> {
+fn report(name: &str, check: impl FnOnce() -> Result<CheckResult>) -> Result<()> {
     let mut summary = Summary::default();
-    summary.add("runs of the labs", check);
+    summary.add(name, check);
     summary.end()
 }

@@ -1,21 +1,20 @@
 //! Says at a compiled lab that it shows the published code, once the owner has edited one of its algorithms.
 //!
-//! `cargo book labs` records a hash of each source file that a lab runs. `cargo book labs --check` only warns of an
-//! edit, so no test fails because of this record.
+//! The stamp of the labs has a hash of each source file from which they were compiled.
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::PathBuf;
 
-use anyhow::{Context as _, Result};
 use front::project::Project;
-use sha2::{Digest, Sha256};
-use snippets::bundle::tokens::tokens;
+use snippets::bundle::tokens::without_comments;
+
+use crate::code_hash;
+
+/// The stamp of the labs, from the root of the notebook.
+pub const STAMP: &str = "src/lab/generated/sources.txt";
 
 /// The folder of the algorithms, from the root of the notebook.
 const ALGORITHMS: &str = "code/src/algorithms";
-
-const HEADER: &str = "# Made by `cargo book labs`: the lab, a file of code/src/algorithms that it runs, and a hash of that code.\n";
 
 /// Each lab, the scenario that it plays, and the modules of its layers, from the top. The `mod.rs` beside a module
 /// counts, too. The algorithms that a reader can put beside a lab's own do not.
@@ -67,25 +66,6 @@ const LABS: [(&str, Option<&str>, &str); 21] = [
     ),
 ];
 
-/// Returns the path of the record.
-pub fn path(project: &Project) -> PathBuf {
-    project.src().join("lab/generated/algorithms.txt")
-}
-
-/// Records that the labs were compiled from the algorithms as they are now.
-pub fn record(project: &Project) -> Result<()> {
-    let mut text = HEADER.to_owned();
-    for (lab, _, modules) in LABS {
-        for file in files(modules) {
-            let hash =
-                hash(project, &file).with_context(|| format!("cannot read {ALGORITHMS}/{file}"))?;
-            text += &format!("{lab} {file} {hash}\n");
-        }
-    }
-    let path = path(project);
-    fs::write(&path, text).with_context(|| project.name_of(&path))
-}
-
 /// Returns the files of these modules, with the `mod.rs` of their folders.
 fn files(modules: &str) -> BTreeSet<String> {
     let folder =
@@ -94,35 +74,32 @@ fn files(modules: &str) -> BTreeSet<String> {
     both.flatten().collect()
 }
 
-/// Returns the files that differ from the record, with the labs that run them. `is_wanted` chooses the labs.
-pub fn edited(project: &Project, is_wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
-    let record = fs::read_to_string(path(project)).unwrap_or_default();
-    let differs = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
-        [lab, file, recorded]
-            if is_wanted(lab) && hash(project, file).as_deref() != Some(recorded) =>
-        {
-            Some((lab.to_owned(), file.to_owned()))
-        }
-        _ => None,
-    };
-    record.lines().filter_map(differs).collect()
+/// Returns whether an algorithm's file differs from the stamp. A new module in its folder does not count.
+fn is_edited(project: &Project, stamp: &str, file: &str) -> bool {
+    let path = format!("{ALGORITHMS}/{file}");
+    let text = fs::read_to_string(project.root().join(&path)).unwrap_or_default();
+    !stamp.contains(&format!("{path} {}", code_hash::of_items(&without_comments(&text))))
 }
 
 /// Puts a notice before each lab of a page that runs an edited file.
 pub(crate) fn with_notices(project: &Project, content: &str) -> String {
-    let opening = |lab: &str| format!("<div class=\"lab run\" id=\"lab-{lab}\"");
+    let mut content = content.to_owned();
     if !content.contains("<div class=\"lab run\"") {
-        return content.to_owned();
+        return content;
     }
-    let edited = edited(project, |lab| content.contains(&opening(lab)));
-    LABS.iter().fold(content.to_owned(), |content, &(lab, scenario, _)| {
-        let files = edited.iter().filter(|(of, _)| of == lab);
-        let files: Vec<String> = files.map(|(_, file)| format!("<code>{file}</code>")).collect();
-        match files.is_empty() {
-            true => content,
-            false => content.replace(&opening(lab), &(notice(&files, scenario) + &opening(lab))),
+    let Ok(stamp) = fs::read_to_string(project.root().join(STAMP)) else { return content };
+    for (lab, scenario, modules) in LABS {
+        let opening = format!("<div class=\"lab run\" id=\"lab-{lab}\"");
+        if !content.contains(&opening) {
+            continue;
         }
-    })
+        let edited = files(modules).into_iter().filter(|file| is_edited(project, &stamp, file));
+        let edited: Vec<_> = edited.map(|file| format!("<code>{file}</code>")).collect();
+        if !edited.is_empty() {
+            content = content.replace(&opening, &(notice(&edited, scenario) + &opening));
+        }
+    }
+    content
 }
 
 fn notice(files: &[String], scenario: Option<&str>) -> String {
@@ -139,28 +116,23 @@ fn notice(files: &[String], scenario: Option<&str>) -> String {
     )
 }
 
-/// Returns a hash of a file's code. Comments, white space and declarations of modules do not count, so that a better
-/// explanation, or a new algorithm in the same folder, changes nothing.
-fn hash(project: &Project, file: &str) -> Option<String> {
-    let text = fs::read_to_string(project.root().join(ALGORITHMS).join(file)).ok()?;
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-    let words: Vec<&str> = match tokens(&text) {
-        Ok(tokens) => tokens.iter().map(|token| token.text).collect(),
-        Err(_) => vec![&text],
-    };
-    let counts = |statement: &&[&str]| {
-        !matches!(statement, ["pub", "mod", _, ";"] | ["mod", _, ";"] | ["pub", "use", ..])
-    };
-    let code: Vec<&str> =
-        words.split_inclusive(|word| *word == ";").filter(counts).flatten().copied().collect();
-    Some(Sha256::digest(code.join(" ")).iter().take(8).map(|byte| format!("{byte:02x}")).collect())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use notes::fixture::Fixture;
     use notes::page::files_below;
+    use std::path::PathBuf;
+
+    /// Stamps the algorithms, as a build of the labs does.
+    fn record(project: &Project) {
+        let line = |path: PathBuf| {
+            let hash = code_hash::of_rust(&fs::read_to_string(&path).unwrap());
+            format!("{} {hash}\n", project.name_of(&path))
+        };
+        let files = files_below(&project.root().join(ALGORITHMS), "rs").unwrap();
+        fs::write(project.root().join(STAMP), String::from_iter(files.into_iter().map(line)))
+            .unwrap();
+    }
 
     fn golden(project: &Project) -> Vec<PathBuf> {
         let is_lab =
@@ -184,7 +156,7 @@ mod tests {
                 .map(|path| (path.as_str(), "fn next(n: u64) -> u64 {\n    n + 1\n}\n"));
             let fixture =
                 Fixture::new(&code.chain([("src/lab/generated/time.js", "")]).collect::<Vec<_>>());
-            record(fixture.project()).unwrap();
+            record(fixture.project());
             let labs = golden(&Project::find().unwrap());
             Notebook(fixture, labs.iter().map(|path| fs::read_to_string(path).unwrap()).collect())
         }
@@ -218,7 +190,7 @@ mod tests {
         assert!(page.contains(
             "changes to <code>link/fifo.rs</code>; write <code>&#123;&#123;#run fifo-link&#125;"
         ));
-        record(notebook.0.project()).unwrap();
+        record(notebook.0.project());
         assert!(notebook.noticed().is_empty());
     }
 
@@ -247,6 +219,10 @@ mod tests {
     fn every_lab_that_runs_an_algorithm_is_listed() {
         let labs = golden(&Project::find().unwrap());
         assert!(labs.len() >= LABS.len());
+        let algorithms = Project::find().unwrap().root().join(ALGORITHMS);
+        for file in LABS.iter().flat_map(|lab| files(lab.2)) {
+            assert!(algorithms.join(&file).is_file(), "LABS names {file}");
+        }
         for path in labs {
             let html = fs::read_to_string(&path).unwrap();
             let is_listed =

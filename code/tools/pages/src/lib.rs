@@ -5,6 +5,7 @@
 
 pub mod cards;
 mod chapters;
+pub mod code_hash;
 pub mod contents;
 mod dedent;
 pub mod diagrams;

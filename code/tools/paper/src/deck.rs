@@ -20,7 +20,7 @@ use sha2::{Digest, Sha256};
 
 use crate::tree::{Node, parse, write};
 use collection::Note;
-use times::Times;
+use times::{Record, Times};
 
 /// Name of the deck in Anki.
 const NAME: &str = "Distributed Systems, runnable";
@@ -55,12 +55,21 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
 
 /// Records when each card last changed. Returns the name of the record if it was out of date.
 pub fn bless(project: &Project) -> Result<Option<&'static str>> {
+    new_record(project)?.map(|record| record.write(project)).transpose()
+}
+
+/// Returns the name of the record that [`bless`] would rewrite.
+pub fn stale_record(project: &Project) -> Result<Option<&'static str>> {
+    Ok(new_record(project)?.map(|record| record.file))
+}
+
+fn new_record(project: &Project) -> Result<Option<Record>> {
     let mut settings = book_toml::settings(project)?;
     settings.hides_solutions = false;
     let mut times = Times::read(project);
     notes(project, &Course::read(project).map_err(Error::msg)?, &settings, &mut times)?;
     time_of_type(&mut times);
-    if cards::own_work(project)?.is_some() { times.record_own() } else { times.record() }
+    Ok(if cards::own_work(project)?.is_some() { times.own_record() } else { times.record() })
 }
 
 /// Returns when the note type last changed: its fields, templates and styles.

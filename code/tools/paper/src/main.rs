@@ -23,6 +23,10 @@ fn main() -> ExitCode {
             deck::bless(&project()?)?.iter().for_each(|name| println!("{name} rewritten"));
             Ok(())
         }
+        offers::UNDATED_CARDS => {
+            deck::stale_record(&project()?)?.iter().for_each(|name| println!("{name}"));
+            Ok(())
+        }
         offers::FIND_SOLUTIONS => {
             let problems = published::check(&project()?, arguments.next()?.is_some())?;
             problems.iter().for_each(|Problem { file, what, .. }| println!("{file}\t{what}"));

@@ -1,9 +1,11 @@
 //! Compiles the package `lab` to WebAssembly.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::SystemTime;
 
 use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
@@ -12,9 +14,19 @@ use snippets::externs::artifacts;
 
 use super::share::Modules;
 use super::toolchain::Toolchain;
-use super::{FAST, modules, wasm};
+use super::{inputs, modules, wasm};
 
 const TARGET: &str = "wasm32-unknown-unknown";
+
+/// Modules of the labs with the longest runs, which are compiled for speed more than for size.
+pub(super) const FAST: [&str; 2] = ["consensus", "replication"];
+
+/// The result of a build.
+pub(super) struct Built {
+    pub(super) modules: Modules,
+    /// The files that went into the modules, from the root of the notebook.
+    pub(super) inputs: BTreeSet<String>,
+}
 
 /// The optimisation effort for the modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +42,7 @@ pub(super) enum Effort {
 const USED_IN_PART: [&str; 3] = ["lab", "lectures", "zoo"];
 
 /// Compiles all modules to WebAssembly.
-pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> Result<Modules> {
+pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> Result<Built> {
     let names = modules(project)?;
     let (fast, small) = names.iter().cloned().partition(|name| FAST.contains(&name.as_str()));
     let groups: Vec<(_, Vec<_>)> = match effort {
@@ -47,12 +59,12 @@ pub(super) fn all(project: &Project, toolchain: &Toolchain, effort: Effort) -> R
         cargo.args((!builds.is_empty()).then_some("--quiet"));
         builds.push(cargo);
     }
-    run(toolchain, builds)
+    run(project, toolchain, builds)
 }
 
-/// Runs these builds, and returns the modules that they make.
-pub(super) fn run(toolchain: &Toolchain, builds: Vec<Command>) -> Result<Modules> {
-    let mut built = Modules::new();
+/// Runs these builds.
+pub(super) fn run(project: &Project, toolchain: &Toolchain, builds: Vec<Command>) -> Result<Built> {
+    let (start, mut made) = (SystemTime::now(), Vec::new());
     // The profiles are compiled side by side, because each keeps only one core busy for a long time.
     for output in checks::side_by_side(builds, |mut cargo| cargo.output()) {
         let output = output.context("cannot start cargo")?;
@@ -61,14 +73,17 @@ pub(super) fn run(toolchain: &Toolchain, builds: Vec<Command>) -> Result<Modules
             "the labs do not compile to WebAssembly with {}: see above",
             toolchain.version()?
         );
-        for (name, path) in
-            artifacts(&String::from_utf8_lossy(&output.stdout)).iter().filter_map(module)
-        {
-            let read = || wasm::without_custom_sections(&fs::read(path)?);
-            built.insert(name.to_owned(), read().with_context(|| path.to_owned())?);
-        }
+        made.extend(artifacts(&String::from_utf8_lossy(&output.stdout)));
     }
-    Ok(built)
+    let (mut modules, mut files) = (Modules::new(), Vec::new());
+    for (name, path) in made.iter().filter_map(module) {
+        let read = || wasm::without_custom_sections(&fs::read(path)?);
+        modules.insert(name.to_owned(), read().with_context(|| path.to_owned())?);
+        files.push(path.into());
+    }
+    let inputs = inputs::of(project, &made, &files)?;
+    inputs::ensure_unchanged(project, &inputs, start)?;
+    Ok(Built { modules, inputs })
 }
 
 /// Returns the name and the file of an artifact that is a module.
@@ -97,6 +112,8 @@ pub(super) fn command(
     }
     cargo.env("CARGO_ENCODED_RUSTFLAGS", flags(project, &toolchain.sysroot()?));
     cargo.env("CARGO_INCREMENTAL", "0");
+    // With one of these, the zoo would have a single mutant.
+    cargo.env_remove("DISTSYS_ONLY_MUTANT").env_remove("DISTSYS_ONLY_TWIN");
     Ok(cargo)
 }
 

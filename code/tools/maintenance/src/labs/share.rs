@@ -10,8 +10,9 @@ use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use sha2::{Digest, Sha256};
 
+use super::build::FAST;
+use super::pack;
 use super::wasm::Module;
-use super::{FAST, pack};
 
 /// Modules in WebAssembly, by name.
 pub(super) type Modules = BTreeMap<String, Vec<u8>>;

@@ -74,6 +74,8 @@ impl Toolchain {
         cargo.env("RUSTC_BOOTSTRAP", "1");
         cargo.args(["-Zbuild-std=std", "-Zbuild-std-features=optimize_for_size"]);
         cargo.arg("-Zprofile-hint-mostly-unused");
+        // Cargo would otherwise go by dates, and miss a changed file that is older than its last build.
+        cargo.arg("-Zchecksum-freshness");
         cargo
     }
 

@@ -1,7 +1,7 @@
 //! Recorded pictures of the `{{#run}}`s on the notebook's own pages, so that a fresh clone shows its first page without
 //! compiling the algorithms.
 //!
-//! A recording has a hash of all code that draws it. After an edit the hash no longer fits, and the code is compiled
+//! A recording has a hash of all code that draws it, without comments. After an edit the hash no longer fits, and the code is compiled
 //! and run instead. On the pages for study, only an edit of the example has this effect: they have so many runs that
 //! every edit of an algorithm would otherwise wait for all of them. `cargo book bless` writes the file.
 
@@ -13,9 +13,10 @@ use front::project::Project;
 use notes::page::{Page, sources_below};
 use notes::problem::Problem;
 use serde_json::{Map, Value, json};
-use sha2::{Digest, Sha256};
+use snippets::bundle::tokens::without_comments;
 
 use super::program::{self, Drawn};
+use crate::code_hash;
 
 /// The file of the recordings, from the root of the notebook.
 pub const FILE: &str = "code/tools/pages/runs.json";
@@ -111,12 +112,12 @@ fn hash_of_sources(project: &Project, run: &str, code: Unchanged) -> Result<Stri
             files.extend(sources_below(&project.code().join(folder))?);
         }
     }
-    let mut hasher = Sha256::new();
+    let mut all = String::new();
     for file in files {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
-        hasher.update(text.replace("\r\n", "\n"));
+        all += &without_comments(&text);
     }
-    Ok(hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect())
+    Ok(code_hash::of_bytes(all))
 }
 
 #[cfg(test)]
@@ -135,6 +136,9 @@ mod tests {
         let drawn = Drawn { html: "<svg>\n</svg>\n".into(), has_lab: true };
         write(FILE, &json!({ "id": recording(project, run, &drawn).unwrap() }).to_string());
         write(others[0], "edited");
+        for source in sources {
+            write(source, "// A comment.\n");
+        }
         let find = |id, code| find(project, id, run, code);
         assert_eq!(
             (find("id", Unchanged::All), find("other", Unchanged::All)),

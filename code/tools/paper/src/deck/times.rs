@@ -71,23 +71,33 @@ impl Times {
         }
     }
 
-    /// Writes the course's record if it is out of date, and then returns its name.
-    pub(super) fn record(mut self) -> Result<Option<&'static str>> {
+    /// Returns the course's record as it should be, if it is out of date.
+    pub(super) fn record(mut self) -> Option<Record> {
         self.latest.retain(|id, _| is_of_the_course(id) || self.recorded.contains_key(id));
-        self.update(RECORD, &self.recorded)
+        Record::replacing(RECORD, &self.recorded, self.latest)
     }
 
-    /// Writes the owner's record if it is out of date, and then returns its name.
-    pub(super) fn record_own(mut self) -> Result<Option<&'static str>> {
+    /// Returns the owner's record as it should be, if it is out of date.
+    pub(super) fn own_record(mut self) -> Option<Record> {
         self.latest.retain(|id, it| !is_of_the_course(id) || self.recorded.get(id) != Some(it));
-        self.update(OWN_RECORD, &self.own)
+        Record::replacing(OWN_RECORD, &self.own, self.latest)
+    }
+}
+
+/// The new content of a record.
+pub(super) struct Record {
+    pub(super) file: &'static str,
+    entries: Entries,
+}
+
+impl Record {
+    fn replacing(file: &'static str, old: &Entries, entries: Entries) -> Option<Self> {
+        (entries != *old).then_some(Self { file, entries })
     }
 
-    fn update(&self, file: &'static str, old: &Entries) -> Result<Option<&'static str>> {
-        if self.latest == *old {
-            return Ok(None);
-        }
-        write(&self.root.join(file), &self.latest).map(|()| Some(file)).context(file)
+    /// Writes the file, and returns its name.
+    pub(super) fn write(self, project: &Project) -> Result<&'static str> {
+        write(&project.root().join(self.file), &self.entries).map(|()| self.file).context(self.file)
     }
 }
 
@@ -128,7 +138,7 @@ mod tests {
             time
         };
         assert_eq!([deck(10, "a\nb"), deck(20, "a\r\nb"), deck(30, "c")], [10, 10, 30]);
-        assert_eq!(at(40).record_own().unwrap(), Some(OWN_RECORD));
+        assert_eq!(at(40).own_record().unwrap().write(notebook.project()).unwrap(), OWN_RECORD);
         // Another machine has the record alone.
         fs::remove_file(notebook.project().root().join(UNRECORDED)).unwrap();
         assert_eq!(deck(50, "c"), 30);
@@ -144,13 +154,17 @@ mod tests {
         for old in [format!("{ours}{own}"), conflict.replace('\n', "\r\n"), conflict] {
             let notebook = Fixture::new(&[(RECORD, &old)]);
             let path = |file| notebook.project().root().join(file);
-            Times::read(notebook.project()).record_own().unwrap();
+            Times::read(notebook.project())
+                .own_record()
+                .unwrap()
+                .write(notebook.project())
+                .unwrap();
             let texts = [RECORD, OWN_RECORD].map(|file| fs::read_to_string(path(file)).unwrap());
             assert_eq!(texts, [&*old, own]);
             fs::write(path(RECORD), ours).unwrap();
             let mut times = Times::read(notebook.project());
             assert_eq!([times.of("note-type", "a"), times.of("own/week 1/why", "b")], [10, 20]);
-            assert_eq!(times.record_own().unwrap(), None);
+            assert!(times.own_record().is_none());
         }
     }
 }

@@ -44,6 +44,23 @@ pub fn tokens(text: &str) -> Result<Vec<Token<'_>>> {
     error.map_or(Ok(tokens), |error| Err(anyhow!(error)))
 }
 
+/// Returns the tokens of a file, each after a space, or the whole text if it is not valid. Adjacent marks stay adjacent,
+/// because `&&` is not `& &`.
+pub fn without_comments(text: &str) -> String {
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let Ok(tokens) = tokens(&text) else { return text };
+    let (mut code, mut is_after_mark) = (String::new(), false);
+    for token in tokens {
+        let is_mark = token.kind == Kind::Mark;
+        if !(is_after_mark && is_mark && token.gap.is_empty()) {
+            code.push(' ');
+        }
+        code.push_str(token.text);
+        is_after_mark = is_mark;
+    }
+    code
+}
+
 /// Splits a piece of valid code into its tokens. Its brackets need not be balanced.
 pub(super) fn tokens_of_piece(text: &str) -> Vec<Token<'_>> {
     scan(text).0
@@ -203,6 +220,12 @@ mod tests {
             texts("0..n r#fn 'a: x.0"),
             ["0", ".", ".", "n", "r#fn", "'a", ":", "x", ".", "0"]
         );
+    }
+
+    #[test]
+    fn code_without_comments_keeps_its_texts_and_operators() {
+        assert_eq!(without_comments("a /* b */&& \"c\r\n// d\" // e"), " a && \"c\n// d\"");
+        assert_eq!(without_comments("a & &b"), " a & & b");
     }
 
     #[test]

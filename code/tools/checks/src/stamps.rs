@@ -1,0 +1,106 @@
+//! The stamps of the compiled modules that are committed.
+//!
+//! A stamp lists every file that went into a module and every file that the build wrote, each with its hash. Only a
+//! build writes one (`tools/maintenance/src/labs/inputs.rs` finds the files). Checking it needs no compiler.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use anyhow::{Context as _, Result};
+use front::project::Project;
+use notes::problem::Problem;
+use pages::{code_hash, edited_labs};
+
+/// A module, or several that are compiled together.
+pub struct Module {
+    /// Its file or folder, from the root of the notebook.
+    pub path: &'static str,
+    stamp: &'static str,
+    /// The arguments of the `cargo book` command that compiles it.
+    pub command: &'static str,
+}
+
+/// The engines of the labs.
+pub const LABS: Module =
+    Module { path: "src/lab/generated", stamp: edited_labs::STAMP, command: "labs" };
+
+/// The grader for Python.
+pub const PYTHON: Module = Module {
+    path: "code/python/distsys/grader.wasm.gz",
+    stamp: "code/python/bridge/sources.txt",
+    command: "labs --python",
+};
+
+/// All modules.
+pub const MODULES: [Module; 2] = [LABS, PYTHON];
+
+/// The number of changed files that a message names.
+const NAMED: usize = 5;
+
+impl Module {
+    /// Stamps the module with these files as they are now. Their paths start at the root of the notebook.
+    pub fn write_stamp(&self, project: &Project, files: &BTreeSet<String>) -> Result<()> {
+        let lines: String = lines(project, files).into_iter().map(|line| line + "\n").collect();
+        fs::write(project.root().join(self.stamp), self.header(&lines) + "\n" + &lines)
+            .context(self.stamp)
+    }
+
+    /// Returns a problem if the module is stale.
+    pub fn check(&self, project: &Project) -> Option<Problem> {
+        let why = self.why_stale(project)?;
+        Some(Problem::new(self.path, format!("{why}: run `cargo book {}`", self.command)))
+    }
+
+    fn why_stale(&self, project: &Project) -> Option<String> {
+        let stamp = shell::read_text(&project.root().join(self.stamp)).unwrap_or_default();
+        let (header, body) = stamp.split_once('\n').unwrap_or_default();
+        if header != self.header(body) {
+            return Some(format!(
+                "its stamp {} is missing, or was not written by a build",
+                self.stamp
+            ));
+        }
+        let stamped: BTreeSet<_> = body.lines().collect();
+        let files = stamped.iter().map(|line| file_in(line).to_owned()).collect();
+        let now = lines(project, &files);
+        let changed = now.iter().filter(|line| !stamped.contains(line.as_str()));
+        let changed: Vec<_> = changed.map(|line| file_in(line)).collect();
+        let names = match changed.len() {
+            0 => return None,
+            1..=NAMED => changed.join(", "),
+            all => format!("{} and {} more", changed[..NAMED].join(", "), all - NAMED),
+        };
+        Some(format!("it was compiled before a change of {names}"))
+    }
+
+    /// Returns the first line of a stamp. Its checksum reveals an edit by hand, and a merge of two stamps.
+    fn header(&self, body: &str) -> String {
+        format!("# Made by `cargo book {}`, checksum {}", self.command, code_hash::of_bytes(body))
+    }
+}
+
+fn file_in(line: &str) -> &str {
+    line.rsplit_once(' ').map_or(line, |(file, _)| file)
+}
+
+/// Returns a line with the path and the hash of each file.
+fn lines(project: &Project, files: &BTreeSet<String>) -> Vec<String> {
+    files.iter().map(|file| format!("{file} {}", hash(project, file))).collect()
+}
+
+/// Returns the hash of a file. Comments do not count in Rust and TOML; any other file is data, and is embedded whole.
+fn hash(project: &Project, file: &str) -> String {
+    let Ok(bytes) = fs::read(project.root().join(file)) else { return "absent".to_owned() };
+    let text = String::from_utf8_lossy(&bytes);
+    match file.rsplit('.').next() {
+        Some("rs") => code_hash::of_rust(&text),
+        Some("toml" | "lock") => match text.parse::<toml::Table>() {
+            Ok(table) => code_hash::of_bytes(serde_json::json!(table).to_string()),
+            Err(_) => code_hash::of_bytes(&bytes),
+        },
+        _ => code_hash::of_bytes(&bytes),
+    }
+}
+
+#[cfg(test)]
+mod tests;
