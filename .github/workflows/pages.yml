@@ -14,10 +14,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # `publish` does not wait for this job, so a failing snippet or example is reported and the notes still appear.
   check:
-    # The full CI includes these checks.
-    if: vars.DISTSYS_CI != 'full'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -27,6 +24,7 @@ jobs:
       - run: cargo book test
 
   publish:
+    needs: check
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
@@ -47,7 +45,8 @@ jobs:
       # Says where this copy will stand, and fails clearly where Pages is switched off.
       - id: pages
         uses: actions/configure-pages@v6
-      # With a PDF of each chapter. The job fails if one cannot be made, or if solutions cannot be hidden safely.
+      # With a PDF of each chapter. The job fails if one cannot be made, if solutions cannot be hidden safely, or if
+      # Pyodide cannot be downloaded.
       - run: cargo book pdf
         env:
           # The runner's `chromium` cannot start its sandbox, but its Chrome can.
@@ -58,6 +57,8 @@ jobs:
           # Set these as variables of the repository; what is not set is as in book.toml.
           DISTSYS_SOLUTIONS: ${{ vars.DISTSYS_SOLUTIONS }}
           DISTSYS_SEED: ${{ vars.DISTSYS_SEED }}
+          # With `none`, the notebook is published without Python in the page.
+          DISTSYS_PYODIDE: ${{ vars.DISTSYS_PYODIDE || 'required' }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: code/target/book

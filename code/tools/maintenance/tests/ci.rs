@@ -1,0 +1,98 @@
+//! Runs the scripts of `.ci` in a small repository, in which the checks themselves only print their names.
+#![cfg(unix)]
+#![allow(clippy::unwrap_used, reason = "a helper of tests may panic")]
+
+use std::fs;
+use std::process::Command;
+
+use front::project::Project;
+use notes::fixture::Fixture;
+
+/// Returns a repository with the real scripts, and this further text at the end of `.ci/checks`.
+fn repository(more: &str) -> Fixture {
+    let read = |name| fs::read_to_string(Project::find().unwrap().root().join(name)).unwrap();
+    let stubs = "install_for() { :; }\nin_code() { :; }\n\
+        for name in $(compgen -A function check_); do eval \"$name() { echo ran ${name#check_}; }\"; done\n";
+    let fixture = Fixture::new(&[
+        (".ci/run", &read(".ci/run")),
+        (".ci/checks", &(read(".ci/checks") + stubs + more)),
+        (".ci/pull-request", &read(".ci/pull-request")),
+        (".git/bin/cargo", "#!/bin/sh\necho ran cargo \"$@\"\n"),
+        ("code/lib.rs", "fn a() {}"),
+    ]);
+    assert!(
+        shell(
+            &fixture,
+            "chmod +x .ci/* .git/bin/* && git init -q && git add . && git commit -qm a"
+        )
+        .0
+    );
+    fixture
+}
+
+/// Returns whether a command succeeds, and its output.
+fn shell(repository: &Fixture, command: &str) -> (bool, String) {
+    let prelude = "unset $(git rev-parse --local-env-vars); PATH=$PWD/.git/bin:$PATH\n\
+        export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME,EMAIL}=test\n";
+    let mut bash = Command::new("bash");
+    bash.arg("-c").arg(format!("{prelude}{command}")).current_dir(repository.project().root());
+    let output = bash.output().unwrap();
+    (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+fn checks_in(output: &str) -> Vec<&str> {
+    output.lines().filter_map(|line| line.strip_prefix("ran ")).collect()
+}
+
+#[test]
+#[ignore = "needs git"]
+fn all_runs_every_check_once_and_the_stamps_come_first() {
+    let repository = repository("");
+    let defined = shell(&repository, "source .ci/checks; compgen -A function check_").1;
+    let defined = defined.lines().map(|name| &name["check_".len()..]);
+    let (usual, all) = (shell(&repository, ".ci/run").1, shell(&repository, ".ci/run all").1);
+    let (usual, mut all) = (checks_in(&usual), checks_in(&all));
+    assert_eq!((usual[0], all[0]), ("stamps", "modules"));
+    assert!(usual.iter().all(|name| all.contains(name)) && !usual.contains(&"modules"));
+    all.push("release");
+    all.sort_unstable();
+    assert_eq!(all, Vec::from_iter(std::collections::BTreeSet::from_iter(defined)));
+    assert_eq!(checks_in(&shell(&repository, ".ci/run python-lints").1), ["python_lints"]);
+    assert!(!shell(&repository, ".ci/run python-lint").0);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_closing_lines_name_what_is_stale_skipped_or_has_failed() {
+    let repository = repository(
+        "check_stamps() { echo 'stale module: why'; }\ncheck_book() { echo '2 passed, 0 failed'; }\n\
+         check_browser() { return $SKIPPED; }\ncheck_python() { false; echo too late; }\n",
+    );
+    let (passes, said) = shell(&repository, ".ci/run");
+    assert!(!passes && !said.contains("too late"), "{said}");
+    assert!(
+        said.ends_with("\n2 passed, 0 failed; FAILED: python; not checked: browser\n"),
+        "{said}"
+    );
+    let (passes, said) = shell(&repository, ".ci/run stamps book");
+    assert!(passes && said.contains("\n\nstale module: why\n"), "{said}");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
+    let repository = repository("");
+    for (change, first_check) in [
+        (
+            "mkdir own src/python; touch README.md own/a src/'ä b.md' src/a.png src/python/a.md",
+            "cargo book test",
+        ),
+        ("touch src/python/a.js", "stamps"),
+        ("touch src/c.md book.toml", "stamps"),
+        ("mv code/lib.rs src/lib.md", "stamps"),
+    ] {
+        let command = format!("{change}; git add .; git commit -qm a; .ci/pull-request HEAD^");
+        assert_eq!(checks_in(&shell(&repository, &command).1)[0], first_check, "{change}");
+    }
+    assert_eq!(shell(&repository, ".ci/pull-request no-such-commit"), (false, String::new()));
+}
