@@ -52,7 +52,7 @@ impl Module {
     }
 
     fn why_stale(&self, project: &Project) -> Option<String> {
-        let stamp = shell::read_text(&project.root().join(self.stamp)).unwrap_or_default();
+        let stamp = shell::read_text(project.root().join(self.stamp)).unwrap_or_default();
         let (header, body) = stamp.split_once('\n').unwrap_or_default();
         if header != self.header(body) {
             return Some(format!(
