@@ -133,8 +133,9 @@ fn fetch(address: &str, folder: &Path, name: &str, hash: &str) -> Result<()> {
     }
     // `--speed-time` ends a download that has stalled.
     let options = ["-fsSL", "--connect-timeout", "15", "--speed-time", "30", "-o", name];
-    run(folder, "curl", &[&options[..], &[&format!("{address}/{name}")]].concat())?;
-    check(&folder.join(name), hash)
+    let address = format!("{address}/{name}");
+    run(folder, "curl", &[&options[..], &[&address]].concat()).with_context(|| address.clone())?;
+    check(&folder.join(name), hash).map_err(|_| anyhow!("{address} has the wrong hash"))
 }
 
 fn run(folder: &Path, program: &str, arguments: &[&str]) -> Result<()> {

@@ -39,7 +39,7 @@ pub fn date_cards(project: &Project) -> Result<()> {
 
 /// Checks that [`date_cards`] has noted every change of a card.
 pub(crate) fn check_card_times(project: &Project) -> Result<CheckResult> {
-    let what = "a card has changed since its time was recorded: run `cargo book bless --tables`";
+    let what = "the time of a new or changed card is not recorded: run `cargo book bless --tables`";
     let records = paper(project, &[UNDATED_CARDS])?;
     Ok(CheckResult::Checked(records.lines().map(|file| Problem::new(file, what)).collect()))
 }

@@ -12,11 +12,17 @@ use crate::{CheckResult, Summary, downloads, stamps, tables};
 /// Makes the checks. A stale module is only named, so that it can be compiled once, at the end of a change.
 pub fn run(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
-    for problem in stamps::MODULES.iter().filter_map(|module| module.check(project)) {
-        println!("stale {problem}");
-    }
+    let stale = Vec::from_iter(stamps::MODULES.iter().filter_map(|module| module.check(project)));
+    stale.iter().for_each(|problem| println!("stale {problem}"));
+    summary.add("compiled modules", || match stale.len() {
+        0 => anyhow::Ok(CheckResult::Counted(stamps::MODULES.len(), Vec::new())),
+        _ => Ok(CheckResult::Skipped("a stale module fails only `cargo book labs --check`".into())),
+    });
     check_recordings_and_tables(project, &mut summary);
     summary.add("times of the cards", || downloads::check_card_times(project));
+    println!(
+        "left out: golden files and the outputs of snippets, which `cargo book test --all` compares"
+    );
     summary.end()
 }
 

@@ -70,7 +70,7 @@ impl Module {
             1..=NAMED => changed.join(", "),
             all => format!("{} and {} more", changed[..NAMED].join(", "), all - NAMED),
         };
-        Some(format!("it was compiled before a change of {names}"))
+        Some(format!("its stamp no longer fits {names}"))
     }
 
     /// Returns the first line of a stamp. Its checksum reveals an edit by hand, and a merge of two stamps.

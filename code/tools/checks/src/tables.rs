@@ -57,23 +57,26 @@ pub fn bless(project: &Project) -> Result<Vec<String>> {
 /// Returns the number of files that [`bless`] maintains and that are right, and the problems of the others.
 pub fn check(project: &Project) -> Result<(usize, Vec<Problem>)> {
     match cards::own_work(project)? {
-        Some(_) => compare_own(project).map(judge),
+        Some(_) => compare_own(project).map(|files| judge(files, true)),
         None => check_course(project),
     }
 }
 
 /// Like [`check`], for the course's files, whatever an owner has added.
 pub(crate) fn check_course(project: &Project) -> Result<(usize, Vec<Problem>)> {
-    compare(project).map(judge)
+    // In an owner's notebook the course's tables always lag behind, and `bless` leaves them alone.
+    let can_bless = cards::own_work(project)?.is_none();
+    compare(project).map(|files| judge(files, can_bless))
 }
 
-/// Counts the files that are right, and collects the problems. Prints a note for a file that only lags behind.
-fn judge(files: Vec<File>) -> (usize, Vec<Problem>) {
+/// Counts the files that are right, and collects the problems. Prints a note for a file that only lags behind, if
+/// `bless` would update it.
+fn judge(files: Vec<File>, can_bless: bool) -> (usize, Vec<Problem>) {
     let (mut passed, mut problems) = (0, Vec::new());
     for File { name, found, wanted, edited, outdated } in files {
         if edited.is_empty() && outdated.is_empty() {
             passed += 1;
-            if found != wanted {
+            if can_bless && found != wanted {
                 println!(
                     "note: {name} lags behind the pages; `cargo book bless --tables` updates it"
                 );
