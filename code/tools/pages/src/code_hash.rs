@@ -8,7 +8,7 @@ pub fn of_bytes(bytes: impl AsRef<[u8]>) -> String {
     Sha256::digest(bytes).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Returns a hash of Rust code, in which comments and white space do not count. It begins with [`of_items`].
+/// Returns a hash of Rust code, in which comments and white space do not count. It begins with `of_items`.
 pub fn of_rust(text: &str) -> String {
     let code = without_comments(text);
     format!("{}-{}", of_items(&code), of_bytes(code))
