@@ -100,7 +100,7 @@ mod tests {
     const FOOTNOTE: &str = "Only the solution refers to this footnote about sequence numbers.";
 
     /// Returns the problems of a site that has one further file.
-    fn problems(name: &str, text: &str) -> Vec<String> {
+    fn problems(name: &str, content: impl AsRef<[u8]>) -> Vec<String> {
         let solution = format!(
             "<details open=\"\" class=\"wide solution\"><summary>Solution</summary>{SHARED}\
              <details><pre><code>{OUTPUT}</code></pre></details><p>{SENTENCE}<a href=\"#footnote-a\">1</a></p>{TABLE}\
@@ -109,7 +109,8 @@ mod tests {
         let page = format!("<main>{SHARED}{solution}<li id=\"footnote-a\">{FOOTNOTE}</li></main>");
         let shown = Fixture::new(&[("site/own/a.html", &page), ("site/my proof.png", "PNG")]);
         let secrets = Secrets::of(&shown.project().root().join("site")).unwrap();
-        let hidden = Fixture::new(&[("site/own/a.html", SHARED), (&format!("site/{name}"), text)]);
+        let hidden = Fixture::new(&[("site/own/a.html", SHARED), (&format!("site/{name}"), "")]);
+        std::fs::write(hidden.project().root().join("site").join(name), content).unwrap();
         let found = leaks(&secrets, &hidden.project().root().join("site")).unwrap();
         found.iter().map(ToString::to_string).collect()
     }
@@ -135,6 +136,39 @@ mod tests {
             assert!(found.len() == 1 && found[0].contains(name), "{text}: {found:?}");
             assert!(found[0].starts_with("src/own/a.md: "), "{found:?}");
         }
-        assert_eq!(problems("b.html", "<details class=\"solution\">42</details>").len(), 1);
+    }
+
+    #[test]
+    fn a_solution_is_known_by_its_class_or_by_its_title() {
+        let title = |word| format!("<p><strong data-callout=\"success\">{word}</strong></p>");
+        for (html, count) in [
+            ("<details class=\"solution\">42</details>".to_owned(), 1),
+            (
+                format!(
+                    "<details class=\"callout\">\n<summary>{}</summary>42</details>",
+                    title("Answer")
+                ),
+                1,
+            ),
+            (format!("<blockquote>\n{}<p>42</p></blockquote>", title("Solution")), 1),
+            (
+                format!(
+                    "<details class=\"hint\"><summary>{}</summary>42</details>",
+                    title("Solution")
+                ),
+                0,
+            ),
+        ] {
+            assert_eq!(problems("b.html", &html).len(), count, "{html}");
+        }
+    }
+
+    #[test]
+    fn the_files_of_the_python_download_are_searched() {
+        let manifest = serde_json::json!({ "files": { "distsys/node.py": OUTPUT } }).to_string();
+        assert_eq!(problems("bundles/python/raft.json", manifest).len(), 1);
+        let mut packed = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
+        std::io::Write::write_all(&mut packed, OUTPUT.repeat(9).as_bytes()).unwrap();
+        assert_eq!(problems("bundles/python/grader.bin", packed.finish().unwrap()).len(), 1);
     }
 }

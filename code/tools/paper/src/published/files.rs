@@ -6,11 +6,15 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, anyhow};
+use flate2::read::GzDecoder;
 use walkdir::WalkDir;
 use zip::ZipArchive;
 
 /// The program that extracts the text of a PDF.
 pub(super) const PDF_READER: &str = "pdftotext";
+
+/// The first bytes of a file that gzip has packed.
+const GZIP: &[u8] = b"\x1f\x8b\x08";
 
 /// A file's path in the site, and its content.
 pub(super) type File = (String, Vec<u8>);
@@ -30,13 +34,18 @@ pub(super) fn all(folder: &Path) -> Result<Vec<File>> {
     Ok(files)
 }
 
-/// Returns every file of a site, the files in its deck, and the texts of its chapters' PDFs.
+/// Returns every file of a site, the files in its deck, the grader of the Python download, and the texts of its chapters' PDFs.
 pub(super) fn unpacked(site: &Path) -> Result<Vec<File>> {
     let mut files = Vec::new();
     for (name, bytes) in all(site)? {
         if name == book::offers::DECK {
             let inside = unzipped(&bytes).with_context(|| format!("{name} cannot be unpacked"))?;
             files.extend(inside.into_iter().map(|it| (format!("{name}/{}", it.0), it.1)));
+        } else if bytes.starts_with(GZIP) {
+            let mut inside = Vec::new();
+            let read = GzDecoder::new(&*bytes).read_to_end(&mut inside);
+            read.with_context(|| format!("{name} cannot be unpacked"))?;
+            files.extend([(name.clone(), bytes), (name, inside)]);
         } else if name.starts_with("pdf/ch") && name.ends_with(".pdf") {
             files.push((name.clone(), text_of_pdf(&site.join(name))?));
         } else {

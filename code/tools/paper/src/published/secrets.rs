@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::tree::{Element, Node, parse, text_of, write};
 use anyhow::Result;
+use front::course::markdown::decoded;
 use front::project::clean;
 
 use super::files;
@@ -67,9 +68,23 @@ pub(super) fn has_solution(html: &str) -> bool {
     !take(&mut parse(html), &is_solution).is_empty()
 }
 
+/// Returns whether an element is a solution by its class, or by the title that a reader sees. Thus a form that the
+/// hiding does not know is still searched for.
 fn is_solution(element: &Element) -> bool {
     let classes = element.attribute("class").to_lowercase();
-    element.name == "details" && classes.split_whitespace().any(|class| class == "solution")
+    let has = |wanted: &str| classes.split_whitespace().any(|class| class == wanted);
+    let is_blank = |node: &&Node| text_of(std::slice::from_ref(node)).trim().is_empty();
+    let is_titled = || {
+        let title = element.children.iter().find(|node| !is_blank(node)).map(std::slice::from_ref);
+        let title = letters(&text_of(title.unwrap_or_default()));
+        ["solution", "answer"].contains(&&*title)
+    };
+    match &*element.name {
+        "details" => has("solution") || (!has("hint") && !has("check") && is_titled()),
+        // A callout that is not folded.
+        "blockquote" => is_titled() && !write(&element.children).contains("data-callout=\"hint"),
+        _ => false,
+    }
 }
 
 /// Splits a page into the author's public text, and the solutions with their footnotes.
@@ -119,7 +134,7 @@ fn values(nodes: &[Node], names: &[&str]) -> Vec<String> {
 /// Returns the paths in the site that a part of a page refers to, with the bundles of its Run buttons.
 fn targets(page: &str, nodes: &[Node]) -> Vec<PathBuf> {
     let beside = |target: &String| {
-        let file = target.split(['#', '?']).next().unwrap_or_default().replace("%20", " ");
+        let file = decoded(target.split(['#', '?']).next().unwrap_or_default());
         clean(&Path::new(page).with_file_name("").join(file))
     };
     let classes = values(nodes, &["class"]).join(" ");
