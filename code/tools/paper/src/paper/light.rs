@@ -104,7 +104,7 @@ impl PrintFilter {
             Some(Node::Element(summary)) => self.apply(summary.children),
             _ => Vec::new(),
         };
-        let kinds = [("solution", Kind::Solution), ("hint", Kind::Hint), ("check", Kind::Answer)];
+        let kinds = [("check", Kind::Answer), ("solution", Kind::Solution), ("hint", Kind::Hint)];
         let kind = match kinds.into_iter().find(|(class, _)| details.has_class(class)) {
             // The output of a program is too long and too wide for a sheet.
             Some(_) if details.has_class("output") => return vec![in_the_notebook(summary)],
