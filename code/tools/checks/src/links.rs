@@ -5,11 +5,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Error, Result};
 use front::course::markdown::decoded;
-use front::course::{Exercise, Exercises};
+use front::course::{Exercise, Exercises, is_of_the_course};
 use front::project::{Project, clean};
 use notes::include::expand;
 use notes::page::{Link, Page};
 use notes::problem::Problem;
+use pages::dialects::{self, Vault};
 use pages::generated;
 use pages::zoo::Zoo;
 
@@ -27,7 +28,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let zoo = Zoo::read(project, pages).ok();
     let ids: Ids<'_> =
         pages.iter().map(|page| (page.path.as_path(), ids(project, page, zoo.as_ref()))).collect();
-    let mut passed = 0;
+    let (mut passed, vault) = (0, Vault::new(project));
     let mut problems = Vec::new();
     for page in pages {
         // The preprocessor writes the tables anew, so their committed links are not published.
@@ -35,7 +36,16 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
         let is_written = |link: &Link| !tables.iter().any(|it| it.lines().contains(&link.line));
         for link in page.links().into_iter().filter(|it| is_internal(&it.target) && is_written(it))
         {
+            // An owner's editor finds more files and headings than a browser, and the preprocessor follows it.
+            let is_redirected = || {
+                !is_of_the_course(&page.name)
+                    && matches!(
+                        dialects::redirected(&vault, page.below_src(), &link.target),
+                        Ok(Some(_))
+                    )
+            };
             match follow(project, &page.path, &link.target, &ids) {
+                Err(_) if is_redirected() => passed += 1,
                 Ok(()) => passed += 1,
                 Err(what) => problems.push(Problem::at(&page.name, link.line, what)),
             }
@@ -131,6 +141,14 @@ mod tests {
             problems(&[("src/a.md", one), ("src/sub/b.md", two), ("src/sub/p.svg", "")]),
             none
         );
+    }
+
+    #[test]
+    fn only_an_owner_may_link_as_in_obsidian() {
+        let page = "[by name](b.md#The%20end) ![](p.svg)\n";
+        let files = |name| [(name, page), ("src/far/b.md", "# The end\n"), ("src/far/p.svg", "")];
+        assert_eq!(problems(&files("src/mine.md")), [""; 0]);
+        assert_eq!(problems(&files("src/write.md")).len(), 2);
     }
 
     #[test]

@@ -73,7 +73,8 @@ pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
     // A card quotes the paragraph that it links to, so that paragraph must be a published one.
     let mut published = solutions::pages(project, solutions)?;
     for page in &mut published {
-        page.text = notes::dialects::without_comments(&page.text);
+        page.text =
+            dialects::translation(&vault, page.below_src(), &dialects::visible(&page.text)).text;
     }
     let mut places = place::Places::new(&published);
     let cards = names.into_iter().zip(questions).map(|(name, question)| {
@@ -105,14 +106,18 @@ struct Question<'a> {
 }
 
 fn card(vault: &Vault<'_>, id: String, question: &Question<'_>, place: Place) -> Card {
-    let translated = |text| dialects::part(vault, question.from.below_src(), text);
+    let translated =
+        |text| dialects::part(vault, question.from.below_src(), text, &question.from.text);
     Card {
         id,
         page: question.page.to_owned(),
         section: question.section.id.clone(),
         exercise: question.exercise,
         answer: read::html(&translated(&question.answer), question.from),
-        question: read::linked(&dialects::with_formulas(&question.question), question.from),
+        question: read::linked(
+            &dialects::with_formulas(&question.question, &question.from.text),
+            question.from,
+        ),
         link: place.link,
         lab: place.lab,
         picture: place.picture,

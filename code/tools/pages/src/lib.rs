@@ -9,7 +9,7 @@ pub mod code_hash;
 pub mod contents;
 mod dedent;
 pub mod diagrams;
-mod dialects;
+pub mod dialects;
 pub mod edited_labs;
 mod editions;
 pub mod generated;

@@ -108,7 +108,8 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
     }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
     let outline = Outline::read(project, !settings.hides_solutions)?;
-    let (mut any_has_buttons, mut rendered, vault) = (false, Vec::new(), Vault::new(project));
+    let (mut any_has_buttons, mut rendered, mut vault) = (false, Vec::new(), Vault::new(project));
+    vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
         rendered.extend(publish(chapter).zip(outline.page(&page)));
@@ -121,7 +122,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
         // This step comes first, so that no other step sees a hidden solution.
         if settings.hides_solutions {
-            content = solutions::hidden(&page, &content)?;
+            content = solutions::hidden(&vault, &page, &content)?;
         }
         let (content, mistakes) = diagrams::drawn(project, &page, &content);
         report(&mistakes, &settings)?;
@@ -131,6 +132,9 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
         let (content, failures) = runs::drawn(project, &page, &content);
         report(&failures, &settings)?;
         let content = python::with_project(project, &page, editions::with_places(&page, &content))?;
+        if settings.hides_solutions {
+            solutions::refuse_any(&page, &content)?;
+        }
         any_has_buttons |= has_buttons(&content);
         chapter["content"] = json!(content);
         Ok(())

@@ -9,12 +9,11 @@ use std::fs;
 use anyhow::{Context as _, Result};
 use figures::drawing::escape;
 use front::project::Project;
-use notes::dialects::{without_comments, without_front_matter};
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::json;
 
-use crate::cards;
+use crate::{cards, dialects};
 
 /// The template, from the root of the notebook. Git ignores it.
 pub const TEMPLATE: &str = "code/tools/book/theme/head.hbs";
@@ -76,11 +75,12 @@ fn literal(text: &str) -> String {
     escape(text).replace('{', "&#123;")
 }
 
-/// Returns the first heading and the first paragraph of a page, as plain text. Nothing after the start of a fold is
-/// read, because a fold may hold a solution.
+/// Returns the first heading and the first paragraph of a page, as plain text. Nothing after the start of a fold or
+/// a callout is read, because a fold may hold a solution.
 fn opening(markdown: &str) -> (Option<String>, Option<String>) {
     let (mut title, mut text) = (None, String::new());
-    for event in parser(&without_comments(&without_front_matter(markdown))) {
+    let markdown = dialects::visible(markdown);
+    for (event, range) in parser(&markdown).into_offset_iter() {
         let words = || text.split_whitespace().collect::<Vec<_>>().join(" ");
         match event {
             Event::Html(html) | Event::InlineHtml(html)
@@ -88,12 +88,13 @@ fn opening(markdown: &str) -> (Option<String>, Option<String>) {
             {
                 break;
             }
+            Event::Start(Tag::BlockQuote(None)) if markdown[range].contains("[!") => break,
             Event::Start(Tag::Heading { .. } | Tag::Paragraph) => text.clear(),
             Event::Text(part) | Event::Code(part) => text += &part,
             Event::SoftBreak | Event::HardBreak => text.push(' '),
             Event::End(TagEnd::Heading(_)) if title.is_none() => title = Some(words()),
-            // Directives such as `{{#include}}` are not expanded here.
-            Event::End(TagEnd::Paragraph) if !text.trim().is_empty() && !text.contains("{{") => {
+            // Directives such as `{{#include}}` and `[TOC]` are not expanded here.
+            Event::End(TagEnd::Paragraph) if text.trim().contains(' ') && !text.contains("{{") => {
                 return (title, Some(words()));
             }
             _ => {}

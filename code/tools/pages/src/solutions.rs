@@ -1,7 +1,8 @@
 //! Hides the solutions for a teacher's copy.
 //!
-//! Hiding is the first step on a page, and everything that is made from the pages (cards, links of the zoo, bundles,
-//! figures) is made from what is left. Where a solution cannot be hidden, the build stops.
+//! Solutions are found in the page as readers would see it, whatever syntax has made their folds, and are cut out of
+//! its source. Everything that is made from the pages (cards, links of the zoo, bundles, figures) is made from what is
+//! left. Where a solution cannot be hidden, the build stops.
 
 mod copies;
 mod cut;
@@ -9,30 +10,29 @@ mod folds;
 pub mod refusals;
 #[cfg(test)]
 mod tests;
+mod titles;
 mod withheld;
 
 use anyhow::{Result, anyhow};
 use front::project::Project;
-use notes::include::{self, Line};
+use notes::include::Line;
 use notes::page::Page;
 use notes::problem::Problem;
 
+use crate::dialects::Vault;
 use crate::zoo::Zoo;
-use folds::Unbalanced;
+use folds::Refusal;
+pub(crate) use titles::names_a_solution;
 pub use withheld::Withheld;
-
-/// The depth to which mdBook follows includes in included files.
-const NESTED_INCLUDES: usize = 10;
 
 /// Reads the pages as they are published: with their solutions only if these are `shown`.
 pub fn pages(project: &Project, shown: bool) -> Result<Vec<Page>> {
     if shown {
         return Page::all(project);
     }
-    let mut pages = Page::all(project)?;
+    let (mut pages, vault) = (Page::all(project)?, Vault::new(project));
     for page in &mut pages {
-        let public = cut::without_solutions(&page.text);
-        page.text = public.map_err(|tag| anyhow!(in_text(&page.name, &page.text, &tag)))?;
+        page.text = hidden(&vault, page.below_src(), &page.text)?;
     }
     Ok(pages)
 }
@@ -46,37 +46,28 @@ pub fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld
     Ok((zoo, withheld))
 }
 
-/// Returns the `content` that mdBook has for a page below `src/`, includes expanded, without its solutions.
-pub fn hidden(page: &str, content: &str) -> Result<String> {
-    cut::without_solutions(content)
-        .map_err(|tag| anyhow!(in_text(&format!("src/{page}"), content, &tag)))
+/// Returns a text of the page with this path below `src/`, without its solutions.
+pub(crate) fn hidden(vault: &Vault<'_>, page: &str, text: &str) -> Result<String> {
+    let refused =
+        |it: Refusal| anyhow!("{}", Problem::at(&format!("src/{page}"), it.line, it.what));
+    cut::without_solutions(vault, page, text).map_err(refused)
 }
 
-/// Returns the lines of a page with its includes, and with those in included files down to this depth.
-fn expanded(project: &Project, page: &Page, depth: usize) -> Vec<Line> {
-    let nested = |line: Line| {
-        if depth == 0 || line.file == page.name || !include::is_include(&line.text) {
-            return vec![line];
-        }
-        let path = project.root().join(&line.file);
-        expanded(project, &Page { name: line.file, path, text: line.text }, depth - 1)
-    };
-    include::expand(project, page).0.into_iter().flat_map(nested).collect()
+/// Stops the build if a finished page has a solution, which only a step after the hiding can have made.
+pub(crate) fn refuse_any(page: &str, finished: &str) -> Result<()> {
+    match folds::find(finished) {
+        Ok(folds) if folds.is_empty() => Ok(()),
+        _ => Err(anyhow!(
+            "src/{page}: a solution on this page cannot be hidden: write it as <details class=\"solution\">"
+        )),
+    }
 }
 
-fn in_text(file: &str, text: &str, tag: &Unbalanced) -> String {
-    Problem::at(file, text[..tag.at].matches('\n').count() + 1, tag.what).to_string()
-}
-
-/// Reports an unbalanced tag among the expanded lines of a page in the file that contains it.
-fn in_source(page: &Page, lines: &[Line], tag: &Unbalanced) -> String {
-    let mut end = 0;
-    let line = lines.iter().find(|line| {
-        end += line.text.len() + 1;
-        tag.at < end
-    });
+/// Reports a refusal among the expanded lines of a page in the file that causes it.
+fn in_source(page: &Page, lines: &[Line], refusal: &Refusal) -> String {
+    let line = lines.get(refusal.line - 1);
     let (file, number) = line.map_or((&page.name, 1), |line| (&line.file, line.number));
     let by =
         if *file == page.name { String::new() } else { format!(" (included by {})", page.name) };
-    Problem::at(file, number, format!("{}{by}", tag.what)).to_string()
+    Problem::at(file, number, format!("{}{by}", refusal.what)).to_string()
 }

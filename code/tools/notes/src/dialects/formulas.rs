@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
-use super::summaries;
+use super::between_tags;
 use crate::page::{options, parser};
 
 /// A formula on a page.
@@ -29,14 +29,19 @@ pub fn masked(text: &str, formulas: &[Formula]) -> String {
 
 /// Returns the formulas of a page, in order.
 pub fn formulas(text: &str) -> Vec<Formula> {
-    if !text.contains('$') && !text.contains("math") {
+    if !may_have_formulas(text) && !text.contains("``math") && !text.contains("~~math") {
         return Vec::new();
     }
     let mut found = blocks(text);
     found.extend(in_lines(&masked(text, &found)));
+    found.extend(loose(&masked(text, &found)));
     found.sort_by_key(|formula| formula.range.start);
     found.dedup_by(|next, last| next.range.start < last.range.end);
     found
+}
+
+fn may_have_formulas(text: &str) -> bool {
+    text.contains('$') || text.split('\\').skip(1).any(|rest| rest.starts_with(['(', '[']))
 }
 
 /// Returns the formulas that the parser recognises.
@@ -61,11 +66,10 @@ fn in_lines(text: &str) -> Vec<Formula> {
             {
                 found.push(Formula { range, latex: latex.into_string(), is_block: true });
             }
-            Event::Start(Tag::HtmlBlock) => {
-                for summary in summaries(text, range) {
-                    let moved = |at: usize| summary.start + at;
-                    let inner = in_lines(&text[summary.clone()]).into_iter();
-                    found.extend(inner.map(|it| Formula {
+            Event::Start(Tag::HtmlBlock) if may_have_formulas(&text[range.clone()]) => {
+                for prose in between_tags(text, range) {
+                    let moved = |at: usize| prose.start + at;
+                    found.extend(formulas(&text[prose.clone()]).into_iter().map(|it| Formula {
                         range: moved(it.range.start)..moved(it.range.end),
                         ..it
                     }));
@@ -104,10 +108,7 @@ fn blocks(text: &str) -> Vec<Formula> {
             literal.push(range);
         }
     }
-    let is_free = |at: &usize| {
-        let next = literal.get(literal.partition_point(|range| range.end <= *at));
-        !next.is_some_and(|range| range.contains(at)) && !text[..*at].ends_with('\\')
-    };
+    let is_free = |at: &usize| is_markup(text, &literal, *at);
     let is_at_edge = |at: usize| {
         let before = text[..at].trim_end_matches([' ', '\t', '>']).chars().next_back();
         let after = text[at + 2..].trim_start_matches([' ', '\t', '\r']).chars().next();
@@ -125,6 +126,82 @@ fn blocks(text: &str) -> Vec<Formula> {
         }
     }
     found
+}
+
+/// Returns whether the sign at this offset is neither escaped nor in one of the `literal` parts, which are in order.
+fn is_markup(text: &str, literal: &[Range<usize>], at: usize) -> bool {
+    let next = literal.get(literal.partition_point(|range| range.end <= at));
+    !next.is_some_and(|range| range.contains(&at)) && !text[..at].ends_with('\\')
+}
+
+/// The delimiters that prose uses, too: for prices, and for escaped brackets. Doubled backslashes are mdBook's form.
+const LOOSE: [(&str, &str); 5] =
+    [("$", "$"), (r"\\(", r"\\)"), (r"\\[", r"\\]"), (r"\(", r"\)"), (r"\[", r"\]")];
+
+/// The number of bytes within which such a formula must end.
+const LONGEST: usize = 2_000;
+
+/// Returns the formulas such as `$ x $` and `\(x\)`, which only their contents tell from prose.
+fn loose(text: &str) -> Vec<Formula> {
+    let (mut found, mut literal) = (Vec::<Formula>::new(), Vec::<Range<usize>>::new());
+    for (event, range) in parser(text).into_offset_iter() {
+        let is_block = matches!(event, Event::Start(Tag::CodeBlock(_) | Tag::HtmlBlock));
+        let is_link = matches!(event, Event::Start(Tag::Link { .. } | Tag::Image { .. }));
+        if (is_block || is_link || matches!(event, Event::Code(_) | Event::InlineHtml(_)))
+            && literal.last().is_none_or(|last| last.end <= range.start)
+        {
+            literal.push(range);
+        }
+    }
+    for (start, _) in text.match_indices(['$', '\\']) {
+        if found.last().is_none_or(|last| last.range.end <= start)
+            && is_markup(text, &literal, start)
+        {
+            found.extend(loose_at(text, start));
+        }
+    }
+    found
+}
+
+fn loose_at(text: &str, start: usize) -> Option<Formula> {
+    let (open, close) = LOOSE.into_iter().find(|(open, _)| text[start..].starts_with(open))?;
+    let rest = &text[start + open.len()..];
+    let near = (0..=rest.len().min(LONGEST)).rev().find_map(|end| rest.get(..end))?;
+    let (latex, _) = near.split_once(close)?;
+    let range = start..start + open.len() + latex.len() + close.len();
+    if latex.contains('`') || latex.lines().skip(1).any(|line| line.trim().is_empty()) {
+        return None;
+    }
+    if open.ends_with('[') {
+        let is_on_its_lines = latex.starts_with(['\r', '\n']);
+        return (is_on_its_lines || has_notation(latex)).then(|| block(text, range, latex));
+    }
+    let is_prose = open == "$"
+        && (!(latex.starts_with(' ') || latex.ends_with(' '))
+            || text[..start].trim_end_matches(' ').ends_with(|c: char| c.is_ascii_digit())
+            || text[range.end..]
+                .starts_with(|c: char| c.is_ascii_alphanumeric() || "{(".contains(c))
+            || latex.contains(" | "));
+    let longest_word = latex.split(|c: char| !c.is_alphabetic()).map(str::len).max()?;
+    let is_short = longest_word == 1 || (longest_word <= 3 && latex.contains(['=', '<', '>', '(']));
+    (!is_prose && !latex.contains('\n') && (is_short || has_notation(latex))).then(|| Formula {
+        range,
+        latex: latex.into(),
+        is_block: false,
+    })
+}
+
+/// Returns whether a text has a command of LaTeX, a script or an equation.
+fn has_notation(text: &str) -> bool {
+    let is_command = |rest: &str| rest.chars().take_while(char::is_ascii_alphabetic).count() > 1;
+    let is_subscript = |(before, _): (&str, &str)| {
+        let word = before.rsplit(|c: char| !c.is_alphabetic() && c != '\\').next();
+        word.is_some_and(|word| (1..=2).contains(&word.len()) && !word.ends_with('\\'))
+    };
+    text.split('\\').skip(1).any(is_command)
+        || text.contains('^')
+        || text.contains(" = ")
+        || text.split_once('_').is_some_and(is_subscript)
 }
 
 /// Creates a displayed formula, without the marks of the quotations that it is in.

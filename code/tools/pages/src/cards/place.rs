@@ -17,6 +17,9 @@ const ASK: [&str; 4] = ["exercise", "check-yourself", "further-reading", "try-it
 /// The number of a paragraph's words that a link quotes.
 const NAMED: usize = 7;
 
+/// The sign that stands for a formula in the text of a paragraph.
+const GAP: char = '\u{fffc}';
+
 /// The explanation, lab and picture that a card links to.
 pub(super) struct Place {
     pub(super) link: String,
@@ -73,14 +76,14 @@ fn paragraphs(page: &Page) -> Vec<Paragraph> {
     let mut paragraphs: Vec<Paragraph> = Vec::new();
     let mut headings: Vec<(HeadingLevel, String, String)> = Vec::new();
     let mut ids = page.headings().into_iter();
-    let front_matter =
-        page.text.split_inclusive('\n').take(front::course::markdown::front_matter(&page.text));
-    let start: usize = front_matter.map(str::len).sum();
-    let mut text = String::new();
+    let (mut text, mut is_formula) = (String::new(), false);
     for (event, range) in parser(&page.text).into_offset_iter() {
         match event {
-            Event::End(TagEnd::Heading(_)) if range.start < start => drop(ids.next()),
-            _ if range.start < start => {}
+            Event::InlineHtml(tag) if tag.starts_with("<math") || tag.starts_with("</math") => {
+                is_formula = tag.starts_with("<math");
+                text.push(GAP);
+            }
+            _ if is_formula => {}
             Event::Start(Tag::Paragraph | Tag::Heading { .. }) => text.clear(),
             Event::Text(more) | Event::Code(more) => text += &more,
             Event::SoftBreak => text.push(' '),
@@ -149,9 +152,13 @@ pub(super) fn stems(text: &str) -> Vec<String> {
     words.map(|word| word.to_lowercase().chars().take(6).collect()).collect()
 }
 
-/// Encodes the start of a paragraph as a text fragment, so that a browser highlights it.
+/// Encodes the start of a paragraph as a text fragment, so that a browser highlights it. A browser finds no
+/// formula, so these are the first words that stand together, if there are at least three.
 fn beginning(text: &str) -> String {
-    let words = text.split_whitespace().take(NAMED).collect::<Vec<_>>().join(" ");
+    let words: Vec<_> = text.split_whitespace().collect();
+    let runs = words.split(|word| word.contains(GAP)).rev();
+    let words = runs.max_by_key(|run| run.len().min(3)).unwrap_or_default();
+    let words = words[..words.len().min(NAMED)].join(" ");
     let mut encoded = String::new();
     for byte in words.bytes() {
         if byte.is_ascii_alphanumeric() {

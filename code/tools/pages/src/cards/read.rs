@@ -14,6 +14,7 @@ use pulldown_cmark::{CowStr, Event, Tag, html::push_html};
 use super::folds::{self, Fold};
 use super::{PAGE, Question};
 use crate::diagrams;
+use crate::dialects::Vault;
 use crate::solutions;
 
 /// The questions of a notebook.
@@ -121,7 +122,7 @@ impl<'a> Source<'a> {
         let text: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
         let mut text = notes::dialects::without_comments(&text);
         if !solutions {
-            text = solutions::hidden(page.below_src(), &text)?;
+            text = solutions::hidden(&Vault::new(project), page.below_src(), &text)?;
         }
         Ok(Self { page, text, lines })
     }
@@ -166,6 +167,9 @@ pub(super) fn html(markdown: &str, from: &Page) -> String {
         }
         Event::InlineHtml(tag) if tag.starts_with("<img ") => {
             Event::InlineHtml(rebased(&tag, "src=\"", from).into())
+        }
+        Event::InlineHtml(tag) if tag.starts_with("<a class=\"embed\" ") => {
+            Event::InlineHtml(linked(&tag, from).into())
         }
         other => other,
     });

@@ -2,21 +2,28 @@
 
 use std::ops::Range;
 
-use notes::page::parser;
 use pulldown_cmark::{Event, TagEnd};
 
-use super::Changes;
+use super::{Changes, Parsed};
+use crate::solutions::names_a_solution;
 
 /// Marks the titles of callouts. GitHub's five alerts without a title are left to mdBook.
-pub(super) fn translate(text: &str, changes: &mut Changes) {
-    if !text.contains("[!") {
-        return;
-    }
+pub(super) fn translate(parsed: &Parsed<'_>, changes: &mut Changes) {
     // Inner quotations end first, so their folds are closed first.
-    for (event, range) in parser(text).into_offset_iter() {
-        if event == Event::End(TagEnd::BlockQuote(None)) {
-            changes.edits.extend(edits(text, range).into_iter().flatten());
+    for (event, range) in &parsed.events {
+        if matches!(event, Event::End(TagEnd::BlockQuote(None))) {
+            let edits = edits(parsed.markdown, range.clone()).into_iter().flatten();
+            edits.for_each(|(range, new)| changes.edit(range, new));
         }
+    }
+}
+
+/// Returns the classes of a callout's fold. They say whether a copy without solutions has it.
+fn classes(kind: &str, title: &str) -> &'static str {
+    match kind {
+        "hint" => "callout hint",
+        _ if names_a_solution(kind) || names_a_solution(title) => "callout solution",
+        _ => "callout",
     }
 }
 
@@ -37,9 +44,10 @@ fn edits(text: &str, quote: Range<usize>) -> Option<[(Range<usize>, String); 3]>
     let margin = text[..start].rsplit('\n').next()?.replace(|c| c != '>' && c != '\t', " ");
     let mut open = format!("<strong class=\"callout-title\" data-callout=\"{kind}\">{name}");
     let (mut middle, mut close) = ("</strong>\n", "");
-    if rest.starts_with(['-', '+']) {
-        let state = if rest.starts_with('+') { " open" } else { "" };
-        open = format!("<details class=\"callout\"{state}><summary>\n\n{open}");
+    let classes = classes(&kind, title);
+    if rest.starts_with(['-', '+']) || classes.ends_with("solution") {
+        let state = if rest.starts_with('-') { "" } else { " open" };
+        open = format!("<details class=\"{classes}\"{state}><summary>\n\n{open}");
         (middle, close) = ("</strong>\n\n</summary>\n", "\n\n</details>");
     }
     let edits =

@@ -1,171 +1,198 @@
-//! Wiki links, embedded pictures, and ordinary links to pages that are published under another path.
+//! Ordinary links and pictures, whose paths editors read more freely than a browser does.
 
 use std::ops::Range;
-use std::panic::catch_unwind;
 
 use front::course::markdown::decoded;
-use notes::html::{Token, in_markdown};
-use notes::page::{options, parser};
+use notes::html::{Token, in_html};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
+use pulldown_cmark::{Event, LinkType, Tag};
 
 use super::vault::beside;
-use super::{Changes, Vault, literal, published};
+use super::{Changes, Parsed, Vault, literal, published};
 
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_');
 const PICTURES: [&str; 8] = ["png", "jpg", "jpeg", "gif", "svg", "webp", "avif", "bmp"];
 
-fn extension(file: &str) -> String {
+pub(super) fn extension(file: &str) -> String {
     file.rsplit('.').next().unwrap_or_default().to_lowercase()
 }
 
+pub(super) fn is_picture(file: &str) -> bool {
+    PICTURES.contains(&&*extension(file))
+}
+
 /// Returns the relative address of `file` on `page`.
-fn address(page: &str, file: &str) -> String {
+pub(super) fn address(page: &str, file: &str) -> String {
     let root = "../".repeat(beside("", page).matches('/').count());
     format!("{root}{}", utf8_percent_encode(&published(file), ESCAPED))
 }
 
-/// Returns the targets of ordinary links and pictures, each with the place that spells it out.
-fn targets(text: &str, with_html: bool) -> Vec<(String, Range<usize>)> {
-    let events = parser(text).into_offset_iter();
-    let definitions = events.reference_definitions().iter();
-    let mut targets: Vec<_> =
-        definitions.map(|(_, it)| (it.dest.to_string(), it.span.clone())).collect();
-    for (event, range) in events {
-        if let Event::Start(
-            Tag::Link { link_type: LinkType::Inline, dest_url, .. }
-            | Tag::Image { link_type: LinkType::Inline, dest_url, .. },
-        ) = event
+/// Redirects ordinary links to the published paths, and reports missing pages and pictures.
+pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, changes: &mut Changes) {
+    for (target, range) in targets(parsed) {
+        let written = &parsed.text[range.clone()];
+        let new = redirected(vault, page, &target).unwrap_or_else(|why| {
+            changes.warn(range.start, format!("the link to {target} {why}"));
+            None
+        });
+        if let Some(label) =
+            written.strip_prefix("![").and_then(|it| it.split_once("](")).map(|it| it.0)
+            && label.rsplit_once('|').is_some_and(|(_, size)| size_of(size).is_some())
         {
-            targets.push((dest_url.into_string(), range));
+            let label = label.replace("\\|", "|");
+            changes.edit(range, picture(&literal(&new.unwrap_or(target)), "", &label));
+        } else if let Some(new) = new {
+            // A backslash may have escaped a part of the target.
+            let whole = || Some(written.rfind("](")? + 2..written.len() - 1);
+            if let Some(at) = written.rfind(&target).map(|at| at..at + target.len()).or_else(whole)
+            {
+                changes.edit(range.start + at.start..range.start + at.end, new);
+            }
         }
     }
-    for (token, range) in in_markdown(if with_html { text } else { "" }) {
-        if let Token::Start { mut attributes, .. } = token {
-            let target = attributes.remove("href").or_else(|| attributes.remove("src"));
-            targets.extend(target.map(|target| (target, range)));
+    for at in parsed.signs(']') {
+        if let Some(target) = with_blanks(parsed.line_at(at)) {
+            match redirected(vault, page, target) {
+                Ok(new) => changes
+                    .edit(at + 2..at + 2 + target.len(), new.unwrap_or(target.replace(' ', "%20"))),
+                Err(why) => changes.warn(at, format!("the link to {target} {why}")),
+            }
+        }
+    }
+}
+
+/// Returns the targets of links and pictures, each with the place that spells it out.
+fn targets(parsed: &Parsed<'_>) -> Vec<(String, Range<usize>)> {
+    let mut targets = parsed.definitions.clone();
+    for (event, range) in &parsed.events {
+        match event {
+            Event::Start(
+                Tag::Link { link_type: LinkType::Inline, dest_url, .. }
+                | Tag::Image { link_type: LinkType::Inline, dest_url, .. },
+            ) => targets.push((dest_url.to_string(), range.clone())),
+            Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => {
+                let html = &parsed.markdown[range.clone()];
+                // Most HTML is drawings, which take long to read.
+                let has_links = ["<a ", "<img", "<IMG"].iter().any(|tag| html.contains(tag));
+                for (token, at) in in_html(if has_links { html } else { "" }) {
+                    let Token::Start { mut attributes, .. } = token else { continue };
+                    let target = attributes.remove("href").or_else(|| attributes.remove("src"));
+                    targets.extend(
+                        target.map(|it| (it, range.start + at.start..range.start + at.end)),
+                    );
+                }
+            }
+            _ => {}
         }
     }
     targets
 }
 
-/// Redirects ordinary links to the published paths, and reports missing pages and pictures.
-pub(super) fn translate(vault: &Vault<'_>, page: &str, text: &str, changes: &mut Changes) {
-    let neighbour = beside(page, "a.md");
-    let has_moved = published(&neighbour) != neighbour;
-    for (target, range) in targets(text, has_moved || text.contains("README.md")) {
-        let path = target.split(['#', '?']).next().unwrap_or_default();
-        if path.is_empty() || path.contains(':') || path.starts_with('/') {
-            continue;
-        }
-        let file = beside(page, &decoded(path));
-        let is_missing = match &*extension(&file) {
-            "md" => ![&file, &file.replace("index.md", "README.md")]
-                .iter()
-                .any(|it| vault.listed.contains(*it)),
-            other => PICTURES.contains(&other) && !vault.project.src().join(&file).exists(),
-        };
-        if is_missing {
-            changes
-                .mistakes
-                .push((range.start, format!("the link to {target} {}", missing(vault, &file))));
-        } else if (has_moved || published(&file) != file)
-            && let Some(at) = text[range.clone()].rfind(path)
-        {
-            let start = range.start + at;
-            changes.edits.push((start..start + path.len(), address(page, &file)));
-        }
-    }
+/// Returns the target in `[label](my file.png)`, given the line before and from its `]`. To Markdown it is no link.
+fn with_blanks<'a>((before, rest): (&str, &'a str)) -> Option<&'a str> {
+    let (rest, mut depth) = (rest.strip_prefix("](").filter(|_| before.contains('['))?, 1);
+    let end = rest.find(|c| {
+        depth += i32::from(c == '(') - i32::from(c == ')');
+        depth == 0
+    })?;
+    let target = rest[..end].split(" \"").next()?.trim_end();
+    let file = target.split('#').next()?;
+    let is_file = is_picture(file) || ["md", "pdf"].contains(&&*extension(file));
+    (target.contains(' ') && (is_file || file.is_empty())).then_some(target)
 }
 
-fn missing(vault: &Vault<'_>, file: &str) -> &'static str {
-    if vault.project.src().join(file).is_file() {
-        "leads to a page that SUMMARY.md does not list"
-    } else {
-        "leads nowhere"
-    }
-}
-
-/// Replaces the wiki links of `text`, which is `markdown` once its formulas are masked.
-pub(super) fn translate_wiki(
+/// Returns the address that a `target` on `page` needs in the published notebook, if that is another one. The error
+/// says what is wrong with the link.
+pub fn redirected(
     vault: &Vault<'_>,
     page: &str,
-    text: &str,
-    markdown: &str,
-    changes: &mut Changes,
-) {
-    if !markdown.contains("[[") {
-        return;
+    target: &str,
+) -> Result<Option<String>, &'static str> {
+    let (path, place) = target.split_once('#').unwrap_or((target, ""));
+    let (path, query) = path.split_at(path.find('?').unwrap_or(path.len()));
+    let is_on_a_disk =
+        path.starts_with("file:") || path.get(1..3).is_some_and(|it| it == ":\\" || it == ":/");
+    if (path.contains(':') || path.starts_with("//")) && !is_on_a_disk {
+        return Ok(None);
     }
-    let wiki = |(event, range)| match event {
-        Event::Start(Tag::Link { link_type, .. } | Tag::Image { link_type, .. }) => {
-            matches!(link_type, LinkType::WikiLink { .. }).then_some(range)
+    let (name, neighbour) = (decoded(path), beside(page, "a.md"));
+    let near = if path.is_empty() { page.to_owned() } else { beside(page, &name) };
+    let file = file_of(vault, page, &name, &near)?;
+    let is_as_written = path.is_empty()
+        || path.starts_with('/') && file == near
+        || (published(&file) == near && published(&neighbour) == neighbour);
+    // Obsidian names a heading by its text.
+    let place = decoded(place);
+    let is_text = place.contains(|c: char| c.is_uppercase() || " ^".contains(c))
+        && !place.contains(['=', '~']);
+    let id = if is_text && extension(&file) == "md" { vault.place(&file, &place) } else { None };
+    let place = match id.filter(|id| *id != place) {
+        Some(id) => format!("#{id}"),
+        None if is_text && place.contains([' ', '^']) && extension(&file) == "md" => {
+            return Err("names a heading that the page does not have");
         }
+        None if is_as_written => return Ok(None),
+        None => target[path.len() + query.len()..].to_owned(),
+    };
+    Ok(Some(format!(
+        "{}{query}{place}",
+        if path.is_empty() { String::new() } else { address(page, &file) }
+    )))
+}
+
+/// Returns the file that a link names: the one `near` the page, or else the one that an editor would find.
+fn file_of(vault: &Vault<'_>, page: &str, name: &str, near: &str) -> Result<String, &'static str> {
+    let from_root = near.trim_start_matches('/');
+    let is_page = extension(near) == "md";
+    let is_there = match is_page {
+        true => vault.lists(from_root) || vault.lists(&from_root.replace("index.md", "README.md")),
+        // The build makes other files, such as the deck.
+        false => !is_picture(near) || vault.has(from_root),
+    };
+    if is_there {
+        return Ok(near.to_owned());
+    }
+    // Typora writes whole paths from the author's disk, with backslashes on Windows.
+    let name = name.replace('\\', "/");
+    let is_absolute = name.starts_with('/') || name.contains(':');
+    let bare = name.rsplit('/').next().filter(|_| is_absolute);
+    match vault.find(page, &name).or_else(|| vault.find(page, bare?)) {
+        Some(file) if !is_page || vault.lists(file) => Ok(file.to_owned()),
+        found => Err(missing(vault, found.unwrap_or_default())),
+    }
+}
+
+pub(super) fn missing(vault: &Vault<'_>, file: &str) -> &'static str {
+    if vault.has(file) { "leads to a page that SUMMARY.md does not list" } else { "leads nowhere" }
+}
+
+/// Returns the pictures that the words of a line on `page` name, in whatever syntax.
+pub(crate) fn pictures_in<'a>(
+    vault: &'a Vault<'_>,
+    page: &'a str,
+    line: &'a str,
+) -> impl Iterator<Item = String> {
+    let words = line.split(|c: char| c.is_whitespace() || "()[]{}<>\"'|=#".contains(c));
+    let found = |word: &str| Some(vault.find(page, &decoded(word))?.to_owned());
+    words.filter(|word| word.contains('.') && is_picture(word)).filter_map(found)
+}
+
+/// Returns the attributes for a size such as `300` or `300x200`.
+fn size_of(size: &str) -> Option<String> {
+    match size.trim().split('x').map(str::parse::<u32>).collect::<Vec<_>>()[..] {
+        [Ok(width)] => Some(format!(" width=\"{width}\"")),
+        [Ok(width), Ok(height)] => Some(format!(" width=\"{width}\" height=\"{height}\"")),
         _ => None,
-    };
-    // A panic of the parser on malformed brackets must not stop the build.
-    let events =
-        || Parser::new_ext(markdown, options() | Options::ENABLE_WIKILINKS).into_offset_iter();
-    let ranges: Vec<Range<usize>> =
-        catch_unwind(|| events().filter_map(wiki).collect()).unwrap_or_default();
-    for Range { start, .. } in ranges {
-        let Some(end) = text[start..].find("]]").map(|at| start + at + 2) else { continue };
-        let Some((mark, inner)) = text[start..end - 2].split_once("[[") else { continue };
-        // Nested lists and citations such as `[[1]](address)` are not wiki links.
-        if inner.contains(['[', ']', '\n']) || text[end..].starts_with('(') {
-            continue;
-        }
-        let mut warn =
-            |why: &str| changes.mistakes.push((start, format!("the link [[{inner}]] {why}")));
-        let link = wiki_link(vault, page, &inner.replace("\\|", "|"), mark == "!", &mut warn);
-        changes.edits.extend(link.map(|link| (start..end, link)));
     }
 }
 
-/// Returns the link or the picture for `name#heading|label`. An embedded page becomes a link.
-fn wiki_link(
-    vault: &Vault<'_>,
-    page: &str,
-    inner: &str,
-    is_embed: bool,
-    warn: &mut impl FnMut(&str),
-) -> Option<String> {
-    let (target, label) = inner.split_once('|').unwrap_or((inner, ""));
-    let (name, heading) = target.split_once('#').unwrap_or((target, ""));
-    let file =
-        if name.is_empty() { page } else { vault.find(page, name.trim()).unwrap_or_default() };
-    let is_page = extension(file) == "md";
-    if file.is_empty() || (is_page && !vault.listed.contains(&beside("", file))) {
-        warn(missing(vault, file));
-        return None;
-    }
-    let mut address = address(page, file);
-    if is_embed && PICTURES.contains(&&*extension(file)) {
-        return Some(picture(&address, name, label));
-    }
-    // A link to a block, `#^id`, leads to the top of its page.
-    if is_page && !heading.is_empty() && !heading.starts_with('^') {
-        match vault.heading(file, heading.rsplit('#').next()?) {
-            Some(id) => address.extend(["#", &id]),
-            None => warn("names a heading that the page does not have"),
-        }
-    }
-    let label = if label.is_empty() {
-        &target.trim_start_matches('#').replace('#', " › ")
-    } else {
-        label
-    };
-    Some(format!("[{}]({address})", literal(label.trim())))
-}
-
-/// Returns a picture whose `label` is a description, a size (`300` or `300x200`), or both.
-fn picture(address: &str, name: &str, label: &str) -> String {
+/// Returns a picture whose `label` is a description, a size, or both.
+pub(super) fn picture(address: &str, name: &str, label: &str) -> String {
     let (mut description, mut size) = (name, String::new());
     for part in label.split('|').map(str::trim).filter(|part| !part.is_empty()) {
-        match part.split('x').map(str::parse::<u32>).collect::<Vec<_>>()[..] {
-            [Ok(width)] => size = format!(" width=\"{width}\""),
-            [Ok(width), Ok(height)] => size = format!(" width=\"{width}\" height=\"{height}\""),
-            _ => description = part,
+        match size_of(part) {
+            Some(attributes) => size = attributes,
+            None => description = part,
         }
     }
     // A tag that is alone on its line would turn the following lines into HTML.

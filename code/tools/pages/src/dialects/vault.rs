@@ -4,35 +4,76 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use front::course::listed_pages;
+use front::course::{listed_pages, markdown};
 use front::project::{Project, clean};
+use notes::dialects::property;
 use notes::page::Page;
+use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 
+use super::marks::block_id;
+
 /// An index of `src/`, read when it is first needed. All paths are relative to that folder.
-pub(crate) struct Vault<'a> {
-    pub(super) project: &'a Project,
-    pub(super) listed: BTreeSet<String>,
+pub struct Vault<'a> {
+    pub(crate) project: &'a Project,
+    /// Whether another preprocessor draws the blocks of Mermaid.
+    pub(crate) draws_mermaid: bool,
+    listed: BTreeSet<String>,
     /// The paths for each file name in lower case.
     files: OnceCell<BTreeMap<String, Vec<String>>>,
-    /// The ids of the headings of each page, by their letters.
-    headings: RefCell<BTreeMap<String, BTreeMap<String, String>>>,
+    /// The page for each of Obsidian's `aliases`, in lower case.
+    aliases: OnceCell<BTreeMap<String, String>>,
+    /// The ids of the headings and blocks of each page, by their [`key`].
+    places: RefCell<BTreeMap<String, BTreeMap<String, String>>>,
 }
 
 impl<'a> Vault<'a> {
-    pub(crate) fn new(project: &'a Project) -> Self {
-        let listed =
-            listed_pages(project).unwrap_or_default().iter().map(|it| beside("", it)).collect();
-        Self { project, listed, files: OnceCell::new(), headings: RefCell::default() }
+    /// Creates the index of a notebook.
+    pub fn new(project: &'a Project) -> Self {
+        let listed = listed_pages(project).unwrap_or_default();
+        Self {
+            project,
+            draws_mermaid: false,
+            listed: listed.iter().map(|it| beside("", it)).collect(),
+            files: OnceCell::new(),
+            aliases: OnceCell::new(),
+            places: RefCell::default(),
+        }
+    }
+
+    /// Returns whether SUMMARY.md lists a page.
+    pub(crate) fn lists(&self, page: &str) -> bool {
+        self.listed.contains(page)
+    }
+
+    /// Returns the paths of all files that have this name, in any case.
+    pub(crate) fn named(&self, name: &str) -> &[String] {
+        let name = name.to_lowercase();
+        let paths = self.files.get_or_init(|| self.read()).get(&name);
+        paths.map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the page that has this alias, in any case.
+    pub(crate) fn aliased(&self, alias: &str) -> Option<&str> {
+        let of_page = |page: &String| {
+            let aliases = ["aliases", "alias"].map(|key| property(&self.text(page), key)).concat();
+            Vec::from_iter(aliases.iter().map(|alias| (alias.to_lowercase(), page.clone())))
+        };
+        let all = self.aliases.get_or_init(|| self.listed.iter().flat_map(of_page).collect());
+        all.get(&alias.to_lowercase()).map(String::as_str)
+    }
+
+    /// Returns whether there is a file with exactly this path.
+    pub(super) fn has(&self, file: &str) -> bool {
+        self.named(file.rsplit('/').next().unwrap_or(file)).iter().any(|path| path == file)
     }
 
     /// Finds the file whose path ends in `name`, in any case. Of several, the nearest to `page` wins.
     pub(super) fn find(&self, page: &str, name: &str) -> Option<&str> {
-        let files = self.files.get_or_init(|| self.read());
         [format!("{name}.md"), name.to_owned()].iter().find_map(|name| {
             let near = beside(page, name).to_lowercase();
             let end = format!("/{}", name.trim_start_matches('/')).to_lowercase();
-            let named = files.get(end.rsplit('/').next()?)?.iter().map(String::as_str);
+            let named = self.named(end.rsplit('/').next()?).iter().map(String::as_str);
             let is_near = |file: &str| file.to_lowercase() == near;
             named
                 .filter(|file| is_near(file) || format!("/{file}").to_lowercase().ends_with(&end))
@@ -45,7 +86,10 @@ impl<'a> Vault<'a> {
 
     fn read(&self) -> BTreeMap<String, Vec<String>> {
         let (src, mut files) = (self.project.src(), BTreeMap::<_, Vec<_>>::new());
-        let entries = WalkDir::new(&src).follow_links(true).sort_by_file_name().into_iter();
+        let (made, all) = (src.join(FOLDER), WalkDir::new(&src).follow_links(true));
+        let entries = all.sort_by_file_name().into_iter().filter_entry(|entry| {
+            entry.file_name() != ".git" && (entry.depth() != 1 || entry.path() != made)
+        });
         for entry in entries.flatten().filter(|entry| entry.file_type().is_file()) {
             let name = entry.file_name().to_string_lossy().to_lowercase();
             files
@@ -56,27 +100,32 @@ impl<'a> Vault<'a> {
         files
     }
 
-    /// Returns the id of the heading with this text or id, ignoring case and punctuation.
-    pub(super) fn heading(&self, page: &str, heading: &str) -> Option<String> {
-        let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
-        let read = || {
-            let Ok(page) = Page::read(self.project, &self.project.src().join(page)) else {
-                return BTreeMap::new();
-            };
-            let named =
-                front::course::markdown::headings(&page.text).into_iter().filter_map(|it| {
-                    let id = it.attributes.iter().find_map(|word| word.strip_prefix('#'))?;
-                    Some((letters(&it.text), id.to_owned()))
-                });
-            named.chain(page.ids().into_iter().rev().map(|id| (letters(&id), id))).collect()
-        };
-        self.headings
-            .borrow_mut()
-            .entry(page.into())
-            .or_insert_with(read)
-            .get(&letters(heading))
-            .cloned()
+    fn text(&self, page: &str) -> String {
+        let page = Page::read(self.project, &self.project.src().join(page));
+        page.map(|page| page.text).unwrap_or_default()
     }
+
+    /// Returns the id of a place in a page: of the heading with this text or id, or of the block `^name`.
+    pub(super) fn place(&self, page: &str, place: &str) -> Option<String> {
+        let read = || {
+            let page = Page { name: String::new(), path: "".into(), text: self.text(page) };
+            let named = markdown::headings(&page.text).into_iter().filter_map(|it| {
+                let id = it.attributes.iter().find_map(|word| word.strip_prefix('#'))?;
+                Some((key(&it.text), id.to_owned()))
+            });
+            let blocks = page.text.lines().filter_map(block_id);
+            let blocks = blocks.map(|(name, id)| (key(name), id));
+            let ids = page.ids().into_iter().rev().map(|id| (key(&id), id));
+            named.chain(blocks).chain(ids).collect()
+        };
+        self.places.borrow_mut().entry(page.into()).or_insert_with(read).get(&key(place)).cloned()
+    }
+}
+
+/// Returns the name of a place without case and punctuation. That of a block keeps its `^`.
+fn key(place: &str) -> String {
+    let letters = place.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    if place.starts_with('^') { format!("^{letters}") } else { letters }
 }
 
 fn with_slashes(path: &Path) -> String {

@@ -4,10 +4,10 @@
 use std::fs;
 use std::path::Path;
 
-use front::project::Project;
 use walkdir::WalkDir;
 
-use super::folds;
+use super::folds::Shown;
+use crate::dialects::Vault;
 
 /// The endings of backups, whatever they are backups of.
 const BACKUPS: [&str; 8] = ["~", "#", ".bak", ".orig", ".old", ".swp", ".swo", ".tmp"];
@@ -17,15 +17,19 @@ const OTHERS: [&str; 3] = [".md", ".js", ".css"];
 const LARGEST: u64 = 4 << 20;
 
 /// Returns the backups, and all other files that hold the fold of a solution, named from the root of the notebook.
-pub(super) fn find(project: &Project) -> Vec<String> {
+pub(super) fn find(vault: &Vault<'_>) -> Vec<String> {
+    let project = vault.project;
     let entries = WalkDir::new(project.src()).follow_links(true).into_iter().flatten();
-    let copies = entries.filter(|entry| !entry.file_type().is_dir() && is_copy(entry.path()));
+    let copies =
+        entries.filter(|entry| !entry.file_type().is_dir() && is_copy(vault, entry.path()));
     copies.map(|copy| project.name_of(copy.path())).collect()
 }
 
-fn is_copy(file: &Path) -> bool {
+fn is_copy(vault: &Vault<'_>, file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    if BACKUPS.iter().any(|ending| name.to_lowercase().ends_with(ending)) {
+    // Notes that were cloned bring their history along.
+    let is_history = vault.project.name_of(file).contains("/.git/");
+    if is_history || BACKUPS.iter().any(|ending| name.to_lowercase().ends_with(ending)) {
         return true;
     }
     let is_large = fs::metadata(file).is_ok_and(|it| it.len() > LARGEST);
@@ -34,8 +38,8 @@ fn is_copy(file: &Path) -> bool {
     }
     let bytes = fs::read(file).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
-    ["olution", "OLUTION"].iter().any(|word| text.contains(word))
-        && folds::find(&text) != Ok(Vec::new())
+    ["olution", "OLUTION", "[!"].iter().any(|word| text.contains(word))
+        && !Shown::of(vault, "", &text).is_ok_and(|shown| shown.folds.is_empty())
 }
 
 #[cfg(test)]
@@ -49,9 +53,15 @@ mod tests {
         let copies = ["sub/.a.md.swp", "sub/a - Copy.txt", "sub/a.md.bak", "sub/a.md~"];
         let names = copies.map(|name| format!("src/{name}"));
         let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), page)).collect();
+        files.extend([
+            ("src/sub/.git/objects/1a", "packed"),
+            ("src/sub/z.txt", "> [!tip]- Answer\n> 42\n"),
+        ]);
         files.extend([("src/sub/a.md", page), ("src/sub/notes.txt", "no solution here")]);
         let fixture = Fixture::new(&files);
         let withheld = Withheld::read(fixture.project()).unwrap();
-        assert_eq!(Vec::from_iter(withheld.files(fixture.project())), copies);
+        let mut wanted = [&copies[..], &["sub/.git/objects/1a", "sub/z.txt"]].concat();
+        wanted.sort_unstable();
+        assert_eq!(Vec::from_iter(withheld.files(fixture.project())), wanted);
     }
 }

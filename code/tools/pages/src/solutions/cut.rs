@@ -6,7 +6,8 @@ use std::ops::Range;
 use notes::page::parser;
 use pulldown_cmark::{Event, Tag};
 
-use super::folds::{self, Unbalanced};
+use super::folds::{Refusal, Shown};
+use crate::dialects::{self, Vault};
 
 /// The replacement of a fold. Markdown reads this tag as it reads `<details>`, so lists and quotations keep their shape.
 pub(super) const GAP: &str = "<div hidden></div>";
@@ -55,9 +56,14 @@ impl Parts {
     }
 }
 
-/// Returns the page without its solutions.
-pub(super) fn without_solutions(text: &str) -> Result<String, Unbalanced> {
-    let folds = folds::find(text)?;
+/// Returns a text of a page without its solutions, and without the parts that are never shown.
+pub(super) fn without_solutions(
+    vault: &Vault<'_>,
+    page: &str,
+    text: &str,
+) -> Result<String, Refusal> {
+    let text = &dialects::visible(text);
+    let folds = Shown::of(vault, page, text)?.folds_in_source();
     if folds.is_empty() {
         return Ok(text.to_owned());
     }

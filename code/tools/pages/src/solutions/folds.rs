@@ -2,30 +2,83 @@
 
 use std::ops::Range;
 
+use front::course::markdown::outside_code;
 use notes::html::{self, Token};
+use notes::page::fences;
 
-/// A tag that leaves open where a solution begins or ends.
+use super::titles::{looks_like_a_solution, mentions_a_solution};
+use crate::dialects::{self, Translation, Vault, foreign_box};
+
+/// A line of a page that keeps its solutions from being hidden.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Unbalanced {
-    /// The tag's offset in the page.
-    pub(super) at: usize,
+pub(super) struct Refusal {
+    pub(super) line: usize,
     pub(super) what: &'static str,
 }
 
+/// The offset of such a place, and the message.
+type Place = (usize, &'static str);
+
 pub(super) const UNCLOSED: &str = "this solution is never closed, so it cannot be hidden: end it, and each <details> in it, with </details>";
 pub(super) const UNOPENED: &str = "this </details> closes nothing, so a solution may end too early to be hidden: remove it, or add its <details>";
-pub(super) const UNMARKED: &str = "this fold looks like a solution, but would be published: write <details class=\"solution\">, or class=\"hint\" to keep it";
+pub(super) const UNMARKED: &str = "this looks like a solution, but would be published: write <details class=\"solution\"> or `> [!solution]-`, or `hint` in the place of `solution` to keep it";
 
-/// Returns the bytes of each outermost solution, in the order of the page.
-pub(super) fn find(text: &str) -> Result<Vec<Range<usize>>, Unbalanced> {
+/// A page as readers would see it with its solutions.
+pub(super) struct Shown<'a> {
+    source: &'a str,
+    pub(super) translation: Translation,
+    pub(super) tokens: Vec<(Token, Range<usize>)>,
+    /// The bytes of each outermost solution in the translation, in order.
+    pub(super) folds: Vec<Range<usize>>,
+}
+
+impl<'a> Shown<'a> {
+    /// Finds the solutions in the visible `source` of the page with this path below `src/`.
+    pub(super) fn of(vault: &Vault<'_>, page: &str, source: &'a str) -> Result<Self, Refusal> {
+        let translation = dialects::translation(vault, page, source);
+        let tokens = html::in_markdown(&translation.text);
+        let mut shown = Self { source, translation, tokens, folds: Vec::new() };
+        let text = &shown.translation.text;
+        shown.folds = among(text, &shown.tokens).map_err(|place| shown.refusal(place))?;
+        let is_public = |at: &usize| !shown.folds.iter().any(|fold| fold.contains(at));
+        match foreign_solutions(text).into_iter().find(is_public) {
+            Some(at) => Err(shown.refusal((at, UNMARKED))),
+            None => Ok(shown),
+        }
+    }
+
+    /// Returns the bytes of the source from which each solution is made.
+    pub(super) fn folds_in_source(&self) -> Vec<Range<usize>> {
+        self.folds.iter().map(|fold| self.translation.source_of(fold)).collect()
+    }
+
+    pub(super) fn refusal(&self, (at, what): Place) -> Refusal {
+        let at = self.translation.source_of(&(at..at)).start;
+        Refusal { line: self.source[..at].matches('\n').count() + 1, what }
+    }
+}
+
+/// Returns the offsets of the boxes of other dialects that are called solutions. They are shown as text.
+fn foreign_solutions(text: &str) -> Vec<usize> {
+    let start = |line: usize| text.split_inclusive('\n').take(line - 1).map(str::len).sum();
+    let lines = outside_code(text).into_iter();
+    let boxes = lines.filter(|(_, line)| foreign_box(line).is_some_and(mentions_a_solution));
+    // The blocks of Obsidian's plugin Admonition have their titles in their first lines.
+    let blocks = fences(if text.contains("`ad-") { text } else { "" }).into_iter().filter(|it| {
+        let title = it.code.lines().next().filter(|line| line.starts_with("title:"));
+        it.info.starts_with("ad-")
+            && [&it.info, title.unwrap_or("")].into_iter().any(mentions_a_solution)
+    });
+    boxes.map(|(line, _)| line).chain(blocks.map(|it| it.line)).map(start).collect()
+}
+
+/// Returns the bytes of each outermost solution in mdBook's own Markdown, in order.
+pub(super) fn find(text: &str) -> Result<Vec<Range<usize>>, Place> {
     among(text, &html::in_markdown(text))
 }
 
 /// Finds the solutions of a page whose tags are already known.
-pub(super) fn among(
-    text: &str,
-    tokens: &[(Token, Range<usize>)],
-) -> Result<Vec<Range<usize>>, Unbalanced> {
+fn among(text: &str, tokens: &[(Token, Range<usize>)]) -> Result<Vec<Range<usize>>, Place> {
     let mut folds = Vec::new();
     let mut depth = 0_usize;
     // The start of the solution that is open, and the number of folds around it.
@@ -36,16 +89,18 @@ pub(super) fn among(
                 if open.is_none() && opens_solution(token) {
                     open = Some((range.start, depth));
                 } else if open.is_none() && is_unmarked(text, &tokens[i..]) {
-                    return Err(Unbalanced { at: range.start, what: UNMARKED });
+                    return Err((range.start, UNMARKED));
                 }
                 depth += 1;
             }
             Token::End { name } if name == "details" => {
-                let unopened = Unbalanced { at: range.start, what: UNOPENED };
-                depth = depth.checked_sub(1).ok_or(unopened)?;
+                depth = depth.checked_sub(1).ok_or((range.start, UNOPENED))?;
                 if let Some((start, _)) = open.take_if(|(_, around)| *around == depth) {
                     folds.push(start..range.end);
                 }
+            }
+            Token::Start { .. } if open.is_none() && has_class(token, "solution") => {
+                return Err((range.start, UNMARKED));
             }
             // mdBook publishes comments, and thus a solution that is commented out.
             Token::Comment(comment)
@@ -57,7 +112,7 @@ pub(super) fn among(
             _ => {}
         }
     }
-    open.map_or(Ok(folds), |(at, _)| Err(Unbalanced { at, what: UNCLOSED }))
+    open.map_or(Ok(folds), |(at, _)| Err((at, UNCLOSED)))
 }
 
 /// Returns whether the fold that these tokens begin is called "Solution", "Show answer" or the like, and has no class that
@@ -67,26 +122,21 @@ fn is_unmarked(text: &str, tokens: &[(Token, Range<usize>)]) -> bool {
     let is_end = |token: &Token| matches!(token, Token::End { name } if name == "summary");
     let end = rest.iter().take(TAGS_IN_A_TITLE).find(|(token, _)| is_end(token));
     let title = end.and_then(|(_, end)| text.get(start.end..end.start)).unwrap_or_default();
-    let title = title.to_lowercase();
-    let words: Vec<_> =
-        title.split(|c: char| !c.is_alphabetic()).filter(|it| it.len() > 2).collect();
+    let without_tags = title.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1));
     name == "summary"
-        && !["hint", "check"].iter().any(|class| opens(fold, class))
-        && !title.contains('?')
-        && words.len() <= 3
-        && words.iter().any(|word| ["solution", "solutions", "answer", "answers"].contains(word))
+        && !["hint", "check"].iter().any(|class| has_class(fold, class))
+        && looks_like_a_solution(&String::from_iter(without_tags))
 }
 
-/// The greatest number of tags within a summary that is as short as "Solution".
-const TAGS_IN_A_TITLE: usize = 5;
+/// The greatest number of tags within a summary that is read.
+const TAGS_IN_A_TITLE: usize = 100;
 
 fn opens_solution(token: &Token) -> bool {
-    opens(token, "solution")
+    matches!(token, Token::Start { name, .. } if name == "details") && has_class(token, "solution")
 }
 
-/// Returns whether the token opens a fold of this class.
-fn opens(token: &Token, wanted: &str) -> bool {
-    let Token::Start { name, attributes } = token else { return false };
+fn has_class(token: &Token, wanted: &str) -> bool {
+    let Token::Start { attributes, .. } = token else { return false };
     let mut classes = attributes.get("class").into_iter().flat_map(|all| all.split_whitespace());
-    name == "details" && classes.any(|class| class.eq_ignore_ascii_case(wanted))
+    classes.any(|class| class.eq_ignore_ascii_case(wanted))
 }

@@ -5,14 +5,18 @@ use notes::page::parser;
 use pulldown_cmark::html::push_html;
 use serde_json::json;
 
-use super::cut::{GAP, without_solutions};
+use super::cut::GAP;
 use super::*;
 
 const OPEN: &str = "<details class=\"solution\">";
 
+fn without_solutions(text: &str) -> Result<String, Refusal> {
+    cut::without_solutions(&Vault::new(&Project::at("nowhere".as_ref())), "a.md", text)
+}
+
 fn rendered(text: &str) -> String {
-    let mut html = String::new();
-    push_html(&mut html, parser(text));
+    let (mut html, project) = (String::new(), Project::at("nowhere".as_ref()));
+    push_html(&mut html, parser(&crate::dialects::page(&Vault::new(&project), "a.md", text).0));
     html
 }
 
@@ -109,6 +113,67 @@ fn a_solution_without_its_class_is_refused() {
     published(&fold("<details>", "Why the server's answer may get lost"));
 }
 
+#[test]
+fn a_callout_that_is_called_a_solution_goes() {
+    for callout in [
+        "[!solution]- Solution",
+        "[!success]- Answer",
+        "[!SOLUTION]+",
+        "[!answer] SECRET $x$",
+        "[!check] **Solution to 3 (b):** SECRET",
+        "[!tip]- Show the answer",
+    ] {
+        let body = "> SECRET^[a SECRET note][^a]\nSECRET\n>\n> > [!note]-\n> > ![[SECRET.png]]";
+        let page = format!("public $a$\n\n> {callout}\n{body}\n\n[^a]: SECRET\n\npublic\n");
+        assert!(rendered(&page).contains("<details class=\"callout solution\""), "{callout}");
+        published(&page);
+        published(&format!("> [!question] public\n> public\n>> {callout}\n>> SECRET\n>\n> public"));
+        published(&format!("1. public\n\n   > {callout}\n   > SECRET\n2. public"));
+    }
+    for kept in ["[!hint]- Solution", "[!question]- Which answer?", "[!note] Answer these"] {
+        published(&format!("> {kept}\n> public\n"));
+    }
+}
+
+#[test]
+fn a_solution_in_any_other_form_is_refused_with_its_line() {
+    for form in [
+        "> [!tip]- Possible solution for the second part",
+        "> [!warning]- Wrong answer",
+        "> Question\n> [!solution]- Not at the start",
+        "<div class=\"solution\">",
+        ":::spoiler Solution",
+        "::: {.solution}",
+        "??? success \"Answer\"",
+        "{% solution %}",
+        "```ad-success\ntitle: Answer\n```",
+    ] {
+        let page = format!("---\na: b\n---\n> [!note]- $x$\n> a\n\n{form}\n");
+        let line = 7 + usize::from(form.contains("Question"));
+        assert_eq!(
+            without_solutions(&page),
+            Err(Refusal { line, what: folds::UNMARKED }),
+            "{form}"
+        );
+    }
+    assert!(refuse_any("a.md", &format!("{OPEN}a</details>")).is_err());
+}
+
+#[test]
+fn pictures_in_the_forms_of_editors_are_withheld_and_an_embedded_page_is_refused() {
+    let page = "![[both.svg]]\n\n> [!solution]-\n> ![[a b.svg|9]] ![](b.svg) ![](c.svg =9x) ![[both.svg]]\n> [[b]]\n";
+    let pictures = ["src/far/a b.svg", "src/far/b.svg", "src/c.svg", "src/both.svg", "src/b.md"];
+    let read = |page: &str| {
+        let fixture =
+            Fixture::new(&[&pictures.map(|it| (it, ""))[..], &[("src/a.md", page)]].concat());
+        let withheld = Withheld::read(fixture.project()).map_err(|error| error.to_string())?;
+        Ok::<_, String>(Vec::from_iter(withheld.files(fixture.project())).join(", "))
+    };
+    assert_eq!(read(page).unwrap(), "c.svg, far/a b.svg, far/b.svg");
+    let refused = read(&page.replace("[[b]]", "![[b]]")).unwrap_err();
+    assert!(refused.starts_with("src/a.md:5: this solution embeds a page"), "{refused}");
+}
+
 /// A page whose solution uses files in every way, beside files that the lesson uses as well.
 const WITH_FILES: [(&str, &str); 12] = [
     ("src/SUMMARY.md", "- [A](./own/a.md)\n"),
@@ -203,11 +268,19 @@ impl Writer {
             "WORD <details class=\"solution\">*SECRET*</details> WORD",
         ];
         let close = self.one_of(&["</details>", "</DETAILS >", "</details>  "]);
-        match if depth == 0 { 0 } else { self.below(6) } {
+        match if depth == 0 { 0 } else { self.below(8) } {
             0 | 1 => self.one_of(&LEAVES).replace("WORD", word),
             2 => format!("<details>\n\n{}\n\n{close}", self.blocks(word, depth - 1)),
             3 => format!("> {}", self.blocks(word, depth - 1).replace('\n', "\n> ")),
             4 => format!("- {}", self.blocks(word, depth - 1).replace('\n', "\n  ")),
+            5 => format!(
+                "> [!tip]- ==a==\n>\n> {}",
+                self.blocks(word, depth - 1).replace('\n', "\n> ")
+            ),
+            6 => format!(
+                "> [!done]- Answer\n>\n> {}",
+                self.blocks("SECRET", depth - 1).replace('\n', "\n> ")
+            ),
             _ => format!(
                 "{}\n\n{}\n\n{close}",
                 self.one_of(&OPENS),

@@ -6,18 +6,24 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow};
+use front::course::markdown::decoded;
 use front::project::{Project, clean};
-use notes::html::{self, Token};
+use notes::html::Token;
+use notes::include::Expanded;
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag};
 
 use super::cut::Parts;
-use super::{NESTED_INCLUDES, copies, expanded, folds, in_source};
+use super::folds::Shown;
+use super::{copies, in_source};
+use crate::dialects::{self, Vault};
 
 /// The page whose rows repeat the definitions of terms.
 const GLOSSARY: &str = "glossary.md";
 /// The attributes that name files.
 const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
+
+const EMBEDDED: &str = "this solution embeds a page, which would be published by itself: move its text into the solution, or write a link without `!` if it is public";
 
 /// The things that some text uses. Files are named from the root of the notebook.
 #[derive(Debug, Default)]
@@ -40,38 +46,51 @@ pub struct Withheld {
 impl Withheld {
     /// Reads the pages of a notebook whose solutions are hidden.
     pub fn read(project: &Project) -> Result<Self> {
-        let mut withheld = Self::default();
+        let (mut withheld, vault) = (Self::default(), Vault::new(project));
         for page in Page::all(project)? {
-            withheld.add(project, &page)?;
+            withheld.add(&vault, &page, &Expanded::of(project, &page))?;
         }
-        withheld.secret.linked.extend(copies::find(project));
+        withheld.secret.linked.extend(copies::find(&vault));
         Ok(withheld)
     }
 
-    fn add(&mut self, project: &Project, page: &Page) -> Result<()> {
-        let lines = expanded(project, page, NESTED_INCLUDES);
-        let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-        let tags = html::in_markdown(&text);
-        let folds =
-            folds::among(&text, &tags).map_err(|tag| anyhow!(in_source(page, &lines, &tag)))?;
-        let parts = Parts::of(&text, folds);
-        let mut at = 0;
-        for line in &lines {
+    fn add(&mut self, vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<()> {
+        let (text, lines) = (dialects::visible(&expanded.text()), &expanded.lines);
+        let refused = |refusal| anyhow!(in_source(page, lines, &refusal));
+        let shown = Shown::of(vault, page.below_src(), &text).map_err(refused)?;
+        let (parts, mut at) = (Parts::of(&text, shown.folds_in_source()), 0);
+        for (line, visible) in lines.iter().zip(text.split_inclusive('\n')) {
             // A line may begin before a fold and end in it, or the other way round.
-            let is_secret = parts.any_secret(at..at + line.text.len() + 1);
+            let is_secret = parts.any_secret(at..at + visible.len());
             if line.file != page.name {
                 self.uses(is_secret).lines.insert((line.file.clone(), line.number));
+            } else if is_secret {
+                // Syntax that is shown as text may name a picture, too.
+                let pictures = dialects::pictures_in(vault, page.below_src(), visible);
+                self.secret.linked.extend(pictures.map(|file| format!("src/{file}")));
             }
-            at += line.text.len() + 1;
+            at += visible.len();
         }
-        for (event, range) in parser(&text).into_offset_iter() {
+        self.add_links(page, &shown).map_err(|at| refused(shown.refusal((at, EMBEDDED))))
+    }
+
+    /// Adds the files and places of a page. The error is the offset of a page that a solution embeds.
+    fn add_links(&mut self, page: &Page, shown: &Shown<'_>) -> Result<(), usize> {
+        let parts = Parts::of(&shown.translation.text, shown.folds.clone());
+        for (event, range) in parser(&shown.translation.text).into_offset_iter() {
             if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event {
                 self.uses(parts.is_secret(range.start)).link(page, &dest_url);
             }
         }
-        for (token, range) in &tags {
+        for (token, range) in &shown.tokens {
             let Token::Start { attributes, .. } = token else { continue };
-            let uses = self.uses(parts.is_secret(range.start));
+            let is_secret = parts.is_secret(range.start);
+            let has =
+                |name: &str, part: &str| attributes.get(name).is_some_and(|it| it.contains(part));
+            if is_secret && has("class", "embed") && has("href", ".md") {
+                return Err(range.start);
+            }
+            let uses = self.uses(is_secret);
             uses.places.extend(attributes.get("id").map(|id| format!("{}#{id}", page.name)));
             for value in ADDRESSES.iter().filter_map(|name| attributes.get(*name)) {
                 // `srcset` holds a list.
@@ -146,17 +165,4 @@ impl Uses {
         };
         self.linked.insert(clean(&path).display().to_string().replace('\\', "/"));
     }
-}
-
-/// Decodes the percent signs of an address.
-fn decoded(address: &str) -> String {
-    let mut parts = address.split('%');
-    let mut bytes = Vec::from(parts.next().unwrap_or_default());
-    for part in parts {
-        match part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
-            Some(byte) => bytes.extend([byte].into_iter().chain(part.bytes().skip(2))),
-            None => bytes.extend("%".bytes().chain(part.bytes())),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }

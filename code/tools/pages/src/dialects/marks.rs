@@ -1,0 +1,148 @@
+//! The small marks of Typora and Obsidian within a line. Each rule leaves alone what only looks like its mark.
+
+use std::ops::Range;
+
+use notes::dialects::between;
+use pulldown_cmark::{Event, Tag};
+
+use super::{Changes, Parsed};
+
+/// The elements that people leave open. Any other `<Name>` without its closing tag is text, as in `List<Entry>`.
+const LEFT_OPEN: &str =
+    "b br center dd details div dt em hr i li p span strong sub summary sup td th tr u wbr";
+
+pub(super) fn translate(parsed: &Parsed<'_>, changes: &mut Changes) {
+    addresses(parsed, changes);
+    highlights(parsed.markdown, changes);
+    // The parser's own scripts cannot begin within a word, which is where Typora's stand.
+    scripts(parsed, '~', "sub", changes);
+    scripts(parsed, '^', "sup", changes);
+    for at in parsed.signs('^') {
+        let (before, rest) = parsed.line_at(at);
+        if (before.is_empty() || before.ends_with([' ', ']']))
+            && let Some((name, id)) = block_id(rest).filter(|it| it.0 == rest.trim_end())
+        {
+            changes.edit(at..at + name.len(), format!("<span id=\"{id}\"></span>"));
+        }
+    }
+    for pair in parsed.events.windows(2) {
+        match (&pair[0].0, &pair[1]) {
+            (_, (Event::InlineHtml(tag), range)) if is_text(tag, parsed.markdown) => {
+                changes.edit(range.start..range.start + 1, "&lt;");
+            }
+            // Obsidian ticks a task whatever sign is in its box.
+            (Event::Start(Tag::Item), (_, Range { start, .. })) => {
+                if let [b'[', b'/' | b'-' | b'>' | b'!' | b'?', b']', b' ', ..] =
+                    parsed.markdown.as_bytes()[*start..]
+                {
+                    changes.edit(start + 1..start + 2, "x");
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn is_text(tag: &str, page: &str) -> bool {
+    let name = &tag[1..tag.len() - 1];
+    name.bytes().all(|c| c.is_ascii_alphanumeric())
+        && !LEFT_OPEN.split(' ').any(|it| it.eq_ignore_ascii_case(name))
+        && ![name, &name.to_lowercase()].iter().any(|name| page.contains(&format!("</{name}")))
+}
+
+/// Makes links of bare addresses.
+fn addresses(parsed: &Parsed<'_>, changes: &mut Changes) {
+    for at in parsed.signs(':').filter(|at| parsed.text[*at..].starts_with("://")) {
+        let before = &parsed.text[..at];
+        let Some(before) = before.strip_suffix("https").or(before.strip_suffix("http")) else {
+            continue;
+        };
+        let is_end =
+            |c: char| !(c.is_ascii_graphic() || c.is_alphanumeric()) || "<>[]{}|\\\"`".contains(c);
+        let mut address = parsed.text[before.len()..].split(is_end).next().unwrap_or_default();
+        while address.ends_with(['.', ',', ':', ';', '!', '?', '*', '_', '~', '\'', '='])
+            || (address.ends_with(')')
+                && address.matches(')').count() > address.matches('(').count())
+        {
+            address = &address[..address.len() - 1];
+        }
+        let range = before.len()..before.len() + address.len();
+        if range.end > at + "://".len() && !before.ends_with("](") {
+            changes.edit(range, format!("<{address}>"));
+        }
+    }
+}
+
+/// Marks `==highlighted text==` within a line.
+fn highlights(text: &str, changes: &mut Changes) {
+    for Range { start, end } in between(text, "==") {
+        if !text[start..end].contains('\n') && !text[..end - 2].ends_with(' ') {
+            changes.edit(start..start + 2, "<mark>");
+            changes.edit(end - 2..end, "</mark>");
+        }
+    }
+}
+
+/// Lowers the 2 in `H~2~O`, or raises that in `x^2^`. The sum `2^n+2^m` and the ranges `1~5,7~9` stay as they are.
+fn scripts(parsed: &Parsed<'_>, sign: char, element: &str, changes: &mut Changes) {
+    let mut done = 0;
+    for at in parsed.signs(sign) {
+        let (before, rest) = parsed.line_at(at);
+        let Some((script, after)) = rest[1..].split_once(sign) else { continue };
+        let is_script = script.contains(char::is_alphanumeric)
+            && script.chars().all(|c| c.is_alphanumeric() || "+-,.()'/".contains(c));
+        let fits = match sign {
+            '~' => before.ends_with(|c: char| c.is_alphabetic() || c == ')') && script.is_ascii(),
+            _ => {
+                before.ends_with(|c: char| c.is_alphanumeric() || c == ')')
+                    && !after.starts_with(|c: char| c.is_ascii_alphanumeric() || "({-".contains(c))
+            }
+        };
+        if at >= done && is_script && fits && !after.starts_with(sign) {
+            done = at + script.len() + 2;
+            changes.edit(at..at + 1, format!("<{element}>"));
+            changes.edit(done - 1..done, format!("</{element}>"));
+        }
+    }
+}
+
+/// Returns the `^name` with which a line names its block, and the id of that block in the page.
+pub(super) fn block_id(line: &str) -> Option<(&str, String)> {
+    let name = &line[line.rfind('^')?..].trim_end();
+    let is_name = name[1..].bytes().all(|c| c.is_ascii_alphanumeric() || c == b'-');
+    // `x ^2` and `2 ^n` are powers.
+    (is_name && name.len() > 3).then(|| (*name, format!("block-{}", &name[1..])))
+}
+
+/// Moves the text of each `^[inline footnote]` to the end of the page. `translated` translates a part of the page.
+pub(super) fn footnotes(
+    parsed: &Parsed<'_>,
+    translated: &dyn Fn(&str) -> String,
+    changes: &mut Changes,
+) {
+    let (mut notes, mut done) = (String::new(), 0);
+    for at in parsed.signs('^') {
+        let ((before, rest), mut depth) = (parsed.line_at(at), 0);
+        let closes = |c| {
+            depth += i32::from(c == '[') - i32::from(c == ']');
+            depth == 0 && c == ']'
+        };
+        let Some(end) = rest.starts_with("^[").then(|| rest.find(closes)).flatten() else {
+            continue;
+        };
+        let note = &parsed.text[at + 2..at + end];
+        // `2^[log n]` is a power, and `^[a-z]+` a pattern.
+        let is_power = before.rsplit(' ').next().is_some_and(|word| word.len() == 1 && word != ".");
+        let is_pattern =
+            note.is_ascii() && !note.contains(' ') && !note.contains("[[") && note.len() < 12;
+        if at >= done && !is_power && !is_pattern && !rest[end + 1..].starts_with('(') {
+            done = at + end + 1;
+            let label = format!("[^inline-{}]", notes.matches("\n\n[^").count() + 1);
+            notes += &format!("\n\n{label}: {}", translated(note).replace("\n\n", "\n\n    "));
+            changes.edit(at..done, label);
+        }
+    }
+    if !notes.is_empty() {
+        changes.edit(parsed.text.len()..parsed.text.len(), notes + "\n");
+    }
+}

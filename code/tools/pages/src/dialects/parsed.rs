@@ -1,0 +1,71 @@
+//! A page that is parsed once for all rules.
+
+use std::ops::Range;
+
+use notes::page::{Page, parser};
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+/// A text with its Markdown.
+pub(super) struct Parsed<'a> {
+    pub(super) text: &'a str,
+    /// The text with letters in place of its formulas, and thus with the same offsets.
+    pub(super) markdown: &'a str,
+    pub(super) events: Vec<(Event<'a>, Range<usize>)>,
+    /// The target of each link definition, with the bytes of the definition.
+    pub(super) definitions: Vec<(String, Range<usize>)>,
+    /// The runs of plain text outside code, links and blocks of HTML. None spans two lines.
+    prose: Vec<Range<usize>>,
+}
+
+impl<'a> Parsed<'a> {
+    pub(super) fn of(text: &'a str, markdown: &'a str) -> Self {
+        let events = parser(markdown).into_offset_iter();
+        let definitions = events.reference_definitions().iter();
+        let definitions =
+            definitions.map(|(_, it)| (it.dest.to_string(), it.span.clone())).collect();
+        let events: Vec<_> = events.collect();
+        Self { text, markdown, prose: prose(&events), events, definitions }
+    }
+
+    /// Returns the offsets at which the prose has this sign, unless it is escaped.
+    pub(super) fn signs(&self, sign: char) -> impl Iterator<Item = usize> {
+        let in_run = move |run: &Range<usize>| {
+            let start = run.start;
+            self.markdown[run.clone()].match_indices(sign).map(move |(at, _)| start + at)
+        };
+        self.prose.iter().flat_map(in_run).filter(|at| !self.markdown[..*at].ends_with('\\'))
+    }
+
+    /// Returns the line that has this offset, in two parts: before the offset, and from it on.
+    pub(super) fn line_at(&self, at: usize) -> (&'a str, &'a str) {
+        let (before, rest) = self.markdown.split_at(at);
+        (before.rsplit('\n').next().unwrap_or_default(), rest.lines().next().unwrap_or_default())
+    }
+
+    /// Returns the ids that mdBook would give the headings of the source.
+    pub(super) fn heading_ids(&self) -> Vec<String> {
+        Page { name: String::new(), path: "".into(), text: self.text.into() }.headings()
+    }
+}
+
+fn prose(events: &[(Event<'_>, Range<usize>)]) -> Vec<Range<usize>> {
+    let (mut runs, mut depth) = (Vec::<Range<usize>>::new(), 0_usize);
+    let is_literal = |tag: &str| ["a ", "a>", "code", "kbd"].iter().any(|it| tag.starts_with(it));
+    for (event, range) in events {
+        match event {
+            Event::Start(Tag::CodeBlock(_) | Tag::Link { .. } | Tag::Image { .. }) => depth += 1,
+            Event::InlineHtml(tag) if is_literal(&tag[1..]) => depth += 1,
+            Event::End(TagEnd::Link | TagEnd::Image) => depth = depth.saturating_sub(1),
+            Event::InlineHtml(tag) if tag.strip_prefix("</").is_some_and(is_literal) => {
+                depth = depth.saturating_sub(1);
+            }
+            Event::End(TagEnd::CodeBlock | TagEnd::Paragraph | TagEnd::Item) => depth = 0,
+            Event::Text(_) if depth == 0 => match runs.last_mut() {
+                Some(last) if last.end == range.start => last.end = range.end,
+                _ => runs.push(range.clone()),
+            },
+            _ => {}
+        }
+    }
+    runs
+}

@@ -1,0 +1,89 @@
+//! Wiki links, and the pictures that they embed.
+
+use std::ops::Range;
+use std::panic::catch_unwind;
+
+use notes::page::options;
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
+
+use super::links::{address, extension, is_picture, missing, picture};
+use super::vault::beside;
+use super::{Changes, Parsed, Vault, literal};
+
+/// Replaces the wiki links of a page.
+pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, changes: &mut Changes) {
+    let Parsed { text, markdown, .. } = *parsed;
+    if !parsed.signs('[').any(|at| markdown[at..].starts_with("[[")) {
+        return;
+    }
+    let wiki = |(event, range)| match event {
+        Event::Start(Tag::Link { link_type, .. } | Tag::Image { link_type, .. }) => {
+            matches!(link_type, LinkType::WikiLink { .. }).then_some(range)
+        }
+        _ => None,
+    };
+    // A panic of the parser on malformed brackets must not stop the build.
+    let events =
+        || Parser::new_ext(markdown, options() | Options::ENABLE_WIKILINKS).into_offset_iter();
+    let ranges: Vec<Range<usize>> =
+        catch_unwind(|| events().filter_map(wiki).collect()).unwrap_or_default();
+    for Range { start, .. } in ranges {
+        let Some(end) = text[start..].find("]]").map(|at| start + at + 2) else { continue };
+        let Some((mark, inner)) = text[start..end - 2].split_once("[[") else { continue };
+        // Nested lists, citations such as `[[1]](address)` and indices such as `log[[i]]` are not wiki links.
+        let follows_name =
+            mark.is_empty() && text[..start].ends_with(|c: char| c.is_ascii_alphanumeric());
+        let is_index =
+            follows_name && (inner.len() < 3 || vault.find(page, parts(inner).0).is_none());
+        if inner.contains(['[', ']', '\n']) || text[end..].starts_with('(') || is_index {
+            continue;
+        }
+        let mut warn = |why: &str| changes.warn(start, format!("the link {mark}[[{inner}]] {why}"));
+        if let Some(link) = link(vault, page, &inner.replace("\\|", "|"), mark == "!", &mut warn) {
+            changes.edit(start..end, link);
+        }
+    }
+}
+
+/// Splits `name#place|label`.
+fn parts(inner: &str) -> (&str, &str, &str) {
+    let (target, label) = inner.split_once('|').unwrap_or((inner, ""));
+    let (name, place) = target.split_once('#').unwrap_or((target, ""));
+    (name.trim(), place, label)
+}
+
+/// Returns the link or the picture for the text between the brackets. Any other embedded file becomes a link.
+fn link(
+    vault: &Vault<'_>,
+    page: &str,
+    inner: &str,
+    is_embed: bool,
+    warn: &mut impl FnMut(&str),
+) -> Option<String> {
+    let (name, place, label) = parts(inner);
+    let named = || vault.find(page, name).or_else(|| vault.aliased(name)).unwrap_or_default();
+    let file = if name.is_empty() { page } else { named() };
+    let is_page = extension(file) == "md";
+    if file.is_empty() || (is_page && !vault.lists(&beside("", file))) {
+        warn(missing(vault, file));
+        return None;
+    }
+    let mut address = address(page, file);
+    if is_embed && is_picture(file) {
+        return Some(picture(&address, name, label));
+    }
+    if is_page && !place.is_empty() {
+        match vault.place(file, place.rsplit('#').next()?) {
+            Some(id) => address.extend(["#", &id]),
+            None if place.starts_with('^') => warn("names a block that the page does not have"),
+            None => warn("names a heading that the page does not have"),
+        }
+    }
+    let target = inner.trim_start_matches('#').trim_end_matches('|').replace('#', " › ");
+    let label = literal(if label.is_empty() { &target } else { label }.trim());
+    if is_embed {
+        warn("is shown as a link, because only pictures are embedded");
+        return Some(format!("<a class=\"embed\" href=\"{address}\">{label}</a>"));
+    }
+    Some(format!("[{label}]({address})"))
+}
