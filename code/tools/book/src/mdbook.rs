@@ -9,8 +9,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
+use pages::outline::Outline;
 use pages::preprocess::{MAY_BE_ABANDONED, ONLY};
-use pages::solutions::{self, refusals::REMOVES_FILES};
+use pages::solutions::refusals::REMOVES_FILES;
 
 use crate::book_toml;
 use crate::serve::Build;
@@ -50,7 +51,7 @@ fn remove_withheld(project: &Project, site: &Path) -> Result<()> {
     if !book_toml::settings(project)?.hides_solutions {
         return Ok(());
     }
-    solutions::zoo_and_withheld(project, false)?.1.remove_from(project, site)
+    Outline::kept(project, false)?.zoo_and_withheld()?.1.remove_from(project, site)
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.

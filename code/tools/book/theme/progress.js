@@ -7,7 +7,7 @@
  * @property {1} version
  * @property {Record<string, number>} read when each page was read: `ch04-broadcast/4.1-logical-time`
  * @property {Record<string, Begun>} begun pages that were not read to their end
- * @property {Record<string, { page: string, at: number }>} solved the exercises by their numbers
+ * @property {Record<string, { page: string, at: number }>} solved the exercises by their numbers, or by `page#number` if a number counts only on its page
  * @property {Record<string, string>} labs the pages of the labs that were seen
  * @property {Record<string, Known>} cards how well the questions of the review are known
  * @property {{ page: string, id: string, title: string, at: number } | null} last where the reader stopped
@@ -271,9 +271,10 @@ const notebookProgress = (() => {
             const parts = [heading];
             for (let next = heading.nextElementSibling; next && !isEnd(next); next = next.nextElementSibling) parts.push(next);
             const end = parts.findLast((part) => part.matches("details.hint, details.solution")) ?? parts.at(-1);
-            end?.after(tick(`I have solved exercise ${number}.`, ({ solved }) => number in solved, ({ solved }, is) => {
-                if (is) solved[number] = { page, at: Date.now() };
-                else delete solved[number];
+            const key = heading.querySelector(".own-number") ? `${page}#${number}` : number;
+            end?.after(tick(`I have solved exercise ${number}.`, ({ solved }) => key in solved, ({ solved }, is) => {
+                if (is) solved[key] = { page, at: Date.now() };
+                else delete solved[key];
             }));
         }
     };

@@ -13,6 +13,7 @@ use notes::problem::Problem;
 use pages::dialects::{self, Vault};
 use pages::generated;
 use pages::zoo::Zoo;
+use pages::zoo::lines::Lines;
 
 use crate::CheckResult;
 
@@ -25,7 +26,7 @@ type Ids<'a> = BTreeMap<&'a Path, Vec<String>>;
 /// Follows the links of all `pages`, and looks for programs of the course's exercises that no page mentions.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     // The check of the registry reports a zoo that cannot be read.
-    let zoo = Zoo::read(project, pages).ok();
+    let zoo = Zoo::read(project).ok().map(|zoo| (zoo.lines(project, pages), zoo));
     let ids: Ids<'_> =
         pages.iter().map(|page| (page.path.as_path(), ids(project, page, zoo.as_ref()))).collect();
     let (mut passed, vault) = (0, Vault::new(project));
@@ -56,11 +57,11 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
 }
 
 /// Returns the ids that a link into the page can name, with those of included files and of the zoo.
-fn ids(project: &Project, page: &Page, zoo: Option<&Zoo>) -> Vec<String> {
+fn ids(project: &Project, page: &Page, zoo: Option<&(Lines, Zoo)>) -> Vec<String> {
     let (lines, _) = expand(project, page);
     let text = lines.into_iter().map(|line| line.text + "\n").collect();
     let own = Page { text, name: page.name.clone(), path: page.path.clone() }.ids();
-    [own, zoo.map(|zoo| zoo.ids(page.below_src())).unwrap_or_default()].concat()
+    [own, zoo.map(|(lines, zoo)| zoo.ids(lines, page.below_src())).unwrap_or_default()].concat()
 }
 
 /// Returns whether a link has neither a scheme nor a path from the root of its server.

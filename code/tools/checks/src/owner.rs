@@ -5,7 +5,6 @@ use std::fs;
 use front::course::{Course, Exercises, LESSONS, PROBLEMS, is_for_study, is_of_the_course};
 use front::project::{Project, list_files};
 use notes::fixture::Fixture;
-use notes::page::Page;
 use pages::cards::{self, Card};
 use pages::outline::Outline;
 use paper::deck;
@@ -161,13 +160,17 @@ fn real_faults_are_named_with_page_and_line() {
     let page = "# Mine\n\n[gone](gone.md)\n\n### Exercise 4\n\n<details class=\"check\">\nNo summary.\n</details>\n";
     write(&copy, "src/loose ends.md", page);
     assert_eq!(problems(&copy), ["src/loose ends.md:3: the link to gone.md leads nowhere"]);
-    let found = pages::outline::duplicates(&Course::read(copy.project()).unwrap());
-    let duplicate = "src/loose ends.md:5: there is already an exercise 4, at src/ch02-models/2.4-fifo-links.md:";
-    assert!(found[0].to_string().starts_with(duplicate), "{found:?}");
+    let duplicates = || pages::outline::duplicates(&Course::read(copy.project()).unwrap());
+    assert_eq!(duplicates(), [], "an owner's sheet may have any numbers");
+    let outline = Outline::read(copy.project(), true).unwrap();
+    assert!(
+        outline.shown("loose ends.md", page).contains("### <span class=\"own-number\"></span>Ex")
+    );
+    write(&copy, LESSON, &format!("### Exercise 4\n{}", read(&copy, LESSON)));
+    let duplicate = ":1: there is already an exercise 4, at src/ch02-models/2.4-fifo-links.md:";
+    assert!(duplicates()[0].to_string().starts_with(&format!("{LESSON}{duplicate}")));
     assert!(Exercises::read(copy.project()).unwrap().find(4).unwrap().is_of_the_course());
-    let (course, pages) =
-        (Course::read(copy.project()).unwrap(), Page::all(copy.project()).unwrap());
-    let warnings = cards::unreadable(copy.project(), &course, &pages).unwrap();
+    let warnings = cards::unreadable(copy.project(), &copy.pages()).unwrap();
     assert_eq!(
         warnings.iter().map(|it| (&*it.file, it.line)).collect::<Vec<_>>(),
         [("src/loose ends.md", Some(7))]
@@ -213,8 +216,6 @@ fn no_command_overwrites_what_a_person_wrote() {
         assert!(outline.shown(&name[4..], &typed).contains("My own note."));
         write(&copy, name, &old);
     }
-    write(&copy, "src/bundles/cards.js", "mine();\n");
-    assert!(cards::write(copy.project(), true).is_err());
     write(&copy, "mine.apkg", "PK\x03\x04 an export from Anki");
     let [mine, ours] = ["mine.apkg", "ours.apkg"].map(|name| copy.project().root().join(name));
     deck::write_to(copy.project(), &ours).unwrap();

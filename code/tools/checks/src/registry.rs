@@ -21,16 +21,14 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let mut problems: Vec<_> = missing.map(|name| Problem::new(&name, what)).collect();
     problems.extend(missing_exercises(project, &course));
     problems.extend(without_video(&course));
-    for problem in
-        [outline::duplicates(&course), cards::unreadable(project, &course, pages)?].concat()
-    {
+    for problem in [outline::duplicates(&course), cards::unreadable(project, pages)?].concat() {
         if is_of_the_course(&problem.file) {
             problems.push(problem);
         } else {
             println!("warning: {problem}");
         }
     }
-    let misfits = Zoo::read(project, pages)?.misfits.into_iter();
+    let misfits = Zoo::read(project)?.misfits.into_iter();
     problems.extend(misfits.map(|misfit| Problem::new("code/zoo", misfit)));
     Ok(CheckResult::Checked(problems))
 }

@@ -14,7 +14,7 @@ use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::generated::{self, Block};
-use pages::{cards, contents};
+use pages::{cards, contents, glossary};
 
 use crate::performance;
 use file::File;
@@ -124,7 +124,9 @@ fn compare(project: &Project) -> Result<Vec<File>> {
 fn course_tables(project: &Project) -> Result<Vec<File>> {
     let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
     let file = |(name, base)| {
-        let table = |block: &Block<'_>| contents::table(block.name, &course, &pages, base);
+        let table = |block: &Block<'_>| {
+            contents::table(block.name, &course, &glossary::terms_of(&pages), base)
+        };
         Ok(File::with_blocks(name, file::read(project, name)?, table))
     };
     FILES.into_iter().map(file).collect()

@@ -30,7 +30,8 @@ const ASSERTION: &str = "distsys::search::assert_guarantees";
 
 /// Checks each pair of a lesson and a variant that it shows. `externs` must have the crate `zoo`.
 pub(crate) fn check(project: &Project, pages: &[Page], externs: &Externs) -> Result<CheckResult> {
-    let zoo = Zoo::read(project, pages)?;
+    let zoo = Zoo::read(project)?;
+    let lines = zoo.lines(project, pages);
     let (mut lessons, mut problems) = (String::new(), Vec::new());
     for page in pages {
         let Some(name) = page.name.strip_prefix("src/").filter(|name| is_lesson(name)) else {
@@ -44,7 +45,8 @@ pub(crate) fn check(project: &Project, pages: &[Page], externs: &Externs) -> Res
             let what = "prints an algorithm, but no snippet asserts anything about `distsys`";
             problems.push(Problem::new(&page.name, what));
         }
-        let variants = shown(zoo.variants(), &files, &zoo.shown(project, name, &expanded.text())?);
+        let variants =
+            shown(zoo.variants(), &files, &zoo.shown(project, &lines, name, &expanded.text())?);
         let calls = tests.iter().filter(|code| code.contains(ASSERTION));
         let calls = calls.map(|code| code.replace(ASSERTION, "crate::assert_guarantees"));
         let calls: String =

@@ -8,6 +8,7 @@ mod exercises;
 pub mod markdown;
 mod runs;
 mod shipped;
+mod stated;
 mod summary;
 mod zoo;
 
@@ -19,6 +20,7 @@ pub use shipped::{
     EXERCISES_OF_THE_COURSE, LESSONS, PROBLEMS, SUMMARIES, is_for_study, is_lesson,
     is_of_the_course, section_of_lesson,
 };
+pub use stated::Stated;
 pub use summary::listed_pages;
 pub use zoo::ZOO;
 
@@ -58,7 +60,8 @@ impl Algorithm {
 
 /// Returns the lessons of a section of the lectures, such as "2.4", as paths below `src/`.
 pub fn lessons_of(section: &str) -> Vec<&'static str> {
-    LESSONS.iter().copied().filter(|page| section_of_lesson(page) == Some(section)).collect()
+    let is_in = |page: &&str| page.contains(section) && section_of_lesson(page) == Some(section);
+    LESSONS.iter().copied().filter(is_in).collect()
 }
 
 /// Returns the chapter of a section, such as 2 for "2.4".

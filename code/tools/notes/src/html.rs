@@ -38,6 +38,27 @@ impl Token {
 
 /// Returns the tags and comments of a page, each with its bytes.
 pub fn in_markdown(text: &str) -> Vec<(Token, Range<usize>)> {
+    read_with(text, in_html)
+}
+
+/// Like [`in_markdown`], but without the tags of drawings, which are most of a lesson's HTML.
+pub fn around_drawings(text: &str) -> Vec<(Token, Range<usize>)> {
+    read_with(text, |html| {
+        let (mut tokens, mut start) = (Vec::new(), 0);
+        for part in html.split_inclusive("</svg>") {
+            let drawing = part.find("<svg ").filter(|_| part.ends_with("</svg>"));
+            let outside = in_html(&part[..drawing.unwrap_or(part.len())]).into_iter();
+            tokens.extend(outside.map(|(token, at)| (token, start + at.start..start + at.end)));
+            start += part.len();
+        }
+        tokens
+    })
+}
+
+/// The tags and comments of a text, each with its bytes.
+type Tokens = Vec<(Token, Range<usize>)>;
+
+fn read_with(text: &str, in_block: fn(&str) -> Tokens) -> Tokens {
     let mut tokens = Vec::new();
     // The marks of quotations and lists become blanks in `block`, so that its offsets are those of the page.
     let (mut block, mut start) = (String::new(), 0);
@@ -50,7 +71,7 @@ pub fn in_markdown(text: &str) -> Vec<(Token, Range<usize>)> {
             }
             Event::End(TagEnd::HtmlBlock) => {
                 let moved = |at: Range<usize>| start + at.start..start + at.end;
-                tokens.extend(in_html(&block).into_iter().map(|(token, at)| (token, moved(at))));
+                tokens.extend(in_block(&block).into_iter().map(|(token, at)| (token, moved(at))));
             }
             // This event is one tag or one comment.
             Event::InlineHtml(html) => {
@@ -98,6 +119,13 @@ mod tests {
         let html = "<a class=\"x\" HREF='y.md?a&amp;b'><img\nsrc=z.png data-src=\"no\">";
         assert_eq!(attributes(html, &["href", "src"]), ["y.md?a&b", "z.png"]);
         assert_eq!(attributes("<svg height=\"1\" width=\"2\">", &["width", "height"]), ["2", "1"]);
+    }
+
+    #[test]
+    fn only_the_tags_of_drawings_are_left_out() {
+        let text = "> <p>\n> <svg a=1>\n> <g></g></svg><b>\n\n<div><svg b=2></svg></div>\n";
+        let tags = Vec::from_iter(around_drawings(text).into_iter().map(|(_, at)| &text[at]));
+        assert_eq!(tags, ["<p>", "<b>", "<div>", "</div>"]);
     }
 
     #[test]

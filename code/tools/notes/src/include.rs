@@ -9,6 +9,7 @@ mod selection;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -42,6 +43,8 @@ pub struct Expanded {
     pub places: Vec<usize>,
     /// The files of the page's own includes that are not broken, relative to the root of the notebook.
     pub included: Vec<String>,
+    /// All files that were looked for, at any depth, relative to the root of the notebook.
+    pub read: BTreeSet<String>,
     /// The includes that are broken.
     pub problems: Vec<Problem>,
 }
@@ -63,6 +66,17 @@ impl Expanded {
         writer.expanded
     }
 
+    /// Returns the page with an empty line in the place of each included picture. Pictures are most of a lesson.
+    pub fn without_pictures(&self) -> Self {
+        let is_picture = |line: &Line| line.file.ends_with(".html") || line.file.ends_with(".svg");
+        let runs = self.lines.chunk_by(|a, b| is_picture(a) && is_picture(b));
+        let first = |run: &[Line]| match &run[0] {
+            line if is_picture(line) => Line { text: String::new(), ..line.clone() },
+            line => line.clone(),
+        };
+        Self { lines: runs.map(first).collect(), ..Self::default() }
+    }
+
     /// Returns the text as mdBook renders it.
     pub fn text(&self) -> String {
         self.lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect()
@@ -75,15 +89,7 @@ pub fn expand(project: &Project, page: &Page) -> (Vec<Line>, Vec<Problem>) {
     (lines, problems)
 }
 
-/// Prints a warning for each broken include of the page with this path below `src/`.
-pub fn warn_about(project: &Project, page: &str) {
-    // Another preprocessor may have added a page that is not on disk.
-    if let Ok(page) = Page::read(project, &project.src().join(page)) {
-        warn(&Expanded::of(project, &page).problems);
-    }
-}
-
-/// Prints a warning for each of these broken includes.
+/// Prints a warning for each of these problems.
 pub fn warn(problems: &[Problem]) {
     for problem in problems {
         eprintln!("warning: {problem}");
@@ -165,6 +171,8 @@ impl Writer<'_> {
     fn include(&mut self, name: &str, form: &Form<'_>, source: &Source<'_>, at: &Line) -> bool {
         let place = source.place.unwrap_or(at.number);
         let path = source.folder.join(name);
+        let file = self.project.name_of(&clean(&path));
+        self.expanded.read.insert(file.clone());
         let text = match fs::read_to_string(clean(&path)) {
             Ok(text) => text,
             Err(error) => {
@@ -177,7 +185,6 @@ impl Writer<'_> {
             self.report(place, what + "; does a file include itself?");
             return true;
         }
-        let file = self.project.name_of(&clean(&path));
         let (lines, mistake) = form.lines(&text, &file, at);
         match mistake {
             Some(what) => self.report(place, format!("{name}: {what}")),

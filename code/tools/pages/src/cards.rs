@@ -12,31 +12,36 @@ mod own;
 mod place;
 mod read;
 
-use std::fs;
+use std::collections::BTreeMap;
 
-use anyhow::{Context as _, Error, Result, bail};
+use anyhow::Result;
 use front::course::{Course, Section};
 use front::project::Project;
+use notes::include::{Expanded, warn};
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
 
-use crate::dialects::{self, Vault};
-use crate::solutions;
+use crate::cache::kept;
+use crate::dialects;
+use crate::outline::Outline;
 
 pub(crate) use folds::in_the_usual_form;
+use names::Name;
 pub use names::{compare, compare_own, is_of_the_course};
 pub use own::own_work;
-use place::Place;
+use place::Places;
+pub(crate) use place::first_lab;
+pub(crate) use read::OnPage;
 use read::Questions;
 pub use read::address;
 
 /// The page that shows the cards and holds the questions on the exercises.
 pub const PAGE: &str = "src/review.md";
-/// The file with all cards, relative to the folder of the notes or of the built notebook.
-const FILE: &str = "bundles/cards.js";
+/// The file with all cards, in the folder `bundles`.
+pub(crate) const FILE: &str = "cards.js";
 /// The start of that file.
-const START: &str = "globalThis.notebookCards = ";
+pub(crate) const START: &str = "globalThis.notebookCards = ";
 /// Version of the file's format.
 const VERSION: u8 = 1;
 
@@ -64,92 +69,110 @@ pub struct Card {
     pub picture: Option<String>,
 }
 
+kept!(Card { id, page, section, exercise, question, answer, link, lab, picture });
+
 /// Returns all cards, in the order of the course. Without `solutions`, there are none on the exercises.
 pub fn all(project: &Project, solutions: bool) -> Result<Vec<Card>> {
-    let vault = Vault::new(project);
-    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
-    let questions = Questions::read(project, &course, &pages, solutions)?.all;
-    let names = names::of(project, &questions)?;
-    // A card quotes the paragraph that it links to, so that paragraph must be a published one.
-    let mut published = solutions::pages(project, solutions)?;
-    for page in &mut published {
-        page.text =
-            dialects::translation(&vault, page.below_src(), &dialects::visible(&page.text)).text;
+    of(&Outline::read(project, solutions)?)
+}
+
+/// Returns the cards of an outline, in the order of the course.
+pub fn of(outline: &Outline<'_>) -> Result<Vec<Card>> {
+    let questions = Questions::of(outline).all;
+    let names = names::of(outline.cache.project(), &questions)?;
+    let named: Vec<_> = questions.into_iter().zip(names).collect();
+    let (mut cards, mut labs) = (Vec::new(), BTreeMap::new());
+    for group in named.chunk_by(|(a, _), (b, _)| (a.page, a.from) == (b.page, b.from)) {
+        let Question { section, page, from, .. } = group[0].0;
+        let lab = labs.entry(&section.page).or_insert_with(|| {
+            let lab = |page: &str| {
+                Some(format!("{}#{}", address(page), outline.pages.get(page)?.lab.as_ref()?))
+            };
+            section.pages().into_iter().find_map(lab)
+        });
+        let mut arguments = vec![&*section.id, lab.as_deref().unwrap_or_default()];
+        let exercises = format!("{:?}", Vec::from_iter(group.iter().map(|it| it.0.exercise)));
+        arguments.push(&exercises);
+        for (Question { question, answer, .. }, name) in group {
+            arguments.extend([*question, answer, &name.id, name.see().unwrap_or_default()]);
+        }
+        let make = || of_page(outline, group, lab.as_deref());
+        cards.extend(outline.cache.get(&format!("cards of {page} on {from}"), &arguments, make)?);
     }
-    let mut places = place::Places::new(&published);
-    let cards = names.into_iter().zip(questions).map(|(name, question)| {
-        let place = places.find(&question, name.see());
-        card(&vault, name.id, &question, place)
-    });
-    Ok(cards.collect())
+    Ok(cards)
+}
+
+/// Returns the cards of questions that one page contains and one page explains. `lab` is the first of their section.
+fn of_page(
+    outline: &Outline<'_>,
+    questions: &[(Question<'_>, Name)],
+    lab: Option<&str>,
+) -> Result<Vec<Card>> {
+    let (vault, Question { page, from, .. }) = (&outline.cache.vault, &questions[0].0);
+    // A card quotes the paragraph that it links to, so that paragraph must be a published one, as it is shown.
+    let (mut explaining, from) = (outline.page(page)?, outline.page(from)?);
+    explaining.text = dialects::translation(vault, page, &dialects::visible(&explaining.text)).text;
+    let places = Places::on(&explaining);
+    let card = |(question, name): &(Question<'_>, Name)| {
+        let place = places.find(question, name.see());
+        Card {
+            id: name.id.clone(),
+            page: question.page.to_owned(),
+            section: question.section.id.clone(),
+            exercise: question.exercise,
+            answer: read::html(
+                &dialects::part(vault, question.from, question.answer, &from.text),
+                &from,
+            ),
+            question: read::linked(&dialects::with_formulas(question.question, &from.text), &from),
+            link: place.link,
+            lab: place.lab.or(lab.map(str::to_owned)),
+            picture: place.picture,
+        }
+    };
+    Ok(questions.iter().map(card).collect())
 }
 
 /// Returns the places where a question or an exercise cannot be read.
-pub fn unreadable(project: &Project, course: &Course, pages: &[Page]) -> Result<Vec<Problem>> {
-    Ok(Questions::read(project, course, pages, true)?.unreadable)
+pub fn unreadable(project: &Project, pages: &[Page]) -> Result<Vec<Problem>> {
+    let outline = Outline::read(project, true)?;
+    let mut problems = Questions::of(&outline).unreadable;
+    for page in pages {
+        let prose = Expanded::of(project, page).without_pictures();
+        problems.extend(OnPage::read(&outline.cache.vault, page, &prose, true)?.1);
+    }
+    Ok(problems)
 }
 
-/// A question as written on a page.
+/// A question with its place in the course. Pages are named by their paths below `src/`.
 struct Question<'a> {
     section: &'a Section,
     exercise: Option<u32>,
-    /// The page that explains it, below `src/`.
+    /// The page that explains it.
     page: &'a str,
-    /// The page that contains the question.
-    from: &'a Page,
+    /// The page that contains it.
+    from: &'a str,
     /// The `id` of its `<details>`.
-    anchor: Option<String>,
+    anchor: Option<&'a str>,
     /// Inline HTML.
-    question: String,
+    question: &'a str,
     /// Markdown.
-    answer: String,
+    answer: &'a str,
 }
 
-fn card(vault: &Vault<'_>, id: String, question: &Question<'_>, place: Place) -> Card {
-    let translated =
-        |text| dialects::part(vault, question.from.below_src(), text, &question.from.text);
-    Card {
-        id,
-        page: question.page.to_owned(),
-        section: question.section.id.clone(),
-        exercise: question.exercise,
-        answer: read::html(&translated(&question.answer), question.from),
-        question: read::linked(
-            &dialects::with_formulas(&question.question, &question.from.text),
-            question.from,
-        ),
-        link: place.link,
-        lab: place.lab,
-        picture: place.picture,
-    }
-}
-
-/// Writes the cards into `src/`, from where mdBook copies them beside the pages.
-pub fn write(project: &Project, solutions: bool) -> Result<()> {
-    let path = project.src().join(FILE);
-    let old = fs::read(&path).unwrap_or_default();
-    if !old.is_empty() && !old.starts_with(START.as_bytes()) {
-        bail!(
-            "src/{FILE} is not the notebook's list of cards, and is not overwritten: give it another name"
-        );
-    }
-    let text = script(&Course::read(project).map_err(Error::msg)?, &all(project, solutions)?);
-    let written = fs::create_dir_all(path.with_file_name("")).and_then(|()| fs::write(&path, text));
-    written.with_context(|| path.display().to_string())
-}
-
-/// Returns the script: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
-fn script(course: &Course, cards: &[Card]) -> String {
+/// Returns the script of the page *Review*: `notebookCards = {…};`, with JSON between the first `{` and the last `}`.
+pub(crate) fn script(outline: &Outline<'_>) -> Result<String> {
+    warn(&Questions::of(outline).unreadable);
+    let (Course { chapters, others, .. }, cards) = (&outline.course, of(outline)?);
     let has_cards = |section: &&Section| cards.iter().any(|card| card.page == section.page);
-    let sections = course.chapters.iter().flat_map(|chapter| &chapter.sections);
-    let sections = sections.chain(course.others.iter().filter(has_cards)).map(|section| {
+    let sections = chapters.iter().flat_map(|chapter| &chapter.sections);
+    let sections = sections.chain(others.iter().filter(has_cards)).map(|section| {
         let pages = section.pages().into_iter().map(address).collect::<Vec<_>>();
         json!({ "id": section.id, "title": section.title, "pages": pages })
     });
-    let sections = sections.collect::<Vec<_>>();
-    let cards = cards.iter().map(to_json).collect::<Vec<_>>();
-    let all = json!({ "version": VERSION, "sections": sections, "cards": cards });
-    format!("{START}{all};\n")
+    let (sections, cards) =
+        (Value::from_iter(sections), Value::from_iter(cards.iter().map(to_json)));
+    Ok(format!("{START}{{\"cards\":{cards},\"sections\":{sections},\"version\":{VERSION}}};\n"))
 }
 
 fn to_json(card: &Card) -> Value {
@@ -225,8 +248,7 @@ mod tests {
     #[test]
     fn the_file_is_a_script_with_json() {
         let fixture = Fixture::new(&[(PATH, LESSON)]);
-        write(fixture.project(), true).unwrap();
-        let text = fs::read_to_string(fixture.project().src().join(FILE)).unwrap();
+        let text = script(&Outline::read(fixture.project(), true).unwrap()).unwrap();
         let json = text.strip_prefix("globalThis.notebookCards = ").unwrap();
         let value: Value = serde_json::from_str(json.trim_end().trim_end_matches(';')).unwrap();
         assert_eq!(value["cards"][0]["id"], ID);
@@ -245,7 +267,7 @@ mod tests {
         assert!(cards.len() > 100);
         for card in cards.into_iter().filter(|card| is_of_the_course(&card.id)) {
             let (address, place) = card.link.split_once('#').unwrap_or_default();
-            let page = read::page_at(&address.replace(".html", ".md"), &pages);
+            let page = pages.iter().find(|it| it.below_src() == address.replace(".html", ".md"));
             let id = place.split(":~:").next().unwrap_or_default();
             let ids = page.map(Page::ids).unwrap_or_default();
             assert!(ids.iter().any(|found| found == id), "{}: {}", card.id, card.link);

@@ -3,19 +3,19 @@
 use std::fmt::Write as _;
 
 use front::course::{ALGORITHMS, Algorithm, Chapter, Course, Exercise, RUNS, Section, lessons_of};
-use notes::page::Page;
 
+use crate::glossary::Terms;
 use crate::{cards, editions, glossary};
 
 /// Returns the table with this name, if there is one. `base` is the way from the table's file to `src/`.
-pub fn table(name: &str, course: &Course, pages: &[Page], base: &str) -> Option<String> {
+pub fn table(name: &str, course: &Course, terms: Terms<'_>, base: &str) -> Option<String> {
     match name {
         "algorithms" => Some(algorithms(base)),
         "chapters" => Some(chapters(course, base)),
         "sections" => Some(sections(course, base)),
         "exercises" => Some(exercises(course, base)),
         "editions" => Some(editions::table(course, base)),
-        "glossary" => Some(glossary::table(course, pages, base)),
+        "glossary" => Some(glossary::table(course, terms, base)),
         _ => None,
     }
 }
@@ -46,14 +46,16 @@ fn chapters(course: &Course, base: &str) -> String {
         "| No. | Chapter | Sections | Topics | Algorithms | Runs | Exercises |\n\
          | --: | --- | --- | --- | --- | --- | --- |\n",
     );
+    let of_algorithms: Vec<_> = ALGORITHMS.iter().map(Algorithm::page).collect();
+    let of_runs: Vec<_> = RUNS.iter().map(|run| lessons_of(run.section).first().copied()).collect();
     for chapter in &course.chapters {
         let Chapter { number, title, topics, sections, .. } = chapter;
         let pages = chapter.pages();
         let has = |page: Option<&str>| page.is_some_and(|page| pages.contains(&page));
         let links: Vec<_> =
             sections.iter().map(|it| link(it.label(), base, &it.page, "")).collect();
-        let algorithms = ALGORITHMS.iter().filter(|algorithm| has(algorithm.page())).count();
-        let runs = RUNS.iter().filter(|run| has(lessons_of(run.section).first().copied())).count();
+        let [algorithms, runs] =
+            [&of_algorithms, &of_runs].map(|all| all.iter().filter(|it| has(**it)).count());
         let exercises = course.exercises.all.iter().filter(|it| has(Some(&it.page))).count();
         let (title, topics, links) = (cell(title), cell(topics), links.join(", "));
         let _ = writeln!(
@@ -70,10 +72,13 @@ fn sections(course: &Course, base: &str) -> String {
         "| No. | Section | Lecture | Algorithms |\n\
          | --: | --- | --- | --- |\n",
     );
+    let algorithms: Vec<_> =
+        ALGORITHMS.iter().filter_map(|it| Some((it.name, it.page()?))).collect();
     for section in course.chapters.iter().flat_map(|chapter| &chapter.sections) {
         let Section { id, title, video, page, more } = section;
-        let is_own = |it: &&Algorithm| it.page().is_some_and(|it| section.pages().contains(&it));
-        let names: Vec<_> = ALGORITHMS.iter().filter(is_own).map(|it| it.name).collect();
+        let own = section.pages();
+        let names: Vec<_> =
+            algorithms.iter().filter(|it| own.contains(&it.1)).map(|it| it.0).collect();
         let video = video.as_ref().map(|video| format!("[video]({video})")).unwrap_or_default();
         let pages =
             [(title, page)].into_iter().chain(more.iter().map(|(title, page)| (title, page)));

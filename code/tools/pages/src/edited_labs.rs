@@ -8,6 +8,7 @@ use std::fs;
 use front::project::Project;
 use snippets::bundle::tokens::without_comments;
 
+use crate::cache::Cache;
 use crate::code_hash;
 
 /// The stamp of the labs, from the root of the notebook.
@@ -82,17 +83,21 @@ fn is_edited(project: &Project, stamp: &str, file: &str) -> bool {
 }
 
 /// Puts a notice before each lab of a page that runs an edited file.
-pub(crate) fn with_notices(project: &Project, content: &str) -> String {
-    let mut content = content.to_owned();
+pub(crate) fn with_notices(cache: &Cache<'_>, content: &str) -> String {
+    let (project, mut content) = (cache.project(), content.to_owned());
     if !content.contains("<div class=\"lab run\"") {
         return content;
     }
+    cache.depend_on(&[STAMP]);
     let Ok(stamp) = fs::read_to_string(project.root().join(STAMP)) else { return content };
     for (lab, scenario, modules) in LABS {
         let opening = format!("<div class=\"lab run\" id=\"lab-{lab}\"");
         if !content.contains(&opening) {
             continue;
         }
+        cache.depend_on(&Vec::from_iter(
+            files(modules).iter().map(|file| format!("{ALGORITHMS}/{file}")),
+        ));
         let edited = files(modules).into_iter().filter(|file| is_edited(project, &stamp, file));
         let edited: Vec<_> = edited.map(|file| format!("<code>{file}</code>")).collect();
         if !edited.is_empty() {
@@ -172,7 +177,7 @@ mod tests {
 
         /// Returns the labs that follow a notice.
         fn noticed(&self) -> Vec<String> {
-            let page = with_notices(self.0.project(), &self.1);
+            let page = with_notices(&Cache::none(self.0.project()), &self.1);
             let lab = |after: &str| {
                 after.split("id=\"lab-").nth(1).unwrap().split('"').next().unwrap().to_owned()
             };
@@ -183,10 +188,10 @@ mod tests {
     #[test]
     fn exactly_the_labs_that_run_an_edited_file_say_so_until_they_are_compiled() {
         let notebook = Notebook::published();
-        assert_eq!(with_notices(notebook.0.project(), &notebook.1), notebook.1);
+        assert_eq!(with_notices(&Cache::none(notebook.0.project()), &notebook.1), notebook.1);
         notebook.edit("link/fifo.rs", |code| code.replace("+ 1", "+ 2"));
         assert_eq!(notebook.noticed(), ["fifo-link", "lamport-total-order"]);
-        let page = with_notices(notebook.0.project(), &notebook.1);
+        let page = with_notices(&Cache::none(notebook.0.project()), &notebook.1);
         assert!(page.contains(
             "changes to <code>link/fifo.rs</code>; write <code>&#123;&#123;#run fifo-link&#125;"
         ));

@@ -47,6 +47,11 @@ impl Block<'_> {
     }
 }
 
+/// Returns whether a line may begin a block.
+pub(crate) fn is_marker(line: &str) -> bool {
+    line.starts_with(BEGINNINGS[0])
+}
+
 /// Returns the blocks of a file. A marker in a block of code is none, nor is a marker without an end.
 pub fn blocks(text: &str) -> Vec<Block<'_>> {
     if !text.contains(END) {

@@ -3,6 +3,8 @@
 //! A reader of `mdbook serve` waits until this package is compiled, so it needs neither a web server nor derived
 //! serialisation.
 
+mod beside;
+mod cache;
 pub mod cards;
 mod chapters;
 pub mod code_hash;
@@ -12,6 +14,8 @@ pub mod diagrams;
 pub mod dialects;
 pub mod edited_labs;
 mod editions;
+mod facts;
+mod forms;
 pub mod generated;
 pub mod glossary;
 pub mod outline;
@@ -22,4 +26,5 @@ pub mod python;
 pub mod runs;
 pub mod settings;
 pub mod solutions;
+mod steps;
 pub mod zoo;

@@ -1,67 +1,101 @@
-//! The preprocessor's step that follows the outline of the notebook: it fills in the tables, and gives an owner's
-//! exercises and questions the anchors and classes that those of the lessons have.
+//! The notebook as a whole: its chapters, and the facts of all pages. The tables are made from these.
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Error, Result};
-use front::course::markdown::headings;
-use front::course::{Course, Exercise, is_of_the_course};
+use front::course::{Course, Exercise, is_of_the_course, listed_pages};
 use front::project::Project;
-use notes::page::{Page, parser};
+use notes::page::Page;
 use notes::problem::Problem;
-use pulldown_cmark::{Event, TagEnd};
 
-use crate::{cards, contents, generated, solutions};
-
-/// The last element of an owner's page. `theme/progress.js` tracks the pages that have it.
-const OWN_PAGE: &str = "\n\n<div class=\"own-page\" hidden></div>\n";
+use crate::cache::Cache;
+use crate::facts::Facts;
+use crate::forms::Forms;
+use crate::solutions::{self, Withheld};
+use crate::zoo::Zoo;
+use crate::{contents, generated};
 
 /// The outline with the pages as they are published.
-pub struct Outline {
-    course: Course,
-    pages: Vec<Page>,
+pub struct Outline<'a> {
+    pub(crate) cache: Cache<'a>,
+    pub(crate) solutions: bool,
+    pub(crate) course: Course,
+    /// The pages that SUMMARY.md lists, by their paths below `src/`.
+    pub(crate) pages: BTreeMap<String, Facts>,
+    /// Those of them that are in a chapter.
+    in_chapters: BTreeSet<String>,
 }
 
-impl Outline {
+impl<'a> Outline<'a> {
     /// Reads the outline, and the pages with or without their `solutions`.
-    pub fn read(project: &Project, solutions: bool) -> Result<Self> {
-        Ok(Self {
-            course: Course::read(project).map_err(Error::msg)?,
-            pages: solutions::pages(project, solutions)?,
-        })
+    pub fn read(project: &'a Project, solutions: bool) -> Result<Self> {
+        Self::with(Cache::none(project), solutions)
     }
 
-    /// Returns the page with this path below `src/`.
-    pub(crate) fn page(&self, page: &str) -> Option<&Page> {
-        self.pages.iter().find(|it| it.below_src() == page)
+    /// Like [`Outline::read`], but with the results that earlier builds have kept.
+    pub fn kept(project: &'a Project, solutions: bool) -> Result<Self> {
+        Self::with(Cache::open(project, solutions), solutions)
     }
 
-    /// Prints a warning for each question or exercise of a page below `src/` that has to be left out.
-    pub(crate) fn warn_about(&self, project: &Project, page: &str) -> Result<()> {
-        let Ok(source) = Page::read(project, &project.src().join(page)) else { return Ok(()) };
-        let mut warnings = duplicates(&self.course);
-        warnings.retain(|warning| warning.file == source.name);
-        warnings.extend(cards::unreadable(project, &self.course, &[source])?);
-        warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
-        Ok(())
+    fn with(cache: Cache<'a>, solutions: bool) -> Result<Self> {
+        let mut pages = BTreeMap::new();
+        for page in listed_pages(cache.project()).map_err(Error::msg)? {
+            let facts = Facts::of(&cache, &page, solutions)?;
+            pages.insert(page, facts);
+        }
+        let stated = |page: &str| pages.get(page).map(|it| it.stated.clone()).unwrap_or_default();
+        let course = Course::of(cache.project(), &stated).map_err(Error::msg)?;
+        let in_chapters =
+            course.chapters.iter().flat_map(|it| it.pages()).map(str::to_owned).collect();
+        Ok(Self { cache, solutions, course, pages, in_chapters })
     }
 
-    /// Returns the text of a page below `src/` as readers see it.
-    pub fn shown(&self, page: &str, text: &str) -> String {
-        let text = self.with_tables(page, &with_anchors(&cards::in_the_usual_form(text)));
-        let is_own =
-            !is_of_the_course(&format!("src/{page}")) && self.course.chapter_of(page).is_some();
-        let marked = format!("{text}{OWN_PAGE}");
-        // A block of code that is never closed would show the element as text.
-        if is_own && parser(&marked).last() == Some(Event::End(TagEnd::HtmlBlock)) {
-            marked
-        } else {
-            text
+    /// Reads the page with this path below `src/` as it is published. Its includes are not expanded.
+    pub(crate) fn page(&self, path: &str) -> Result<Page> {
+        let project = self.cache.project();
+        self.cache.depend_on(&[format!("src/{path}")]);
+        solutions::published(
+            &self.cache.vault,
+            Page::read(project, &project.src().join(path))?,
+            self.solutions,
+        )
+    }
+
+    /// Returns the zoo as it is published, and the things that go with hidden solutions.
+    pub fn zoo_and_withheld(&self) -> Result<(Zoo, Withheld)> {
+        let (project, mut withheld) = (self.cache.project(), Withheld::default());
+        let mut zoo = Zoo::read(project)?;
+        if !self.solutions {
+            withheld =
+                Withheld::of_all(&self.cache.vault, self.pages.values().map(|it| &it.withheld));
+            zoo.withhold(project, &mut withheld);
+        }
+        Ok((zoo, withheld))
+    }
+
+    /// Returns what the forms of a page below `src/` need to know of the others.
+    pub(crate) fn forms(&self, page: &str) -> Forms {
+        let exercises = &self.course.exercises;
+        let own = self.pages.get(page).into_iter().flat_map(|it| &it.stated.exercises);
+        let is_taken = |number: &u32| exercises.find(*number).is_some_and(|it| it.page != page);
+        Forms {
+            is_own: self.in_chapters.contains(page) && !is_of_the_course(&format!("src/{page}")),
+            taken: own.map(|exercise| exercise.number).filter(is_taken).collect(),
         }
     }
 
-    fn with_tables(&self, page: &str, text: &str) -> String {
+    /// Returns the text of a page below `src/` with its forms and its tables.
+    pub fn shown(&self, page: &str, text: &str) -> String {
+        self.with_tables(page, &self.forms(page).applied(text))
+    }
+
+    /// Fills in the tables of a page below `src/`.
+    pub(crate) fn with_tables(&self, page: &str, text: &str) -> String {
         let base = "../".repeat(page.matches('/').count());
+        let terms =
+            |page: &str| self.pages.get(page).map(|it| it.terms.clone()).unwrap_or_default();
         generated::replaced(text, |block| {
-            let table = contents::table(block.name, &self.course, &self.pages, &base)?;
+            let table = contents::table(block.name, &self.course, &terms, &base)?;
             if block.is_edited(&table) {
                 eprintln!("warning: {}", self.edited(page, block.name));
                 return None;
@@ -72,37 +106,16 @@ impl Outline {
 
     /// Returns the warning about a table that was edited by hand, with its line in the page's file.
     fn edited(&self, page: &str, table: &str) -> Problem {
-        let source = self.page(page);
-        let blocks = source.map(|source| generated::blocks(&source.text)).unwrap_or_default();
-        let line = blocks.iter().find(|block| block.name == table).map(|block| block.line);
+        let source = self.page(page).map(|page| page.text).unwrap_or_default();
+        let line = generated::blocks(&source).iter().find(|it| it.name == table).map(|it| it.line);
         Problem { file: format!("src/{page}"), line, what: generated::EDITED.into() }
     }
 }
 
-/// Returns a problem for each exercise whose number is taken.
+/// Returns a problem for each exercise on a page of the course whose number is taken.
 pub fn duplicates(course: &Course) -> Vec<Problem> {
     let problem = |(exercise, what): &(Exercise, String)| {
         Problem::at(&format!("src/{}", exercise.page), exercise.line, what)
     };
     course.exercises.duplicates.iter().map(problem).collect()
-}
-
-/// Gives each exercise the anchor `exercise-N`, besides the id that its heading has anyway.
-fn with_anchors(text: &str) -> String {
-    let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
-    for heading in headings(text) {
-        let Some(Exercise { number, .. }) = Exercise::under(&heading, "") else { continue };
-        let id = format!("exercise-{number}");
-        let line = &mut lines[heading.line - 1];
-        let alone = Page {
-            name: String::new(),
-            path: "".into(),
-            text: format!("# {}", line.trim_start_matches([' ', '#'])),
-        };
-        if !alone.headings().contains(&id) {
-            let at = line.find(&heading.text).unwrap_or_default();
-            line.insert_str(at, &format!("<span id=\"{id}\"></span>"));
-        }
-    }
-    lines.concat()
 }

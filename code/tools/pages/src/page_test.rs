@@ -9,12 +9,11 @@ const LINE: &str = "`mdbook test` checks the code on this page in simulated runs
 
 /// Replaces the contents of each test with one line. A test that is never closed stays on the page.
 pub(crate) fn as_one_line(content: &str) -> String {
-    // Most of a page's HTML is pictures, which take long to read.
     if !content.contains(OPENING) {
         return content.to_owned();
     }
     let (mut shown, mut copied, mut opened) = (String::new(), 0, None);
-    for (token, range) in html::in_markdown(content) {
+    for (token, range) in html::around_drawings(content) {
         if content[range.clone()] == *OPENING {
             opened = Some(range.end);
         } else if matches!(&token, Token::End { name } if name == "div")

@@ -1,8 +1,7 @@
 //! The mdBook preprocessor: JSON in, JSON out.
 //!
-//! For the renderer `html` it adds the data of the Run buttons and the links to the bug zoo, removes solutions that the
-//! teacher hides, and moves embedded code to the left margin. For the renderer `test` it replaces each chapter by a test
-//! that runs its snippets (`chapters.rs`).
+//! For the renderer `html` it takes each page through its steps (`steps.rs`), and writes the files that the pages load.
+//! For the renderer `test` it replaces each chapter by a test that runs its snippets (`chapters.rs`).
 
 use std::io::{self, Read as _, Write as _};
 
@@ -10,26 +9,14 @@ use anyhow::{Context as _, Result, bail};
 use front::project::Project;
 use notes::include;
 use notes::page::Page;
-use notes::problem::Problem;
 use serde_json::{Value, json};
-use snippets::bundle::{Library, Sources};
 use snippets::externs::Externs;
-use snippets::run_buttons::{RunButtons, has_buttons};
 
-use crate::cards;
-use crate::chapters;
-use crate::dedent::dedented;
-use crate::diagrams;
-use crate::dialects::{self, Vault};
-use crate::edited_labs;
-use crate::editions;
-use crate::outline::Outline;
-use crate::page_test;
-use crate::previews;
-use crate::python;
-use crate::runs;
+use crate::beside::{self, Files};
+use crate::outline::{self, Outline};
 use crate::settings::Settings;
-use crate::solutions;
+use crate::steps::Steps;
+use crate::{cards, chapters, dialects, previews, python, runs, solutions};
 
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
 pub const ONLY: &str = "only";
@@ -56,14 +43,27 @@ pub fn run(project: &Project) -> Result<()> {
             "mdBook {version} cannot build this notebook: install mdBook 0.5, or use `cargo book build`"
         );
     }
-    match context["renderer"].as_str() {
+    let contents = match context["renderer"].as_str() {
         Some("test") => test(project, &mut book)?,
         _ => prepare(project, &context["config"], &mut book)?,
-    }
-    match io::stdout().write_all(book.to_string().as_bytes()) {
+    };
+    match io::stdout().write_all(with_contents(book, &contents)?.as_bytes()) {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
         written => written.context("output"),
     }
+}
+
+/// Returns the book as JSON, with these `contents` for its pages in order. Each of them is JSON already.
+fn with_contents(mut book: Value, contents: &[String]) -> Result<String> {
+    // No title or path is this character.
+    let gap = json!("\0");
+    each_chapter(&mut book["items"], &mut |chapter| {
+        chapter["content"] = gap.clone();
+        Ok(())
+    })?;
+    let (book, gap) = (book.to_string(), gap.to_string());
+    let contents = contents.iter().map(String::as_str).chain([""]);
+    Ok(book.split(&gap).zip(contents).flat_map(|(before, content)| [before, content]).collect())
 }
 
 /// Calls `change` with each chapter of the book that has a page.
@@ -81,7 +81,8 @@ fn each_chapter(
     Ok(())
 }
 
-fn test(project: &Project, book: &mut Value) -> Result<()> {
+/// Returns the tests that stand in for the pages, as JSON.
+fn test(project: &Project, book: &mut Value) -> Result<Vec<String>> {
     let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
@@ -91,61 +92,43 @@ fn test(project: &Project, book: &mut Value) -> Result<()> {
     // The page's test fails for these, but only after the library has been compiled.
     include::warn(&Vec::from_iter(pages.iter().flat_map(|page| runs::mistyped(project, page))));
     let crates = Externs::build(project)?.arguments();
-    let mut stand_ins = chapters::stand_ins(project, &pages, &crates)?.into_iter();
-    each_chapter(&mut book["items"], &mut |chapter| {
-        chapter["content"] = json!(stand_ins.next().unwrap_or_default());
-        Ok(())
-    })
+    let mut stand_ins = chapters::stand_ins(project, &pages, &crates)?;
+    stand_ins.resize(pages.len(), String::new());
+    Ok(stand_ins.iter().map(|text| json!(text).to_string()).collect())
 }
 
-/// Prepares the pages for their readers; `config` is book.toml.
-fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<()> {
+/// Prepares the pages for their readers, and returns their texts as JSON. `config` is book.toml.
+fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
     let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
-    let (zoo, withheld) = solutions::zoo_and_withheld(project, !settings.hides_solutions)?;
+    let mut outline = Outline::kept(project, !settings.hides_solutions)?;
+    outline.cache.vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
+    let (zoo, withheld) = outline.zoo_and_withheld()?;
     if settings.hides_solutions {
         solutions::refusals::check(project, config, &withheld)?;
     }
     zoo.misfits.iter().for_each(|misfit| eprintln!("{misfit}"));
-    let outline = Outline::read(project, !settings.hides_solutions)?;
-    let (mut any_has_buttons, mut rendered, mut vault) = (false, Vec::new(), Vault::new(project));
-    vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
+    include::warn(&outline::duplicates(&outline.course));
+    let steps = Steps::new(&outline, &zoo, &withheld, settings.seed.unwrap_or(1));
+    let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
-        rendered.extend(publish(chapter).zip(outline.page(&page)));
-        if !is_wanted(&page, keys) {
-            chapter["content"] = json!("");
-            return Ok(());
-        }
-        include::warn_about(project, &page);
-        outline.warn_about(project, &page)?;
-        let mut content = chapter["content"].as_str().unwrap_or_default().to_owned();
-        // This step comes first, so that no other step sees a hidden solution.
-        if settings.hides_solutions {
-            content = solutions::hidden(&vault, &page, &content)?;
-        }
-        let (content, mistakes) = diagrams::drawn(project, &page, &content);
-        report(&mistakes, &settings)?;
-        let content = edited_labs::with_notices(project, &translated(&vault, &page, &content));
-        let content = prepared(&zoo.shown(project, &page, &content)?, &settings);
-        let content = withheld.without_terms(&page, outline.shown(&page, &content));
-        let (content, failures) = runs::drawn(project, &page, &content);
-        report(&failures, &settings)?;
-        let content = python::with_project(project, &page, editions::with_places(&page, &content))?;
-        if settings.hides_solutions {
-            solutions::refuse_any(&page, &content)?;
-        }
-        any_has_buttons |= has_buttons(&content);
-        chapter["content"] = json!(content);
+        let page = page.trim_start_matches("./");
+        rendered.extend(publish(chapter).zip(outline.pages.get(page).map(|facts| &facts.opening)));
+        let content = chapter["content"].as_str().filter(|_| is_wanted(page, keys));
+        let content = content.map(|content| steps.page(page, content, &mut files)).transpose()?;
+        contents.push(content.unwrap_or_else(|| json!("").to_string()));
         Ok(())
     })?;
-    previews::write(project, &rendered, settings.address.as_deref())?;
     let all = keys[ONLY].is_null();
-    // Even without buttons, the bundles of an earlier build must go: they may be those of solutions.
-    if any_has_buttons || all {
-        add_buttons(project, book, all)?;
+    if all {
+        files.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
     }
-    if all { cards::write(project, !settings.hides_solutions) } else { Ok(()) }
+    python::add_module(project, &mut files)?;
+    let is_served = !config["output"]["html"]["live-reload-endpoint"].is_null();
+    beside::wait_for_turn(project, &settings, is_served)?;
+    previews::write(project, &rendered, settings.address.as_deref())?;
+    beside::write(project, &files, all).map(|()| contents)
 }
 
 /// Gives a chapter a path that mdBook can link to, and returns it.
@@ -153,41 +136,6 @@ fn publish(chapter: &mut Value) -> Option<String> {
     let path = dialects::published(chapter["path"].as_str()?);
     chapter["path"] = json!(path);
     Some(path)
-}
-
-/// Translates a page into mdBook's Markdown. Wrong formulas and links never stop the build.
-fn translated(vault: &Vault<'_>, page: &str, content: &str) -> String {
-    let (content, problems) = dialects::page(vault, page, content);
-    include::warn(&problems);
-    content
-}
-
-/// Warns about pictures that cannot be drawn. With hidden solutions they stop the build, because the message in a
-/// picture's place may quote the code of a solution.
-fn report(problems: &[Problem], settings: &Settings) -> Result<()> {
-    problems.iter().for_each(|problem| eprintln!("warning: {problem}"));
-    if settings.hides_solutions && !problems.is_empty() {
-        bail!("a picture cannot be drawn, so no copy with hidden solutions is built: see above");
-    }
-    Ok(())
-}
-
-/// Adds the data of the Run buttons to the pages. If `all` pages are there, files that no page needs are deleted.
-fn add_buttons(project: &Project, book: &mut Value, all: bool) -> Result<()> {
-    let sources = Sources::read(&project.code())?;
-    let tree = sources.tree()?;
-    let mut buttons = RunButtons::new(project, Library::new(&tree))?;
-    each_chapter(&mut book["items"], &mut |chapter| {
-        let content = chapter["content"].as_str().unwrap_or_default();
-        if has_buttons(content) {
-            chapter["content"] = json!(buttons.add_to(content)?);
-        }
-        Ok(())
-    })?;
-    if all {
-        buttons.tidy();
-    }
-    Ok(())
 }
 
 /// Returns a key's value as a teacher writes it.
@@ -206,21 +154,9 @@ fn is_wanted(page: &str, keys: &Value) -> bool {
     wanted.iter().any(|wanted| wanted == page)
 }
 
-/// Prepares a page for readers: dedents code, fills in the seed, and leaves one line of its test.
-fn prepared(content: &str, settings: &Settings) -> String {
-    let seed = settings.seed.unwrap_or(1).to_string();
-    dedented(&page_test::as_one_line(content)).replace("{{seed}}", &seed)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_seed_is_filled_in() {
-        let settings = Settings { seed: Some(7), ..Settings::default() };
-        assert_eq!(prepared("Seed {{seed}}.", &settings), "Seed 7.");
-    }
 
     #[test]
     fn the_keys_that_mdbook_passes_on_are_the_settings() {
@@ -237,10 +173,15 @@ mod tests {
     }
 
     #[test]
-    fn embedded_code_stands_at_the_left_margin() {
-        let page = "```rust,ignore\n    fn a() {}\n```\n";
-        let moved = "```rust,ignore\nfn a() {}\n```\n";
-        assert_eq!(prepared(page, &Settings::default()), moved);
+    fn each_page_gets_its_own_text() {
+        let chapter = |path: Option<&str>, content: &str, inner: Value| json!({ "Chapter": { "content": content, "source_path": path, "sub_items": inner } });
+        let book = |[a, b, c]: [&str; 3]| {
+            let inner = json!([chapter(None, "", json!([chapter(Some("b.md"), b, json!([]))]))]);
+            json!({ "items": [chapter(Some("a.md"), a, inner), chapter(Some("c.md"), c, json!([]))] })
+        };
+        let texts = ["\"a\"", "\0", "c\n"];
+        let written = with_contents(book(["old"; 3]), &texts.map(|it| json!(it).to_string()));
+        assert_eq!(written.unwrap(), book(texts).to_string());
     }
 
     #[test]

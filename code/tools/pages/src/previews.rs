@@ -3,27 +3,44 @@
 //! The tags belong in the head of a page, which a preprocessor cannot change. But mdBook reads its theme after the
 //! preprocessors have run, so this step writes the theme's template for the head.
 
-use std::fmt::Write as _;
-use std::fs;
+use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result};
 use figures::drawing::escape;
 use front::project::Project;
-use notes::page::{Page, parser};
+use notes::page::parser;
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::json;
 
-use crate::{cards, dialects};
+use crate::cache::kept;
+use crate::{beside, dialects};
 
 /// The template, from the root of the notebook. Git ignores it.
 pub const TEMPLATE: &str = "code/tools/book/theme/head.hbs";
+/// Its name.
+pub(crate) const FILE: &str = "head.hbs";
 /// The picture of all previews, below `src/`.
 const PICTURE: &str = "preview.png";
 /// The length of the longest description, in characters.
 const LONGEST: usize = 200;
 
-/// A page with the path under which mdBook renders it.
-pub(crate) type Rendered<'a> = (String, &'a Page);
+/// The first heading and the first paragraph of a page, as plain text.
+pub(crate) struct Opening {
+    title: Option<String>,
+    paragraph: Option<String>,
+}
+
+kept!(Opening { title, paragraph });
+
+impl Opening {
+    pub(crate) fn of(markdown: &str) -> Self {
+        let (title, paragraph) = opening(markdown);
+        Self { title, paragraph: paragraph.map(|it| shortened(&it)) }
+    }
+}
+
+/// The path under which mdBook renders a page, and its opening.
+pub(crate) type Rendered<'a> = (String, &'a Opening);
 
 /// Writes the template for these pages, in the order of the book. `address` is that of the site, if it is known.
 pub(crate) fn write(
@@ -33,10 +50,7 @@ pub(crate) fn write(
 ) -> Result<()> {
     let (path, text) = (project.root().join(TEMPLATE), template(pages, address));
     let has_theme = path.parent().is_some_and(std::path::Path::is_dir);
-    if !has_theme || fs::read_to_string(&path).is_ok_and(|old| old == text) {
-        return Ok(());
-    }
-    fs::write(&path, text).context(TEMPLATE)
+    if has_theme { beside::update(&path, text.as_bytes()).context(TEMPLATE) } else { Ok(()) }
 }
 
 fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String {
@@ -46,24 +60,38 @@ fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String {
         text += &tag("image", &literal(&format!("{address}/{PICTURE}")));
         text += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
     }
-    for (index, (path, page)) in pages.iter().enumerate() {
-        let is_page = format!("(eq path {})", json!(path));
-        // mdBook renders the first page a second time, as index.html.
-        let condition = match index {
-            0 => format!("(or {is_page} (eq path \"index.md\"))"),
-            _ => is_page,
-        };
-        let (title, paragraph) = opening(&page.text);
-        let or = |text: Option<String>, other: &str| text.map_or(other.into(), |it| literal(&it));
-        let mut tags = tag("title", &or(title, "{{ chapter_title }}"));
-        tags += &tag("description", &or(paragraph.map(|it| shortened(&it)), "{{ description }}"));
-        if let Some(address) = address {
-            let file = cards::address(page.below_src()).replace(' ', "%20");
-            tags += &tag("url", &literal(&format!("{address}/{file}")));
+    let tags = |(path, Opening { title, paragraph }): &Rendered<'_>| {
+        let or = |text: &Option<String>, other: &str| text.as_deref().map_or(other.into(), literal);
+        let file = path
+            .trim_start_matches("./")
+            .trim_end_matches(".md")
+            .replace('\\', "/")
+            .replace(' ', "%20");
+        let url = address.map(|address| tag("url", &literal(&format!("{address}/{file}.html"))));
+        tag("title", &or(title, "{{ chapter_title }}"))
+            + &tag("description", &or(paragraph, "{{ description }}"))
+            + &url.unwrap_or_default()
+    };
+    // mdBook renders the first page a second time, as index.html.
+    let index = pages.first().map(|first| ("index.md", tags(first)));
+    let all: BTreeMap<_, _> =
+        pages.iter().map(|page| (&*page.0, tags(page))).chain(index).collect();
+    text + &choice(&Vec::from_iter(all))
+}
+
+/// Returns the template that picks a page's tags from a sorted list. mdBook evaluates it for every page, so it is a
+/// binary search.
+fn choice(pages: &[(&str, String)]) -> String {
+    match pages.split_at(pages.len() / 2) {
+        (_, []) => String::new(),
+        ([], [(path, tags), ..]) => {
+            format!("{{{{#if (eq path {})}}}}\n{tags}{{{{/if}}}}\n", json!(path))
         }
-        let _ = write!(text, "{{{{#if {condition}}}}}\n{tags}{{{{/if}}}}\n");
+        (before, rest @ [(path, _), ..]) => {
+            let (path, before, rest) = (json!(path), choice(before), choice(rest));
+            format!("{{{{#if (lt path {path})}}}}\n{before}{{{{else}}}}\n{rest}{{{{/if}}}}\n")
+        }
     }
-    text
 }
 
 fn tag(property: &str, content: &str) -> String {
@@ -135,8 +163,7 @@ mod tests {
 
     #[test]
     fn only_a_site_with_an_address_has_a_picture_and_no_text_is_a_template() {
-        let text = "# `\"{{a}}\"`\n".to_owned();
-        let page = Page { name: "src/my a.md".into(), path: "".into(), text };
+        let page = Opening::of("# `\"{{a}}\"`\n");
         let pages = [("my a.md".to_owned(), &page)];
         let published = template(&pages, Some("https://example.org/notes"));
         for wanted in [

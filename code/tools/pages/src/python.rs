@@ -7,6 +7,8 @@ use front::project::Project;
 use serde_json::{Map, json};
 use starters::{MODULE, PROJECTS, Starter, common_files};
 
+use crate::beside::Files;
+use crate::cache::Cache;
 use crate::dialects::literal;
 
 /// The version of Pyodide.
@@ -38,19 +40,38 @@ pub const PYODIDE_FILES: [(&str, usize, &str); 5] = [
 
 const PLACE: &str = "<div class=\"python-project\"></div>";
 
+/// The files from which `starters` makes a project.
+const INPUTS: [&str; 6] = [
+    "code/python/projects",
+    "code/python/distsys",
+    "code/grader/templates/about",
+    "code/grader/templates/guarantees",
+    "src/lab/NOTICES.txt",
+    "LICENSE-MIT",
+];
+
+/// The grader's file in `src/bundles`. Some servers would unpack a file that ends in `.gz`.
+const GRADER: &str = "python/grader.bin";
+
 /// Returns the path of Pyodide's files in a site.
 pub fn pyodide_path() -> String {
     format!("python/pyodide-{PYODIDE}")
 }
 
-/// Puts the editor and the requirements into the page of a project, and writes the files that it loads. Other pages stay
+/// Puts the editor and the requirements into the page of a project, and adds its manifest to `files`. Other pages stay
 /// as they are.
-pub(crate) fn with_project(project: &Project, page: &str, content: String) -> Result<String> {
+pub(crate) fn with_project(
+    cache: &Cache<'_>,
+    page: &str,
+    content: String,
+    files: &mut Vec<(String, String)>,
+) -> Result<String> {
     let Some((name, _)) = PROJECTS.iter().find(|it| page == format!("python/{}.md", it.0)) else {
         return Ok(content);
     };
-    let starter = Starter::read(&project.code(), name)?;
-    write_files(project, &starter)?;
+    cache.depend_on(&INPUTS);
+    let starter = Starter::read(&cache.project().code(), name)?;
+    files.push((format!("python/{name}.json"), manifest(cache.project(), &starter)?));
     let steps = starter.template.steps.iter().map(|it| {
         format!(
             "<li><strong>{}</strong> <span>{}</span></li>",
@@ -68,29 +89,27 @@ pub(crate) fn with_project(project: &Project, page: &str, content: String) -> Re
     Ok(content.replace(PLACE, &html))
 }
 
-/// Writes the module, and a manifest with the project's other files, to `src/bundles`, from where mdBook copies them.
-fn write_files(project: &Project, starter: &Starter) -> Result<()> {
-    let module = fs::read(project.code().join("python").join(MODULE)).context(MODULE)?;
+/// Adds the compiled grader to the files of the pages, if one of them needs it.
+pub(crate) fn add_module(project: &Project, files: &mut Files) -> Result<()> {
+    if files.keys().any(|name| name.starts_with("python/")) {
+        files.insert(
+            GRADER.into(),
+            fs::read(project.code().join("python").join(MODULE)).context(MODULE)?,
+        );
+    }
+    Ok(())
+}
+
+/// Returns a project's files other than `main.py`, and the addresses and sizes of what the page must load.
+fn manifest(project: &Project, starter: &Starter) -> Result<String> {
+    let module = fs::metadata(project.code().join("python").join(MODULE)).context(MODULE)?;
     let files = common_files(&project.code())?
         .into_iter()
         .chain([("README.md".to_owned(), starter.readme.clone())]);
     let manifest = json!({
         "files": Map::from_iter(files.map(|(path, text)| (path, json!(text)))),
-        "module": ["bundles/python/grader.bin", module.len()],
+        "module": [format!("bundles/{GRADER}"), module.len()],
         "pyodide": PYODIDE_FILES.map(|(name, size, _)| (format!("{}/{name}", pyodide_path()), size)),
     });
-    let folder = project.src().join("bundles/python");
-    // Some servers would unpack a file that ends in `.gz`.
-    for (name, bytes) in [
-        ("grader.bin".to_owned(), module),
-        (format!("{}.json", starter.template.name), manifest.to_string().into_bytes()),
-    ] {
-        let path = folder.join(name);
-        if !fs::read(&path).is_ok_and(|old| old == bytes) {
-            fs::create_dir_all(&folder)
-                .and_then(|()| fs::write(&path, bytes))
-                .with_context(|| project.name_of(&path))?;
-        }
-    }
-    Ok(())
+    Ok(manifest.to_string())
 }

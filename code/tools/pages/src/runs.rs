@@ -14,9 +14,10 @@ use notes::page::Page;
 use notes::problem::Problem;
 use sha2::{Digest, Sha256};
 
+use crate::cache::{Cache, kept};
 use directive::{Directive, directives};
 use program::Drawn;
-use recorded::Unchanged;
+use recorded::{Recordings, Unchanged};
 
 /// Makes the pictures of a page live under `cargo book serve`.
 const LOADER: &str = include_str!("runs/loader.js");
@@ -24,15 +25,35 @@ const LOADER: &str = include_str!("runs/loader.js");
 /// Starts a line of HTML. Markdown ends such a block with its line, so no blank line has to follow it.
 const OPENING: &str = "<!-- run -->";
 
-/// Replaces each `{{#run}}` in the `content` of a page by its picture. `page` is its path below `src/`.
-///
-/// If a picture cannot be drawn, the reason stands in its place, and is also returned.
-pub fn drawn(project: &Project, page: &str, content: &str) -> (String, Vec<Problem>) {
-    let code = if is_for_study(page) { Unchanged::Example } else { Unchanged::All };
-    replaced(project, page, content, |id, run| match recorded::find(project, id, run, code) {
-        Some(drawn) => Ok(drawn),
-        None => program::draw(project, id, run),
-    })
+kept!(Drawn { html, has_lab });
+
+/// The source of the pictures of one build.
+pub(crate) struct Runs<'a> {
+    cache: &'a Cache<'a>,
+    recordings: Recordings<'a>,
+}
+
+impl<'a> Runs<'a> {
+    pub(crate) fn new(cache: &'a Cache<'a>) -> Self {
+        Self { cache, recordings: Recordings::new(cache.project()) }
+    }
+
+    /// Replaces each `{{#run}}` in the `content` of a page by its picture. `page` is its path below `src/`.
+    ///
+    /// If a picture cannot be drawn, the reason stands in its place, and is also returned.
+    pub(crate) fn drawn(&self, page: &str, content: &str) -> (String, Vec<Problem>) {
+        let (cache, project) = (self.cache, self.cache.project());
+        let code = if is_for_study(page) { Unchanged::Example } else { Unchanged::All };
+        let draw = |id: &str, run: &str| {
+            cache.depend_on(&recorded::INPUTS);
+            if let Some(drawn) = self.recordings.find(id, run, code) {
+                return Ok(drawn);
+            }
+            cache.depend_on(&["code", ".cargo"]);
+            program::draw(project, id, run)
+        };
+        replaced(project, page, content, |id, run| cache.get(id, &[page, run], || draw(id, run)))
+    }
 }
 
 /// Returns whether a page has a `{{#run}}`.
@@ -51,16 +72,17 @@ pub(crate) fn mistyped(project: &Project, page: &Page) -> Vec<Problem> {
 
 /// Returns the number of runs on these pages that can be drawn, and the problems of the others.
 pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
-    let (mut all, mut problems) = (0, Vec::new());
+    let (mut all, mut problems, cache) = (0, Vec::new(), Cache::none(project));
+    let runs = Runs::new(&cache);
     for page in pages {
         let text = page.text.replace("{{seed}}", "1");
         all += directives(&text).len();
-        problems.extend(drawn(project, page.name.trim_start_matches("src/"), &text).1);
+        problems.extend(runs.drawn(page.below_src(), &text).1);
     }
     (all - problems.len(), problems)
 }
 
-/// Like [`drawn`], with the function that draws a picture from its id and the words of its directive.
+/// Like [`Runs::drawn`], with the function that draws a picture from its id and the words of its directive.
 fn replaced(
     project: &Project,
     page: &str,

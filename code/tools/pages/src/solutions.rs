@@ -20,30 +20,23 @@ use notes::page::Page;
 use notes::problem::Problem;
 
 use crate::dialects::Vault;
-use crate::zoo::Zoo;
 use folds::Refusal;
 pub(crate) use titles::names_a_solution;
+pub(crate) use withheld::GLOSSARY;
 pub use withheld::Withheld;
 
 /// Reads the pages as they are published: with their solutions only if these are `shown`.
 pub fn pages(project: &Project, shown: bool) -> Result<Vec<Page>> {
-    if shown {
-        return Page::all(project);
-    }
-    let (mut pages, vault) = (Page::all(project)?, Vault::new(project));
-    for page in &mut pages {
-        page.text = hidden(&vault, page.below_src(), &page.text)?;
-    }
-    Ok(pages)
+    let vault = Vault::new(project);
+    Page::all(project)?.into_iter().map(|page| published(&vault, page, shown)).collect()
 }
 
-/// Returns the zoo as it is published, and the things that are withheld unless the solutions are `shown`.
-pub fn zoo_and_withheld(project: &Project, shown: bool) -> Result<(Zoo, Withheld)> {
-    let mut withheld = if shown { Withheld::default() } else { Withheld::read(project)? };
-    let pages = pages(project, shown)?;
-    let mut zoo = Zoo::read(project, &pages)?;
-    zoo.withhold(project, &pages, &mut withheld)?;
-    Ok((zoo, withheld))
+/// Returns a page with its solutions only if these are `shown`.
+pub(crate) fn published(vault: &Vault<'_>, mut page: Page, shown: bool) -> Result<Page> {
+    if !shown {
+        page.text = hidden(vault, page.below_src(), &page.text)?;
+    }
+    Ok(page)
 }
 
 /// Returns a text of the page with this path below `src/`, without its solutions.

@@ -16,16 +16,19 @@ pub mod riddles;
 )]
 mod mutants;
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Error, Result};
 use front::course::ZOO;
 use front::project::Project;
+use notes::include::Expanded;
 use notes::page::Page;
 
 use crate::solutions::Withheld;
-use change::Patch;
-use lines::Lines;
+use change::{Patch, Source};
+use lines::{Lines, Listing};
 use mutants::TOPICS;
 
 /// The parts of the zoo that pages use.
@@ -33,12 +36,25 @@ pub struct Zoo {
     changes: Vec<Patch>,
     /// Messages about mutants whose patches no longer apply, as after a reader's edit of an algorithm.
     pub misfits: Vec<String>,
-    lines: Lines,
 }
 
 impl Zoo {
-    /// Reads the algorithms, and finds the pages that embed their lines.
-    pub fn read(project: &Project, pages: &[Page]) -> Result<Self> {
+    /// All that the riddles are made from.
+    pub(crate) const INPUTS: [&str; 4] =
+        ["code/src/algorithms", riddles::TEXTS, pictures::PUBLIC, pictures::STORED];
+
+    /// Reads the algorithms.
+    pub fn read(project: &Project) -> Result<Self> {
+        let modules =
+            BTreeSet::from_iter(TOPICS.iter().flat_map(|it| it.mutants).map(|it| it.module));
+        let read = |module: &&str| {
+            let path = project.code().join("src/algorithms").join(module);
+            let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
+            Ok(if text.contains('\r') { text.replace("\r\n", "\n") } else { text })
+        };
+        let texts = modules.iter().map(read).collect::<Result<Vec<_>>>()?;
+        let sources =
+            BTreeMap::from_iter(modules.into_iter().zip(texts.iter().map(|it| Source::new(it))));
         let (mut changes, mut misfits) = (Vec::new(), Vec::new());
         for topic in TOPICS {
             let (page, _) = ZOO
@@ -46,7 +62,7 @@ impl Zoo {
                 .find(|(.., topics)| topics.contains(&topic.name))
                 .with_context(|| format!("no page of the zoo has the mutants of {}", topic.name))?;
             for mutant in topic.mutants {
-                match Patch::read(project, mutant, page)? {
+                match Patch::of(&sources[mutant.module], mutant, page) {
                     Some(change) => changes.push(change),
                     None => misfits.push(format!(
                         "the broken variant {} is left out: it replaces lines of code/src/algorithms/{} that you have edited",
@@ -55,18 +71,36 @@ impl Zoo {
                 }
             }
         }
-        let lines = Lines::of(project, pages, &changes);
-        Ok(Self { changes, misfits, lines })
+        Ok(Self { changes, misfits })
     }
 
-    /// Leaves out the mutants whose riddles would show the code or the picture of a hidden solution, and puts the
-    /// pictures of all others where mdBook finds them.
-    pub(crate) fn withhold(
-        &mut self,
-        project: &Project,
-        pages: &[Page],
-        withheld: &mut Withheld,
-    ) -> Result<()> {
+    /// Finds the lines of these pages that the mutants change.
+    pub fn lines(&self, project: &Project, pages: &[Page]) -> Lines {
+        let read = |page: &Page| Listing::all_in(&Expanded::of(project, page).without_pictures());
+        let listings: Vec<_> = pages.iter().map(read).collect();
+        self.lines_in(&Vec::from_iter(
+            pages.iter().zip(&listings).map(|(page, it)| (page.below_src(), &it[..])),
+        ))
+    }
+
+    /// Like [`Zoo::lines`], for pages whose listings are known.
+    pub(crate) fn lines_in(&self, pages: &[(&str, &[Listing])]) -> Lines {
+        Lines::of(pages, &self.changes)
+    }
+
+    /// Returns the places to which the riddles of a page link.
+    pub(crate) fn links(&self, lines: &Lines, page: &str) -> Vec<Option<String>> {
+        let riddles = self.changes.iter().filter(|change| change.page == page);
+        riddles.map(|change| lines.place_of(change.mutant)).collect()
+    }
+
+    /// Returns whether a page below `src/` belongs to the zoo.
+    pub(crate) fn has_riddles(page: &str) -> bool {
+        ZOO.iter().any(|(known, _)| *known == page)
+    }
+
+    /// Leaves out the mutants whose riddles would show the code or the picture of a hidden solution.
+    pub(crate) fn withhold(&mut self, project: &Project, withheld: &mut Withheld) {
         let gives_away = |Patch { mutant, lines, .. }: &mut Patch| {
             let file = format!("code/src/algorithms/{}", mutant.module);
             withheld.has_file(&file)
@@ -74,17 +108,19 @@ impl Zoo {
                 || withheld.has_file(&format!("code/tests/golden/zoo-{}.html", mutant.name))
         };
         let left_out: Vec<_> = self.changes.extract_if(.., gives_away).collect();
-        if !left_out.is_empty() {
-            self.lines = Lines::of(project, pages, &self.changes);
-        }
         left_out.iter().for_each(|it| withheld.add_file(pictures::of(project, it.mutant.name).0));
-        pictures::copy(project, &self.changes)
+    }
+
+    /// Returns the pictures that a page's riddles need in `src/bundles`, with their paths there.
+    pub(crate) fn pictures(&self, project: &Project, page: &str) -> Vec<(String, String)> {
+        let riddles = self.changes.iter().filter(|change| change.page == page);
+        riddles.filter_map(|change| pictures::copy(project, change.mutant.name)).collect()
     }
 
     /// Returns the ids that [`Zoo::shown`] adds to a page below `src/`.
-    pub fn ids(&self, page: &str) -> Vec<String> {
+    pub fn ids(&self, lines: &Lines, page: &str) -> Vec<String> {
         let riddles = self.changes.iter().filter(|change| change.page == page);
-        let places = self.changes.iter().filter_map(|change| self.lines.place_of(change.mutant));
+        let places = self.changes.iter().filter_map(|change| lines.place_of(change.mutant));
         let lines = places
             .filter_map(|place| Some(place.strip_prefix(page)?.strip_prefix('#')?.to_owned()));
         riddles.map(|change| change.mutant.name.to_owned()).chain(lines).collect()
@@ -97,12 +133,21 @@ impl Zoo {
 
     /// Returns the page as readers see it: with the riddles of its mutants if it belongs to the zoo, and with links
     /// beside embedded lines.
-    pub fn shown(&self, project: &Project, page: &str, text: &str) -> Result<String> {
-        if let Some((page, _)) = ZOO.iter().find(|(known, _)| *known == page) {
-            return Ok(format!("{text}\n{}", self.riddles(project, page).map_err(Error::msg)?));
+    pub fn shown(
+        &self,
+        project: &Project,
+        lines: &Lines,
+        page: &str,
+        text: &str,
+    ) -> Result<String> {
+        if Self::has_riddles(page) {
+            return Ok(format!(
+                "{text}\n{}",
+                self.riddles(project, lines, page).map_err(Error::msg)?
+            ));
         }
         let to_root = "../".repeat(Path::new(page).components().count() - 1);
-        Ok(self.with_links(&self.lines.explained(page, text, &self.changes, &to_root), &to_root))
+        Ok(self.with_links(&lines.explained(page, text, &self.changes, &to_root), &to_root))
     }
 
     /// Returns the text with a link in each row of a table that begins with the name of a mutant.

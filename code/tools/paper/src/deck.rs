@@ -14,6 +14,7 @@ use book::book_toml;
 use front::course::Course;
 use front::project::Project;
 use pages::cards::{self, Card};
+use pages::outline::Outline;
 use pages::settings::Settings;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -85,7 +86,7 @@ fn notes(
     times: &mut Times,
 ) -> Result<(Vec<Note>, Pictures)> {
     let (mut notes, mut all) = (Vec::new(), Pictures::new());
-    for card in cards::all(project, !settings.hides_solutions)? {
+    for card in cards::of(&Outline::kept(project, !settings.hides_solutions)?)? {
         let mut pictures = Pictures::new();
         let mut show = |paths: &[String]| -> Result<String> {
             // A word such as R2D2 looks like the name of a run.

@@ -1,20 +1,15 @@
 //! Data of a page's Run buttons: a script, the recorded outputs of its snippets, and for each snippet a file with the
 //! part of the crate that it uses.
 //!
-//! The files are in `src/bundles`, from where mdBook copies them beside the pages. Git ignores them. They are named by
-//! their contents, so equal ones are stored once and a page never loads an old one.
+//! The files are named by their contents, so equal ones are stored once and a page never loads an old one.
 
-use std::collections::BTreeSet;
-use std::fs;
-use std::path::PathBuf;
-
-use anyhow::{Context, Result};
+use anyhow::Result;
 use front::project::Project;
 use notes::page::{Fence, fences};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use crate::bundle::Library;
+use crate::bundle::{Library, Sources};
 use crate::recorded::{self, Recordings, hash_of};
 
 /// The folder of the files, below that of the notes.
@@ -29,91 +24,93 @@ const EDITS: &str = include_str!("edits.js");
 /// run it.
 pub const MOST: usize = 100_000;
 
-/// A generator of the data for the pages' Run buttons.
-pub struct RunButtons<'t, 'a> {
-    library: Library<'t, 'a>,
-    folder: PathBuf,
-    /// The names of the files that the pages need.
-    files: BTreeSet<String>,
-    recordings: Recordings,
+/// The data of one snippet's button.
+#[derive(Default)]
+pub struct Button {
+    /// The words to add after the opening fence, each with its comma. mdBook makes a class of each.
+    pub words: String,
+    /// The name and the text of the file with its part of the crate.
+    pub bundle: Option<(String, String)>,
+    /// The hash and the output of its recording.
+    pub recorded: Option<(String, String)>,
 }
 
-impl<'t, 'a> RunButtons<'t, 'a> {
-    /// Prepares the buttons, whose bundles come from `library`.
-    pub fn new(project: &Project, library: Library<'t, 'a>) -> Result<Self> {
-        let (folder, files) = (project.src().join(FOLDER), BTreeSet::new());
-        Ok(Self { library, folder, files, recordings: recorded::read(project)? })
+/// A generator of that data. It reads the library and the recordings when a snippet first needs them.
+pub struct Buttons<'a> {
+    project: &'a Project,
+    library: Option<Library<'a, 'a>>,
+    recordings: Option<Recordings>,
+}
+
+impl<'a> Buttons<'a> {
+    /// Creates a generator that has read nothing yet.
+    pub fn new(project: &'a Project) -> Self {
+        Self { project, library: None, recordings: None }
     }
 
-    /// Returns the page with working Run buttons.
-    pub fn add_to(&mut self, content: &str) -> Result<String> {
-        let mut lines: Vec<String> = content.lines().map(str::to_owned).collect();
-        let mut outputs = serde_json::Map::new();
-        for fence in fences(content).iter().filter(|fence| has_button(fence)) {
-            let code = unhidden(&fence.code);
-            // Code that is not Rust goes to the compiler alone, which says what is wrong with it.
-            let bundle = self.library.bundle(&code).unwrap_or_default();
-            // mdBook makes a class of each word.
-            if code.len() + bundle.len() > MOST {
-                lines[fence.line - 1].push_str(",too-long");
-            } else if !bundle.is_empty() {
-                let name = self.write(&bundle)?;
-                lines[fence.line - 1].push_str(&format!(",library-{name}"));
-            }
-            let hash = hash_of(&code, &bundle);
-            if let Some(recording) = self.recordings.get(&hash) {
-                lines[fence.line - 1].push_str(&format!(",recorded-{hash}"));
-                outputs.insert(hash, json!(recording.output));
-            }
+    /// Returns whether the button of a snippet depends on the library's sources.
+    pub fn needs_library(code: &str) -> bool {
+        code.contains("distsys")
+    }
+
+    /// Returns the button of a snippet, as it is compiled.
+    pub fn of(&mut self, code: &str) -> Result<Button> {
+        if self.library.is_none() && Self::needs_library(code) {
+            // The library borrows both for the rest of the build, with which the process ends.
+            let sources = Box::leak(Box::new(Sources::read(&self.project.code())?));
+            self.library = Some(Library::new(Box::leak(Box::new(sources.tree()?))));
         }
-        // Printed text must not end the script.
-        let outputs = json!(outputs).to_string().replace('<', "\\u003c");
-        let recorded =
-            format!("Object.assign((window.notebook ??= {{}}).recorded ??= {{}}, {outputs});");
-        let page = lines.join("\n");
-        let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}</script>\n");
-        Ok(if ends_in_a_block(&page) {
-            format!("{script}\n{page}\n")
-        } else {
-            format!("{page}\n\n{script}")
-        })
-    }
-
-    /// Writes a bundle where mdBook finds it, and returns its name. It is a script, so that pages opened from disk can
-    /// load it.
-    fn write(&mut self, bundle: &str) -> Result<String> {
-        let hash = Sha256::digest(bundle);
-        let name: String = hash.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
-        let file = format!("{name}.js");
-        let path = self.folder.join(&file);
-        if self.files.insert(file) && !path.exists() {
+        let recordings = match &mut self.recordings {
+            Some(read) => read,
+            unread => unread.insert(recorded::read(self.project)?),
+        };
+        // Code that is not Rust goes to the compiler alone, which says what is wrong with it.
+        let bundle = self.library.as_ref().and_then(|it| it.bundle(code).ok()).unwrap_or_default();
+        let mut button = Button::default();
+        if code.len() + bundle.len() > MOST {
+            button.words += ",too-long";
+        } else if !bundle.is_empty() {
+            let name = &format!("{:x}", Sha256::digest(&bundle))[..16];
+            // It is a script, so that pages opened from disk can load it.
             let text = format!(
                 "((window.notebook ??= {{}}).bundles ??= {{}})[\"{name}\"] = {};\n",
                 json!(bundle)
             );
-            let written = fs::create_dir_all(&self.folder).and_then(|()| fs::write(&path, text));
-            written.with_context(|| path.display().to_string())?;
+            button.words += &format!(",library-{name}");
+            button.bundle = Some((format!("{name}.js"), text));
         }
-        Ok(name)
-    }
-
-    /// Removes the bundles that no page needs any more. Other files in their folder stay.
-    pub fn tidy(&self) {
-        for entry in fs::read_dir(&self.folder).into_iter().flatten().flatten() {
-            let file = entry.file_name().to_string_lossy().into_owned();
-            let is_hash =
-                |name: &str| name.len() == 16 && name.bytes().all(|c| c.is_ascii_hexdigit());
-            if file.strip_suffix(".js").is_some_and(is_hash) && !self.files.contains(&file) {
-                // A leftover file does no harm.
-                let _ = fs::remove_file(entry.path());
-            }
+        let hash = hash_of(code, &bundle);
+        if let Some(recording) = recordings.get(&hash) {
+            button.words += &format!(",recorded-{hash}");
+            button.recorded = Some((hash, recording.output.clone()));
         }
+        Ok(button)
     }
 }
 
-/// Returns whether the page has a Run button.
-pub fn has_buttons(content: &str) -> bool {
-    fences(content).iter().any(has_button)
+/// Returns the page with working Run buttons, whose data `button` returns for the code of each snippet.
+pub fn add_to(content: String, button: &mut dyn FnMut(&str) -> Result<Button>) -> Result<String> {
+    let fences = fences(&content);
+    if !fences.iter().any(has_button) {
+        return Ok(content);
+    }
+    let mut lines: Vec<String> = content.lines().map(str::to_owned).collect();
+    let mut outputs = serde_json::Map::new();
+    for fence in fences.iter().filter(|fence| has_button(fence)) {
+        let Button { words, recorded, .. } = button(&unhidden(&fence.code))?;
+        lines[fence.line - 1] += &words;
+        outputs.extend(recorded.map(|(hash, output)| (hash, json!(output))));
+    }
+    // Printed text must not end the script.
+    let outputs = json!(outputs).to_string().replace('<', "\\u003c");
+    let recorded =
+        format!("Object.assign((window.notebook ??= {{}}).recorded ??= {{}}, {outputs});");
+    let page = lines.join("\n");
+    let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}</script>\n");
+    // A fence that is never closed would swallow the script.
+    let is_open =
+        fences.last().is_some_and(|last| last.line + last.code.lines().count() >= lines.len());
+    Ok(if is_open { format!("{script}\n{page}\n") } else { format!("{page}\n\n{script}") })
 }
 
 /// Returns whether mdBook gives this block a Run button.
@@ -122,12 +119,6 @@ pub(crate) fn has_button(fence: &Fence) -> bool {
     let words: Vec<_> = words.collect();
     let has_none = ["ignore", "noplayground", "noplaypen"].iter().any(|word| words.contains(word));
     words.first() == Some(&"rust") && (!has_none || words.contains(&"mdbook-runnable"))
-}
-
-/// Returns whether the last fence of a page is never closed, so that it would swallow any text after the page.
-fn ends_in_a_block(page: &str) -> bool {
-    let last = |text: &str| fences(text).pop().map(|fence| fence.code);
-    last(&format!("{page}\n\na")) != last(&format!("{page}\n\nb"))
 }
 
 /// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space, and two
@@ -144,8 +135,16 @@ pub(crate) fn unhidden(code: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::bundle::{Sources, tests::CRATE};
+    use crate::bundle::tests::CRATE;
     use notes::fixture::Fixture;
+
+    fn with_buttons(buttons: &mut Buttons<'_>, page: &str) -> String {
+        add_to(page.into(), &mut |code| buttons.of(code)).unwrap()
+    }
+
+    fn has_buttons(page: &str) -> bool {
+        add_to(page.into(), &mut |_| Ok(Button::default())).unwrap() != page
+    }
 
     #[test]
     fn only_a_page_with_a_snippet_to_run_has_buttons() {
@@ -158,16 +157,14 @@ mod tests {
     #[test]
     fn no_snippet_stops_the_build() {
         let fixture = Fixture::new(&CRATE);
-        let sources = Sources::read(&fixture.project().code()).unwrap();
-        let tree = sources.tree().unwrap();
-        let mut buttons = RunButtons::new(fixture.project(), Library::new(&tree)).unwrap();
+        let mut buttons = Buttons::new(fixture.project());
         let pieces = "use |distsys|distsys::|::|link|Fifo|*|;|,|{}|()|{a}|[]|<|>|impl |for |as |self|\
             super|crate|mod |fn |match |=>|#|!|.|'|\"|\\|r#|/*|{|)|ü|\n| |let |=|$|macro_rules!";
         let pieces: Vec<_> = pieces.split('|').collect();
         for seed in 0..5_000 {
             let code = notes::stock::shuffled(&pieces, 1 + seed as usize % 8, seed);
             for code in [format!("use distsys::link;\n{code}"), format!("{code} distsys")] {
-                let page = buttons.add_to(&format!("```rust\n{code}\n```\n")).unwrap();
+                let page = with_buttons(&mut buttons, &format!("```rust\n{code}\n```\n"));
                 assert!(page.contains(&code));
             }
         }
@@ -176,10 +173,8 @@ mod tests {
     #[test]
     fn a_fence_that_is_never_closed_does_not_show_the_script() {
         let fixture = Fixture::new(&CRATE);
-        let sources = Sources::read(&fixture.project().code()).unwrap();
-        let tree = sources.tree().unwrap();
-        let mut buttons = RunButtons::new(fixture.project(), Library::new(&tree)).unwrap();
-        let page = buttons.add_to("# Title\n\n```rust\nlet a = 1;\n").unwrap();
+        let mut buttons = Buttons::new(fixture.project());
+        let page = with_buttons(&mut buttons, "# Title\n\n```rust\nlet a = 1;\n");
         assert_eq!(fences(&page)[0].code, "let a = 1;\n");
         assert!(page.contains(SCRIPT));
     }
@@ -187,26 +182,16 @@ mod tests {
     #[test]
     fn a_snippet_names_the_file_with_its_part_of_the_crate() {
         let fixture = Fixture::new(&CRATE);
-        let project = fixture.project();
-        let sources = Sources::read(&project.code()).unwrap();
-        let tree = sources.tree().unwrap();
-        let mut buttons = RunButtons::new(project, Library::new(&tree)).unwrap();
+        let mut buttons = Buttons::new(fixture.project());
         let snippet = "```rust\n# use distsys::link::Fifo;\n```\n";
-        let page = buttons
-            .add_to(&format!("{snippet}\n{snippet}\n```rust\nfn main() {{}}\n```\n"))
-            .unwrap();
-        let files: Vec<_> = fs::read_dir(project.src().join(FOLDER)).unwrap().collect();
-        assert_eq!(files.len(), 1, "equal bundles are stored once");
-        let name = files[0].as_ref().unwrap().file_name().into_string().unwrap();
+        let page = with_buttons(
+            &mut buttons,
+            &format!("{snippet}\n{snippet}\n```rust\nfn main() {{}}\n```\n"),
+        );
+        let (name, text) = buttons.of("use distsys::link::Fifo;\n").unwrap().bundle.unwrap();
         let class = format!("```rust,library-{}\n", name.strip_suffix(".js").unwrap());
         assert_eq!(page.matches(&class).count(), 2, "{page}");
-        assert!(!page.contains("mod distsys"), "the crate is no part of the page");
-        buttons.files.clear();
-        let mine = project.src().join(FOLDER).join("mine.js");
-        fs::write(&mine, "").unwrap();
-        buttons.tidy();
-        let left = fs::read_dir(project.src().join(FOLDER)).unwrap().map(|it| it.unwrap().path());
-        assert_eq!(left.collect::<Vec<_>>(), [mine]);
+        assert!(text.contains("mod distsys") && !page.contains("mod distsys"), "{page}");
     }
 
     #[test]
@@ -215,13 +200,11 @@ mod tests {
         let recorded =
             json!({ &hash: { "page": "src/a.md", "output": ["</script>"] } }).to_string();
         let fixture = Fixture::new(&[("code/src/lib.rs", ""), (recorded::FILE, &recorded)]);
-        let sources = Sources::read(&fixture.project().code()).unwrap();
-        let tree = sources.tree().unwrap();
-        let mut buttons = RunButtons::new(fixture.project(), Library::new(&tree)).unwrap();
-        let page = buttons.add_to("```rust\nprint!(\"</script>\");\n```\n").unwrap();
+        let mut buttons = Buttons::new(fixture.project());
+        let page = with_buttons(&mut buttons, "```rust\nprint!(\"</script>\");\n```\n");
         assert!(page.starts_with(&format!("```rust,recorded-{hash}\n")), "{page}");
         assert!(page.contains(&format!(r#""{hash}":"\u003c/script>""#)), "{page}");
-        let edited = buttons.add_to("```rust\nprint!(\"2\");\n```\n").unwrap();
+        let edited = with_buttons(&mut buttons, "```rust\nprint!(\"2\");\n```\n");
         assert!(edited.starts_with("```rust\n"), "{edited}");
     }
 

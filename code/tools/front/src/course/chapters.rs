@@ -1,15 +1,18 @@
 //! Chapters and sections, as SUMMARY.md and the pages state them.
 
+use std::collections::BTreeMap;
+
 use super::exercises::{Exercises, text_of};
-use super::markdown::{headings, outside_code, prose};
 use super::shipped::{is_for_study, is_lesson, is_of_the_course, section_of_lesson};
+use super::stated::Stated;
 use super::summary::{self, Entry};
 use crate::project::Project;
 
-/// Start of the comment in which a page says what its chapter is about.
-const TOPICS: &str = "<!-- topics of the chapter:";
 /// Title of the chapter that collects an owner's pages outside all chapters.
 const LOOSE: &str = "Other pages";
+
+/// A function that returns what a page below `src/` states.
+type Pages<'a> = &'a dyn Fn(&str) -> Stated;
 
 /// The outline of a notebook.
 #[derive(Debug)]
@@ -74,14 +77,25 @@ impl Chapter {
 impl Course {
     /// Reads SUMMARY.md and the pages that it lists.
     pub fn read(project: &Project) -> Result<Self, String> {
+        let read = |page: String| (Stated::on(&page, &text_of(project, &page)), page);
+        let pages = summary::listed_pages(project)?.into_iter().map(read);
+        let pages: BTreeMap<_, _> = pages.map(|(stated, page)| (page, stated)).collect();
+        Self::of(project, &|page| pages.get(page).cloned().unwrap_or_default())
+    }
+
+    /// Reads SUMMARY.md, for pages that have been read.
+    pub fn of(project: &Project, stated: Pages<'_>) -> Result<Self, String> {
         let entries = summary::read(project)?;
         let all = || entries.iter().flat_map(Entry::all);
         let others = all().filter(|entry| !is_in_a_chapter(entry));
+        let pages: Vec<_> = all().filter_map(|entry| entry.page.clone()).collect();
         Ok(Self {
-            chapters: chapters(project, &entries),
-            others: others.filter_map(|entry| section(project, entry)).collect(),
-            exercises: Exercises::read(project)?,
-            pages: all().filter_map(|entry| entry.page.clone()).collect(),
+            chapters: chapters(stated, &entries),
+            others: others.filter_map(|entry| section(stated, entry)).collect(),
+            exercises: Exercises::of(
+                pages.iter().flat_map(|page| stated(page).exercises).collect(),
+            ),
+            pages,
         })
     }
 
@@ -119,23 +133,23 @@ fn candidates(entries: &[Entry]) -> Vec<&Entry> {
         .collect()
 }
 
-fn chapters(project: &Project, entries: &[Entry]) -> Vec<Chapter> {
+fn chapters(stated: Pages<'_>, entries: &[Entry]) -> Vec<Chapter> {
     let mut drafts: Vec<Draft<'_>> = Vec::new();
     for entry in candidates(entries) {
         let mut draft = Draft { entry: Some(entry), number: None, sections: Vec::new() };
-        draft.add(project, entry, false);
+        draft.add(stated, entry, false);
         drafts.push(draft);
     }
     let mut loose = Draft { entry: None, number: None, sections: Vec::new() };
     for entry in entries.iter().filter(|entry| entry.number.is_empty()) {
-        loose.add(project, entry, false);
+        loose.add(stated, entry, false);
     }
     drafts.push(loose);
     number(&mut drafts);
     let sections = drafts.iter().flat_map(|draft| &draft.sections);
     let taken: Vec<String> = sections.map(|(section, _)| section.id.clone()).collect();
     let filled = drafts.into_iter().filter(|draft| !draft.sections.is_empty());
-    filled.map(|draft| draft.finish(project, &taken)).collect()
+    filled.map(|draft| draft.finish(stated, &taken)).collect()
 }
 
 /// Gives each lecture's number to the chapter with most of its lessons, and then numbers the rest.
@@ -175,8 +189,8 @@ struct Draft<'a> {
 
 impl<'a> Draft<'a> {
     /// Adds the pages of an entry. If it `is_nested` in the last section, they continue that one.
-    fn add(&mut self, project: &Project, entry: &'a Entry, is_nested: bool) {
-        let found = section(project, entry).filter(|_| is_in_a_chapter(entry));
+    fn add(&mut self, stated: Pages<'_>, entry: &'a Entry, is_nested: bool) {
+        let found = section(stated, entry).filter(|_| is_in_a_chapter(entry));
         let is_chapter = self.entry.is_some_and(|own| std::ptr::eq(own, entry));
         let nests = is_nested || (found.is_some() && !is_chapter);
         if let Some(new) = found {
@@ -186,7 +200,7 @@ impl<'a> Draft<'a> {
                 None => self.sections.push((new, &entry.number)),
             }
         }
-        entry.children.iter().for_each(|child| self.add(project, child, nests));
+        entry.children.iter().for_each(|child| self.add(stated, child, nests));
     }
 
     /// Returns the number of the lecture for each of its sections that is a lesson.
@@ -196,7 +210,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Completes the chapter. The numbers that sections have in their headings are `taken`.
-    fn finish(self, project: &Project, taken: &[String]) -> Chapter {
+    fn finish(self, stated: Pages<'_>, taken: &[String]) -> Chapter {
         let number = self.number.unwrap_or_default();
         let title = self.entry.map_or(LOOSE, |entry| &entry.title).to_owned();
         let depth = self.entry.map(|entry| entry.number.len());
@@ -215,38 +229,17 @@ impl<'a> Draft<'a> {
         let folder = lesson.and_then(|page| Some(page.split_once('/')?.0.to_owned()));
         let name = folder.unwrap_or_else(|| slug(&format!("ch{number:02} {title}")));
         let pages = lesson.into_iter().chain(sections.iter().map(|section| &section.page));
-        let topics = pages.into_iter().find_map(|page| topics(&text_of(project, page)));
+        let topics = pages.into_iter().find_map(|page| stated(page).topics);
         Chapter { number, title, topics: topics.unwrap_or_default(), name, sections }
     }
 }
 
 /// Returns the section that an entry would begin, if the entry has a page.
-fn section(project: &Project, entry: &Entry) -> Option<Section> {
+fn section(stated: Pages<'_>, entry: &Entry) -> Option<Section> {
     let page = entry.page.clone()?;
-    let text = text_of(project, &page);
-    let in_heading = || {
-        let heading = headings(&text).into_iter().next()?;
-        let number = heading.text.split_whitespace().next()?.trim_end_matches('.');
-        let is_number = number.contains('.') && number.split('.').all(|n| n.parse::<u32>().is_ok());
-        is_number.then(|| number.to_owned())
-    };
-    let id = section_of_lesson(&page).map(str::to_owned).or_else(in_heading).unwrap_or_default();
-    Some(Section { id, title: entry.title.clone(), video: video(&text), page, more: Vec::new() })
-}
-
-fn video(text: &str) -> Option<String> {
-    let is_end = |c: char| c.is_whitespace() || "()<>[]\"'|`".contains(c);
-    let mut words = prose(text).into_iter().flat_map(|(_, line)| line.split(is_end));
-    let starts =
-        ["https://www.youtube.com/watch?", "https://youtube.com/watch?", "https://youtu.be/"];
-    words.find(|word| starts.iter().any(|start| word.starts_with(start))).map(str::to_owned)
-}
-
-fn topics(text: &str) -> Option<String> {
-    let comment = |(_, line): (usize, &str)| {
-        Some(line.trim().strip_prefix(TOPICS)?.strip_suffix("-->")?.trim().to_owned())
-    };
-    outside_code(text).into_iter().find_map(comment)
+    let Stated { number, video, .. } = stated(&page);
+    let id = section_of_lesson(&page).map(str::to_owned).or(number).unwrap_or_default();
+    Some(Section { id, title: entry.title.clone(), video, page, more: Vec::new() })
 }
 
 /// Returns the first words of a text in lower case, with hyphens between them.

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use super::markdown::{Heading, headings, plain};
-use super::shipped::{EXERCISES_OF_THE_COURSE, is_lesson};
+use super::shipped::{EXERCISES_OF_THE_COURSE, is_lesson, is_of_the_course};
 use super::summary::listed_pages;
 use crate::examples;
 use crate::project::Project;
@@ -62,7 +62,7 @@ impl Exercise {
 pub struct Exercises {
     /// One exercise for each number, in ascending order.
     pub all: Vec<Exercise>,
-    /// Exercises whose number is taken, each with a message that names the other one.
+    /// Exercises on the course's pages whose number is taken, each with a message that names the other one.
     pub duplicates: Vec<(Exercise, String)>,
 }
 
@@ -77,12 +77,19 @@ impl Exercises {
                     .filter_map(|heading| Exercise::under(heading, &page)),
             );
         }
+        Ok(Self::of(found))
+    }
+
+    /// Sorts the exercises that were `found`, which are in the order of SUMMARY.md.
+    pub(super) fn of(mut found: Vec<Exercise>) -> Self {
         // Readers' progress is stored by number, so the course keeps its numbers.
         found.sort_by_key(|exercise| (exercise.number, !exercise.is_of_the_course()));
         let free = found.last().map_or(1, |last| last.number.saturating_add(1));
         let mut exercises = Self::default();
         for exercise in found {
             match exercises.all.last().filter(|first| first.number == exercise.number) {
+                // An owner's sheet may count from 1. Such a number counts only on its page.
+                Some(_) if !is_of_the_course(&format!("src/{}", exercise.page)) => {}
                 Some(Exercise { number, page, line, .. }) => {
                     let what = format!(
                         "there is already an exercise {number}, at src/{page}:{line}; the next free number is {free}"
@@ -92,7 +99,7 @@ impl Exercises {
                 None => exercises.all.push(exercise),
             }
         }
-        Ok(exercises)
+        exercises
     }
 
     /// Returns the exercise with this number.

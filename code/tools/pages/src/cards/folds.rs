@@ -78,7 +78,7 @@ pub(super) fn all(text: &str) -> Vec<Fold> {
     // For each open fold: its index, and the ends of its `<summary>` and `</summary>`.
     let mut open: Vec<(usize, Option<usize>, Option<usize>)> = Vec::new();
     let mut figures = 0_usize;
-    for (token, at) in html::in_markdown(text) {
+    for (token, at) in html::around_drawings(text) {
         match (token, open.last_mut()) {
             (Token::Start { name, mut attributes }, parent) if name == "details" => {
                 let is_nested = parent.is_some() || figures > 0;

@@ -14,9 +14,9 @@ fn read(page: &str) -> (Vec<String>, Vec<usize>) {
         ("src/a.md", page),
         ("src/part.md", PART),
     ]);
-    let (project, course) = (fixture.project(), Course::read(fixture.project()).unwrap());
+    let project = fixture.project();
     let cards = all(project, true).unwrap().into_iter();
-    let warnings = unreadable(project, &course, &fixture.pages()).unwrap().into_iter();
+    let warnings = unreadable(project, &fixture.pages()).unwrap().into_iter();
     let card = |card: Card| format!("{} = {}", card.question, card.answer);
     (cards.map(card).collect(), warnings.filter_map(|it| it.line).collect())
 }

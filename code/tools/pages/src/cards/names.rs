@@ -9,16 +9,16 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 
-use anyhow::{Context as _, Error, Result};
-use front::course::{Course, section_of_lesson};
+use anyhow::{Context as _, Result};
+use front::course::section_of_lesson;
 use front::project::Project;
-use notes::page::Page;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
 use super::Question;
 use super::place::stems;
 use super::read::Questions;
+use crate::outline::Outline;
 
 /// The file of the course's names, from the root of the notebook.
 const FILE: &str = "code/tools/pages/cards.json";
@@ -82,8 +82,8 @@ pub fn compare_own(project: &Project) -> Result<(&'static str, String)> {
 
 /// Returns all names with the current texts of their questions, and whether one of the course's texts has changed.
 fn current(project: &Project) -> Result<(Vec<Name>, bool)> {
-    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
-    let questions = Questions::read(project, &course, &pages, true)?.all;
+    let outline = Outline::read(project, true)?;
+    let questions = Questions::of(&outline).all;
     let (mut names, mut is_outdated) = (of(project, &questions)?, false);
     for (name, question) in names.iter_mut().zip(&questions) {
         is_outdated |= is_of_the_course(&name.id) && name.question() != question.question;
@@ -106,7 +106,7 @@ fn text_of(names: &[Name]) -> String {
 
 /// Returns the name of each question.
 pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Name>> {
-    let asked = questions.iter().map(|it| (it.page, &*it.question, it.anchor.as_deref()));
+    let asked = questions.iter().map(|it| (it.page, it.question, it.anchor));
     Ok(names(&read(project)?, &asked.collect::<Vec<_>>()))
 }
 
@@ -139,7 +139,7 @@ fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
 fn names(known: &[Name], questions: &[Asked<'_>]) -> Vec<Name> {
     let rules: [fn(&Name, &Asked<'_>) -> bool; 4] = [
         |name, asked| asked.2.is_some() && name.id == new_id(asked),
-        |name, (page, text, _)| name.is_of(page) && name.question() == *text,
+        |name, (page, text, _)| name.question() == *text && name.is_of(page),
         |name, (_, text, _)| name.question() == *text,
         |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
     ];

@@ -1,24 +1,25 @@
 //! Tells an owner's notebook from the course as it is shipped.
 
-use anyhow::{Error, Result};
-use front::course::{Course, is_of_the_course};
+use anyhow::Result;
+use front::course::is_of_the_course;
 use front::project::Project;
-use notes::page::Page;
 
 use super::names;
 use super::read::Questions;
+use crate::outline::Outline;
 
 /// Describes one thing that an owner has added, if there is any. In such a notebook, the course's tables and records of
 /// cards are never rewritten, because every change to them could conflict with the next update.
 pub fn own_work(project: &Project) -> Result<Option<String>> {
-    let (course, pages) = (Course::read(project).map_err(Error::msg)?, Page::all(project)?);
-    if let Some(page) = pages.iter().find(|page| !is_of_the_course(&page.name)) {
-        return Ok(Some(format!("the page {}", page.name)));
+    let outline = Outline::read(project, true)?;
+    let mut pages = outline.pages.keys().map(|page| format!("src/{page}"));
+    if let Some(page) = pages.find(|page| !is_of_the_course(page)) {
+        return Ok(Some(format!("the page {page}")));
     }
-    if let Some(exercise) = course.exercises.all.iter().find(|it| !it.is_of_the_course()) {
+    if let Some(exercise) = outline.course.exercises.all.iter().find(|it| !it.is_of_the_course()) {
         return Ok(Some(format!("exercise {}", exercise.number)));
     }
-    let names = names::of(project, &Questions::read(project, &course, &pages, true)?.all)?;
+    let names = names::of(project, &Questions::of(&outline).all)?;
     let own = names.into_iter().find(|name| !names::is_of_the_course(&name.id));
     Ok(own.map(|name| format!("the card {}", name.id)))
 }

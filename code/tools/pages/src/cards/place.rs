@@ -8,7 +8,7 @@ use notes::page::{Page, parser};
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
 use super::Question;
-use super::read::{address, page_at};
+use super::read::address;
 
 /// The weight of a word in the question, relative to a word in the answer.
 const OF_QUESTION: f64 = 2.0;
@@ -38,23 +38,20 @@ struct Paragraph {
     words: BTreeMap<String, u32>,
 }
 
-/// The paragraphs of the pages, read when they are first asked for.
+/// A page with its paragraphs.
 pub(super) struct Places<'a> {
-    pages: &'a [Page],
-    paragraphs: BTreeMap<String, Vec<Paragraph>>,
+    page: &'a Page,
+    paragraphs: Vec<Paragraph>,
 }
 
 impl<'a> Places<'a> {
-    pub(super) fn new(pages: &'a [Page]) -> Self {
-        Self { pages, paragraphs: BTreeMap::new() }
+    pub(super) fn on(page: &'a Page) -> Self {
+        Self { page, paragraphs: paragraphs(page) }
     }
 
     /// Returns the place that explains the question best, below the heading `see` if there is one.
-    pub(super) fn find(&mut self, question: &Question<'_>, see: Option<&str>) -> Place {
-        let page = page_at(question.page, self.pages);
-        let own = self.paragraphs.entry(question.page.to_owned());
-        let paragraphs = own.or_insert_with(|| page.map(paragraphs).unwrap_or_default());
-        let best = best(question, paragraphs, see);
+    pub(super) fn find(&self, question: &Question<'_>, see: Option<&str>) -> Place {
+        let best = best(question, &self.paragraphs, see);
         let at = best.map_or(0, |best| best.at);
         let place = match (question.exercise, best) {
             (Some(number), _) => format!("#exercise-{number}"),
@@ -65,8 +62,8 @@ impl<'a> Places<'a> {
         };
         Place {
             link: address(question.page) + &place,
-            lab: lab(question, at, self.pages),
-            picture: page.and_then(|page| picture(page, at)),
+            lab: lab(self.page, at).map(|name| format!("{}#{name}", address(question.page))),
+            picture: picture(self.page, at),
         }
     }
 }
@@ -120,7 +117,7 @@ fn best<'a>(
     paragraphs: &'a [Paragraph],
     see: Option<&str>,
 ) -> Option<&'a Paragraph> {
-    let [asked, answered] = [&*question.question, &question.answer].map(counted);
+    let [asked, answered] = [question.question, question.answer].map(counted);
     let length = |paragraph: &Paragraph| f64::from(paragraph.words.values().sum::<u32>());
     let count = |n: usize| f64::from(u32::try_from(n).unwrap_or(u32::MAX));
     let all = count(paragraphs.len());
@@ -170,20 +167,18 @@ fn beginning(text: &str) -> String {
     encoded
 }
 
-/// Returns the live lab of this part of the page, or else the last one before it, or the next; or else one of the
-/// section.
-fn lab(question: &Question<'_>, at: usize, pages: &[Page]) -> Option<String> {
-    let others = question.section.pages();
-    let own = std::iter::once((question.page, at));
-    own.chain(others.into_iter().map(|path| (path, 0))).find_map(|(path, at)| {
-        let page = page_at(path, pages)?;
-        let part = part(&page.text, at, "\n## ");
-        let labs = included(page, |name| name.starts_with("lab-"));
-        let inside = labs.iter().find(|lab| part.contains(&lab.0));
-        let before = labs.iter().rfind(|lab| lab.0 < at);
-        let (_, name) = inside.or(before).or(labs.first())?;
-        Some(format!("{}#{name}", address(path)))
-    })
+/// Returns the name of the live lab in this part of the page, or else of the last one before it, or of the next.
+fn lab(page: &Page, at: usize) -> Option<String> {
+    let part = part(&page.text, at, "\n## ");
+    let labs = included(page, |name| name.starts_with("lab-"));
+    let inside = labs.iter().find(|lab| part.contains(&lab.0));
+    let before = labs.iter().rfind(|lab| lab.0 < at);
+    inside.or(before).or(labs.first()).map(|(_, name)| name.clone())
+}
+
+/// Returns the name of a page's first live lab.
+pub(crate) fn first_lab(page: &Page) -> Option<String> {
+    lab(page, 0)
 }
 
 /// Returns the first picture after this place, up to the next heading; or else the last one since the heading.

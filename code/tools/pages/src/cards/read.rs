@@ -1,103 +1,125 @@
 //! Reads the questions from the pages.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::headings;
-use front::course::{Course, Exercise};
-use front::project::{Project, clean};
-use notes::include::{self, Line};
+use front::course::{Exercise, Section};
+use front::project::clean;
+use notes::include::{Expanded, Line};
 use notes::page::{Page, parser};
 use notes::problem::Problem;
 use pulldown_cmark::{CowStr, Event, Tag, html::push_html};
 
 use super::folds::{self, Fold};
 use super::{PAGE, Question};
+use crate::cache::kept;
 use crate::diagrams;
 use crate::dialects::Vault;
+use crate::outline::Outline;
 use crate::solutions;
+
+/// A question as it is written.
+struct Written {
+    /// The `id` of its `<details>`.
+    anchor: Option<String>,
+    /// Inline HTML.
+    question: String,
+    /// Markdown.
+    answer: String,
+}
+
+/// The questions that a page contains.
+#[derive(Default)]
+pub(crate) struct OnPage {
+    questions: Vec<Written>,
+    /// Those on the exercises, which only the page *Review* has; each with the warning for an exercise that is missing.
+    on_exercises: Vec<(Written, Problem)>,
+}
+
+kept!(Written { anchor, question, answer });
+kept!(OnPage { questions, on_exercises });
+
+impl OnPage {
+    /// Reads the questions, and reports what looks like a question or an exercise and cannot be read as one. Without
+    /// `solutions`, no question comes from a solution, and no answer contains one. `prose` is the page without its pictures.
+    pub(crate) fn read(
+        vault: &Vault<'_>,
+        page: &Page,
+        prose: &Expanded,
+        solutions: bool,
+    ) -> Result<(Self, Vec<Problem>)> {
+        let text = notes::dialects::without_comments(&prose.text());
+        let mut source = Source { page, text, lines: &prose.lines };
+        let (found, unreadable) = source.read();
+        if solutions {
+            return Ok((found, unreadable));
+        }
+        source.text = solutions::hidden(vault, page.below_src(), &source.text)?;
+        Ok((source.read().0, unreadable))
+    }
+}
 
 /// The questions of a notebook.
 #[derive(Default)]
 pub(super) struct Questions<'a> {
     /// For each section, the questions of its pages and then those on its exercises.
     pub(super) all: Vec<Question<'a>>,
-    /// What looks like a question or an exercise, and cannot be read as one.
+    /// The questions on exercises that are not there.
     pub(super) unreadable: Vec<Problem>,
 }
 
 impl<'a> Questions<'a> {
-    /// Reads the questions. Without `solutions`, none comes from a solution, and no answer contains one.
-    pub(super) fn read(
-        project: &Project,
-        course: &'a Course,
-        pages: &'a [Page],
-        solutions: bool,
-    ) -> Result<Self> {
-        let mut questions = Self::default();
-        let mut on_exercises = Vec::new();
-        for path in course.sections().flat_map(|section| section.pages()) {
-            let Some(page) = page_at(path, pages) else { continue };
-            let source = Source::of(project, page, solutions)?;
-            questions.add(course, path, &source);
-            if page.name == PAGE {
-                on_exercises = questions.on_exercises(course, &source);
-            }
-        }
-        questions.all.extend(on_exercises);
-        questions.all.sort_by_key(|it| course.sections().position(|section| section == it.section));
-        Ok(questions)
-    }
-
-    /// Adds the questions of the page at `path`.
-    fn add(&mut self, course: &'a Course, path: &'a str, source: &Source<'a>) {
-        let Some(section) = course.section_of(path) else { return };
-        let folds = folds::questions(&source.text);
-        for fold in &folds {
-            let Some((question, answer)) = self.readable(fold, source) else { continue };
-            let (from, anchor) = (source.page, fold.id.clone());
-            self.all.push(Question {
-                section,
-                exercise: None,
-                page: path,
-                from,
-                anchor,
-                question,
-                answer,
-            });
-        }
-        let strays = folds::strays(&source.text, &folds).into_iter();
-        self.unreadable.extend(strays.map(|(at, what)| source.problem(at, what)));
-        self.unreadable.extend(source.included_exercises());
-    }
-
-    /// Returns the questions on the exercises: `<summary>Exercise 4: …</summary>` in a solution.
-    fn on_exercises(&mut self, course: &'a Course, source: &Source<'a>) -> Vec<Question<'a>> {
-        let mut questions = Vec::new();
-        for fold in folds::all(&source.text).iter().filter(|fold| fold.has_class("solution")) {
-            let Some((summary, answer)) = self.readable(fold, source) else { continue };
+    pub(super) fn of(outline: &'a Outline<'_>) -> Self {
+        let (course, mut questions) = (&outline.course, Self::default());
+        let review = &PAGE["src/".len()..];
+        // The questions on the exercises, `<summary>Exercise 4: …</summary>`, by the first pages of their sections.
+        let mut on_exercises: BTreeMap<&str, Vec<Question<'a>>> = BTreeMap::new();
+        for (written, problem) in
+            outline.pages.get(review).iter().flat_map(|it| &it.questions.on_exercises)
+        {
             let question = || {
-                let (number, question) = summary.strip_prefix("Exercise ")?.split_once(':')?;
+                let (number, question) =
+                    written.question.strip_prefix("Exercise ")?.split_once(':')?;
                 let exercise = course.exercises.find(number.trim().parse().ok()?)?;
-                let (section, page) = (course.section_of(&exercise.page)?, &*exercise.page);
-                let (from, anchor, question) =
-                    (source.page, fold.id.clone(), question.trim().into());
-                let exercise = Some(exercise.number);
-                Some(Question { section, exercise, page, from, anchor, question, answer })
+                let on_page = written.on(course.section_of(&exercise.page)?, &exercise.page);
+                Some(Question {
+                    exercise: Some(exercise.number),
+                    from: review,
+                    question: question.trim(),
+                    ..on_page
+                })
             };
-            let what = "this question is no card: begin it with `Exercise N:`, where N is an exercise of a page in SUMMARY.md";
             match question() {
-                Some(question) => questions.push(question),
-                None => self.unreadable.push(source.problem(fold.tag.start, what.into())),
+                Some(it) => on_exercises.entry(&it.section.page).or_default().push(it),
+                None => questions.unreadable.push(problem.clone()),
             }
+        }
+        for section in course.sections() {
+            for page in section.pages() {
+                let written =
+                    outline.pages.get(page).into_iter().flat_map(|it| &it.questions.questions);
+                questions.all.extend(written.map(|it| it.on(section, page)));
+            }
+            questions.all.extend(on_exercises.remove(&*section.page).unwrap_or_default());
         }
         questions
     }
+}
 
-    /// Returns question and answer, or records why the fold has none.
-    fn readable(&mut self, fold: &Fold, source: &Source<'_>) -> Option<(String, String)> {
-        let read = fold.read(&source.text);
-        read.map_err(|what| self.unreadable.push(source.problem(fold.tag.start, what))).ok()
+impl Written {
+    fn on<'a>(&'a self, section: &'a Section, page: &'a str) -> Question<'a> {
+        let Self { anchor, question, answer } = self;
+        Question {
+            section,
+            exercise: None,
+            page,
+            from: page,
+            anchor: anchor.as_deref(),
+            question,
+            answer,
+        }
     }
 }
 
@@ -106,25 +128,35 @@ struct Source<'a> {
     page: &'a Page,
     text: String,
     /// The origin of each line of the text, as long as no solution is cut out.
-    lines: Vec<Line>,
+    lines: &'a [Line],
 }
 
 impl<'a> Source<'a> {
-    fn of(project: &Project, page: &'a Page, solutions: bool) -> Result<Self> {
-        // Pictures are large, and a card shows none in its answer.
-        let is_picture = |line: &str| {
-            include::is_include(line) && (line.contains(".html") || line.contains(".svg"))
+    /// Returns the questions, and the places that cannot be read.
+    fn read(&self) -> (OnPage, Vec<Problem>) {
+        let (mut found, mut unreadable) = (OnPage::default(), Vec::new());
+        let mut written = |fold: &Fold| match fold.read(&self.text) {
+            Ok((question, answer)) => Some(Written { anchor: fold.id.clone(), question, answer }),
+            Err(what) => {
+                unreadable.push(self.problem(fold.tag.start, what));
+                None
+            }
         };
-        let lines = page.text.lines().map(|line| if is_picture(line) { "" } else { line });
-        let text = lines.flat_map(|line| [line, "\n"]).collect();
-        let (name, path) = (page.name.clone(), page.path.clone());
-        let (lines, _) = include::expand(project, &Page { name, path, text });
-        let text: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
-        let mut text = notes::dialects::without_comments(&text);
-        if !solutions {
-            text = solutions::hidden(&Vault::new(project), page.below_src(), &text)?;
+        let folds = folds::questions(&self.text);
+        found.questions.extend(folds.iter().filter_map(&mut written));
+        let on_exercises = if self.page.name == PAGE { folds::all(&self.text) } else { Vec::new() };
+        for fold in on_exercises.iter().filter(|fold| fold.has_class("solution")) {
+            let what = "this question is no card: begin it with `Exercise N:`, where N is an exercise of a page in SUMMARY.md";
+            found
+                .on_exercises
+                .extend(written(fold).map(|it| (it, self.problem(fold.tag.start, what.into()))));
         }
-        Ok(Self { page, text, lines })
+        let strays = folds::strays(&self.text, &folds).into_iter();
+        unreadable.extend(strays.map(|(at, what)| self.problem(at, what)));
+        if self.lines.iter().any(|line| line.file != self.page.name) {
+            unreadable.extend(self.included_exercises());
+        }
+        (found, unreadable)
     }
 
     fn problem(&self, at: usize, what: String) -> Problem {
@@ -146,11 +178,6 @@ impl<'a> Source<'a> {
         let problems = exercises.map(|it| self.problem_in_line(it.line - 1, what.clone()));
         problems.filter(|problem| problem.file != self.page.name).collect()
     }
-}
-
-/// Returns the page at that path below `src/`.
-pub(super) fn page_at<'a>(path: &str, pages: &'a [Page]) -> Option<&'a Page> {
-    pages.iter().find(|page| page.name.strip_prefix("src/") == Some(path))
 }
 
 /// Renders Markdown of the page `from` as HTML, with links relative to the root of the notebook.

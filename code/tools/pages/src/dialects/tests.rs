@@ -211,8 +211,8 @@ fn a_comment_reaches_neither_the_page_nor_a_card() {
     let text = "# A\n\n%% secret %% Quorums overlap in one replica.\n\n<details class=\"check\">\n\
                 <summary>Do quorums overlap? %%secret%%</summary>\n\nIn one replica. %%secret%%\n\n</details>\n";
     let fixture = notebook(text);
-    crate::cards::write(fixture.project(), true).unwrap();
-    let cards = std::fs::read_to_string(fixture.project().src().join("bundles/cards.js")).unwrap();
+    let outline = crate::outline::Outline::read(fixture.project(), true).unwrap();
+    let cards = crate::cards::script(&outline).unwrap();
     for shown in [cards, translated(text).0] {
         assert!(shown.contains("Do quorums overlap?") && !shown.contains("secret"), "{shown}");
     }

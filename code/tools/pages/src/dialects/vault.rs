@@ -12,12 +12,15 @@ use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 
 use super::marks::block_id;
+use crate::cache::Input;
 
 /// An index of `src/`, read when it is first needed. All paths are relative to that folder.
 pub struct Vault<'a> {
     pub(crate) project: &'a Project,
     /// Whether another preprocessor draws the blocks of Mermaid.
     pub(crate) draws_mermaid: bool,
+    /// The questions that have been asked. A translated page stays valid while their answers stay the same.
+    pub(crate) asked: RefCell<BTreeSet<Input>>,
     listed: BTreeSet<String>,
     /// The paths for each file name in lower case.
     files: OnceCell<BTreeMap<String, Vec<String>>>,
@@ -34,6 +37,7 @@ impl<'a> Vault<'a> {
         Self {
             project,
             draws_mermaid: false,
+            asked: RefCell::default(),
             listed: listed.iter().map(|it| beside("", it)).collect(),
             files: OnceCell::new(),
             aliases: OnceCell::new(),
@@ -43,6 +47,7 @@ impl<'a> Vault<'a> {
 
     /// Returns whether SUMMARY.md lists a page.
     pub(crate) fn lists(&self, page: &str) -> bool {
+        self.asked.borrow_mut().insert(Input::Listed(page.into()));
         self.listed.contains(page)
     }
 
@@ -50,6 +55,7 @@ impl<'a> Vault<'a> {
     pub(crate) fn named(&self, name: &str) -> &[String] {
         let name = name.to_lowercase();
         let paths = self.files.get_or_init(|| self.read()).get(&name);
+        self.asked.borrow_mut().insert(Input::Named(name));
         paths.map_or(&[], Vec::as_slice)
     }
 
@@ -60,6 +66,7 @@ impl<'a> Vault<'a> {
             Vec::from_iter(aliases.iter().map(|alias| (alias.to_lowercase(), page.clone())))
         };
         let all = self.aliases.get_or_init(|| self.listed.iter().flat_map(of_page).collect());
+        self.asked.borrow_mut().insert(Input::Alias(alias.into()));
         all.get(&alias.to_lowercase()).map(String::as_str)
     }
 
@@ -118,6 +125,7 @@ impl<'a> Vault<'a> {
             let ids = page.ids().into_iter().rev().map(|id| (key(&id), id));
             named.chain(blocks).chain(ids).collect()
         };
+        self.asked.borrow_mut().insert(Input::Files(format!("src/{page}")));
         self.places.borrow_mut().entry(page.into()).or_insert_with(read).get(&key(place)).cloned()
     }
 }

@@ -5,7 +5,9 @@
 //! and run instead. On the pages for study, only an edit of the example has this effect: they have so many runs that
 //! every edit of an algorithm would otherwise wait for all of them. `cargo book bless` writes the file.
 
+use std::cell::OnceCell;
 use std::fs;
+use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, bail};
 use front::course::is_of_the_course;
@@ -23,6 +25,9 @@ pub const FILE: &str = "code/tools/pages/runs.json";
 
 /// The folders below `code/` whose sources decide every picture.
 const SOURCES: [&str; 2] = ["src", "examples/notebook"];
+
+/// All that [`Recordings::find`] reads.
+pub(super) const INPUTS: [&str; 3] = [FILE, "code/src", "code/examples"];
 
 /// The code that must be unchanged for a recording to be used.
 #[derive(Clone, Copy)]
@@ -43,26 +48,73 @@ impl Unchanged {
     }
 }
 
-/// Returns the recorded picture with this id, if that `code` is unchanged.
-pub(super) fn find(project: &Project, id: &str, run: &str, code: Unchanged) -> Option<Drawn> {
-    let text = fs::read_to_string(project.root().join(FILE)).ok()?;
-    let recordings: Value = serde_json::from_str(&text).ok()?;
-    let recording = recordings.get(id)?;
-    if recording[code.key()] != hash_of_sources(project, run, code).ok()? {
-        return None;
+/// The file and the library, each read when it is first needed.
+pub(super) struct Recordings<'a> {
+    project: &'a Project,
+    file: OnceCell<Value>,
+    /// The code of the library, without comments.
+    library: OnceCell<String>,
+}
+
+impl<'a> Recordings<'a> {
+    pub(super) fn new(project: &'a Project) -> Self {
+        Self { project, file: OnceCell::new(), library: OnceCell::new() }
     }
-    let lines = recording["html"].as_array()?.iter().map(Value::as_str);
-    let html = lines.collect::<Option<Vec<_>>>()?.join("\n");
-    Some(Drawn { html, has_lab: recording["lab"] == true })
+
+    /// Returns the recorded picture with this id, if that `code` is unchanged.
+    pub(super) fn find(&self, id: &str, run: &str, code: Unchanged) -> Option<Drawn> {
+        let read = || fs::read_to_string(self.project.root().join(FILE)).ok()?.parse().ok();
+        let recording = self.file.get_or_init(|| read().unwrap_or_default()).get(id)?;
+        if recording[code.key()] != self.hash_of_sources(run, code).ok()? {
+            return None;
+        }
+        let lines = recording["html"].as_array()?.iter().map(Value::as_str);
+        let html = lines.collect::<Option<Vec<_>>>()?.join("\n");
+        Some(Drawn { html, has_lab: recording["lab"] == true })
+    }
+
+    /// Returns an entry of the file, with a line for each line of the picture, so that diffs are readable.
+    fn entry(&self, run: &str, drawn: &Drawn) -> Result<Value> {
+        let html: Vec<_> = drawn.html.split('\n').collect();
+        let mut recording = json!({ "run": run, "html": html, "lab": drawn.has_lab });
+        for code in [Unchanged::All, Unchanged::Example] {
+            recording[code.key()] = json!(self.hash_of_sources(run, code)?);
+        }
+        Ok(recording)
+    }
+
+    /// Returns a hash of the example that the words of a directive name, and of the library if that counts.
+    fn hash_of_sources(&self, run: &str, code: Unchanged) -> Result<String> {
+        let name = run.split_whitespace().next().unwrap_or_default();
+        let example = Vec::from_iter(program::example(self.project, name).map(|it| it.1));
+        let mut all = code_in(&example)?;
+        // A scenario of the course has all its code in the library.
+        if matches!(code, Unchanged::All) || example.is_empty() {
+            if self.library.get().is_none() {
+                let folders = SOURCES.iter().map(|it| sources_below(&self.project.code().join(it)));
+                let library = code_in(&folders.collect::<Result<Vec<_>>>()?.concat())?;
+                self.library.get_or_init(|| library);
+            }
+            all.extend(self.library.get().map(String::as_str));
+        }
+        Ok(code_hash::of_bytes(all))
+    }
+}
+
+/// Returns the code of these files without comments.
+fn code_in(files: &[PathBuf]) -> Result<String> {
+    let read =
+        |file: &PathBuf| fs::read_to_string(file).with_context(|| file.display().to_string());
+    files.iter().map(|file| read(file).map(|text| without_comments(&text))).collect()
 }
 
 /// Draws the runs of the notebook's own pages anew. Returns whether that has changed the file.
 pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
-    let mut recordings = Map::new();
+    let (mut recordings, sources) = (Map::new(), Recordings::new(project));
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let record = |id: &str, run: &str| {
             let drawn = program::draw(project, id, run)?;
-            recordings.insert(id.to_owned(), recording(project, run, &drawn)?);
+            recordings.insert(id.to_owned(), sources.entry(run, &drawn)?);
             Ok(drawn)
         };
         let name = page.name.trim_start_matches("src/");
@@ -79,45 +131,17 @@ pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
 
 /// Returns the number of runs on the notebook's own pages whose recordings fit, and a problem for each of the others.
 pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
-    let (mut passed, mut problems) = (0, Vec::new());
+    let (mut passed, mut problems, recordings) = (0, Vec::new(), Recordings::new(project));
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let stale =
             "the first page would have to compile this run: run `cargo book bless --outputs`";
         let look_up = |id: &str, run: &str| {
-            find(project, id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
+            recordings.find(id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
         };
         let name = page.name.trim_start_matches("src/");
         problems.extend(super::replaced(project, name, &page.text, look_up).1);
     }
     (passed, problems)
-}
-
-/// Returns an entry of the file, with a line for each line of the picture, so that diffs are readable.
-fn recording(project: &Project, run: &str, drawn: &Drawn) -> Result<Value> {
-    let html: Vec<_> = drawn.html.split('\n').collect();
-    let mut recording = json!({ "run": run, "html": html, "lab": drawn.has_lab });
-    for code in [Unchanged::All, Unchanged::Example] {
-        recording[code.key()] = json!(hash_of_sources(project, run, code)?);
-    }
-    Ok(recording)
-}
-
-/// Returns a hash of the example that the words of a directive name, and of the library if that counts.
-fn hash_of_sources(project: &Project, run: &str, code: Unchanged) -> Result<String> {
-    let name = run.split_whitespace().next().unwrap_or_default();
-    let mut files: Vec<_> = program::example(project, name).into_iter().map(|it| it.1).collect();
-    // A scenario of the course has all its code in the library.
-    if matches!(code, Unchanged::All) || files.is_empty() {
-        for folder in SOURCES {
-            files.extend(sources_below(&project.code().join(folder))?);
-        }
-    }
-    let mut all = String::new();
-    for file in files {
-        let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
-        all += &without_comments(&text);
-    }
-    Ok(code_hash::of_bytes(all))
 }
 
 #[cfg(test)]
@@ -134,12 +158,15 @@ mod tests {
         let (project, run) = (fixture.project(), "mine --seed 3");
         let write = |name: &str, text: &str| fs::write(project.root().join(name), text).unwrap();
         let drawn = Drawn { html: "<svg>\n</svg>\n".into(), has_lab: true };
-        write(FILE, &json!({ "id": recording(project, run, &drawn).unwrap() }).to_string());
+        write(
+            FILE,
+            &json!({ "id": Recordings::new(project).entry(run, &drawn).unwrap() }).to_string(),
+        );
         write(others[0], "edited");
         for source in sources {
             write(source, "// A comment.\n");
         }
-        let find = |id, code| find(project, id, run, code);
+        let find = |id, code| Recordings::new(project).find(id, run, code);
         assert_eq!(
             (find("id", Unchanged::All), find("other", Unchanged::All)),
             (Some(drawn), None)

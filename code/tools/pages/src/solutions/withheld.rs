@@ -16,10 +16,11 @@ use pulldown_cmark::{Event, Tag};
 use super::cut::Parts;
 use super::folds::Shown;
 use super::{copies, in_source};
+use crate::cache::kept;
 use crate::dialects::{self, Vault};
 
 /// The page whose rows repeat the definitions of terms.
-const GLOSSARY: &str = "glossary.md";
+pub(crate) const GLOSSARY: &str = "glossary.md";
 /// The attributes that name files.
 const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
 
@@ -43,15 +44,32 @@ pub struct Withheld {
     public: Uses,
 }
 
+kept!(Uses { lines, linked, places });
+kept!(Withheld { secret, public });
+
 impl Withheld {
-    /// Reads the pages of a notebook whose solutions are hidden.
-    pub fn read(project: &Project) -> Result<Self> {
-        let (mut withheld, vault) = (Self::default(), Vault::new(project));
-        for page in Page::all(project)? {
-            withheld.add(&vault, &page, &Expanded::of(project, &page))?;
+    /// Returns the things that one page uses.
+    pub(crate) fn of(vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<Self> {
+        let mut withheld = Self::default();
+        withheld.add(vault, page, expanded).map(|()| withheld)
+    }
+
+    /// Joins the things of all pages, and adds the copies of pages.
+    pub(crate) fn of_all<'a>(vault: &Vault<'_>, pages: impl Iterator<Item = &'a Self>) -> Self {
+        let mut all = Self::default();
+        for page in pages {
+            all.secret.extend(&page.secret);
+            all.public.extend(&page.public);
         }
-        withheld.secret.linked.extend(copies::find(&vault));
-        Ok(withheld)
+        all.secret.linked.extend(copies::find(vault));
+        all
+    }
+
+    /// Reads a notebook that has no zoo.
+    #[cfg(test)]
+    pub(super) fn read(project: &Project) -> Result<Self> {
+        let outline = crate::outline::Outline::read(project, false)?;
+        Ok(Self::of_all(&outline.cache.vault, outline.pages.values().map(|it| &it.withheld)))
     }
 
     fn add(&mut self, vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<()> {
@@ -157,6 +175,12 @@ impl Withheld {
 }
 
 impl Uses {
+    fn extend(&mut self, more: &Self) {
+        self.lines.extend(more.lines.iter().cloned());
+        self.linked.extend(more.linked.iter().cloned());
+        self.places.extend(more.places.iter().cloned());
+    }
+
     fn link(&mut self, page: &Page, address: &str) {
         let file = decoded(address.split(['#', '?']).next().unwrap_or_default());
         let path = match file.strip_prefix('/') {

@@ -1,9 +1,5 @@
 //! The lines in which a mutant differs from the original.
 
-use std::fs;
-
-use anyhow::{Context as _, Result};
-use front::project::Project;
 use similar::{Algorithm, ChangeTag};
 
 use super::mutants::Mutant;
@@ -23,21 +19,39 @@ pub struct Patch {
 }
 
 impl Patch {
-    /// Reads the mutant's algorithm. Returns `None` if the patch does not apply.
-    pub fn read(
-        project: &Project,
+    /// Applies a mutant to its algorithm. Returns `None` if it does not fit.
+    pub(super) fn of(
+        algorithm: &Source<'_>,
         mutant: &'static Mutant,
         page: &'static str,
-    ) -> Result<Option<Self>> {
-        let path = project.code().join("src/algorithms").join(mutant.module);
-        let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-        let changed = changed(&text.replace("\r\n", "\n"), mutant.old, mutant.new);
-        Ok(changed.map(|(lines, diff)| Self { mutant, page, lines, diff }))
+    ) -> Option<Self> {
+        changed(algorithm, mutant.old, mutant.new).map(|(lines, diff)| Self {
+            mutant,
+            page,
+            lines,
+            diff,
+        })
     }
 }
 
-/// Returns the changed lines' numbers and the diff for replacing `old` with `new` in `text`.
-fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
+/// The file of an algorithm, which is split into lines once for all its mutants.
+pub(super) struct Source<'a> {
+    text: &'a str,
+    lines: Vec<&'a str>,
+}
+
+impl<'a> Source<'a> {
+    pub(super) fn new(text: &'a str) -> Self {
+        Self { text, lines: text.lines().collect() }
+    }
+}
+
+/// Returns the changed lines' numbers and the diff for replacing `old` with `new`.
+fn changed(
+    Source { text, lines: all }: &Source<'_>,
+    old: &str,
+    new: &str,
+) -> Option<(Vec<usize>, String)> {
     let at = text.find(old)?;
     let end = at + old.len();
     let start_of_line = text[..at].rfind('\n').map_or(0, |newline| newline + 1);
@@ -46,9 +60,8 @@ fn changed(text: &str, old: &str, new: &str) -> Option<(Vec<usize>, String)> {
     let new = format!("{before}{new}{after}");
     let old: Vec<_> = text[start_of_line..end_of_line].lines().collect();
     let steps = steps(&old, &new.lines().collect::<Vec<_>>());
-    let all: Vec<_> = text.lines().collect();
-    let first = text[..start_of_line].matches('\n').count();
-    Some((numbers(&steps, first), diff(&all, first, old.len(), &steps)))
+    let first = all.partition_point(|line| line.as_ptr() < text[start_of_line..].as_ptr());
+    Some((numbers(&steps, first), diff(all, first, old.len(), &steps)))
 }
 
 /// Returns a minimal edit from the old lines to the new ones: ' ' keeps a line, '-' removes it, '+' adds it.
@@ -114,7 +127,7 @@ mod tests {
 
     #[test]
     fn a_change_is_shown_with_the_lines_around_it_and_the_head_of_its_function() {
-        let (lines, diff) = changed(TEXT, "if four", "if !four").unwrap();
+        let (lines, diff) = changed(&Source::new(TEXT), "if four", "if !four").unwrap();
         assert_eq!(lines, [7]);
         let expected = " fn a(&self) {\n …\n     two();\n     three();\n-    if four() {\n+    if !four() {\n         \
                         five();\n     }\n";
@@ -124,7 +137,7 @@ mod tests {
     #[test]
     fn lines_that_stay_between_those_that_change_are_not_marked() {
         let (lines, _) = changed(
-            TEXT,
+            &Source::new(TEXT),
             "one();\n        two();\n        three",
             "1();\n        two();\n        3",
         )
@@ -135,7 +148,8 @@ mod tests {
     #[test]
     fn where_lines_are_only_added_the_next_one_is_marked() {
         let (lines, diff) =
-            changed(TEXT, "        two();", "        zero();\n        two();").unwrap();
+            changed(&Source::new(TEXT), "        two();", "        zero();\n        two();")
+                .unwrap();
         assert_eq!(lines, [5]);
         assert!(diff.contains("\n+    zero();\n     two();\n"), "{diff}");
     }

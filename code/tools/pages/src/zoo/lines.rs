@@ -4,13 +4,63 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use front::course::is_of_the_course;
-use front::project::Project;
-use notes::include::{self, Line};
-use notes::page::{Fence, Page, fences};
+use notes::include::Expanded;
+use notes::page::{Fence, fences};
 
 use super::change::Patch;
 use super::mutants::Mutant;
 use super::riddles::capitalised;
+use crate::cache::kept;
+
+const ALGORITHMS: &str = "code/src/algorithms/";
+
+/// A block of code that is only for reading.
+pub(crate) struct Listing {
+    code: String,
+    parts: Vec<Part>,
+}
+
+/// Consecutive lines of an algorithm in a listing.
+struct Part {
+    /// The file below `code/src/algorithms`.
+    module: String,
+    /// The number of the first line in the file, from 1, and in the listing, from 0.
+    in_file: usize,
+    in_listing: usize,
+    length: usize,
+}
+
+kept!(Listing { code, parts });
+kept!(Part { module, in_file, in_listing, length });
+
+impl Listing {
+    /// Returns the listings of a page.
+    pub(crate) fn all_in(page: &Expanded) -> Vec<Self> {
+        if !page.lines.iter().any(|line| line.file.starts_with(ALGORITHMS)) {
+            return Vec::new();
+        }
+        let listing = |fence: Fence| {
+            let lines = page.lines.get(fence.line..fence.line + fence.code.lines().count());
+            let (mut parts, mut in_listing) = (Vec::new(), 0);
+            for run in lines
+                .unwrap_or_default()
+                .chunk_by(|a, b| a.file == b.file && a.number + 1 == b.number)
+            {
+                let (module, in_file, length) =
+                    (run[0].file.strip_prefix(ALGORITHMS), run[0].number, run.len());
+                parts.extend(module.map(|it| Part {
+                    module: it.into(),
+                    in_file,
+                    in_listing,
+                    length,
+                }));
+                in_listing += length;
+            }
+            Self { code: fence.code, parts }
+        };
+        fences(&page.text()).into_iter().filter(is_for_reading).map(listing).collect()
+    }
+}
 
 /// Lines of one block of code, from 0, each with the numbers of the changes that concern it.
 type Marks = BTreeMap<usize, Vec<usize>>;
@@ -27,34 +77,34 @@ pub struct Lines {
 }
 
 impl Lines {
-    pub(crate) fn of(project: &Project, pages: &[Page], changes: &[Patch]) -> Self {
-        let changed = by_line(changes);
-        let mut lines = Self::default();
+    /// Finds the lines in the listings of these pages, which are named by their paths below `src/`.
+    pub(crate) fn of(pages: &[(&str, &[Listing])], changes: &[Patch]) -> Self {
+        let (changed, mut lines) = (by_line(changes), Self::default());
         // The zoo links to the first page that shows a line, which is a page of the course if there is one.
-        let (course, own): (Vec<_>, Vec<_>) =
-            pages.iter().partition(|page| is_of_the_course(&page.name));
-        for page in course.into_iter().chain(own) {
-            let name = page.name.trim_start_matches("src/");
-            // Problems with includes are reported by the check of the includes.
-            let (whole, _) = include::expand(project, page);
-            let text: String = whole.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-            for fence in fences(&text).into_iter().filter(is_for_reading) {
-                let mut marks = Marks::new();
-                let end = fence.line + fence.code.lines().count();
-                let code = whole.get(fence.line..end).unwrap_or_default();
-                for (number, line) in code.iter().enumerate() {
-                    lines.files.entry(line.file.clone()).or_insert_with(|| name.to_owned());
+        let mut pages = pages.to_vec();
+        pages.sort_by_cached_key(|(page, _)| !is_of_the_course(&format!("src/{page}")));
+        for (page, listing) in pages.iter().flat_map(|(page, all)| all.iter().map(|it| (*page, it)))
+        {
+            let (mut marks, code) = (Marks::new(), Vec::from_iter(listing.code.lines()));
+            for Part { module, in_file, in_listing, length } in &listing.parts {
+                lines.files.entry(module.clone()).or_insert_with(|| page.to_owned());
+                for ((_, line), mutants) in
+                    changed.range((&**module, *in_file)..(module, in_file + length))
+                {
+                    let number = in_listing + (line - in_file);
                     // A line with only punctuation gets no mark.
-                    let says_something = line.text.contains(char::is_alphanumeric);
-                    let mutants = changed.get(&(line.file.clone(), line.number));
-                    for &mutant in mutants.into_iter().flatten().filter(|_| says_something) {
-                        marks.entry(after_comment(code, number)).or_default().push(mutant);
-                        let mutant = changes[mutant].mutant.name;
-                        lines.pages.entry(mutant).or_insert_with(|| name.to_owned());
+                    for &mutant in
+                        mutants.iter().filter(|_| code[number].contains(char::is_alphanumeric))
+                    {
+                        marks.entry(after_comment(&code, number)).or_default().push(mutant);
+                        lines
+                            .pages
+                            .entry(changes[mutant].mutant.name)
+                            .or_insert_with(|| page.to_owned());
                     }
                 }
-                lines.blocks.entry(name.to_owned()).or_default().push((fence.code, marks));
             }
+            lines.blocks.entry(page.to_owned()).or_default().push((listing.code.clone(), marks));
         }
         lines
     }
@@ -62,7 +112,7 @@ impl Lines {
     /// Returns a link to the line that the mutant changes, or else to a page with other lines of its file.
     pub(crate) fn place_of(&self, mutant: &Mutant) -> Option<String> {
         let line = self.pages.get(mutant.name).map(|page| format!("{page}#why-{}", mutant.name));
-        line.or_else(|| self.files.get(&format!("code/src/algorithms/{}", mutant.module)).cloned())
+        line.or_else(|| self.files.get(mutant.module).cloned())
     }
 
     /// Adds a mark beside each line that mutants change. The page's includes must already be expanded.
@@ -93,25 +143,22 @@ impl Lines {
 }
 
 /// Returns the number of the line, or if that is a comment, of the code below it.
-fn after_comment(code: &[Line], number: usize) -> usize {
-    let is_comment = |line: &Line| line.text.trim_start().starts_with("//");
+fn after_comment(code: &[&str], number: usize) -> usize {
+    let is_comment = |line: &str| line.trim_start().starts_with("//");
     let below = code[number..].iter().position(|line| !is_comment(line));
     number + below.unwrap_or(0)
 }
 
 /// Returns the numbers of the changes that concern each line of each file, those first that change the fewest other
 /// lines.
-fn by_line(changes: &[Patch]) -> BTreeMap<(String, usize), Vec<usize>> {
+fn by_line(changes: &[Patch]) -> BTreeMap<(&str, usize), Vec<usize>> {
     let mut numbers: Vec<_> = (0..changes.len()).collect();
     numbers.sort_by_key(|&number| changes[number].lines.len());
     let mut changed: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for number in numbers {
         let Patch { mutant, lines, .. } = &changes[number];
         for &line in lines {
-            changed
-                .entry((format!("code/src/algorithms/{}", mutant.module), line))
-                .or_default()
-                .push(number);
+            changed.entry((mutant.module, line)).or_default().push(number);
         }
     }
     changed
@@ -167,8 +214,9 @@ mod tests {
         let file = format!("code/src/algorithms/{}", mutant.module);
         let source = format!("# P\n\n```rust,ignore\n{{{{#include ../{file}}}}}\n```\n\nText.\n");
         let fixture = Fixture::new(&[("src/p.md", &source), (&file, "one();\ntwo();\n}\n")]);
+        let listings = Listing::all_in(&Expanded::of(fixture.project(), &fixture.pages()[0]));
         let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![2, 3], diff: String::new() }];
-        let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
+        let lines = Lines::of(&[("p.md", &listings)], &changes);
         assert_eq!(lines.place_of(mutant), Some(format!("p.md#why-{}", mutant.name)));
 
         let built = "# P\n\n```rust,ignore\none();\ntwo();\n}\n```\n\nText.\n";
@@ -183,7 +231,7 @@ mod tests {
         assert_eq!(lines.explained("p.md", unclosed, &changes, ""), unclosed);
 
         let changes = [Patch { mutant, page: "zoo/z.md", lines: vec![1, 2], diff: String::new() }];
-        let lines = Lines::of(fixture.project(), &fixture.pages(), &changes);
+        let lines = Lines::of(&[("p.md", &listings)], &changes);
         let explained = lines.explained("p.md", built, &changes, "../");
         assert_eq!(explained.matches("--line").count(), 1, "both lines have one mark: {explained}");
         assert!(explained.contains("--line: 0\""), "{explained}");
@@ -191,8 +239,7 @@ mod tests {
 
     #[test]
     fn a_mark_stands_beside_code_and_not_beside_its_comment() {
-        let line = |text: &str| Line { text: text.into(), file: String::new(), number: 1 };
-        let code = ["    // Why.", "one();", "// The end."].map(line);
+        let code = ["    // Why.", "one();", "// The end."];
         assert_eq!([0, 1, 2].map(|number| after_comment(&code, number)), [1, 1, 2]);
     }
 }

@@ -8,6 +8,7 @@ use front::project::Project;
 use notes::html;
 
 use super::change::Patch;
+use super::lines::Lines;
 use super::{Zoo, pictures};
 
 /// Text at the top of each page. On paper there is nothing to unfold.
@@ -24,7 +25,7 @@ If you click on a picture, it opens on a page of its own, and explains everythin
 ";
 
 /// The file with the texts of all riddles, one JSON object a line. The test that draws the pictures writes it.
-const TEXTS: &str = "code/tests/golden/zoo-riddles.jsonl";
+pub(super) const TEXTS: &str = "code/tests/golden/zoo-riddles.jsonl";
 
 /// The texts that stand above a mutant's picture, escaped for HTML.
 struct Texts {
@@ -85,7 +86,12 @@ impl Picture {
 
 impl Zoo {
     /// Returns the riddles of one page, algorithm by algorithm.
-    pub(super) fn riddles(&self, project: &Project, page: &str) -> Result<String, String> {
+    pub(super) fn riddles(
+        &self,
+        project: &Project,
+        lines: &Lines,
+        page: &str,
+    ) -> Result<String, String> {
         let mut scenarios: Vec<(String, String)> = Vec::new();
         let (all, mut counts) = (Texts::read(project)?, BTreeMap::new());
         for change in self.changes.iter().filter(|change| change.page == page) {
@@ -97,7 +103,7 @@ impl Zoo {
             let picture = Picture::read(project, &file)?;
             let count = counts.entry(&texts.scenario).or_insert(0);
             *count += 1;
-            let riddle = self.riddle(change, texts, &picture, &address, *count);
+            let riddle = Self::riddle(lines, change, texts, &picture, &address, *count);
             match scenarios.iter_mut().find(|(scenario, _)| *scenario == texts.scenario) {
                 Some((_, riddles)) => *riddles += &riddle,
                 None => scenarios.push((texts.scenario.clone(), riddle)),
@@ -110,7 +116,7 @@ impl Zoo {
     }
 
     fn riddle(
-        &self,
+        lines: &Lines,
         Patch { mutant, diff, .. }: &Patch,
         Texts { scenario, guarantee, outcome }: &Texts,
         picture: &Picture,
@@ -129,7 +135,7 @@ impl Zoo {
              <details>\n<summary>Which line is wrong?</summary>\n\n{}.\n\n```diff\n{diff}```\n",
             capitalised(mutant.bug)
         );
-        if let Some(place) = self.lines.place_of(mutant) {
+        if let Some(place) = lines.place_of(mutant) {
             text += &format!("\n[The page that explains this code](../{place})\n");
         }
         text + "\n</details>\n"
