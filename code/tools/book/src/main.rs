@@ -1,4 +1,4 @@
-//! `cargo book serve` and `cargo book solution`.
+//! `cargo book serve`, `import` and `solution`.
 
 use std::path::Path;
 use std::process::{Command, ExitCode};
@@ -16,6 +16,7 @@ fn main() -> ExitCode {
     command::main(|command, arguments| match command {
         "serve" => serve(arguments),
         serve::EVALUATE => serve::evaluate_in_this_process(),
+        "import" => import(arguments),
         "setting" => setting(arguments),
         "solution" => serve_pages(None, Some(format!("{}.html", solution(arguments)?.page))),
         other => Err(command::unknown(other)),
@@ -78,6 +79,17 @@ fn make_downloads(project: &Project, site: &Path) -> Result<()> {
     } else {
         Err(anyhow!("the downloads cannot be made: see the server's messages"))
     }
+}
+
+fn import(mut arguments: Parser) -> Result<()> {
+    let folder = match arguments.next()? {
+        Some(Arg::Value(folder)) => folder,
+        Some(other) => return Err(unexpected(other)),
+        None => return Err(anyhow!("which folder? As in `cargo book import ../my-notes`")),
+    };
+    command::no_more(arguments)?;
+    book::import::run(&project()?, folder.as_ref())?.iter().for_each(|line| println!("{line}"));
+    Ok(())
 }
 
 /// Returns the value of `--port`.

@@ -15,8 +15,9 @@ macro_rules! texts {
 }
 
 /// Help texts of all commands and exercises.
-const TEXTS: [(&str, &str); 42] = texts![
+const TEXTS: [(&str, &str); 43] = texts![
     "serve",
+    "import",
     "build",
     "pdf",
     "cards",

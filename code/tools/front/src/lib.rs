@@ -30,8 +30,9 @@ enum Handler {
 }
 
 /// All commands. `help/book.txt` lists them for readers, and `help/NAME.txt` describes each.
-const COMMANDS: [(&str, Handler); 21] = [
+const COMMANDS: [(&str, Handler); 22] = [
     ("serve", Handler::Tool("book")),
+    ("import", Handler::Tool("book")),
     ("build", Handler::Tool("paper")),
     ("pdf", Handler::Tool("paper")),
     ("cards", Handler::Tool("paper")),

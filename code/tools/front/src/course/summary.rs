@@ -1,4 +1,4 @@
-//! Reads SUMMARY.md. It belongs to the notebook's owner, and no command writes it.
+//! Reads SUMMARY.md. It belongs to the notebook's owner, and only `cargo book import` adds to it.
 
 use std::fs;
 use std::path::Path;
@@ -33,6 +33,11 @@ pub(super) fn read(project: &Project) -> Result<Vec<Entry>, String> {
 /// Returns the pages that SUMMARY.md lists, in its order, as paths below `src/`.
 pub fn listed_pages(project: &Project) -> Result<Vec<String>, String> {
     Ok(read(project)?.iter().flat_map(Entry::all).filter_map(|it| it.page.clone()).collect())
+}
+
+/// Returns the page of a line that is an item of a list. An item such as `- [Consensus]()` has none.
+pub fn item_in(line: &str) -> Option<Option<String>> {
+    link(list_item(line)?.trim_start()).map(|(_, page)| page)
 }
 
 fn parse(text: &str) -> Vec<Entry> {

@@ -1,0 +1,123 @@
+//! `cargo book import`: brings a folder of notes into the notebook, and lists its pages in SUMMARY.md.
+
+mod summary;
+#[cfg(test)]
+mod tests;
+mod tree;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Error, Result, bail};
+use front::course::{is_of_the_course, listed_pages};
+use front::project::{Project, clean};
+use snippets::run_buttons::FOLDER;
+
+/// The files and folders of editors and of Git, which mdBook would publish.
+const PRIVATE: [&str; 8] =
+    [".DS_Store", ".git", ".github", ".idea", ".obsidian", ".trash", ".vscode", "node_modules"];
+/// The notebook's folders below `src/` that have no page.
+const TAKEN: [&str; 3] = [FOLDER, "lab", "review"];
+
+/// Imports a folder, and returns the lines of a report. A folder outside `src/` is copied there first.
+pub fn run(project: &Project, folder: &Path) -> Result<Vec<String>> {
+    let real = |path: &Path| path.canonicalize().with_context(|| path.display().to_string());
+    let (from, src, mut report) = (real(folder)?, real(&project.src())?, Vec::new());
+    if !from.is_dir() || src.starts_with(&from) {
+        bail!("{} is not a folder of notes: name the one that holds your pages", folder.display());
+    }
+    // A folder below src/ may be a link to one elsewhere.
+    let typed = clean(&std::path::absolute(folder)?);
+    let inside = from.strip_prefix(&src).or(typed.strip_prefix(project.src())).ok();
+    let name = inside.or(from.file_name().map(Path::new)).unwrap_or(&from);
+    let name = name.to_string_lossy().replace('\\', "/");
+    if inside.is_none() {
+        refuse_taken(project, &name)?;
+        copy(&from, &src.join(&name), &mut report)?;
+    }
+    let Some(root) = tree::read(&src, &name, &mut report)? else {
+        bail!("src/{name} has no page to list: a page's name ends in .md\n{}", report.join("\n"));
+    };
+    let file = src.join("SUMMARY.md");
+    let old = fs::read_to_string(&file).context("src/SUMMARY.md")?;
+    let new = summary::with(&old, &root);
+    let before = listed_pages(project).map_err(Error::msg)?;
+    if new != old {
+        fs::write(&file, new).context("src/SUMMARY.md")?;
+    }
+    let gone = before.iter().filter(|page| !src.join(page).exists());
+    report.extend(
+        gone.map(|page| {
+            format!("warning: src/{page} is gone: remove its line from src/SUMMARY.md")
+        }),
+    );
+    report.push(match listed_pages(project).map_err(Error::msg)?.len() - before.len() {
+        0 => format!("src/{name} has no new page."),
+        1 => format!("src/SUMMARY.md lists one more page of src/{name}."),
+        more => format!("src/SUMMARY.md lists {more} more pages of src/{name}."),
+    });
+    Ok(report)
+}
+
+/// Fails if the course has a folder of this name, with which the notes would be mixed.
+fn refuse_taken(project: &Project, name: &str) -> Result<()> {
+    let start = format!("{}/", name.to_lowercase());
+    let is_in_it =
+        |page: &String| page.starts_with(&start) && is_of_the_course(&format!("src/{page}"));
+    if TAKEN.contains(&start.trim_end_matches('/'))
+        || listed_pages(project).map_err(Error::msg)?.iter().any(is_in_it)
+    {
+        bail!(
+            "the course has a folder src/{name}: copy your notes below src/ under another name, and import that folder"
+        );
+    }
+    Ok(())
+}
+
+/// Copies the files that are not there yet. None is replaced, because it may have been edited here.
+fn copy(from: &Path, to: &Path, report: &mut Vec<String>) -> Result<()> {
+    let (files, mut count) = (files_below(from, report)?, 0);
+    if !files.iter().any(|file| file.extension().is_some_and(|it| it == "md")) {
+        bail!("{} has no page: a page's name ends in .md", from.display());
+    }
+    for file in files {
+        let (original, copy) = (from.join(&file), to.join(&file));
+        if !copy.exists() {
+            let copied = fs::create_dir_all(copy.with_file_name(""))
+                .and_then(|()| fs::copy(&original, &copy));
+            copied.with_context(|| format!("cannot copy {}", original.display()))?;
+            count += 1;
+        } else if fs::read(&original).ok() != fs::read(&copy).ok() {
+            report.push(format!(
+                "warning: {} is not replaced, although {} differs",
+                copy.display(),
+                original.display()
+            ));
+        }
+    }
+    report.extend(
+        (count > 0).then(|| format!("Copied {count} files to {}; edit them there.", to.display())),
+    );
+    Ok(())
+}
+
+/// Returns the paths of the files below a folder, from that folder and in order.
+fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> {
+    let (mut files, mut folders) = (Vec::new(), vec![PathBuf::new()]);
+    while let Some(below) = folders.pop() {
+        let path = folder.join(&below);
+        for entry in fs::read_dir(&path).with_context(|| path.display().to_string())? {
+            let entry = entry.with_context(|| path.display().to_string())?;
+            let name = below.join(entry.file_name());
+            match entry.file_type()? {
+                _ if PRIVATE.iter().any(|private| entry.file_name() == *private) => {}
+                kind if kind.is_dir() => folders.push(name),
+                _ if entry.path().is_file() => files.push(name),
+                _ => report
+                    .push(format!("warning: the link {} is not followed", entry.path().display())),
+            }
+        }
+    }
+    files.sort();
+    Ok(files)
+}

@@ -1,0 +1,156 @@
+//! Adds lines to SUMMARY.md. The lines that are there keep their order, their titles and their nesting.
+
+use front::course::item_in;
+
+use super::tree::Node;
+
+/// The heading above which an owner's chapters go, because updates of the course change nothing there.
+const PLACE: &str = "# Study and reference";
+
+/// A line of the file, with its line break.
+struct Line {
+    text: String,
+    /// If it is an item of a list: its indentation, and its page.
+    item: Option<(String, Option<String>)>,
+}
+
+struct Summary<'a> {
+    /// The file as it was. A page that it names at all, even in a comment, is not added.
+    old: &'a str,
+    lines: Vec<Line>,
+    line_break: &'static str,
+}
+
+/// Returns the text of SUMMARY.md with all pages of a folder.
+pub(super) fn with(old: &str, root: &Node) -> String {
+    let line_break = if old.contains("\r\n") { "\r\n" } else { "\n" };
+    let mut is_comment = false;
+    let line = |text: &str| {
+        let is_item = !is_comment;
+        is_comment = (is_comment || text.contains("<!--")) && !text.contains("-->");
+        let indentation = text[..text.len() - text.trim_start().len()].to_owned();
+        let end = if text.ends_with('\n') { "" } else { line_break };
+        Line {
+            text: text.to_owned() + end,
+            item: item_in(text).filter(|_| is_item).map(|page| (indentation, page)),
+        }
+    };
+    let mut summary =
+        Summary { old, lines: old.split_inclusive('\n').map(line).collect(), line_break };
+    let before = summary.lines.len();
+    if summary.line_of(root).is_some() {
+        summary.complete(root);
+    } else {
+        let last_item = summary.lines.iter().rposition(|line| line.item.is_some());
+        let heading = summary.lines.iter().position(|line| line.text.trim_end() == PLACE);
+        let at = heading.or(last_item.map(|at| at + 1)).unwrap_or(before);
+        let end = summary.insert(at, root, "");
+        if end > at && heading.is_some() {
+            summary.lines.insert(end, Line { text: line_break.into(), item: None });
+        }
+    }
+    let new = String::from_iter(summary.lines.iter().map(|line| &*line.text));
+    if new.trim_end() == old.trim_end() { old.to_owned() } else { new }
+}
+
+impl Summary<'_> {
+    /// Returns the line of a node: that of its page, or else the item without a page that holds its children. If the
+    /// owner has removed that item, it is the line of its first child.
+    fn line_of(&self, node: &Node) -> Option<usize> {
+        let has_page =
+            |line: &Line| line.item.as_ref().is_some_and(|it| it.1.is_some() && it.1 == node.page);
+        self.lines.iter().position(has_page).or_else(|| {
+            let child = node.children.iter().filter_map(|child| self.line_of(child)).min()?;
+            let parent = (0..child)
+                .rfind(|at| self.depth(*at).is_some() && self.depth(*at) < self.depth(child));
+            Some(
+                parent
+                    .filter(|at| matches!(self.lines[*at].item, Some((_, None))))
+                    .unwrap_or(child),
+            )
+        })
+    }
+
+    fn depth(&self, at: usize) -> Option<usize> {
+        Some(self.lines[at].item.as_ref()?.0.replace('\t', "    ").len())
+    }
+
+    fn indentation(&self, at: usize) -> String {
+        self.lines[at].item.as_ref().map(|item| item.0.clone()).unwrap_or_default()
+    }
+
+    /// Returns the line after an item and all that is nested in it.
+    fn end_of(&self, item: usize) -> usize {
+        let is_inside =
+            |at: &usize| self.depth(*at).is_none() || self.depth(*at) > self.depth(item);
+        let nested = (item + 1..self.lines.len()).take_while(is_inside);
+        nested.filter(|at| self.depth(*at).is_some()).last().unwrap_or(item) + 1
+    }
+
+    /// Adds the missing pages of a node that has a line: each after the sibling before it, or before the first one.
+    fn complete(&mut self, node: &Node) {
+        let Some(own) = self.line_of(node) else { return };
+        let first = node.children.iter().find_map(|child| self.line_of(child));
+        let (mut at, mut indentation) = match first {
+            Some(first) => (first, self.indentation(first)),
+            None => (self.end_of(own), self.indentation(own) + "  "),
+        };
+        if let Some(page) = node.page.as_ref().filter(|page| !self.names(page)) {
+            let Line { text, item } = &mut self.lines[own];
+            match item {
+                Some((_, empty @ None)) if text.contains("]()") => {
+                    *text = text.replacen("]()", &format!("]({})", target(page)), 1);
+                    *empty = Some(page.clone());
+                }
+                _ => at = self.insert_line(at, node, &indentation),
+            }
+        }
+        for child in &node.children {
+            if self.line_of(child).is_none() {
+                at = self.insert(at, child, &indentation);
+                continue;
+            }
+            self.complete(child);
+            if let Some(line) = self.line_of(child) {
+                (at, indentation) = (self.end_of(line), self.indentation(line));
+            }
+        }
+    }
+
+    /// Inserts a node with its children, and returns the line after them.
+    fn insert(&mut self, at: usize, node: &Node, indentation: &str) -> usize {
+        if !self.lacks(node) {
+            return at;
+        }
+        let (at, inner) = (self.insert_line(at, node, indentation), format!("{indentation}  "));
+        node.children.iter().fold(at, |at, child| self.insert(at, child, &inner))
+    }
+
+    fn insert_line(&mut self, at: usize, node: &Node, indentation: &str) -> usize {
+        let page = node.page.clone().filter(|page| !self.names(page));
+        let escaped = |c: char| ["\\[]*_`<&".contains(c).then_some('\\'), Some(c)];
+        let title =
+            String::from_iter(node.title.chars().flat_map(escaped).flatten()).replace("](", "] (");
+        let target = page.as_deref().map(target).unwrap_or_default();
+        let text = format!("{indentation}- [{title}]({target}){}", self.line_break);
+        self.lines.insert(at, Line { text, item: Some((indentation.into(), page)) });
+        at + 1
+    }
+
+    fn lacks(&self, node: &Node) -> bool {
+        node.page.as_ref().is_some_and(|page| !self.names(page))
+            || node.children.iter().any(|it| self.lacks(it))
+    }
+
+    fn names(&self, page: &str) -> bool {
+        let is_whole =
+            |(at, _): (usize, &str)| ["(", "<", "./"].iter().any(|it| self.old[..at].ends_with(it));
+        [page, &page.replace(' ', "%20")]
+            .iter()
+            .any(|page| self.old.match_indices(page).any(is_whole))
+    }
+}
+
+fn target(page: &str) -> String {
+    if page.contains([' ', '(', ')']) { format!("<{page}>") } else { page.to_owned() }
+}

@@ -1,0 +1,130 @@
+use notes::fixture::Fixture;
+use notes::stock::shuffled;
+
+use super::*;
+
+const SUMMARY: &str =
+    "# Summary\n\n- [Raft](python/raft.md)\n\n# Study and reference\n\n[Review](review.md)\n";
+
+fn notebook(files: &[(&str, &str)]) -> Fixture {
+    let course = [("src/SUMMARY.md", SUMMARY), ("src/python/raft.md", ""), ("src/review.md", "")];
+    Fixture::new(&[&course, files].concat())
+}
+
+fn write(fixture: &Fixture, name: &str, content: impl AsRef<[u8]>) {
+    let path = fixture.project().root().join(name);
+    fs::create_dir_all(path.with_file_name("")).unwrap();
+    fs::write(path, content).unwrap();
+}
+
+/// Imports a folder, and returns the report and SUMMARY.md.
+fn import(fixture: &Fixture, folder: &str) -> (String, String) {
+    let project = fixture.project();
+    let report = run(project, &project.root().join(folder)).unwrap().join("\n");
+    (report, fs::read_to_string(project.src().join("SUMMARY.md")).unwrap())
+}
+
+#[test]
+fn pages_are_listed_by_number_or_as_their_index_links_them() {
+    let fixture = notebook(&[
+        ("src/n/Week 10.md", "# A\n# B\n"),
+        ("src/n/week-2.md", "---\ntitle: \"Clocks [1]\"\n---\n# Intro\n"),
+        ("src/n/Papers/README.md", "# Papers I read\n[[Zab]], [R](raft%20(2014).md)\n"),
+        ("src/n/Papers/raft (2014).md", "# Notes\n"),
+        ("src/n/Papers/Zab.md", "# Notes\n"),
+        ("src/n/Papers/abd.md", "# The `ABD` register\n"),
+        ("src/n/img/a.png", ""),
+        ("src/n/.trash/old.md", ""),
+    ]);
+    let lines = "- [n]()\n  - [Papers I read](n/Papers/README.md)\n    - [Zab](n/Papers/Zab.md)\n    \
+        - [raft (2014)](<n/Papers/raft (2014).md>)\n    - [The ABD register](n/Papers/abd.md)\n  \
+        - [Clocks \\[1\\]](n/week-2.md)\n  - [Week 10](<n/Week 10.md>)\n\n# Study";
+    let summary = SUMMARY.replace("# Study", lines);
+    assert_eq!(
+        import(&fixture, "src/n"),
+        ("src/SUMMARY.md lists 6 more pages of src/n.".into(), summary.clone())
+    );
+    assert_eq!(import(&fixture, "src/n/"), ("src/n has no new page.".into(), summary));
+}
+
+#[test]
+fn a_second_import_keeps_what_the_owner_has_arranged() {
+    let mine = "* [Mine]()\r\n\t* [Three](n/3.md)\r\n\t\t* [Below](n/5.md)\r\n\t* [First](./n/1.md)\r\n<!--\r\n\t* [No](n/6.md)\r\n-->";
+    let pages =
+        ["0", "1", "3", "4", "5", "6", "README", "sub/7"].map(|it| format!("src/n/{it}.md"));
+    let fixture = notebook(&Vec::from_iter(pages.iter().map(|it| (&**it, ""))));
+    write(&fixture, "src/SUMMARY.md", mine);
+    let wanted = "* [Mine](n/README.md)\n\t* [Three](n/3.md)\n\t\t* [Below](n/5.md)\n\t\t- [sub]()\n\t\t  - [7](n/sub/7.md)\n\
+        \t- [4](n/4.md)\n\t- [0](n/0.md)\n\t* [First](./n/1.md)\n<!--\n\t* [No](n/6.md)\n-->\n";
+    assert_eq!(import(&fixture, "src/n").1, wanted.replace('\n', "\r\n"));
+}
+
+#[test]
+fn a_folder_from_outside_is_copied_and_no_file_is_replaced() {
+    let fixture =
+        notebook(&[("vault/a.md", "one"), ("vault/.assets/p.png", ""), ("vault/.git/HEAD", "")]);
+    import(&fixture, "vault");
+    write(&fixture, "src/vault/a.md", "edited here");
+    write(&fixture, "vault/b.md", "");
+    write(&fixture, "vault/old.md", b"caf\xe9");
+    write(&fixture, "vault/d.md", "---\ndraft: true\n---\n");
+    let ((report, summary), src) = (import(&fixture, "vault"), fixture.project().src());
+    for said in [
+        "a.md is not replaced",
+        "Copied 3 files",
+        "old.md is not listed, because it is not text",
+        "draft",
+        "one more page",
+    ] {
+        assert!(report.contains(said), "{report}");
+    }
+    assert!(summary.contains("  - [a](vault/a.md)\n  - [b](vault/b.md)\n\n"), "{summary}");
+    assert_eq!(fs::read_to_string(src.join("vault/a.md")).unwrap(), "edited here");
+    assert!(src.join("vault/.assets/p.png").exists() && !src.join("vault/.git").exists());
+    fs::remove_file(src.join("vault/b.md")).unwrap();
+    assert!(import(&fixture, "src/vault").0.contains("src/vault/b.md is gone"));
+}
+
+#[test]
+fn a_folder_that_cannot_be_imported_is_refused_with_the_cause() {
+    let fixture = notebook(&[("python/a.md", ""), ("pictures/a.png", "")]);
+    let project = fixture.project();
+    for (folder, cause) in [
+        ("python", "the course has"),
+        ("pictures", "no page"),
+        ("src", "not a folder of notes"),
+        ("gone", "gone"),
+    ] {
+        let error = run(project, &project.root().join(folder)).unwrap_err().to_string();
+        assert!(error.contains(cause), "{error}");
+    }
+    assert_eq!(fs::read_to_string(project.src().join("SUMMARY.md")).unwrap(), SUMMARY);
+    assert!(!project.src().join("pictures").exists());
+}
+
+#[test]
+fn random_folders_are_listed_once_however_they_grow() {
+    let pieces =
+        ["a", "B", "1", "10", " (x)", "é", "[", "]", "&", "#", "'", "_", "x/", "y z/", "README"];
+    for seed in 0..40 {
+        let (fixture, mut pages) =
+            (notebook(&[]), vec!["python/raft.md".to_owned(), "review.md".to_owned()]);
+        let mut old = SUMMARY.to_owned();
+        for number in 0..12 {
+            let name = shuffled(&pieces, 1 + number as usize % 3, seed * 100 + number);
+            let page = format!("n/{name}{}.md", if name.ends_with('/') { "README" } else { "" });
+            write(&fixture, &format!("src/{page}"), "");
+            pages.push(page);
+            let new = import(&fixture, "src/n").1;
+            let mut lines = new.lines();
+            let is_kept = |line: &str| lines.any(|it| it.starts_with(line.trim_end_matches(')')));
+            assert!(old.lines().all(is_kept), "{old}\nbecomes\n{new}");
+            old = new;
+        }
+        let mut listed = listed_pages(fixture.project()).unwrap();
+        listed.sort();
+        pages.sort();
+        pages.dedup();
+        assert_eq!(listed, pages, "{old}");
+    }
+}

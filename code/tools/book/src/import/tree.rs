@@ -1,0 +1,155 @@
+//! The pages of a folder as a table of contents: their titles, their nesting and their order.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use anyhow::Result;
+use front::course::markdown::{decoded, headings, plain};
+use notes::dialects::{property, without_comments};
+
+/// The tables of contents of other tools. They give an order, and are no pages.
+const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
+
+/// A page or a folder.
+#[derive(Debug)]
+pub(super) struct Node {
+    /// The name of its file without `.md`, or of its folder.
+    name: String,
+    pub(super) title: String,
+    /// Its path below `src/`. A folder has one if it has a page of its own, such as a README.md.
+    pub(super) page: Option<String>,
+    pub(super) children: Vec<Node>,
+}
+
+/// The texts of the pages of a folder, by their paths from that folder.
+type Texts<'a> = BTreeMap<&'a str, &'a str>;
+
+/// Reads the folder with this path below `src`. Pages that cannot be listed are named in the `report`.
+pub(super) fn read(src: &Path, folder: &str, report: &mut Vec<String>) -> Result<Option<Node>> {
+    let mut pages = Vec::new();
+    for file in super::files_below(&src.join(folder), report)? {
+        let name = file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+        let is_markdown = [".md", ".markdown"].iter().any(|end| name.to_lowercase().ends_with(end));
+        if !is_markdown
+            || name.split('/').any(|part| part.starts_with('.'))
+            || name.ends_with(".excalidraw.md")
+        {
+            continue;
+        }
+        let text = fs::read_to_string(src.join(folder).join(&file));
+        match obstacle(src, &format!("{folder}/{name}"), text.as_deref().ok()) {
+            Some(why) => {
+                report.push(format!("warning: src/{folder}/{name} is not listed, because {why}"))
+            }
+            None => pages.push((name, without_comments(&text?))),
+        }
+    }
+    Ok(node(folder, pages.iter().map(|(name, text)| (&**name, &**text)).collect(), ""))
+}
+
+/// Returns the reason why a page cannot be listed, if there is one.
+fn obstacle(src: &Path, page: &str, text: Option<&str>) -> Option<&'static str> {
+    let Some(text) = text else { return Some("it is not text in UTF-8: save it in that encoding") };
+    let (folder, name) = page.rsplit_once('/')?;
+    if !name.ends_with(".md") {
+        Some("its name does not end in .md")
+    } else if page.contains(['<', '>', '\\', '\n', '\t']) || decoded(page) != page {
+        Some("its path has a sign that SUMMARY.md cannot hold: rename it")
+    } else if name.eq_ignore_ascii_case("README.md") && src.join(folder).join("index.md").exists() {
+        Some("it would have the address of the index.md beside it")
+    } else if property(text, "draft") == ["true"] || property(text, "publish") == ["false"] {
+        Some("its front matter calls it a draft")
+    } else {
+        None
+    }
+}
+
+/// Returns the node of a folder, unless it has no page. `above` are the tables of contents of the folders around it.
+fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
+    let name = folder.rsplit('/').next().unwrap_or(folder);
+    let mut take = |wanted: &str| {
+        let file = *texts.keys().find(|file| file.eq_ignore_ascii_case(wanted))?;
+        texts.remove_entry(file)
+    };
+    let own = ["index.md", "README.md", &format!("{name}.md")].into_iter().find_map(&mut take);
+    // A page may be called Summary, too.
+    let is_list = |text: &str| {
+        2 * text.lines().filter(|it| it.contains("](")).count()
+            > text.lines().filter(|it| !it.trim().is_empty()).count()
+    };
+    let mut contents = String::new();
+    texts.retain(|file, text| {
+        let is_contents = CONTENTS.contains(&&*file.to_lowercase()) && is_list(text);
+        contents.extend(is_contents.then(|| decoded(text).to_lowercase()));
+        !is_contents
+    });
+    contents.extend([
+        own.map(|(_, text)| decoded(text).to_lowercase()).unwrap_or_default(),
+        above.into(),
+    ]);
+    let (mut children, mut folders) = (Vec::new(), BTreeMap::<&str, Texts<'_>>::new());
+    for (path, text) in texts {
+        match path.split_once('/') {
+            Some((inner, rest)) => drop(folders.entry(inner).or_default().insert(rest, text)),
+            None => children
+                .push(leaf(path.trim_end_matches(".md"), Some((format!("{folder}/{path}"), text)))),
+        }
+    }
+    let inner = |(inner, texts)| node(&format!("{folder}/{inner}"), texts, &contents);
+    children.extend(folders.into_iter().filter_map(inner));
+    arrange(&mut children, &contents);
+    let own = own.map(|(file, text)| (format!("{folder}/{file}"), text));
+    (own.is_some() || !children.is_empty()).then(|| Node { children, ..leaf(name, own) })
+}
+
+/// Returns a node without children. Its title is that of its front matter, or its only top heading, or its name.
+fn leaf(name: &str, page: Option<(String, &str)>) -> Node {
+    let title = page.as_ref().and_then(|(_, text)| {
+        let headings = headings(text);
+        let is_alone = headings.iter().skip(1).all(|heading| heading.level > 1);
+        let heading = headings
+            .first()
+            .filter(|it| it.level == 1 && is_alone && !it.text.contains(['<', '[', '$']));
+        property(text, "title").into_iter().next().or(heading.map(|it| plain(&it.text)))
+    });
+    let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| name.into());
+    Node { name: name.into(), title, page: page.map(|it| it.0), children: Vec::new() }
+}
+
+/// Sorts the entries of a folder as the table of `contents` links them, if it links most; and else by their names,
+/// with 2 before 10. Entries with the same title get their names instead.
+fn arrange(nodes: &mut [Node], contents: &str) {
+    let place = |node: &Node| {
+        let name = node.name.to_lowercase();
+        let is_whole = |(at, _): &(usize, &str)| {
+            let (before, after) = (&contents[..*at], &contents[at + name.len()..]);
+            (before.ends_with(['(', '/', '<'])
+                && (after.starts_with(".md") || after.starts_with(['/', ')'])))
+                || (before.ends_with("[[") && after.starts_with([']', '|', '#']))
+        };
+        contents.match_indices(&name).find(is_whole).map(|(at, _)| at)
+    };
+    let is_guide = 2 * nodes.iter().filter_map(place).count() > nodes.len();
+    nodes.sort_by_cached_key(|it| {
+        (place(it).filter(|_| is_guide).unwrap_or(usize::MAX), natural(&it.name))
+    });
+    let mut counts = BTreeMap::<String, usize>::new();
+    nodes.iter().for_each(|node| *counts.entry(node.title.clone()).or_default() += 1);
+    nodes
+        .iter_mut()
+        .filter(|it| counts[&it.title] > 1)
+        .for_each(|it| it.title.clone_from(&it.name));
+}
+
+/// Returns a name in lower case, with its numbers padded to one width.
+fn natural(name: &str) -> String {
+    let name: Vec<char> = name.to_lowercase().chars().collect();
+    let runs = name.chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    let padded = |run: &[char]| match String::from_iter(run) {
+        number if run[0].is_ascii_digit() => format!("{number:0>20}"),
+        // `Week 2` and `week-10` belong to one series.
+        text => text.replace([' ', '-', '_'], "") + " ",
+    };
+    runs.map(padded).collect()
+}
