@@ -1,6 +1,6 @@
 //! Builds in which mdBook would publish solutions that no preprocessor can take away.
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, bail};
 use front::project::Project;
 use serde_json::Value;
 
@@ -8,6 +8,9 @@ use super::Withheld;
 
 /// The key of `[preprocessor.notebook]` by which `cargo book` promises to remove the withheld files after the build.
 pub const REMOVES_FILES: &str = "removes-files";
+
+/// The greatest number of files that a message names.
+const NAMED: usize = 20;
 
 /// Stops a build with hidden solutions that would publish some. `config` is book.toml as mdBook sends it.
 pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<()> {
@@ -21,11 +24,18 @@ pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<(
              [preprocessor.notebook], or use `cargo book build`"
         );
     }
-    match withheld.files(project).first() {
-        Some(file) if keys[REMOVES_FILES] != true => Err(anyhow!(
-            "src/{file} may give a hidden solution away, but mdBook publishes every file below src/: use \
-             `cargo book build`, which leaves it out"
-        )),
-        _ => Ok(()),
+    let files = Vec::from_iter(withheld.files(project));
+    if files.is_empty() || keys[REMOVES_FILES] == true {
+        return Ok(());
     }
+    let named = files[..files.len().min(NAMED)].join(", src/");
+    let more = if files.len() > NAMED {
+        format!(" and {} more", files.len() - NAMED)
+    } else {
+        String::new()
+    };
+    bail!(
+        "src/{named}{more} may give a hidden solution away, but mdBook publishes every file below src/: use \
+         `cargo book build`, which leaves such files out"
+    )
 }

@@ -226,9 +226,22 @@ fn a_build_stops_where_mdbook_itself_would_publish_a_solution() {
         check(&["html", "markdown"], false)
             .unwrap_err()
             .to_string()
-            .starts_with("src/own/both.txt ")
+            .starts_with("src/own/both.txt, src/own/fold.html, ")
     );
     check(&["html", "markdown"], true).unwrap();
+}
+
+#[test]
+fn stock_mdbook_can_publish_the_course_without_its_solutions() {
+    let project = Project::find().unwrap();
+    let outline = crate::outline::Outline::read(&project, false).unwrap();
+    let withheld = outline.zoo_and_withheld().unwrap().1;
+    let files = withheld.files(&project).into_iter().filter(|file| file.starts_with("zoo/"));
+    assert_eq!(
+        Vec::from_iter(files),
+        [""; 0],
+        "these belong in code/tests/golden/zoo-of-solutions"
+    );
 }
 
 /// A seeded writer of pages.
