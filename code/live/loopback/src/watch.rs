@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use shell::{File, list_files};
 
@@ -39,15 +39,32 @@ impl Snapshot {
         self.ignored.iter().cloned().fold(Self::of(self.roots.clone()), Self::without)
     }
 
+    /// The interval at which the pages are looked at. A writer waits for these, and they are few.
+    pub const GLANCE: Duration = Duration::from_millis(50);
+
     /// Waits until the files differ from this snapshot, and returns their new state.
     pub fn after_change(&self) -> Self {
         loop {
-            sleep(Self::INTERVAL);
+            let start = Instant::now();
+            while start.elapsed() < Self::INTERVAL && !self.has_edited_page() {
+                sleep(Self::GLANCE);
+            }
+            // An editor may empty a file before it writes it.
+            sleep(Self::GLANCE / 2);
             let now = self.again();
             if now != *self {
                 return now;
             }
         }
+    }
+
+    /// Returns whether one of the Markdown files has been saved since this snapshot.
+    pub fn has_edited_page(&self) -> bool {
+        let mut pages = self
+            .files
+            .iter()
+            .filter(|(path, ..)| path.as_os_str().as_encoded_bytes().ends_with(b".md"));
+        pages.any(|(path, date, _)| path.metadata().is_ok_and(|now| now.modified().ok() != *date))
     }
 
     /// Returns the paths of all files.

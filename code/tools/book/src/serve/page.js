@@ -10,4 +10,4 @@ setInterval(async () => {
     } catch {
         // The server is gone; the page stays readable.
     }
-}, 500);
+}, 150);

@@ -27,7 +27,7 @@ pub(super) fn rebuild_on_change(
             built.after_change()
         } else {
             // The editor may not have saved all files yet.
-            std::thread::sleep(Snapshot::INTERVAL);
+            std::thread::sleep(Snapshot::GLANCE);
             built.again()
         };
         if seen != built {
@@ -56,13 +56,13 @@ pub(super) fn rebuild_on_change(
     }
 }
 
-/// Returns a function that reports whether files have changed. It scans at most once per interval, however often it is
+/// Returns a function that reports whether files have changed. It scans all of them at most once per interval, however often it is
 /// called.
 fn has_changed_since(built: &Snapshot) -> impl Fn() -> bool {
     let looked = Cell::new(Instant::now());
     move || {
         if looked.get().elapsed() < Snapshot::INTERVAL {
-            return false;
+            return built.has_edited_page();
         }
         let has_changed = built.again() != *built;
         looked.set(Instant::now());
