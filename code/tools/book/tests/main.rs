@@ -3,4 +3,6 @@
 mod chapters;
 mod commands;
 mod serve;
+#[cfg(unix)]
+mod stale;
 mod tool;

@@ -148,8 +148,7 @@ impl<'a> Cache<'a> {
         self.states.borrow_mut().entry(input.clone()).or_insert_with(read).clone()
     }
 
-    /// Hashes names, contents and dates. The date counts because cargo goes by it: a file that is restored with an old
-    /// date is compiled only when it is saved again.
+    /// Hashes the names and the contents of files.
     fn state_of_files(&self, path: &str) -> Option<String> {
         let (root, mut files, mut hasher) = (self.project().root(), Vec::new(), Sha256::new());
         list_files(&root.join(path), &mut files);
@@ -159,11 +158,11 @@ impl<'a> Cache<'a> {
         files.sort_by(|a, b| a.0.as_os_str().cmp(b.0.as_os_str()));
         for (file, date, _) in files {
             let bytes = fs::read(&file).ok()?;
-            // A file that was saved during this build may have been read before, as it no longer is.
+            // A file that was saved during this build may have been read before the save.
             if date.is_some_and(|date| (self.began..=SystemTime::now()).contains(&date)) {
                 return None;
             }
-            hasher.update(format!("{file:?} {date:?} {}\n", bytes.len()));
+            hasher.update(format!("{file:?} {}\n", bytes.len()));
             hasher.update(bytes);
         }
         Some(format!("{:x}", hasher.finalize()))

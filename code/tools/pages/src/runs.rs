@@ -1,9 +1,11 @@
 //! `{{#run NAME --seed 3}}` on a page: the picture of a run of an example or a scenario, as its code stands on disk.
 
+mod dates;
 mod directive;
 pub mod program;
 pub mod recorded;
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use anyhow::{Error, Result};
@@ -31,11 +33,12 @@ kept!(Drawn { html, has_lab });
 pub(crate) struct Runs<'a> {
     cache: &'a Cache<'a>,
     recordings: Recordings<'a>,
+    has_new_dates: OnceCell<()>,
 }
 
 impl<'a> Runs<'a> {
     pub(crate) fn new(cache: &'a Cache<'a>) -> Self {
-        Self { cache, recordings: Recordings::new(cache.project()) }
+        Self { cache, recordings: Recordings::new(cache.project()), has_new_dates: OnceCell::new() }
     }
 
     /// Replaces each `{{#run}}` in the `content` of a page by its picture. `page` is its path below `src/`.
@@ -50,6 +53,7 @@ impl<'a> Runs<'a> {
                 return Ok(drawn);
             }
             cache.depend_on(&["code", ".cargo"]);
+            self.has_new_dates.get_or_init(|| dates::renew(project));
             program::draw(project, id, run)
         };
         replaced(project, page, content, |id, run| cache.get(id, &[page, run], || draw(id, run)))
