@@ -4,7 +4,7 @@ use benches::{below, children};
 use std::ffi::OsString;
 use std::fs;
 use std::io::{Read as _, Write as _};
-use std::net::TcpStream;
+use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
@@ -12,7 +12,6 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 const RAFT: &str = "code/src/algorithms/raft/course";
-const PORT: u16 = 4_321;
 
 /// The wait, in seconds.
 pub(crate) struct Cost {
@@ -26,6 +25,7 @@ pub(crate) struct Clone(TempDir);
 /// The server of the notebook.
 pub(crate) struct Server {
     child: Child,
+    port: u16,
 }
 
 impl Drop for Server {
@@ -41,21 +41,24 @@ impl Drop for Server {
 impl Server {
     /// Starts a command that begins with `setsid`, so that all of its processes have a session of their own.
     fn start(mut command: Command) -> Result<Self, String> {
-        command.args(["--port", &PORT.to_string()]);
+        let free = TcpListener::bind(("127.0.0.1", 0)).and_then(|it| it.local_addr());
+        let port = free.map_err(|error| format!("there is no free port: {error}"))?.port();
+        command.args(["--port", &port.to_string()]);
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         command
             .spawn()
-            .map(|child| Server { child })
+            .map(|child| Server { child, port })
             .map_err(|error| format!("{command:?}: {error}"))
     }
 
     /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
-    pub(crate) fn rest(&self) -> Result<(), String> {
+    /// Returns the processor time that it had taken by then.
+    pub(crate) fn rest(&self) -> Result<f64, String> {
         loop {
             let before = below(self.child.id())?;
-            sleep(Duration::from_secs(2));
-            if below(self.child.id())? - before < 0.4 {
-                return Ok(());
+            sleep(Duration::from_millis(500));
+            if below(self.child.id())? - before < 0.1 {
+                return Ok(before);
             }
         }
     }
@@ -84,7 +87,7 @@ impl Clone {
         cargo
     }
 
-    fn command(&self, program: &str) -> Command {
+    pub(crate) fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         // Cargo has set variables for this program, which name another folder.
         for (name, _) in std::env::vars_os() {
@@ -152,9 +155,17 @@ impl Clone {
         Server::start(command)
     }
 
-    pub(crate) fn serve_with_mdbook(&self) -> Result<Server, String> {
+    pub(crate) fn serve_with_installed_mdbook(&self) -> Result<Server, String> {
         let mut command = self.command("setsid");
-        command.args(["mdbook", "serve", "--hostname", "127.0.0.1"]);
+        command.args(["cargo", "book", "serve"]);
+        Server::start(command)
+    }
+
+    pub(crate) fn serve_with_mdbook(&self, variables: &[(&str, &str)]) -> Result<Server, String> {
+        let mut command = self.command("setsid");
+        command
+            .args(["mdbook", "serve", "--hostname", "127.0.0.1"])
+            .envs(variables.iter().copied());
         Server::start(command)
     }
 }
@@ -191,7 +202,7 @@ pub(crate) fn until(
     wanted: impl Fn(&str) -> bool,
 ) -> Result<Cost, String> {
     let (start, spent) = (Instant::now(), below(server.child.id())?);
-    while !page(name).is_ok_and(|page| wanted(&page)) {
+    while !page(server.port, name).is_ok_and(|page| wanted(&page)) {
         if let Ok(Some(status)) = server.child.try_wait() {
             return Err(format!("the server has ended: {status}"));
         }
@@ -202,10 +213,10 @@ pub(crate) fn until(
 }
 
 /// The page, as the server sends it now.
-fn page(name: &str) -> std::io::Result<String> {
-    let mut server = TcpStream::connect(("127.0.0.1", PORT))?;
+fn page(port: u16, name: &str) -> std::io::Result<String> {
+    let mut server = TcpStream::connect(("127.0.0.1", port))?;
     let path = name.trim_start_matches("src/").replace(".md", ".html");
-    write!(server, "GET /{path} HTTP/1.1\r\nHost: 127.0.0.1:{PORT}\r\nConnection: close\r\n\r\n")?;
+    write!(server, "GET /{path} HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nConnection: close\r\n\r\n")?;
     let mut answer = Vec::new();
     server.read_to_end(&mut answer)?;
     Ok(String::from_utf8_lossy(&answer).into_owned())

@@ -14,7 +14,7 @@ type Step = fn(&Clone) -> Result<Cost, String>;
 
 const STEPS: [(&str, Step); 3] = [
     ("exercise 4", |clone| clone.book(&["exercise", "4"])),
-    ("the first page of `mdbook serve`", |clone| first_page(clone.serve_with_mdbook()?)),
+    ("the first page of `mdbook serve`", |clone| first_page(clone.serve_with_mdbook(&[])?)),
     ("the first page of `cargo book serve`", |clone| first_page(clone.serve()?)),
 ];
 

@@ -3,10 +3,12 @@
 //! The program clones the repository into a temporary folder, gives cargo an empty home there, and then does the same
 //! as a reader, in the same order. Crates are downloaded before the clock starts. With `--tests`, it times `cargo book
 //! test` after an edit as well. With `--first-minute`, it measures only the first commands, beside an earlier release.
+//! With `--saving`, it measures what saving a page costs.
 //! Linux only: it reads the processor time of child processes from `/proc`.
 
 mod clone;
 mod first_minute;
+mod saving;
 
 use benches::{Figure, Section};
 use clone::{Clone, Cost, Server, cost, until};
@@ -20,6 +22,9 @@ const HISTORY: &str = "code/tests/fuzz/corpus/edn/lines";
 fn main() -> Result<(), String> {
     if std::env::args().any(|argument| argument == "--first-minute") {
         return first_minute::measure();
+    }
+    if std::env::args().any(|argument| argument == "--saving") {
+        return saving::measure();
     }
     let clone = Clone::new("HEAD")?;
     let mut rows = Vec::new();
