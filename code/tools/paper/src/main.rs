@@ -57,7 +57,7 @@ fn deck(mut arguments: Parser) -> Result<()> {
     let (cards, pictures) = deck::write_to(&project()?, &file)?;
     println!("{cards} cards and {pictures} pictures are in {}.", file.display());
     println!(
-        "In Anki, choose File, Import. A newer deck replaces only the cards that have changed, and Anki keeps what you have learnt."
+        "In Anki, choose File, Import. Anki keeps what you have learnt. It updates a changed card unless you have edited or marked it since: see `cargo book help cards`."
     );
     Ok(())
 }

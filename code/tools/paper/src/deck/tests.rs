@@ -41,6 +41,15 @@ assert "Kleppmann" in collection.decks.by_name("Distributed Systems, runnable")[
 learnt = len(collection.find_cards("-is:new"))
 changed, own = sorted(notes, key=lambda note: "bird" in note["Answer"])
 print(len(notes), len(media), learnt, changed["Answer"], own["Answer"], own.has_tag("mine"), "mine" in own.note_type()["css"])
+# As `cargo book help cards` says, a card that was marked after its change is replaced only with "Always".
+changed["Answer"] = "Outdated."
+changed.add_tag("marked")
+collection.update_note(changed)
+collection.db.execute("update notes set mod = 4000000000 where id = ?", changed.id)
+for always in [0, 1]:
+    options = ImportAnkiPackageOptions(merge_notetypes=True, update_notes=always)
+    collection.import_anki_package(ImportAnkiPackageRequest(package_path=deck, options=options))
+    assert (collection.get_note(changed.id)["Answer"] == "Outdated.") == (not always)
 "#;
 
 #[test]
