@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
-use tempfile::TempDir;
+use tempfile::{NamedTempFile, TempDir};
 
 const RAFT: &str = "code/src/algorithms/raft/course";
 
@@ -26,6 +26,8 @@ pub(crate) struct Clone(TempDir);
 pub(crate) struct Server {
     child: Child,
     port: u16,
+    /// Its messages.
+    log: NamedTempFile,
 }
 
 impl Drop for Server {
@@ -43,24 +45,44 @@ impl Server {
     fn start(mut command: Command) -> Result<Self, String> {
         let free = TcpListener::bind(("127.0.0.1", 0)).and_then(|it| it.local_addr());
         let port = free.map_err(|error| format!("there is no free port: {error}"))?.port();
+        let log = NamedTempFile::new().map_err(|error| error.to_string())?;
+        let messages = log.reopen().map_err(|error| error.to_string())?;
         command.args(["--port", &port.to_string()]);
-        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(messages);
         command
             .spawn()
-            .map(|child| Server { child, port })
+            .map(|child| Server { child, port, log })
             .map_err(|error| format!("{command:?}: {error}"))
     }
 
     /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
-    /// Returns the processor time that it had taken by then.
-    pub(crate) fn rest(&self) -> Result<f64, String> {
+    pub(crate) fn rest(&self) -> Result<(), String> {
         loop {
             let before = below(self.child.id())?;
-            sleep(Duration::from_millis(500));
-            if below(self.child.id())? - before < 0.1 {
-                return Ok(before);
+            sleep(Duration::from_secs(2));
+            if below(self.child.id())? - before < 0.4 {
+                return Ok(());
             }
         }
+    }
+
+    /// Returns the processor time from a `save` until mdBook says that it has written the whole site again.
+    pub(crate) fn rebuild(
+        &mut self,
+        save: impl Fn() -> Result<String, String>,
+    ) -> Result<f64, String> {
+        let builds = |log: &NamedTempFile| {
+            fs::read_to_string(log).unwrap_or_default().matches("book written").count()
+        };
+        let (before, spent) = (builds(&self.log), below(self.child.id())?);
+        save()?;
+        while builds(&self.log) == before {
+            if let Ok(Some(status)) = self.child.try_wait() {
+                return Err(format!("the server has ended: {status}"));
+            }
+            sleep(Duration::from_millis(10));
+        }
+        Ok(below(self.child.id())? - spent)
     }
 }
 

@@ -2,66 +2,89 @@
 
 use std::cell::Cell;
 use std::fs;
+use std::thread::sleep;
+use std::time::Duration;
 
 use crate::PAGE;
-use crate::clone::{Clone, Server, cost, until};
+use crate::clone::{Clone, cost, until};
 use benches::{Figure, Section, Wanted, by_turns};
 
-/// The most processor time that a save may take under `mdbook serve`, as a multiple of the floor.
+/// The most processor time that a save may take under stock mdBook, as a multiple of the floor.
 const MOST: f64 = 2.5;
 const ROUNDS: usize = 7;
 const OWN_PAGES: usize = 500;
 /// The variable with which mdBook does not start our preprocessor.
 const WITHOUT: (&str, &str) = ("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", "[]");
 
+/// A function that changes one word in a clone, and returns the new one.
+type Save<'a> = &'a dyn Fn(&Clone) -> Result<String, String>;
+
 pub(crate) fn measure() -> Result<(), String> {
     let (ours, plain, saves) = (Clone::new("HEAD")?, Clone::new("HEAD")?, Cell::new(0));
     let mut section = Section::new(
         "One word of a lesson is changed. The floor is the same save in a second clone, whose mdBook does not start \
-         our preprocessor. An owner's page has formulas, wiki links, a callout and a question.",
+         our preprocessor. An owner's page has formulas, wiki links, callouts and a question.",
         "cargo run --manifest-path code/Cargo.toml -p benches --bin waiting -- --saving --record",
         Vec::new(),
     );
-    // Changes one word, and returns the new one.
     let save = |clone: &Clone| {
-        let word = format!("Saved{}!", saves.replace(saves.get() + 1));
-        clone.edit(PAGE, "\n## ", &format!("\n## {word}")).map(|()| word)
+        let word = format!("Saved{}", saves.replace(saves.get() + 1));
+        clone.edit(PAGE, "\n\n", &format!("\n\n{word} ")).map(|()| word)
     };
     for notebook in ["the course".to_owned(), format!("with {OWN_PAGES} pages of an owner")] {
         if !section.figures.is_empty() {
             add_own_pages(&ours, &plain)?;
         }
-        let names = ["floor", "`mdbook serve`"].map(|name| format!("{notebook}: {name}"));
-        let mut servers = [plain.serve_with_mdbook(&[WITHOUT])?, ours.serve_with_mdbook(&[])?];
-        let contestants =
-            servers.iter_mut().zip([&plain, &ours]).zip(&names).map(|((server, clone), name)| {
-                let measure =
-                    move || whole_save(server, || save(clone)).expect("the save is measured");
-                (&**name, Box::new(measure) as Box<dyn FnMut() -> f64>)
-            });
-        section.figures.extend(by_turns("CPU s", ROUNDS, contestants.collect()));
-        section.claim(
-            &format!("{notebook}: a save is cheap"),
-            &names[1],
-            &names[0],
-            Wanted::AtMost(MOST),
-        );
-        drop(servers);
+        for (command, measure) in [("serve", served as Measure), ("build", built)] {
+            let name = format!("{notebook}: `mdbook {command}`");
+            let floor = format!("{name}, the floor");
+            let contestants = vec![
+                (&*floor, measure(&plain, &[WITHOUT], &save)?),
+                (&*name, measure(&ours, &[], &save)?),
+            ];
+            section.figures.extend(by_turns("CPU s", ROUNDS, contestants));
+            section.claim(
+                &format!("{name} is near its floor"),
+                &name,
+                &floor,
+                Wanted::AtMost(MOST),
+            );
+        }
         section.figures.extend(with_our_tool(&ours, &notebook, &|| save(&ours))?);
     }
     section.finish("saving")
 }
 
-/// Returns the processor time from a save until the server has written the whole site.
-fn whole_save(
-    server: &mut Server,
-    save: impl Fn() -> Result<String, String>,
-) -> Result<f64, String> {
-    until(server, PAGE, |page| page.contains("FIFO"))?;
-    let before = server.rest()?;
-    let word = save()?;
-    until(server, PAGE, |page| page.contains(&word))?;
-    Ok(server.rest()? - before)
+/// A function that returns the processor time of the next save, each time that it is called.
+type Contestant<'a> = Box<dyn FnMut() -> f64 + 'a>;
+/// A function that prepares such a contestant, for an mdBook with these variables.
+type Measure =
+    for<'a> fn(&'a Clone, &'a [(&'a str, &'a str)], Save<'a>) -> Result<Contestant<'a>, String>;
+
+fn served<'a>(
+    clone: &'a Clone,
+    variables: &'a [(&str, &str)],
+    save: Save<'a>,
+) -> Result<Contestant<'a>, String> {
+    let mut server = clone.serve_with_mdbook(variables)?;
+    until(&mut server, PAGE, |page| page.contains("FIFO"))?;
+    Ok(Box::new(move || {
+        // The server must have looked at the files before they change.
+        sleep(Duration::from_secs(2));
+        server.rebuild(|| save(clone)).expect("the server builds the site")
+    }))
+}
+
+fn built<'a>(
+    clone: &'a Clone,
+    variables: &'a [(&str, &str)],
+    save: Save<'a>,
+) -> Result<Contestant<'a>, String> {
+    let mut mdbook = clone.command("mdbook");
+    mdbook.arg("build").envs(variables.iter().copied());
+    Ok(Box::new(move || {
+        save(clone).and_then(|_| cost(&mut mdbook, &[0])).expect("mdBook builds the site").cpu
+    }))
 }
 
 /// Measures `cargo book build`, and the wait for a page under `cargo book serve`. Both use the installed mdBook.
