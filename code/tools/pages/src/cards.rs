@@ -23,7 +23,7 @@ use notes::problem::Problem;
 use serde_json::{Value, json};
 
 use crate::cache::kept;
-use crate::dialects;
+use crate::dialects::{self, Macros};
 use crate::outline::Outline;
 
 pub(crate) use folds::in_the_usual_form;
@@ -112,7 +112,7 @@ fn of_page(
     // A card quotes the paragraph that it links to, so that paragraph must be a published one, as it is shown.
     let (mut explaining, from) = (outline.page(page)?, outline.page(from)?);
     explaining.text = dialects::translation(vault, page, &dialects::visible(&explaining.text)).text;
-    let places = Places::on(&explaining);
+    let (places, macros) = (Places::on(&explaining), Macros::of(&from.text));
     let card = |(question, name): &(Question<'_>, Name)| {
         let place = places.find(question, name.see());
         Card {
@@ -121,10 +121,10 @@ fn of_page(
             section: question.section.id.clone(),
             exercise: question.exercise,
             answer: read::html(
-                &dialects::part(vault, question.from, question.answer, &from.text),
+                &dialects::part(vault, question.from, question.answer, &macros),
                 &from,
             ),
-            question: read::linked(&dialects::with_formulas(question.question, &from.text), &from),
+            question: read::linked(&dialects::with_formulas(question.question, &macros), &from),
             link: place.link,
             lab: place.lab.or(lab.map(str::to_owned)),
             picture: place.picture,

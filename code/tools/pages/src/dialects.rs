@@ -25,7 +25,7 @@ use pulldown_cmark::{Event, Tag};
 use changes::Changes;
 pub(crate) use changes::Translation;
 pub(crate) use foreign::foreign_box;
-use latex::Macros;
+pub(crate) use latex::Macros;
 pub(crate) use links::pictures_in;
 pub use links::redirected;
 use parsed::Parsed;
@@ -37,8 +37,8 @@ fn changes(vault: &Vault<'_>, page: &str, text: &str, macros: Macros) -> Changes
     let (mut changes, formulas) = (Changes::default(), formulas(text));
     let markdown = masked(text, &formulas);
     let parsed = Parsed::of(text, &markdown);
-    let translated = |part: &str| self::part(vault, page, part, text);
-    math::translate(&formulas, macros, &mut changes);
+    let macros = math::translate(&formulas, macros, &mut changes);
+    let translated = |part: &str| self::part(vault, page, part, &macros);
     links::translate(vault, page, &parsed, &mut changes);
     wiki::translate(vault, page, &parsed, &mut changes);
     marks::translate(&parsed, &mut changes);
@@ -87,15 +87,15 @@ pub(crate) fn page(vault: &Vault<'_>, page: &str, content: &str) -> (String, Vec
     (text, if mistakes.is_empty() { Vec::new() } else { problems(vault, page) })
 }
 
-/// Translates a part of a page whose text is `whole`.
-pub(crate) fn part(vault: &Vault<'_>, page: &str, part: &str, whole: &str) -> String {
-    changes(vault, page, part, Macros::of(whole)).applied(part).text
+/// Translates a part of a page that defines these `macros`.
+pub(crate) fn part(vault: &Vault<'_>, page: &str, part: &str, macros: &Macros) -> String {
+    changes(vault, page, part, macros.clone()).applied(part).text
 }
 
-/// Translates only the formulas, in a line of HTML of a page whose text is `whole`.
-pub(crate) fn with_formulas(html: &str, whole: &str) -> String {
+/// Translates only the formulas, in a line of HTML of a page that defines these `macros`.
+pub(crate) fn with_formulas(html: &str, macros: &Macros) -> String {
     let mut changes = Changes::default();
-    math::translate(&formulas(html), Macros::of(whole), &mut changes);
+    math::translate(&formulas(html), macros.clone(), &mut changes);
     changes.applied(html).text
 }
 

@@ -87,7 +87,11 @@ fn is_formula(text: &str, range: &Range<usize>, latex: &str) -> bool {
         return latex.starts_with('`') && latex.ends_with('`');
     }
     let mut words = text[range.end..].split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-    let is_suffix = matches!(words.next(), Some("th" | "st" | "nd" | "rd" | "s"));
+    let is_variable = matches!(latex.as_bytes(), [b'a'..=b'z']);
+    let is_suffix = words.next().is_some_and(|word| {
+        matches!(word, "th" | "st" | "nd" | "rd" | "s")
+            || (is_variable && word.parse::<u32>().is_ok())
+    });
     let opens_next = text[range.end..].starts_with(|c: char| c.is_ascii_alphanumeric() || c == '{');
     let ends_price = text[..range.start].ends_with(|c: char| c.is_ascii_digit());
     let has_markup = latex.contains('^') || latex.trim_end_matches('\\').contains('\\');
@@ -176,9 +180,11 @@ fn loose_at(text: &str, start: usize) -> Option<Formula> {
         let is_on_its_lines = latex.starts_with(['\r', '\n']);
         return (is_on_its_lines || has_notation(latex)).then(|| block(text, range, latex));
     }
+    let follows_number =
+        text[..start].trim_end_matches(' ').ends_with(|c: char| c.is_ascii_digit());
     let is_prose = open == "$"
         && (!(latex.starts_with(' ') || latex.ends_with(' '))
-            || text[..start].trim_end_matches(' ').ends_with(|c: char| c.is_ascii_digit())
+            || (follows_number && !has_notation(latex))
             || text[range.end..]
                 .starts_with(|c: char| c.is_ascii_alphanumeric() || "{(".contains(c))
             || latex.contains(" | "));

@@ -1,5 +1,6 @@
 //! Obsidian's callouts: `> [!type] Title`, which `-` or `+` after the type makes a closed or an open fold.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use pulldown_cmark::{Event, TagEnd};
@@ -9,11 +10,21 @@ use crate::solutions::names_a_solution;
 
 /// Marks the titles of callouts. GitHub's five alerts without a title are left to mdBook.
 pub(super) fn translate(parsed: &Parsed<'_>, changes: &mut Changes) {
+    let mut titles = BTreeSet::new();
     // Inner quotations end first, so their folds are closed first.
     for (event, range) in &parsed.events {
         if matches!(event, Event::End(TagEnd::BlockQuote(None))) {
-            let edits = edits(parsed.markdown, range.clone()).into_iter().flatten();
-            edits.for_each(|(range, new)| changes.edit(range, new));
+            let Some(edits) = edits(parsed.markdown, range.clone()) else { continue };
+            titles.insert(edits[0].0.start);
+            edits.into_iter().for_each(|(range, new)| changes.edit(range, new));
+        }
+    }
+    for at in parsed.signs('[').filter(|at| !titles.contains(at)) {
+        let (before, rest) = parsed.line_at(at);
+        if rest.starts_with("[!") && before.trim_matches([' ', '\t', '>']).is_empty() {
+            let what =
+                "this callout is shown as text: it must begin a quotation, as in `> [!info] Title`";
+            changes.warn(at, what);
         }
     }
 }

@@ -10,10 +10,12 @@ const DRAWN: [&str; 8] =
     ["dataview", "dataviewjs", "flow", "mermaid", "plantuml", "query", "sequence", "tikz"];
 
 pub(super) fn report(parsed: &Parsed<'_>, draws_mermaid: bool, changes: &mut Changes) {
-    for at in ['{', '=', ':', '$', '[', '\\'].into_iter().flat_map(|sign| parsed.signs(sign)) {
+    for at in ['{', '=', ':', '$', '\\'].into_iter().flat_map(|sign| parsed.signs(sign)) {
         let (before, rest) = parsed.line_at(at);
-        if let Some(what) = in_prose(before, rest) {
-            changes.warn(at, what);
+        if let Some((found, advice)) =
+            RULES.iter().find_map(|(rule, advice)| Some((rule(before, rest)?, advice)))
+        {
+            changes.warn(at, format!("`{found}` is shown as text: {advice}"));
         }
     }
     let mut checked = 0;
@@ -57,7 +59,7 @@ fn boxes(parsed: &Parsed<'_>, start: usize, changes: &mut Changes) {
     if content.starts_with(":::") {
         changes.edit(at..at, "\\");
     }
-    if foreign_box(line).is_some() && !content.starts_with("[!") {
+    if foreign_box(line).is_some() && !content.starts_with(['[', '{']) {
         let what = format!(
             "the box `{}` is shown as text: write a callout, as in `> [!info] Title`",
             content.trim_end()
@@ -92,44 +94,53 @@ fn of_block(info: &str, draws_mermaid: bool) -> Option<String> {
         .then(|| format!("this `{language}` block is shown as code{advice}"))
 }
 
-/// Returns a message if foreign syntax begins the `rest` of a line.
-fn in_prose(before: &str, rest: &str) -> Option<String> {
-    let through = |end: &str| rest[1..].find(end).map(|at| &rest[..1 + at + end.len()]);
-    let is_first = before.trim_matches([' ', '\t', '>']).is_empty();
-    let (found, advice) = if rest.starts_with("{%")
-        || rest.starts_with("{{ ")
-        || rest.starts_with("{{<")
-    {
-        let found = through(if rest.starts_with("{%") { "%}" } else { "}}" })?;
-        let is_ours =
-            found[2..].trim_start().starts_with('#') || (is_first && foreign_box(rest).is_some());
-        (Some(found).filter(|_| !is_ours)?, "mdBook has no such templates")
-    } else if rest.starts_with("{:")
-        || (rest.starts_with('{') && before.ends_with(')') && before.contains("]("))
-    {
-        (through("}").filter(|it| it.contains(['=', '.', '#']) && !it.starts_with("{{"))?, SIZE)
-    } else if rest.starts_with('=') && before.ends_with(' ') && before.contains("![") {
-        let size = through(")")?.trim_end_matches(')');
-        (
-            Some(size)
-                .filter(|it| it[1..].chars().all(|c| c.is_ascii_digit() || "x%p*".contains(c)))?,
-            SIZE,
-        )
-    } else if rest.starts_with(':') && (before.is_empty() || before.ends_with(' ')) {
-        let found = through(":")
-            .filter(|it| it.len() > 3 && !rest[it.len()..].starts_with(char::is_alphanumeric))?;
-        let is_name = found[1..found.len() - 1].chars().all(|c| c.is_ascii_lowercase() || c == '_');
-        (Some(found).filter(|_| is_name)?, "type the emoji itself")
-    } else if rest.starts_with("$$") && is_first && rest.trim_end() == "$$" {
-        ("$$", "the formula has no matching `$$`, or has a heading or a backtick in it")
-    } else if rest.starts_with("\\begin{") {
-        (through("}")?, "put `$$` around the formula")
-    } else if rest.starts_with("[!") && is_first && !before.contains('>') {
-        (through("]")?, "a callout begins with `>`")
-    } else {
-        return None;
-    };
-    Some(format!("`{found}` is shown as text: {advice}"))
+/// A function that returns the foreign syntax with which the rest of a line begins, given the text before it.
+type Rule = for<'a> fn(&str, &'a str) -> Option<&'a str>;
+
+/// The rules for prose, each with its advice.
+const RULES: [(Rule, &str); 5] = [
+    (template, "mdBook has no such templates"),
+    (attributes, "a picture takes only a size, as in `![label|100](picture.png)`"),
+    (emoji, "type the emoji itself"),
+    (
+        |before, rest| (is_margin(before) && rest.trim_end() == "$$").then_some("$$"),
+        "the formula has no matching `$$`, or has a heading or a backtick in it",
+    ),
+    (|_, rest| enclosed(rest, "\\begin{", "}"), "put `$$` around the formula"),
+];
+
+fn is_margin(text: &str) -> bool {
+    text.trim_matches([' ', '\t', '>']).is_empty()
 }
 
-const SIZE: &str = "a picture takes only a size, as in `![label|100](picture.png)`";
+/// Returns the start of a text from `open` to `close`, if it begins so.
+fn enclosed<'a>(text: &'a str, open: &str, close: &str) -> Option<&'a str> {
+    let length = text.strip_prefix(open)?.find(close)?;
+    Some(&text[..open.len() + length + close.len()])
+}
+
+/// Jekyll's and Hugo's. Those of mdBook begin with `#`.
+fn template<'a>(_: &str, rest: &'a str) -> Option<&'a str> {
+    let forms = [("{%", "%}"), ("{{ ", "}}"), ("{{<", "}}")];
+    let found = forms.iter().find_map(|(open, close)| enclosed(rest, open, close))?;
+    (!found[2..].trim_start().starts_with('#')).then_some(found)
+}
+
+/// `{width=50%}` and `{: .class}` after a link, and `=100x` inside one.
+fn attributes<'a>(before: &str, rest: &'a str) -> Option<&'a str> {
+    let follows_link = || before.ends_with(')') && before.contains("](");
+    let braces =
+        enclosed(rest, "{", "}").filter(|it| it.contains(['=', '.', '#']) && !it.starts_with("{{"));
+    let is_size = |it: &&str| it.bytes().all(|c| c.is_ascii_digit() || b"=x%p*)".contains(&c));
+    let size = enclosed(rest, "=", ")").filter(|it| is_size(it) && before.contains("!["));
+    braces
+        .filter(|it| it.starts_with("{:") || follows_link())
+        .or(size.map(|it| it.trim_end_matches(')')))
+}
+
+fn emoji<'a>(before: &str, rest: &'a str) -> Option<&'a str> {
+    let found = enclosed(rest, ":", ":").filter(|_| before.is_empty() || before.ends_with(' '))?;
+    let is_name =
+        found.len() > 3 && found.bytes().all(|c| c.is_ascii_lowercase() || b"_:".contains(&c));
+    (is_name && !rest[found.len()..].starts_with(char::is_alphanumeric)).then_some(found)
+}

@@ -27,11 +27,11 @@ const DEFINING: [&str; 4] = [r"\newcommand", r"\renewcommand", r"\DeclareMathOpe
 
 /// The commands that a page has defined. As in Typora and Obsidian, they last beyond their formula.
 #[derive(Clone, Default)]
-pub(super) struct Macros(BTreeMap<String, String>);
+pub(crate) struct Macros(BTreeMap<String, String>);
 
 impl Macros {
     /// Returns the commands that a page defines anywhere.
-    pub(super) fn of(page: &str) -> Self {
+    pub(crate) fn of(page: &str) -> Self {
         let mut macros = Self::default();
         if DEFINING.iter().any(|command| page.contains(command)) {
             formulas(page).iter().for_each(|formula| drop(macros.take_from(&of(formula))));
@@ -125,7 +125,8 @@ fn definition<'a>(command: &str, latex: &'a str) -> Option<(&'a str, String, &'a
             it.replace(&format!("{{#{n}}}"), &format!(" #{n}"))
         }),
     };
-    Some((name, format!("{parameters}{{{body}}}"), &rest[end + 1..]))
+    // Without the blank, the library would join a command at the end of the body to the next letter.
+    Some((name, format!("{parameters}{{{body} }}"), &rest[end + 1..]))
 }
 
 /// Returns each character or command with its offset, and the depth of the groups after it.

@@ -10,8 +10,8 @@ use pulldown_latex::{Parser, ParserError, RenderConfig, Storage, push_mathml};
 use super::latex::{self, Macros};
 use super::{Changes, literal};
 
-/// Replaces the formulas. A wrong one stays as it was typed.
-pub(super) fn translate(formulas: &[Formula], mut macros: Macros, changes: &mut Changes) {
+/// Replaces the formulas. A wrong one stays as it was typed. Returns the `macros` with those that they define.
+pub(super) fn translate(formulas: &[Formula], mut macros: Macros, changes: &mut Changes) -> Macros {
     for formula in formulas {
         let latex = macros.take_from(&latex::of(formula));
         let mode = if formula.is_block { DisplayMode::Block } else { DisplayMode::Inline };
@@ -25,6 +25,7 @@ pub(super) fn translate(formulas: &[Formula], mut macros: Macros, changes: &mut 
             }
         }
     }
+    macros
 }
 
 /// Names the command that the library does not know. A text without any command may be no formula at all.

@@ -5,6 +5,9 @@ use std::ops::Range;
 use notes::page::{Page, parser};
 use pulldown_cmark::{Event, Tag, TagEnd};
 
+/// The number of bytes that a rule sees on either side of a sign.
+const REACH: usize = 4_000;
+
 /// A text with its Markdown.
 pub(super) struct Parsed<'a> {
     pub(super) text: &'a str,
@@ -36,10 +39,14 @@ impl<'a> Parsed<'a> {
         self.prose.iter().flat_map(in_run).filter(|at| !self.markdown[..*at].ends_with('\\'))
     }
 
-    /// Returns the line that has this offset, in two parts: before the offset, and from it on.
+    /// Returns the line that has this offset, in two parts: before the offset, and from it on. Neither is longer than
+    /// [`REACH`], so that a very long line is not read again for each of its signs.
     pub(super) fn line_at(&self, at: usize) -> (&'a str, &'a str) {
-        let (before, rest) = self.markdown.split_at(at);
-        (before.rsplit('\n').next().unwrap_or_default(), rest.lines().next().unwrap_or_default())
+        let text = self.markdown;
+        let before = (at.saturating_sub(REACH)..=at).find_map(|start| text.get(start..at));
+        let rest = (at..=text.len().min(at + REACH)).rev().find_map(|end| text.get(at..end));
+        let before = before.and_then(|it| it.rsplit('\n').next());
+        (before.unwrap_or_default(), rest.and_then(|it| it.lines().next()).unwrap_or_default())
     }
 
     /// Returns the ids that mdBook would give the headings of the source.

@@ -87,6 +87,8 @@ fn formulas_are_found_where_editors_find_them() {
         (r"$\newcommand{\hb}[1]{\to #1}$ then $c \hb{d}$", "<mo>→</mo>"),
         (r"$\DeclareMathOperator{\ts}{ts} \def\N{n}$ $\ts \N$", "<mi>n</mi>"),
         (r"$\newcommand{\m}[1]{\text{#1}} \m{ok}$", "<mtext>ok</mtext>"),
+        (r"$\newcommand{\hb}{\to} a \hb b$", "<mo>→</mo><mi>b</mi>"),
+        (r"M13 $ a \to b $ and $f$1", "</math> and <math"),
         ("$99.9%$", "%"),
     ]);
 }
@@ -131,6 +133,7 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         ("```mermaid\ngraph\n```", "`mermaid` block"),
         ("<aside>**a**</aside>", "it is in HTML"),
         ("\\begin{align}", "`$$` around"),
+        ("[!note] a", "must begin a quotation"),
         ("![[a]]", "only pictures are embedded"),
         ("<img src=\"gone.png\">", "gone.png leads nowhere"),
         ("![](/Users/me/my gone.png)", "gone.png leads nowhere"),
@@ -248,7 +251,7 @@ fn random_markup_leaves_the_text_around_it() {
     };
     for _ in 0..10_000 {
         let text = format!("First\n\n{}\n\nLast", (0..14).map(&mut next).collect::<String>());
-        let result = part(&vault, "n/a.md", &text, &text);
+        let result = part(&vault, "n/a.md", &text, &Macros::default());
         assert!(result.starts_with("First\n\n") && result.contains("\nLast"), "{text}");
     }
 }
