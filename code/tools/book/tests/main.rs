@@ -3,6 +3,7 @@
 mod chapters;
 mod commands;
 mod serve;
+#[cfg(test)]
 #[cfg(unix)]
 mod stale;
 mod tool;

@@ -40,7 +40,7 @@ pub(super) fn read(src: &Path, folder: &str, report: &mut Vec<String>) -> Result
         let text = fs::read_to_string(src.join(folder).join(&file));
         match obstacle(src, &format!("{folder}/{name}"), text.as_deref().ok()) {
             Some(why) => {
-                report.push(format!("warning: src/{folder}/{name} is not listed, because {why}"))
+                report.push(format!("warning: src/{folder}/{name} is not listed, because {why}"));
             }
             None => pages.push((name, without_comments(&text?))),
         }
