@@ -322,6 +322,22 @@ export async function testReview({ open, test, each, barriers }) {
         }),
     );
 
+    await test("progress: an exercise whose number counts only on its page does not tick the course's", async () => {
+        const { page } = await open("ch02-models/2.4-fifo-links");
+        await page.route("**/2.4-fifo-links.html", async (route) => {
+            const response = await route.fetch();
+            await route.fulfill({ response, body: (await response.text()).replace(">Exercise 4:", '><span class="own-number"></span>Exercise 4:') });
+        });
+        await page.reload();
+        const box = page.getByLabel("I have solved exercise 4.");
+        await box.check();
+        await page.reload();
+        assert.ok(await box.isChecked());
+        await page.unrouteAll();
+        await page.reload();
+        assert.ok(!(await box.isChecked()));
+    });
+
     await test("progress: exercises, challenges and the place where the reader stopped are on the first page", async () => {
         const { page } = await open("ch02-models/2.4-fifo-links");
         assert.equal(await page.locator(".progress-mark").count(), 0);

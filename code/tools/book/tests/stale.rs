@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
+use std::io::{BufRead as _, BufReader};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -271,4 +272,31 @@ fn no_edit_and_no_accident_leaves_a_stale_page() {
         last = site;
     }
     assert!(effects * 4 >= EDITS.len() * 3, "only {effects} edits have changed the site");
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_build_with_solutions_waits_while_one_without_is_rendered() {
+    let (notebook, hidden) = (Notebook::new(), Settings::from([HIDDEN]));
+    // mdBook waits for the end of the preprocessor's output, which a second process holds open.
+    let held = "(until [ -e go ]; do sleep 0.05; done) & exec \"$0\" preprocess";
+    let mut first = notebook.mdbook(&hidden, "site");
+    first.env(
+        "MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND",
+        format!("sh -c '{held}' '{}'", TOOL.display()),
+    );
+    let mut first = first.spawn().unwrap();
+    while !notebook.path("src/bundles/cards.js").exists() {
+        assert_eq!(first.try_wait().unwrap(), None);
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    let mut second =
+        notebook.mdbook(&Settings::new(), "other").stderr(Stdio::piped()).spawn().unwrap();
+    let mut said = BufReader::new(second.stderr.take().unwrap()).lines();
+    said.find(|line| line.as_ref().unwrap().starts_with("Waiting"));
+    fs::write(notebook.path("go"), "").unwrap();
+    assert!(first.wait().unwrap().success() && second.wait().unwrap().success());
+    let cards =
+        |site: &str| fs::read_to_string(notebook.path(site).join("bundles/cards.js")).unwrap();
+    assert!(!cards("site").contains("SECRET") && cards("other").contains("SECRET"));
 }
