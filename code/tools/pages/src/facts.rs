@@ -18,7 +18,7 @@ use crate::zoo::lines::Listing;
 pub(crate) struct Facts {
     /// The page's file and those that it includes, from the root of the notebook.
     pub(crate) files: Vec<String>,
-    /// Its broken includes, and the questions that cannot be read.
+    /// Its broken includes, the questions that cannot be read, and solutions that cannot be hidden.
     pub(crate) warnings: Vec<Problem>,
     pub(crate) stated: Stated,
     pub(crate) opening: Opening,
@@ -57,8 +57,8 @@ impl Facts {
         let files = Vec::from_iter([&page.name].into_iter().chain(&expanded.read).cloned());
         cache.depend_on(&files);
         // This comes first, because its refusals name the lines of included files, too.
-        let withheld =
-            if solutions { Withheld::default() } else { Withheld::of(vault, &page, &expanded)? };
+        let (withheld, unfolded) =
+            if solutions { Default::default() } else { Withheld::of(vault, &page, &expanded)? };
         let mut prose = expanded.without_pictures();
         let (questions, unreadable) = OnPage::read(vault, &page, &prose, solutions)?;
         let page = solutions::published(vault, page, solutions)?;
@@ -76,7 +76,7 @@ impl Facts {
             has_tables: path == GLOSSARY
                 || prose.lines.iter().any(|line| generated::is_marker(&line.text)),
             withheld,
-            warnings: [expanded.problems, unreadable].concat(),
+            warnings: [expanded.problems, unreadable, unfolded].concat(),
         })
     }
 }

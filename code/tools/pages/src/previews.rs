@@ -109,7 +109,10 @@ fn opening(markdown: &str) -> (Option<String>, Option<String>) {
     let (mut title, mut text) = (None, String::new());
     let markdown = dialects::visible(markdown);
     for (event, range) in parser(&markdown).into_offset_iter() {
-        let words = || text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let words = || {
+            let text = text.replace("[[", "").replace("]]", "");
+            text.split_whitespace().collect::<Vec<_>>().join(" ")
+        };
         match event {
             Event::Html(html) | Event::InlineHtml(html)
                 if html.to_lowercase().contains("<details") =>

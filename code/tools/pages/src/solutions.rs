@@ -57,10 +57,10 @@ pub(crate) fn refuse_any(page: &str, finished: &str) -> Result<()> {
 }
 
 /// Reports a refusal among the expanded lines of a page in the file that causes it.
-fn in_source(page: &Page, lines: &[Line], refusal: &Refusal) -> String {
+fn in_source(page: &Page, lines: &[Line], refusal: &Refusal) -> Problem {
     let line = lines.get(refusal.line - 1);
     let (file, number) = line.map_or((&page.name, 1), |line| (&line.file, line.number));
     let by =
         if *file == page.name { String::new() } else { format!(" (included by {})", page.name) };
-    Problem::at(file, number, format!("{}{by}", refusal.what)).to_string()
+    Problem::at(file, number, format!("{}{by}", refusal.what))
 }

@@ -27,11 +27,11 @@ fn import(fixture: &Fixture, folder: &str) -> (String, String) {
 #[test]
 fn pages_are_listed_by_number_or_as_their_index_links_them() {
     let fixture = notebook(&[
-        ("src/n/Week 10.md", "# A\n# B\n"),
+        ("src/n/Week 10.md", "# Activity\n"),
         ("src/n/week-2.md", "---\ntitle: \"Clocks [1]\"\n---\n# Intro\n"),
         ("src/n/Papers/README.md", "# Papers I read\n[[Zab]], [R](raft%20(2014).md)\n"),
         ("src/n/Papers/raft (2014).md", "# Notes\n"),
-        ("src/n/Papers/Zab.md", "# Notes\n"),
+        ("src/n/Papers/Zab.md", "Text.\n\n# A part\n"),
         ("src/n/Papers/abd.md", "# The `ABD` register\n"),
         ("src/n/img/a.png", ""),
         ("src/n/.trash/old.md", ""),
@@ -67,11 +67,13 @@ fn a_folder_from_outside_is_copied_and_no_file_is_replaced() {
     write(&fixture, "src/vault/a.md", "edited here");
     write(&fixture, "vault/b.md", "");
     write(&fixture, "vault/old.md", b"caf\xe9");
+    write(&fixture, "vault/e.md", "---\nexcalidraw-plugin: parsed\n---\n");
     write(&fixture, "vault/d.md", "---\ndraft: true\n---\n");
     let ((report, summary), src) = (import(&fixture, "vault"), fixture.project().src());
     for said in [
         "a.md is not replaced",
-        "Copied 3 files",
+        "Copied 4 files",
+        "Excalidraw",
         "old.md is not listed, because it is not text",
         "draft",
         "one more page",

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
-use front::course::markdown::{decoded, headings, plain};
-use notes::dialects::{property, without_comments};
+use front::course::markdown::{Heading, decoded, headings, plain};
+use notes::dialects::{property, without_comments, without_front_matter};
 
 /// The tables of contents of other tools. They give an order, and are no pages.
 const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
@@ -31,10 +31,7 @@ pub(super) fn read(src: &Path, folder: &str, report: &mut Vec<String>) -> Result
     for file in super::files_below(&src.join(folder), report)? {
         let name = file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
         let is_markdown = [".md", ".markdown"].iter().any(|end| name.to_lowercase().ends_with(end));
-        if !is_markdown
-            || name.split('/').any(|part| part.starts_with('.'))
-            || name.ends_with(".excalidraw.md")
-        {
+        if !is_markdown || name.split('/').any(|part| part.starts_with('.')) {
             continue;
         }
         let text = fs::read_to_string(src.join(folder).join(&file));
@@ -58,6 +55,8 @@ fn obstacle(src: &Path, page: &str, text: Option<&str>) -> Option<&'static str> 
         Some("its path has a sign that SUMMARY.md cannot hold: rename it")
     } else if name.eq_ignore_ascii_case("README.md") && src.join(folder).join("index.md").exists() {
         Some("it would have the address of the index.md beside it")
+    } else if name.ends_with(".excalidraw.md") || !property(text, "excalidraw-plugin").is_empty() {
+        Some("it is a drawing of Excalidraw: export it as SVG or PNG")
     } else if property(text, "draft") == ["true"] || property(text, "publish") == ["false"] {
         Some("its front matter calls it a draft")
     } else {
@@ -103,15 +102,19 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
     (own.is_some() || !children.is_empty()).then(|| Node { children, ..leaf(name, own) })
 }
 
-/// Returns a node without children. Its title is that of its front matter, or its only top heading, or its name.
+/// Returns a node without children. Its title is that of its front matter, or the heading of the whole page, or its name.
 fn leaf(name: &str, page: Option<(String, &str)>) -> Node {
     let title = page.as_ref().and_then(|(_, text)| {
-        let headings = headings(text);
-        let is_alone = headings.iter().skip(1).all(|heading| heading.level > 1);
-        let heading = headings
-            .first()
-            .filter(|it| it.level == 1 && is_alone && !it.text.contains(['<', '[', '$']));
-        property(text, "title").into_iter().next().or(heading.map(|it| plain(&it.text)))
+        let (headings, text_above) = (headings(text), without_front_matter(text));
+        let is_title = |it: &&Heading| {
+            let is_first = text_above.lines().take(it.line - 1).all(|line| line.trim().is_empty());
+            let is_alone = it.level == 1 && headings.iter().skip(1).all(|other| other.level > 1);
+            // A name with blanks is a title already, as in Obsidian, and the heading may be that of a part.
+            let fits = !name.contains(' ') || it.text.starts_with(name);
+            is_first && is_alone && fits && !it.text.contains(['<', '[', '$'])
+        };
+        let heading = headings.first().filter(is_title).map(|it| plain(&it.text));
+        property(text, "title").into_iter().next().or(heading)
     });
     let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| name.into());
     Node { name: name.into(), title, page: page.map(|it| it.0), children: Vec::new() }

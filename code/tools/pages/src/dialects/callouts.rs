@@ -61,7 +61,16 @@ fn edits(text: &str, quote: Range<usize>) -> Option<[(Range<usize>, String); 3]>
         open = format!("<details class=\"{classes}\"{state}><summary>\n\n{open}");
         (middle, close) = ("</strong>\n\n</summary>\n", "\n\n</details>");
     }
-    let edits =
-        [(start..line_end - title.len(), &*open), (line_end..line_end, middle), (end..end, close)];
+    // A line without `>` may continue a paragraph, but the title's paragraph ends here.
+    let (mut middle, mut replaced) = (middle.to_owned(), line_end..line_end);
+    let body = text[line_end..end].trim_start_matches([' ', '\t', '\r']);
+    let body =
+        body.strip_prefix('\n').map(|line| (line, line.trim_start_matches(['>', ' ', '\t'])));
+    if let Some((line, rest)) = body
+        && line[..line.len() - rest.len()].matches('>').count() < margin.matches('>').count()
+    {
+        (middle, replaced.end) = (middle + "\n", end - rest.len());
+    }
+    let edits = [(start..line_end - title.len(), &*open), (replaced, &middle), (end..end, close)];
     Some(edits.map(|(range, new)| (range, new.replace('\n', &format!("\n{margin}")))))
 }

@@ -106,7 +106,10 @@ const RULES: [(Rule, &str); 5] = [
         |before, rest| (is_margin(before) && rest.trim_end() == "$$").then_some("$$"),
         "the formula has no matching `$$`, or has a heading or a backtick in it",
     ),
-    (|_, rest| enclosed(rest, "\\begin{", "}"), "put `$$` around the formula"),
+    (
+        |_, rest| enclosed(rest, "\\begin{", "}"),
+        "LaTeX works only in formulas, with `$$` around them",
+    ),
 ];
 
 fn is_margin(text: &str) -> bool {

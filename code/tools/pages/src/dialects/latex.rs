@@ -19,7 +19,7 @@ const STYLES: [(char, &str); 3] = [
 const SYNONYMS: &str = r"space=; newline=\ mod=quad\operatorname{mod} argmin=operatorname{argmin} argmax=operatorname{argmax}
     N=mathbb{N} Z=mathbb{Z} R=mathbb{R} Bbb=mathbb bold=mathbf bm=boldsymbol mbox=text rarr=rightarrow larr=leftarrow
     Rarr=Rightarrow Larr=Leftarrow empty=emptyset exist=exists infin=infty sub=subset sube=subseteq and=land or=lor
-    lang=langle rang=rangle emph=textit textnormal=text";
+    lang=langle rang=rangle Set=set emph=textit textnormal=text";
 /// The commands that stand between their arguments, and those that take the same arguments after them.
 const INFIX: [(&str, &str); 2] = [(r"\over", r"\frac"), (r"\choose", r"\binom")];
 /// The commands that define others.
@@ -68,12 +68,23 @@ impl Macros {
         let is_text = row.starts_with(char::is_whitespace) && row.trim_start().starts_with('[');
         let (mut result, mut copied) = (String::from(if is_text { "{}" } else { "" }), 0);
         for (at, command) in commands(row).filter(|it| !self.0.contains_key(it.1)) {
+            if at < copied {
+                continue;
+            }
             let mut synonyms = SYNONYMS.split_whitespace();
             if let Some(new) =
                 synonyms.find_map(|it| it.strip_prefix(&command[1..])?.strip_prefix('='))
             {
                 result.extend([&row[copied..=at], new]);
                 copied = at + command.len();
+            } else if command[1..].to_lowercase().trim_end_matches(['g', 'l', 'r', 'm']) == "bi"
+                && let Some(rest) = row[at + command.len()..].strip_prefix('{')
+                && let Some((_, delimiter, _)) = signs(rest).next()
+                && rest[delimiter.len()..].starts_with('}')
+            {
+                // The library takes no braces around the delimiter of `\Big{(}`.
+                result.extend([&row[copied..at], command, delimiter, " "]);
+                copied = at + command.len() + delimiter.len() + 2;
             }
         }
         result + &row[copied..]

@@ -17,6 +17,7 @@ fn notebook(text: &str) -> Fixture {
         ("src/x/README.md", "# C\n\nText\n"),
         ("src/draft.md", ""),
         ("src/img/p 1.png", ""),
+        ("src/img/d.excalidraw.svg", ""),
     ])
 }
 
@@ -89,6 +90,7 @@ fn formulas_are_found_where_editors_find_them() {
         (r"$\newcommand{\m}[1]{\text{#1}} \m{ok}$", "<mtext>ok</mtext>"),
         (r"$\newcommand{\hb}{\to} a \hb b$", "<mo>→</mo><mi>b</mi>"),
         (r"M13 $ a \to b $ and $f$1", "</math> and <math"),
+        (r"$\Big{(} \Set{a} \bigr{\rangle} \bigcup{b}$", "⟩</mo>"),
         ("$99.9%$", "%"),
     ]);
 }
@@ -114,6 +116,10 @@ fn the_marks_and_paths_of_typora_and_obsidian_are_shown() {
         ("A fact. ^abc123\n", "A fact. <span id=\"block-abc123\"></span></p>"),
         ("A note^[on *it*, and [[a]]].", "<p>on <em>it</em>, and <a href"),
         ("(see https://example.org/a_b_(c)).", "<a href=\"https://example.org/a_b_(c)\">"),
+        ("> [!tip]- Q\nA: lazy\nline", "</summary>\n<p>A: lazy\nline</p>\n</details>"),
+        ("> > [!tip] Q\n> lazy", "</strong></p>\n<p>lazy</p>\n</blockquote>\n</blockquote>"),
+        ("[[vault/m/Bo's page]]", "href=\"../m/Bo_27s%20page.md\""),
+        ("![[d.excalidraw|9]]", "src=\"../img/d.excalidraw.svg\""),
         ("- [/] half", "checked"),
         ("List<Entry> of <b>a</b>", "List&lt;Entry&gt; of <b>a"),
         ("<div>%%private%% ==a==</div>", "<div> <mark>a</mark></div>"),
@@ -134,6 +140,8 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         ("<aside>**a**</aside>", "it is in HTML"),
         ("\\begin{align}", "`$$` around"),
         ("[!note] a", "must begin a quotation"),
+        ("![[e.excalidraw]]", "export it"),
+        ("[[x/Bo's page]]", "leads nowhere"),
         ("![[a]]", "only pictures are embedded"),
         ("<img src=\"gone.png\">", "gone.png leads nowhere"),
         ("![](/Users/me/my gone.png)", "gone.png leads nowhere"),

@@ -75,8 +75,15 @@ impl<'a> Vault<'a> {
         self.named(file.rsplit('/').next().unwrap_or(file)).iter().any(|path| path == file)
     }
 
-    /// Finds the file whose path ends in `name`, in any case. Of several, the nearest to `page` wins.
+    /// Finds the file whose path ends in `name`, in any case. Of several, the nearest to `page` wins. The notes may be
+    /// only a part of the author's vault, so the first folders of `name` may be missing, but not the last one.
     pub(super) fn find(&self, page: &str, name: &str) -> Option<&str> {
+        let shorter = name.match_indices('/').map(|(at, _)| &name[at + 1..]);
+        let shorter = shorter.filter(|rest| rest.contains('/') && !name.contains(".."));
+        [name].into_iter().chain(shorter).find_map(|name| self.ending_in(page, name))
+    }
+
+    fn ending_in(&self, page: &str, name: &str) -> Option<&str> {
         [format!("{name}.md"), name.to_owned()].iter().find_map(|name| {
             let near = beside(page, name).to_lowercase();
             let end = format!("/{}", name.trim_start_matches('/')).to_lowercase();

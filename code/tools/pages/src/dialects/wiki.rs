@@ -63,6 +63,14 @@ fn link(
     let (name, place, label) = parts(inner);
     let named = || vault.find(page, name).or_else(|| vault.aliased(name)).unwrap_or_default();
     let file = if name.is_empty() { page } else { named() };
+    if is_embed && (name.ends_with(".excalidraw") || file.ends_with(".excalidraw.md")) {
+        let export = |end| vault.find(page, &format!("{}{end}", name.trim_end_matches(".md")));
+        let export = [".svg", ".png"].into_iter().find_map(export);
+        if export.is_none() {
+            warn("is a drawing of Excalidraw: export it as SVG or PNG, under the same name");
+        }
+        return Some(picture(&address(page, export?), name, label));
+    }
     let is_page = extension(file) == "md";
     if file.is_empty() || (is_page && !vault.lists(&beside("", file))) {
         warn(missing(vault, file));

@@ -12,7 +12,7 @@ use crate::dialects::Vault;
 /// The endings of backups, whatever they are backups of.
 const BACKUPS: [&str; 8] = ["~", "#", ".bak", ".orig", ".old", ".swp", ".swo", ".tmp"];
 /// The endings of files that are no copies of pages, although they may mention the tag of a solution.
-const OTHERS: [&str; 3] = [".md", ".js", ".css"];
+const OTHERS: [&str; 4] = [".md", ".js", ".css", ".svg"];
 /// The size in bytes above which a file is not read, because it is no page.
 const LARGEST: u64 = 4 << 20;
 
@@ -37,6 +37,10 @@ fn is_copy(vault: &Vault<'_>, file: &Path) -> bool {
         return false;
     }
     let bytes = fs::read(file).unwrap_or_default();
+    // Pictures and other binary files would take minutes to parse.
+    if bytes.contains(&0) {
+        return false;
+    }
     let text = String::from_utf8_lossy(&bytes);
     ["olution", "OLUTION", "[!"].iter().any(|word| text.contains(word))
         && !Shown::of(vault, "", &text).is_ok_and(|shown| shown.folds.is_empty())

@@ -4,9 +4,10 @@ use std::ops::Range;
 
 use front::course::markdown::outside_code;
 use notes::html::{self, Token};
-use notes::page::fences;
+use notes::page::{fences, parser};
+use pulldown_cmark::{Event, Tag};
 
-use super::titles::{looks_like_a_solution, mentions_a_solution};
+use super::titles::{looks_like_a_solution, mentions_a_solution, names_a_solution};
 use crate::dialects::{self, Translation, Vault, foreign_box};
 
 /// A line of a page that keeps its solutions from being hidden.
@@ -22,6 +23,8 @@ type Place = (usize, &'static str);
 pub(super) const UNCLOSED: &str = "this solution is never closed, so it cannot be hidden: end it, and each <details> in it, with </details>";
 pub(super) const UNOPENED: &str = "this </details> closes nothing, so a solution may end too early to be hidden: remove it, or add its <details>";
 pub(super) const UNMARKED: &str = "this looks like a solution, but would be published: write <details class=\"solution\"> or `> [!solution]-`, or `hint` in the place of `solution` to keep it";
+
+const UNFOLDED: &str = "this is published, because it is in no fold: if it is a solution, put it into `> [!solution]-` or <details class=\"solution\">";
 
 /// A page as readers would see it with its solutions.
 pub(super) struct Shown<'a> {
@@ -50,6 +53,33 @@ impl<'a> Shown<'a> {
     /// Returns the bytes of the source from which each solution is made.
     pub(super) fn folds_in_source(&self) -> Vec<Range<usize>> {
         self.folds.iter().map(|fold| self.translation.source_of(fold)).collect()
+    }
+
+    /// Returns the headings and the paragraphs outside solutions that are called solutions. Nothing says where they end,
+    /// and notes often describe the solution of a problem, so they only get a warning.
+    pub(super) fn unfolded(&self) -> Vec<Refusal> {
+        let (text, mut found) = (&self.translation.text, Vec::new());
+        let mut events = parser(text).into_offset_iter().peekable();
+        while let Some((event, range)) = events.next() {
+            let label = match (event, events.peek()) {
+                (Event::Start(Tag::Heading { .. }), _) => &text[range.clone()],
+                (
+                    Event::Start(Tag::Paragraph | Tag::Item),
+                    Some((Event::Start(Tag::Strong | Tag::Emphasis), label)),
+                ) => &text[label.clone()],
+                (Event::Start(Tag::Paragraph), _) => {
+                    text[range.clone()].split_once(':').map_or("", |it| it.0)
+                }
+                _ => continue,
+            };
+            if !label.contains('<')
+                && names_a_solution(label)
+                && !self.folds.iter().any(|fold| fold.contains(&range.start))
+            {
+                found.push(self.refusal((range.start, UNFOLDED)));
+            }
+        }
+        found
     }
 
     pub(super) fn refusal(&self, (at, what): Place) -> Refusal {

@@ -160,6 +160,18 @@ fn a_solution_in_any_other_form_is_refused_with_its_line() {
 }
 
 #[test]
+fn a_solution_in_no_fold_gets_a_warning() {
+    let page = "## Solution\n\n> **Answer.** a\n\nSolution: a\n\nThe answer is: a\n\n## Answer times\n\n\
+                > [!solution]-\n> **Answer:** a\n\n> [!hint] Solution\n";
+    let fixture = Fixture::new(&[("src/a.md", page)]);
+    let lines = |solutions| {
+        let outline = crate::outline::Outline::read(fixture.project(), solutions).unwrap();
+        Vec::from_iter(outline.pages["a.md"].warnings.iter().filter_map(|it| it.line))
+    };
+    assert_eq!((lines(false), lines(true)), (vec![1, 3, 5], vec![]));
+}
+
+#[test]
 fn pictures_in_the_forms_of_editors_are_withheld_and_an_embedded_page_is_refused() {
     let page = "![[both.svg]]\n\n> [!solution]-\n> ![[a b.svg|9]] ![](b.svg) ![](c.svg =9x) ![[both.svg]]\n> [[b]]\n";
     let pictures = ["src/far/a b.svg", "src/far/b.svg", "src/c.svg", "src/both.svg", "src/b.md"];

@@ -11,6 +11,7 @@ use front::project::{Project, clean};
 use notes::html::Token;
 use notes::include::Expanded;
 use notes::page::{Page, parser};
+use notes::problem::Problem;
 use pulldown_cmark::{Event, Tag};
 
 use super::cut::Parts;
@@ -48,10 +49,14 @@ kept!(Uses { lines, linked, places });
 kept!(Withheld { secret, public });
 
 impl Withheld {
-    /// Returns the things that one page uses.
-    pub(crate) fn of(vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<Self> {
+    /// Returns the things that one page uses, and warnings about solutions that stay on it.
+    pub(crate) fn of(
+        vault: &Vault<'_>,
+        page: &Page,
+        expanded: &Expanded,
+    ) -> Result<(Self, Vec<Problem>)> {
         let mut withheld = Self::default();
-        withheld.add(vault, page, expanded).map(|()| withheld)
+        withheld.add(vault, page, expanded).map(|warnings| (withheld, warnings))
     }
 
     /// Joins the things of all pages, and adds the copies of pages.
@@ -72,9 +77,9 @@ impl Withheld {
         Ok(Self::of_all(&outline.cache.vault, outline.pages.values().map(|it| &it.withheld)))
     }
 
-    fn add(&mut self, vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<()> {
+    fn add(&mut self, vault: &Vault<'_>, page: &Page, expanded: &Expanded) -> Result<Vec<Problem>> {
         let (text, lines) = (dialects::visible(&expanded.text()), &expanded.lines);
-        let refused = |refusal| anyhow!(in_source(page, lines, &refusal));
+        let refused = |refusal| anyhow!("{}", in_source(page, lines, &refusal));
         let shown = Shown::of(vault, page.below_src(), &text).map_err(refused)?;
         let (parts, mut at) = (Parts::of(&text, shown.folds_in_source()), 0);
         for (line, visible) in lines.iter().zip(text.split_inclusive('\n')) {
@@ -89,7 +94,8 @@ impl Withheld {
             }
             at += visible.len();
         }
-        self.add_links(page, &shown).map_err(|at| refused(shown.refusal((at, EMBEDDED))))
+        self.add_links(page, &shown).map_err(|at| refused(shown.refusal((at, EMBEDDED))))?;
+        Ok(shown.unfolded().iter().map(|it| in_source(page, lines, it)).collect())
     }
 
     /// Adds the files and places of a page. The error is the offset of a page that a solution embeds.
