@@ -69,7 +69,8 @@ fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
         let space = r#"<mspace width="0.1667em" />"#;
         mathml = mathml.replace(&format!("{script}{space}<mi"), &format!("{space}{script}<mi"));
     }
-    Ok(latex::styled(mathml))
+    // Without the blank that the library omits in `\big(`, Markdown takes the tag for text.
+    Ok(latex::styled(mathml.replace("\"minsize=", "\" minsize=")))
 }
 
 /// Protects the text between the tags from the Markdown parser, and closes empty elements as HTML does.

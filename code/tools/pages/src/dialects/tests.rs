@@ -32,6 +32,7 @@ fn assert_shown(cases: &[(&str, &str)]) {
         for text in [text.to_owned(), text.replace('\n', "\r\n")] {
             let (mut html, (markdown, problems)) = (String::new(), translated(&text));
             push_html(&mut html, parser(&markdown));
+            assert!(!html.contains("&lt;m"), "{text} shows a tag of MathML: {html}");
             assert!(html.contains(expected) && problems.is_empty(), "{text}: {html} {problems:?}");
         }
     }

@@ -119,6 +119,15 @@ impl<'a> Vault<'a> {
         page.map(|page| page.text).unwrap_or_default()
     }
 
+    /// Returns whether a file is one in which Obsidian stores a drawing of Excalidraw.
+    pub(super) fn is_drawing(&self, file: &str) -> bool {
+        if !file.ends_with(".md") {
+            return false;
+        }
+        self.asked.borrow_mut().insert(Input::Files(format!("src/{file}")));
+        !property(&self.text(file), "excalidraw-plugin").is_empty()
+    }
+
     /// Returns the id of a place in a page: of the heading with this text or id, or of the block `^name`.
     pub(super) fn place(&self, page: &str, place: &str) -> Option<String> {
         let read = || {

@@ -63,7 +63,7 @@ fn link(
     let (name, place, label) = parts(inner);
     let named = || vault.find(page, name).or_else(|| vault.aliased(name)).unwrap_or_default();
     let file = if name.is_empty() { page } else { named() };
-    if is_embed && (name.ends_with(".excalidraw") || file.ends_with(".excalidraw.md")) {
+    if is_embed && (name.ends_with(".excalidraw") || vault.is_drawing(file)) {
         let export = |end| vault.find(page, &format!("{}{end}", name.trim_end_matches(".md")));
         let export = [".svg", ".png"].into_iter().find_map(export);
         if export.is_none() {
