@@ -11,7 +11,7 @@ use benches::{Figure, Section, Wanted, by_turns};
 
 /// The most processor time that a save may take under stock mdBook, as a multiple of the floor.
 const MOST: f64 = 2.5;
-const ROUNDS: usize = 7;
+const ROUNDS: usize = 5;
 const OWN_PAGES: usize = 500;
 /// The variable with which mdBook does not start our preprocessor.
 const WITHOUT: (&str, &str) = ("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", "[]");
@@ -51,6 +51,7 @@ pub(crate) fn measure() -> Result<(), String> {
             );
         }
         section.figures.extend(with_our_tool(&ours, &notebook, &|| save(&ours))?);
+        eprintln!("{notebook}: {:?}", Vec::from_iter(section.figures.iter().map(|it| it.median)));
     }
     section.finish("saving")
 }

@@ -40,7 +40,7 @@ impl Snapshot {
     }
 
     /// The interval at which the pages are looked at. A writer waits for these, and they are few.
-    pub const GLANCE: Duration = Duration::from_millis(50);
+    pub const GLANCE: Duration = Duration::from_millis(100);
 
     /// Waits until the files differ from this snapshot, and returns their new state.
     pub fn after_change(&self) -> Self {
@@ -50,7 +50,7 @@ impl Snapshot {
                 sleep(Self::GLANCE);
             }
             // An editor may empty a file before it writes it.
-            sleep(Self::GLANCE / 2);
+            sleep(Self::GLANCE / 4);
             let now = self.again();
             if now != *self {
                 return now;

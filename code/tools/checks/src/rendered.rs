@@ -51,8 +51,9 @@ fn different_alone(
     pages: &[Page],
     whole: &Path,
 ) -> Result<Vec<Problem>> {
-    // Every other page, so that each lacks its neighbours.
-    let names = pages.iter().step_by(2).map(|page| page.name.trim_start_matches("src/").to_owned());
+    // Half of the pages, with gaps of one page and of three.
+    let some = pages.iter().enumerate().filter(|(number, _)| [0, 2, 3, 4].contains(&(number % 8)));
+    let names = some.map(|(_, page)| page.below_src().to_owned());
     let names: Vec<String> = names.collect();
     let folder = project.target().join("checked-pages");
     let build = Build { folder: &folder, only: Some(&names), is_outdated: &|| false };

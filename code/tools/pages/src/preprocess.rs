@@ -3,6 +3,8 @@
 //! For the renderer `html` it takes each page through its steps (`steps.rs`), and writes the files that the pages load.
 //! For the renderer `test` it replaces each chapter by a test that runs its snippets (`chapters.rs`).
 
+mod partial;
+
 use std::io::{self, Read as _, Write as _};
 
 use anyhow::{Context as _, Result, bail};
@@ -17,9 +19,8 @@ use crate::outline::{self, Outline};
 use crate::settings::Settings;
 use crate::steps::Steps;
 use crate::{cards, chapters, dialects, previews, python, runs, solutions};
-
-/// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
-pub const ONLY: &str = "only";
+pub use partial::ONLY;
+use partial::is_wanted;
 
 /// The environment variable by which the server says that it stops mdBook if a page is saved during the build.
 pub const MAY_BE_ABANDONED: &str = "DISTSYS_BUILD_MAY_BE_ABANDONED";
@@ -112,8 +113,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let steps = Steps::new(&outline, &zoo, &withheld, settings.seed.unwrap_or(1));
     let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
     each_chapter(&mut book["items"], &mut |chapter| {
-        let page = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
-        let page = page.trim_start_matches("./");
+        let page = &page_of(chapter);
         rendered.extend(publish(chapter).zip(outline.pages.get(page).map(|facts| &facts.opening)));
         let content = chapter["content"].as_str().filter(|_| is_wanted(page, keys));
         let content = content.map(|content| steps.page(page, content, &mut files)).transpose()?;
@@ -123,12 +123,20 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let all = keys[ONLY].is_null();
     if all {
         files.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
+    } else {
+        partial::leave_out_the_rest(book, config)?;
     }
     python::add_module(project, &mut files)?;
     let is_served = !config["output"]["html"]["live-reload-endpoint"].is_null();
     beside::wait_for_turn(project, &settings, is_served)?;
     previews::write(project, &rendered, settings.address.as_deref())?;
     beside::write(project, &files, all).map(|()| contents)
+}
+
+/// Returns the path of a chapter's file below `src/`.
+fn page_of(chapter: &Value) -> String {
+    let path = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
+    path.trim_start_matches("./").to_owned()
 }
 
 /// Gives a chapter a path that mdBook can link to, and returns it.
@@ -147,13 +155,6 @@ fn text_of(value: &Value) -> Option<String> {
     }
 }
 
-/// Returns whether the reader waits for this page. `cargo book serve` sets the key [`ONLY`] after an edit; mdBook then
-/// renders the other pages empty, which takes no time, and the tool takes over only those that it asked for.
-fn is_wanted(page: &str, keys: &Value) -> bool {
-    let Some(wanted) = keys[ONLY].as_array() else { return true };
-    wanted.iter().any(|wanted| wanted == page)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -163,13 +164,6 @@ mod tests {
         let keys = json!({ "seed": 7, "site-url": "/notes/" });
         let settings = Settings::with_keys(|name| text_of(&keys[name])).unwrap();
         assert_eq!((settings.seed, settings.site_url.as_deref()), (Some(7), Some("/notes/")));
-    }
-
-    #[test]
-    fn after_an_edit_only_the_edited_pages_are_prepared() {
-        let keys = json!({ ONLY: ["a/b.md"] });
-        assert!(is_wanted("a/b.md", &keys) && !is_wanted("b.md", &keys));
-        assert!(is_wanted("b.md", &json!({})), "without the key, all are");
     }
 
     #[test]
