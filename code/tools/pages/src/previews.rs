@@ -3,14 +3,12 @@
 //! The tags belong in the head of a page, which a preprocessor cannot change. But mdBook reads its theme after the
 //! preprocessors have run, so this step writes the theme's template for the head.
 
-use std::collections::BTreeMap;
-
 use anyhow::{Context as _, Result};
 use figures::drawing::escape;
 use front::project::Project;
 use notes::page::parser;
 use pulldown_cmark::{Event, Tag, TagEnd};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::cache::kept;
 use crate::{beside, dialects};
@@ -60,38 +58,24 @@ fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String {
         text += &tag("image", &literal(&format!("{address}/{PICTURE}")));
         text += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
     }
-    let tags = |(path, Opening { title, paragraph }): &Rendered<'_>| {
-        let or = |text: &Option<String>, other: &str| text.as_deref().map_or(other.into(), literal);
-        let file = path
-            .trim_start_matches("./")
-            .trim_end_matches(".md")
-            .replace('\\', "/")
-            .replace(' ', "%20");
-        let url = address.map(|address| tag("url", &literal(&format!("{address}/{file}.html"))));
-        tag("title", &or(title, "{{ chapter_title }}"))
-            + &tag("description", &or(paragraph, "{{ description }}"))
-            + &url.unwrap_or_default()
+    let entry = |(path, Opening { title, paragraph }): &Rendered<'_>| {
+        let file = path.trim_start_matches("./").trim_end_matches(".md").replace('\\', "/");
+        let url = address.map(|address| format!("{address}/{}.html", file.replace(' ', "%20")));
+        json!([title, paragraph, &url].map(|text| text.as_deref().map(literal)))
     };
     // mdBook renders the first page a second time, as index.html.
-    let index = pages.first().map(|first| ("index.md", tags(first)));
-    let all: BTreeMap<_, _> =
-        pages.iter().map(|page| (&*page.0, tags(page))).chain(index).collect();
-    text + &choice(&Vec::from_iter(all))
-}
-
-/// Returns the template that picks a page's tags from a sorted list. mdBook evaluates it for every page, so it is a
-/// binary search.
-fn choice(pages: &[(&str, String)]) -> String {
-    match pages.split_at(pages.len() / 2) {
-        (_, []) => String::new(),
-        ([], [(path, tags), ..]) => {
-            format!("{{{{#if (eq path {})}}}}\n{tags}{{{{/if}}}}\n", json!(path))
-        }
-        (before, rest @ [(path, _), ..]) => {
-            let (path, before, rest) = (json!(path), choice(before), choice(rest));
-            format!("{{{{#if (lt path {path})}}}}\n{before}{{{{else}}}}\n{rest}{{{{/if}}}}\n")
-        }
-    }
+    let index = pages.first().map(|first| ("index.md".to_owned(), entry(first)));
+    let table =
+        Value::from_iter(pages.iter().map(|page| (page.0.clone(), entry(page))).chain(index));
+    let or = |number: u8, other: &str| {
+        format!(
+            "{{{{#if this.[{number}]}}}}{{{{{{this.[{number}]}}}}}}{{{{else}}}}{{{{@root.{other}}}}}{{{{/if}}}}"
+        )
+    };
+    let tags = tag("title", &or(0, "chapter_title")) + &tag("description", &or(1, "description"));
+    let url = address.map(|_| tag("url", "{{{this.[2]}}}")).unwrap_or_default();
+    // One table, because Handlebars takes seconds to read a condition for each of some hundred pages.
+    text + &format!("{{{{#with (lookup {table} path)}}}}\n{tags}{url}{{{{/with}}}}\n")
 }
 
 fn tag(property: &str, content: &str) -> String {
@@ -171,9 +155,7 @@ mod tests {
         let published = template(&pages, Some("https://example.org/notes"));
         for wanted in [
             tag("image", "https://example.org/notes/preview.png"),
-            tag("url", "https://example.org/notes/my%20a.html"),
-            tag("title", "&quot;&#123;&#123;a}}&quot;"),
-            tag("description", "{{ description }}"),
+            r#""my a.md":["&quot;&#123;&#123;a}}&quot;",null,"https://example.org/notes/my%20a.html"]"#.into(),
         ] {
             assert!(published.contains(&wanted), "{wanted} is not in {published}");
         }
