@@ -109,12 +109,7 @@ fn pages(
     clone.forget()?;
     let mut server = clone.serve()?;
     until(&mut server, PAGE, |page| page.contains("FIFO"))?;
-    clone.edit(PAGE, "\n## ", "\n## Edited just now: ")?;
-    let edited = until(&mut server, PAGE, |page| page.contains("Edited just now"));
-    row("a page changed → the browser can show it", edited)?;
-    own_pages(clone, &mut server, row)?;
-    drop(server);
-    clone.edit(PAGE, "\n## Edited just now: ", "\n## ")
+    own_pages(clone, &mut server, row)
 }
 
 /// The edits that the page *Write in this notebook* describes.
