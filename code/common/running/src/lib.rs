@@ -58,15 +58,10 @@ fn own_folder(program: &Path) -> PathBuf {
     all.join(process::id().to_string())
 }
 
-/// Returns whether a process is known to have ended. Only Unix tells.
-pub fn has_ended(process: u32) -> bool {
-    let probe = || process::Command::new("sh").args(["-c", &format!("kill -0 {process}")]).output();
-    cfg!(unix) && probe().is_ok_and(|probe| !probe.status.success())
-}
-
 fn may_remove(folder: &Path, owner: u32) -> bool {
     if cfg!(unix) {
-        return has_ended(owner);
+        let probe = process::Command::new("sh").args(["-c", &format!("kill -0 {owner}")]).output();
+        return probe.is_ok_and(|probe| !probe.status.success());
     }
     // Windows itself refuses to remove a running program, but a new copy may be about to start.
     let age = fs::metadata(folder).and_then(|it| it.modified()).map(|time| time.elapsed());

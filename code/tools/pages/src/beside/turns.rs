@@ -53,12 +53,18 @@ fn is_in_the_way(claim: &Path, settings: &str) -> bool {
     let age = fs::metadata(claim).and_then(|it| it.modified()).map(|time| time.elapsed());
     let (Ok(age), Ok(text)) = (age, fs::read_to_string(claim)) else { return false };
     let age = age.unwrap_or_default().as_secs();
-    if age > 10 * LONG || process.is_some_and(running::has_ended) {
+    if age > 10 * LONG || process.is_some_and(has_ended) {
         let _ = fs::remove_file(claim);
         return false;
     }
     let (seconds, theirs) = text.split_once(' ').unwrap_or_default();
     theirs != settings && age < seconds.parse().unwrap_or(SHORT)
+}
+
+/// Returns whether a process is known to have ended. Only Unix tells.
+fn has_ended(process: u32) -> bool {
+    let probe = || process::Command::new("sh").args(["-c", &format!("kill -0 {process}")]).output();
+    cfg!(unix) && probe().is_ok_and(|probe| !probe.status.success())
 }
 
 /// Returns the process of mdBook. `cargo run` and `cargo book` have replaced themselves by this program.
