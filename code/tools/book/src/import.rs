@@ -96,7 +96,8 @@ fn copy(from: &Path, to: &Path, report: &mut Vec<String>) -> Result<()> {
         }
     }
     report.extend(
-        (count > 0).then(|| format!("Copied {count} files to {}; edit them there.", to.display())),
+        (count > 0)
+            .then(|| format!("New files in {}, where you edit them: {count}.", to.display())),
     );
     Ok(())
 }

@@ -276,6 +276,16 @@ fn no_edit_and_no_accident_leaves_a_stale_page() {
 
 #[test]
 #[ignore = "needs mdBook"]
+fn a_page_that_mdbook_drops_from_the_summary_is_named() {
+    let notebook = Notebook::new();
+    let summary = "- [A](n/a.md)\n    - [B](n/b.md)\n<!-- - [R](n/run.md) -->\n    - [C](n/c.md)\n";
+    fs::write(notebook.path("src/SUMMARY.md"), summary).unwrap();
+    let warnings = notebook.build(&Settings::new(), "site").remove(Path::new("warnings")).unwrap();
+    assert!(String::from_utf8_lossy(&warnings).contains("mdBook leaves out n/c.md"));
+}
+
+#[test]
+#[ignore = "needs mdBook"]
 fn a_build_with_solutions_waits_while_one_without_is_rendered() {
     let (notebook, hidden) = (Notebook::new(), Settings::from([HIDDEN]));
     // mdBook waits for the end of the preprocessor's output, which a second process holds open.

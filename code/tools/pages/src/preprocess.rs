@@ -5,6 +5,7 @@
 
 mod partial;
 
+use std::collections::BTreeSet;
 use std::io::{self, Read as _, Write as _};
 
 use anyhow::{Context as _, Result, bail};
@@ -120,6 +121,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         contents.push(content.unwrap_or_else(|| json!("").to_string()));
         Ok(())
     })?;
+    warn_about_lost_pages(&outline, book)?;
     let all = keys[ONLY].is_null();
     if all {
         files.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
@@ -131,6 +133,22 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     beside::wait_for_turn(project, &settings, is_served)?;
     previews::write(project, &rendered, settings.address.as_deref())?;
     beside::write(project, &files, all).map(|()| contents)
+}
+
+/// Warns if mdBook has not read all of SUMMARY.md, which it does not report.
+fn warn_about_lost_pages(outline: &Outline<'_>, book: &mut Value) -> Result<()> {
+    let mut built = BTreeSet::new();
+    each_chapter(&mut book["items"], &mut |chapter| {
+        built.insert(page_of(chapter));
+        Ok(())
+    })?;
+    if let Some(page) = outline.course.pages.iter().find(|page| !built.contains(*page)) {
+        eprintln!(
+            "warning: src/SUMMARY.md: mdBook leaves out {page}, and perhaps the pages after it: a comment or a text \
+             above its line ends the list, unless it is indented like the items"
+        );
+    }
+    Ok(())
 }
 
 /// Returns the path of a chapter's file below `src/`.

@@ -72,7 +72,7 @@ fn a_folder_from_outside_is_copied_and_no_file_is_replaced() {
     let ((report, summary), src) = (import(&fixture, "vault"), fixture.project().src());
     for said in [
         "a.md is not replaced",
-        "Copied 4 files",
+        "edit them: 4.",
         "Excalidraw",
         "old.md is not listed, because it is not text",
         "draft",

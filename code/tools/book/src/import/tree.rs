@@ -107,7 +107,10 @@ fn leaf(name: &str, page: Option<(String, &str)>) -> Node {
     let title = page.as_ref().and_then(|(_, text)| {
         let (headings, text_above) = (headings(text), without_front_matter(text));
         let is_title = |it: &&Heading| {
-            let is_first = text_above.lines().take(it.line - 1).all(|line| line.trim().is_empty());
+            let is_first = text_above
+                .lines()
+                .take(it.line - 1)
+                .all(|line| ["", "[toc]"].contains(&&*line.trim().to_lowercase()));
             let is_alone = it.level == 1 && headings.iter().skip(1).all(|other| other.level > 1);
             // A name with blanks is a title already, as in Obsidian, and the heading may be that of a part.
             let fits = !name.contains(' ') || it.text.starts_with(name);

@@ -6,6 +6,7 @@ use notes::dialects::{Formula, formulas};
 
 /// Commands that move an argument. Those that begin their group with a private character get one of the [`STYLES`].
 const MACROS: &str = "\\def\\tag#1{\\qquad(#1)}\\def\\label#1{}\\def\\nonumber{}\\def\\notag{}\
+    \\def\\small{}\\def\\normalsize{}\\def\\large{}\\def\\Large{}\\def\\LARGE{}\\def\\huge{}\
     \\def\\set#1{\\{#1\\}}\\def\\boxed#1{{\\text{\u{e000}}#1}}\\def\\fbox#1{\\boxed{\\text #1}}\
     \\def\\textsc#1{{\\text{\u{e001}}\\text #1}}\\def\\cancel#1{{\\text{\u{e002}}#1}}";
 const STYLES: [(char, &str); 3] = [
@@ -19,7 +20,7 @@ const STYLES: [(char, &str); 3] = [
 const SYNONYMS: &str = r"space=; newline=\ mod=quad\operatorname{mod} argmin=operatorname{argmin} argmax=operatorname{argmax}
     N=mathbb{N} Z=mathbb{Z} R=mathbb{R} Bbb=mathbb bold=mathbf bm=boldsymbol mbox=text rarr=rightarrow larr=leftarrow
     Rarr=Rightarrow Larr=Leftarrow empty=emptyset exist=exists infin=infty sub=subset sube=subseteq and=land or=lor
-    lang=langle rang=rangle Set=set emph=textit textnormal=text";
+    lang=langle rang=rangle textup=text part=partial cross=times Set=set emph=textit textnormal=text";
 /// The commands that stand between their arguments, and those that take the same arguments after them.
 const INFIX: [(&str, &str); 2] = [(r"\over", r"\frac"), (r"\choose", r"\binom")];
 /// The commands that define others.
@@ -98,7 +99,10 @@ pub(super) fn of(formula: &Formula) -> String {
         Some(number) if number.ends_with(|c: char| c.is_ascii_digit()) => format!("{number}\\%"),
         _ => part.to_owned(),
     };
-    latex.replace(r"\operatorname*", r"\operatorname").split_inclusive('%').map(percent).collect()
+    // The library takes the name of an operator for plain text.
+    let latex = latex.replace(r"\operatorname*", r"\operatorname");
+    let latex = latex.replace(r"op{\arg\m", "op{argm").replace(r"name{\arg\m", "name{argm");
+    latex.split_inclusive('%').map(percent).collect()
 }
 
 /// Returns the commands whose names are words, each with its offset and its backslash.

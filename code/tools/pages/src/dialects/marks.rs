@@ -1,5 +1,6 @@
 //! The small marks of Typora and Obsidian within a line. Each rule leaves alone what only looks like its mark.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use notes::dialects::between;
@@ -14,6 +15,7 @@ const LEFT_OPEN: &str =
 pub(super) fn translate(parsed: &Parsed<'_>, changes: &mut Changes) {
     addresses(parsed, changes);
     highlights(parsed.markdown, changes);
+    bold(parsed, changes);
     // The parser's own scripts cannot begin within a word, which is where Typora's stand.
     scripts(parsed, '~', "sub", changes);
     scripts(parsed, '^', "sup", changes);
@@ -79,6 +81,32 @@ fn highlights(text: &str, changes: &mut Changes) {
         if !text[start..end].contains('\n') && !text[..end - 2].ends_with(' ') {
             changes.edit(start..start + 2, "<mark>");
             changes.edit(end - 2..end, "</mark>");
+        }
+    }
+}
+
+/// Makes `**注意：**这里` bold. Markdown wants a blank after the punctuation, which Chinese and Japanese do not write.
+fn bold(parsed: &Parsed<'_>, changes: &mut Changes) {
+    let text = parsed.markdown;
+    let raw = BTreeSet::from_iter(parsed.signs('*').filter(|at| text[*at..].starts_with("**")));
+    // Of several such marks in a line, the parser may have paired the wrong ones.
+    let paired = parsed.events.iter().filter(|it| matches!(it.0, Event::Start(Tag::Strong)));
+    let paired = paired.flat_map(|(_, range)| [range.start, range.end - 2]);
+    let mut marks =
+        Vec::from_iter(paired.filter(|at| text[*at..].starts_with('*')).chain(raw.clone()));
+    marks.sort_unstable();
+    let is_punctuation = |c: char| !c.is_ascii() && !c.is_alphanumeric();
+    for line in marks.chunk_by(|a, b| !text[*a..*b].contains('\n')) {
+        let inner = |pair: &[usize]| {
+            text.get(pair[0] + 2..*pair.get(1)?).filter(|it| !it.is_empty() && it.trim() == *it)
+        };
+        let Some(parts) = line.chunks(2).map(inner).collect::<Option<Vec<_>>>() else { continue };
+        let is_refused =
+            |part: &&str| part.starts_with(is_punctuation) || part.ends_with(is_punctuation);
+        if line.iter().any(|at| raw.contains(at)) && parts.iter().any(is_refused) {
+            for (at, tag) in line.iter().zip(["<strong>", "</strong>"].into_iter().cycle()) {
+                changes.edit(*at..at + 2, tag);
+            }
         }
     }
 }

@@ -22,6 +22,14 @@ pub(super) fn translate(formulas: &[Formula], mut macros: Macros, changes: &mut 
                 let why = explained(why, &macros, &latex);
                 let what = format!("the formula `{start}` is shown as text: {why}");
                 changes.warn(formula.range.start, what);
+                // Markdown would swallow its backslashes and underscores.
+                if formula.latex.contains('\\') {
+                    let sign = if formula.is_block { "$$" } else { "$" };
+                    changes.edit(
+                        formula.range.clone(),
+                        literal(&[sign, &formula.latex, sign].concat()),
+                    );
+                }
             }
         }
     }
@@ -68,6 +76,10 @@ fn rendered(latex: &str, display_mode: DisplayMode) -> Result<String, String> {
     for script in ["<msub>", "<msup>", "<msubsup>", "<munder>", "<mover>", "<munderover>"] {
         let space = r#"<mspace width="0.1667em" />"#;
         mathml = mathml.replace(&format!("{script}{space}<mi"), &format!("{space}{script}<mi"));
+    }
+    let mut names = mathml.split("</mi>").filter_map(|part| part.rsplit_once("<mi")).map(|it| it.1);
+    if let Some((_, command)) = names.find_map(|name| latex::commands(name).next()) {
+        return Err(format!("the name of an operator cannot have a command, such as {command}"));
     }
     // Without the blank that the library omits in `\big(`, Markdown takes the tag for text.
     Ok(latex::styled(mathml.replace("\"minsize=", "\" minsize=")))

@@ -92,6 +92,7 @@ fn formulas_are_found_where_editors_find_them() {
         (r"$\newcommand{\hb}{\to} a \hb b$", "<mo>→</mo><mi>b</mi>"),
         (r"M13 $ a \to b $ and $f$1", "</math> and <math"),
         (r"$\Big{(} \Set{a} \bigr{\rangle} \bigcup{b}$", "⟩</mo>"),
+        (r"$\large \mathop{\arg\min}_x \textup{a}$", "argmin</mi>"),
         ("$99.9%$", "%"),
     ]);
 }
@@ -121,6 +122,8 @@ fn the_marks_and_paths_of_typora_and_obsidian_are_shown() {
         ("> > [!tip] Q\n> lazy", "</strong></p>\n<p>lazy</p>\n</blockquote>\n</blockquote>"),
         ("[[vault/m/Bo's page]]", "href=\"../m/Bo_27s%20page.md\""),
         ("![[d.excalidraw|9]]", "src=\"../img/d.excalidraw.svg\""),
+        ("**注意：**这里**“a”**b", "<strong>注意：</strong>这里<strong>“a”</strong>b"),
+        ("<a name=\"Fig 2\"></a> [it](#Fig 2)", "<a href=\"#Fig%202\">it"),
         ("- [/] half", "checked"),
         ("List<Entry> of <b>a</b>", "List&lt;Entry&gt; of <b>a"),
         ("<div>%%private%% ==a==</div>", "<div> <mark>a</mark></div>"),
@@ -143,6 +146,7 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         ("[!note] a", "must begin a quotation"),
         ("![[e.excalidraw]]", "export it"),
         ("[[x/Bo's page]]", "leads nowhere"),
+        (r"$\operatorname{\alpha}$", r"such as \alpha"),
         ("![[a]]", "only pictures are embedded"),
         ("<img src=\"gone.png\">", "gone.png leads nowhere"),
         ("![](/Users/me/my gone.png)", "gone.png leads nowhere"),
@@ -156,6 +160,7 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         };
         assert!(what.contains(named) && what.contains("dollar") == (text == "$a#b$"), "{what}");
     }
+    assert_eq!(translated(r"$\no_a$").0, "&#36;&#92;no&#95;a&#36;");
     assert_eq!(translated("a\n\n:::info\nb\n:::\n").0, "a\n\n\\:::info\nb\n\\:::\n");
 }
 
@@ -250,7 +255,7 @@ fn the_pages_of_the_course_do_not_change() {
 #[test]
 fn random_markup_leaves_the_text_around_it() {
     let parts: Vec<_> =
-        "$,$$,\n,\r\n,> ,[!a]-,[[,]],!,|,é,a,#, ,`,\\,{,},^,<,- ,\t,~,^[,],](,),\\(,\\),\\over ,\\def\\a,:,:::,http://,=,<p>,.png"
+        "$,$$,\n,\r\n,> ,[!a]-,[[,]],!,|,é,a,#, ,`,\\,{,},^,<,- ,\t,~,^[,],](,),\\(,\\),\\over ,\\def\\a,:,:::,http://,=,**,：,<p>,.png"
         .split(',').collect();
     let (fixture, mut seed) = (notebook(""), 1_u32);
     let vault = Vault::new(fixture.project());

@@ -128,7 +128,7 @@ impl<'a> Vault<'a> {
         !property(&self.text(file), "excalidraw-plugin").is_empty()
     }
 
-    /// Returns the id of a place in a page: of the heading with this text or id, or of the block `^name`.
+    /// Returns the id of a place in a page: of the heading or anchor with this text or id, or of the block `^name`.
     pub(super) fn place(&self, page: &str, place: &str) -> Option<String> {
         let read = || {
             let page = Page { name: String::new(), path: "".into(), text: self.text(page) };
@@ -139,7 +139,9 @@ impl<'a> Vault<'a> {
             let blocks = page.text.lines().filter_map(block_id);
             let blocks = blocks.map(|(name, id)| (key(name), id));
             let ids = page.ids().into_iter().rev().map(|id| (key(&id), id));
-            named.chain(blocks).chain(ids).collect()
+            let anchors = page.text.split("<a name=\"").skip(1).filter_map(|it| it.split_once('"'));
+            let anchors = anchors.map(|(name, _)| (key(name), name.replace(' ', "%20")));
+            named.chain(anchors).chain(blocks).chain(ids).collect()
         };
         self.asked.borrow_mut().insert(Input::Files(format!("src/{page}")));
         self.places.borrow_mut().entry(page.into()).or_insert_with(read).get(&key(place)).cloned()

@@ -72,8 +72,8 @@ impl<'a> Shown<'a> {
                 }
                 _ => continue,
             };
-            if !label.contains('<')
-                && names_a_solution(label)
+            if !label.contains("callout-title")
+                && names_a_solution(&without_tags(label))
                 && !self.folds.iter().any(|fold| fold.contains(&range.start))
             {
                 found.push(self.refusal((range.start, UNFOLDED)));
@@ -152,10 +152,13 @@ fn is_unmarked(text: &str, tokens: &[(Token, Range<usize>)]) -> bool {
     let is_end = |token: &Token| matches!(token, Token::End { name } if name == "summary");
     let end = rest.iter().take(TAGS_IN_A_TITLE).find(|(token, _)| is_end(token));
     let title = end.and_then(|(_, end)| text.get(start.end..end.start)).unwrap_or_default();
-    let without_tags = title.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1));
     name == "summary"
         && !["hint", "check"].iter().any(|class| has_class(fold, class))
-        && looks_like_a_solution(&String::from_iter(without_tags))
+        && looks_like_a_solution(&without_tags(title))
+}
+
+fn without_tags(html: &str) -> String {
+    html.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1)).collect()
 }
 
 /// The greatest number of tags within a summary that is read.

@@ -104,6 +104,7 @@ fn a_solution_without_its_class_is_refused() {
         ("<details>", "Solution"),
         ("<details class=\"soluton\">", "<b>Show answer</b>"),
         ("<details open>", "Solution to exercise 24"),
+        ("<details>", "Click here to see the answer"),
     ] {
         let refused = without_solutions(&fold(tag, title)).unwrap_err();
         assert_eq!(refused.what, folds::UNMARKED, "{tag} {title}");
@@ -161,7 +162,7 @@ fn a_solution_in_any_other_form_is_refused_with_its_line() {
 
 #[test]
 fn a_solution_in_no_fold_gets_a_warning() {
-    let page = "## Solution\n\n> **Answer.** a\n\nSolution: a\n\nThe answer is: a\n\n## Answer times\n\n\
+    let page = "## Solution\n\n> **Answer.** a\n\n<font color=red>Solution: a</font>\n\nThe answer is: a\n\n## Answer times\n\n\
                 > [!solution]-\n> **Answer:** a\n\n> [!hint] Solution\n";
     let fixture = Fixture::new(&[("src/a.md", page)]);
     let lines = |solutions| {

@@ -29,7 +29,8 @@ pub(super) fn looks_like_a_solution(title: &str) -> bool {
     let words = words(title);
     let is_short = words.len() <= 3 && mentions_a_solution(title);
     let begins_so = words.iter().take(2).any(|word| word.starts_with("solution"));
-    names_a_solution(title) || (!title.contains('?') && (is_short || begins_so))
+    let ends_so = words.last().is_some_and(|word| NAMES.contains(&&**word));
+    names_a_solution(title) || (!title.contains('?') && (is_short || begins_so || ends_so))
 }
 
 pub(super) fn mentions_a_solution(title: &str) -> bool {
