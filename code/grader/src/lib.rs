@@ -6,8 +6,8 @@
 //! nodes are made of and what they send is their own affair; the grader sees what is asked of them,
 //! what they tell, and the facts that they report.
 //!
-//! The builder's code runs in processes of its own (`pool.rs`), which may panic, loop for ever or run
-//! out of memory. The mutants of the zoo go through the same steps (`judge.rs`), and show what they find.
+//! The folders follow a solution on its way: `solution`, `trials`, `verdict`, `report`, `workers` and `cli`. Each imports
+//! only those before it. `README.md` is the map.
 
 /// Prints a line, unless the output is closed, as by `| head -1`. The grading then goes on, because cargo would report
 /// an early end as a failed test.
@@ -18,59 +18,35 @@ macro_rules! println {
     }};
 }
 
-mod above;
-mod assumptions;
-mod budget;
-mod director;
-mod ending;
-mod evidence;
-mod explain;
-mod failed;
-mod failure;
-mod focus;
+mod cli;
 #[doc(hidden)]
 pub mod foreign;
-mod hint;
-mod judge;
-mod labels;
-mod limits;
-mod live;
-mod own_build;
-mod own_tests;
-mod plan;
-mod player;
-mod pool;
-mod program;
-mod quiet_timers;
 mod report;
-mod shown;
-mod smallest;
-mod stale;
-mod task;
+mod solution;
 mod trials;
-mod watch;
+mod verdict;
+mod workers;
 
-pub use assumptions::excuse;
-pub use budget::Cost;
-pub use evidence::Finding;
-pub use explain::{Explained, explain};
-pub use judge::{Failure, Grade, OnStep, Why, grade, judge, judged};
-pub use labels::with_own_labels;
-pub use live::{last_failure, limit_this_process, parameters_in_grading};
-pub use own_tests::{Named, OwnTests};
-pub use plan::{Effort, Plan};
-#[doc(hidden)]
-pub use player::InProcess as Here;
-pub use player::{InProcess, Limited, Player};
-pub use shown::Shown;
-pub use task::{Answer, Task};
+pub use cli::live::{last_failure, limit_this_process, parameters_in_grading};
+pub use cli::own_tests::{Named, OwnTests};
+pub use report::explain::{Explained, explain};
+pub use solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
+pub use solution::labels::with_own_labels;
 pub use trials::Situation;
-pub use watch::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, watched};
+pub use trials::assumptions::excuse;
+pub use trials::plan::{Effort, Plan};
+pub use trials::watched::watched;
+pub use verdict::judge::{Failure, Grade, OnStep, Why, grade, judge, judged};
+pub use verdict::task::{Answer, Cost, Finding, Player, Shown, Task};
+#[doc(hidden)]
+pub use workers::player::InProcess as Here;
+pub use workers::player::{InProcess, Limited};
 
-use distsys::scenarios::{Scenario, scenarios};
-use own_build::Caller;
+use cli::own_build::{self, Caller};
+use cli::program;
+use distsys::scenarios::Scenario;
 use std::process::ExitCode;
-use templates::Template;
+use workers::pool;
 
 /// The `main` of the tests: grades the scenario, says how that went, and fails if a step does.
 pub fn test(scenario: Scenario) -> ExitCode {
@@ -78,7 +54,7 @@ pub fn test(scenario: Scenario) -> ExitCode {
     if pool::is_worker() {
         return pool::work(&scenario);
     }
-    ended(report::grade(&scenario, Caller::Grade))
+    ended(cli::grade::grade(&scenario, Caller::Grade))
 }
 
 /// The option with which the tests of a project start its program, so that the nodes are compiled only once.
@@ -92,7 +68,7 @@ pub fn run(scenario: Scenario) -> ExitCode {
         return pool::work(&scenario);
     }
     if std::env::args_os().nth(1).is_some_and(|argument| argument == GRADE) {
-        return ended(report::grade(&scenario, Caller::Program));
+        return ended(cli::grade::grade(&scenario, Caller::Program));
     }
     ended(own_build::ensure(Caller::Program).and_then(|()| program::run(&scenario)))
 }
@@ -107,12 +83,6 @@ fn ended(all_is_well: Result<bool, String>) -> ExitCode {
             ExitCode::from(2)
         }
     }
-}
-
-/// The worked solution of a template.
-fn worked(template: &Template) -> Result<Scenario, String> {
-    let worked = scenarios().into_iter().find(|it| it.name == template.scenario);
-    worked.map(watched).ok_or_else(|| format!("there is no scenario {}", template.scenario))
 }
 
 /// The old name of [`OnStep`].

@@ -8,7 +8,7 @@ mod votes;
 
 use self::clients::{Log, Store};
 use super::{Situation, Trials};
-use crate::director::{Director, Steered};
+use crate::trials::director::{Director, Steered};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{FaultMenu, Network};
 use templates::Runs::{self, Crashes, Cut, Lossy};

@@ -1,6 +1,6 @@
 //! What scripts for Raft observe of a cluster, and the moves that they share.
 
-use crate::director::{Director, Halt, Steered};
+use crate::trials::director::{Director, Halt, Steered};
 use distsys::facts::{COMMIT_LENGTH, Fact, FactValue, LOG};
 use distsys::layer::{MILLIS, NodeId, Time};
 

@@ -1,7 +1,7 @@
 //! The runs for two-phase commit and commit wait.
 
 use super::{Situation, Trials};
-use crate::director::{Director, Steered};
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D};
 use distsys::scenarios::{Run, Scenario};

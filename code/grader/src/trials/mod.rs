@@ -3,6 +3,11 @@
 //! None of them may rely on how a solution names or sets its timers, on what its packets look like, or on what it
 //! stores when. A situation that neither luck nor the guided search reaches reliably is steered by a [`Director`].
 
+pub(crate) mod assumptions;
+mod director;
+pub(crate) mod plan;
+pub(crate) mod watched;
+
 mod beyond_raft;
 mod broadcasts;
 mod cluster;
@@ -12,8 +17,7 @@ mod raft;
 mod registers;
 mod shared_data;
 
-use crate::director::{Director, Halt, Steered};
-use crate::task::Answer;
+use director::{Director, Halt, Steered};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Fault;
 use templates::Runs;
@@ -78,7 +82,7 @@ pub struct Situation {
     /// The parameters of the scenario.
     pub(crate) parameters: &'static [(&'static str, u64)],
     /// The script. It calls [`Director::reached`] if it gets there.
-    pub(crate) script: fn(&mut Director) -> Steered,
+    script: fn(&mut Director) -> Steered,
 }
 
 /// The number of seeds with which a script tries to reach its situation, for one run.
@@ -90,7 +94,7 @@ impl Situation {
         &self,
         scenario: &Scenario,
         number: u64,
-        tell: &mut dyn FnMut(Answer),
+        tell: &mut dyn FnMut(&Run),
     ) -> Result<(Run, bool), String> {
         let first = number / self.runs * self.runs * TRIES + number % self.runs;
         let mut seeds = (0..TRIES).map(|attempt| first + attempt * self.runs).peekable();

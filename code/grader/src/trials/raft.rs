@@ -4,7 +4,7 @@ mod elections;
 mod logs;
 
 use super::{Situation, Trials};
-use crate::director::BOUND;
+use crate::trials::director::BOUND;
 use distsys::layer::{MILLIS, NodeId};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{Fate, PacketId, Script, Synchrony};

@@ -1,7 +1,7 @@
 //! The runs for the registers: quorums, ABD, and compare-and-swap.
 
 use super::{Situation, Trials};
-use crate::director::{Director, Steered};
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D, E};
 use distsys::scenarios::{Parameter, Run, Scenario};

@@ -19,8 +19,8 @@ const READERS: [&str; 9] = [
 /// The files that may search, with the number of places that do, and the reason.
 const ALLOWED: &[(&str, usize, &str)] = &[
     ("examples/ex15_which_implies_which.rs", 1, "looks for a name in a list, not in a text"),
-    ("grader/src/above.rs", 2, "tidies a finished label, and splits a sentence of its own"),
-    ("grader/src/ending.rs", 1, "looks for a node's name in an explanation"),
+    ("grader/src/report/above.rs", 2, "tidies a finished label, and splits a sentence of its own"),
+    ("grader/src/report/ending.rs", 1, "looks for a node's name in an explanation"),
     ("live/lab/src/labs/cases.rs", 2, "finds the key `title` in a map whose texts are all its own"),
     ("live/lab/src/look.rs", 1, "hides lines of a node's state"),
     ("src/figures/held.rs", 1, "finds Raft's rejection, which only decides how a receipt is drawn"),

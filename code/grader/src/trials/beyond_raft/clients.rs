@@ -1,7 +1,7 @@
 //! The requests that scripts make of a log and of a store, and the moves that they share.
 
-use crate::director::{Director, Halt, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Halt, Steered};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::node::names::{A, B, C};
 use distsys::sim::printed::{Entry, Printed, satisfies};

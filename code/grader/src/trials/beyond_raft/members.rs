@@ -5,8 +5,8 @@ use super::clients::{
 };
 use super::reads::go_on;
 use super::snapshots::installed;
-use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D, E};
 

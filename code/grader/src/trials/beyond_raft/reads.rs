@@ -1,8 +1,8 @@
 //! Situations in which a read can miss a committed entry.
 
 use super::clients::{Clients, begin, commit, level};
-use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId};
 
 /// Waits until one of these nodes leads, and lets it commit a change. Returns this node.

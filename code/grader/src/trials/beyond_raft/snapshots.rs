@@ -2,8 +2,8 @@
 
 use super::clients::{Clients, Log, MEMBERS, begin, commit, level, outrun, probe, replaced};
 use super::reads::go_on;
-use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::sim::Fault;
 

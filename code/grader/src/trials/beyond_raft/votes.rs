@@ -4,8 +4,8 @@
 use super::clients::{Clients, Log, begin, commit, outrun};
 use super::reads::go_on;
 use super::snapshots::installed;
-use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::NodeId;
 use distsys::node::names::D;
 

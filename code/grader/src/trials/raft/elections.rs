@@ -1,7 +1,7 @@
 //! Scripts about votes. None says which node plays which part: the first whose term rises is the first candidate.
 
-use crate::director::{Director, Halt, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Halt, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::sim::Fault;
 

@@ -1,8 +1,8 @@
 //! Scripts about logs and commits.
 
 use super::elections::require;
-use crate::director::{Director, Steered};
 use crate::trials::cluster::MOMENT;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::sim::Fault;
 

@@ -1,7 +1,7 @@
 //! Situations of the eventually consistent store.
 
-use crate::director::{Director, Steered};
 use crate::trials::Situation;
+use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C};
 use distsys::sim::printed::{Printed, satisfies};

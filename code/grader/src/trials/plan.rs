@@ -1,7 +1,7 @@
 //! Assigns runs to the steps of a template.
 
-use crate::assumptions::fair;
-use crate::trials::{Situation, Trials};
+use super::assumptions::fair;
+use super::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{Fault, Script};
 use std::collections::HashSet;
@@ -96,7 +96,7 @@ fn targets(scenario: &Scenario, runs: &[(Runs, Run)]) -> Result<Vec<Run>, String
 /// Returns the smallest runs in which the mutants of this scenario break a guarantee. Their faults
 /// often reveal the same mistake in a solution at once.
 fn known(scenario: &str) -> Result<Vec<Run>, String> {
-    let runs = include_str!("../known-runs.jsonl").lines();
+    let runs = include_str!("../../known-runs.jsonl").lines();
     let runs = runs.map(|line| serde_json::from_str(line).map_err(|error| error.to_string()));
     let is_ours = |run: &Result<Run, _>| run.as_ref().map_or(true, |run| run.subject == scenario);
     runs.filter(is_ours).collect()

@@ -1,13 +1,14 @@
 //! Runs a builder's own tests on the mutants of the zoo, which they should catch, and on correct
 //! solutions, which should pass.
 
-use crate::failure::{self, FOLDER};
-use crate::focus::focus;
-use crate::limits;
-use crate::own_build::{self, Caller};
-use crate::report::capitalised;
-use crate::shown::for_terminal;
-use crate::watch::{self, ANSWERS, LEADS, watched};
+use super::own_build::{self, Caller};
+use super::stored::{self, FOLDER};
+use crate::report::focus::focus;
+use crate::report::shown::for_terminal;
+use crate::report::text::capitalised;
+use crate::solution::guard::{self, ANSWERS, LEADS};
+use crate::solution::limits;
+use crate::trials::watched::watched;
 use distsys::draw::Style;
 use distsys::layer::Service;
 use distsys::scenarios::{Guarantee, Judge, Property, Run, Scenario};
@@ -58,7 +59,7 @@ impl Against {
             println!("  {line}");
         }
         let run = serde_json::to_string(&self.run).map_err(|error| error.to_string())?;
-        failure::write("own.json", &run)?;
+        stored::write("own.json", &run)?;
         println!("\n  The run with your nodes   cargo run -- --replay {FOLDER}/own.json\n");
         Ok(())
     }
@@ -72,7 +73,7 @@ impl<S: Service> OwnTests<S> {
             return ExitCode::SUCCESS;
         }
         // The mistake of a mutant may be that it panics.
-        watch::keep_panics_quiet();
+        guard::keep_panics_quiet();
         let is_own = own_build::ensure(Caller::OwnTests);
         crate::ended(is_own.and_then(|()| self.judge(mutants, correct)))
     }

@@ -43,7 +43,7 @@ impl Source {
     pub(super) fn of<'a>(files: impl Iterator<Item = &'a str>) -> Self {
         let files: BTreeSet<&str> = files.collect();
         let mut files: BTreeSet<PathBuf> = files.into_iter().filter_map(found).collect();
-        let library = crate::failure::project().join("src").canonicalize().ok();
+        let library = crate::solution::project().join("src").canonicalize().ok();
         if let Some(library) = library.filter(|it| files.iter().any(|file| file.starts_with(it))) {
             add_modules(&library, &mut files);
         }
@@ -322,14 +322,14 @@ fn add_modules(folder: &Path, files: &mut BTreeSet<PathBuf>) {
 
 /// Returns the path as builders see it: relative to the project, with forward slashes.
 pub(super) fn shown(path: &Path) -> String {
-    let project = crate::failure::project().canonicalize().unwrap_or_default();
+    let project = crate::solution::project().canonicalize().unwrap_or_default();
     path.strip_prefix(project).unwrap_or(path).display().to_string().replace('\\', "/")
 }
 
 /// Finds a source file. In a workspace, the compiler names files relative to the workspace's root,
 /// which may be any folder above the project.
 fn found(file: &str) -> Option<PathBuf> {
-    let starts = [crate::failure::project(), std::env::current_dir().unwrap_or_default()];
+    let starts = [crate::solution::project(), std::env::current_dir().unwrap_or_default()];
     let mut paths = starts.iter().flat_map(|start| start.ancestors()).map(|root| root.join(file));
     paths.find(|path| path.is_file())?.canonicalize().ok()
 }

@@ -1,18 +1,14 @@
 //! Gives hints about a failure, one at a time: the state of the nodes, the tasks of their functions, and the worked
 //! solution with the same requests and faults. The report has none of these.
 
-use crate::assumptions::fair;
-use crate::ending::named;
-use crate::evidence::fields_after;
-use crate::explain::question_for;
-use crate::failed::page;
-use crate::failure::{self, FOLDER, StoredFailure};
-use crate::focus::{SCREEN, focus};
-use crate::limits;
-use crate::pool::Pool;
-use crate::report::is_coloured;
-use crate::shown::{Shown, event_of, for_terminal};
-use crate::task::{Answer, Task};
+use super::ending::named;
+use super::evidence::fields_after;
+use super::explain::question_for;
+use super::focus::{SCREEN, focus};
+use super::shown::{event_of, for_terminal};
+use super::text::is_coloured;
+use crate::trials::assumptions::fair;
+use crate::verdict::task::Shown;
 use distsys::draw::{Style, svg};
 use distsys::node::NodeId;
 use distsys::scenarios::{Run, Scenario};
@@ -22,56 +18,6 @@ use templates::{Step, Template};
 
 /// The greatest number of characters that are printed of a field.
 const WIDTH: usize = 300;
-
-/// Prints the next hint about the stored failure.
-pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
-    limits::allow_each_run(limits::SECONDS_TO_SHRINK);
-    let mut kept = StoredFailure::read()?;
-    let template = Template::of_scenario(scenario.name)?;
-    let step =
-        template.steps.get(kept.step).ok_or("the step that failed is gone: run `cargo test`")?;
-    println!("{}. {}, hint {} of 3\n", kept.step + 1, step.name, kept.hints.min(2) + 1);
-    if kept.guarantee.is_empty() {
-        println!(
-            "This run has no end, or takes too much. Where does your code go round in circles, or keep"
-        );
-        println!(
-            "what it will never need? `cargo run -- --replay {FOLDER}/run.json` shows what your code prints."
-        );
-        return Ok(());
-    }
-    let shown = show(&kept)?;
-    if shown.explanation.is_empty() {
-        println!("Your code has changed: this run keeps the guarantee now. Try `cargo test`.");
-        return Ok(());
-    }
-    let (guarantee, run) = (&kept.guarantee, &kept.run);
-    let stuck = Stuck { template, step, scenario, guarantee, run, shown: &shown };
-    let Hint { text, svg } = stuck.hint(kept.hints, crate::worked(template)?)?;
-    println!("{text}");
-    if let Some(svg) = svg {
-        failure::write("solution.svg", &svg)?;
-        println!("  The picture       {FOLDER}/solution.svg");
-        println!("  How it is done    {}", page(template));
-    }
-    kept.hints = (kept.hints + 1).min(2);
-    kept.write()
-}
-
-fn show(kept: &StoredFailure) -> Result<Shown, String> {
-    let (run, guarantee, colour) = (kept.run.clone(), kept.guarantee.clone(), is_coloured());
-    let mut pool = Pool::new();
-    if let Answer::Died(how, _) = pool.ask(&Task::Play { run: run.clone(), twice: false }) {
-        return Err(format!(
-            "your code has changed, so run `cargo test` again. In this run, {how}"
-        ));
-    }
-    match pool.ask(&Task::Show { run, guarantee, events: None, colour }) {
-        Answer::Shown(shown) => Ok(*shown),
-        Answer::Unfit(error) => Err(error),
-        _ => Err("the run cannot be shown".to_string()),
-    }
-}
 
 /// A failure about which a builder wants a hint.
 #[derive(Clone, Copy)]

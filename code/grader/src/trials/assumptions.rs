@@ -1,6 +1,6 @@
 //! The runs in which a builder's algorithm must keep its guarantees.
 
-use crate::trials::Trials;
+use super::Trials;
 use distsys::model::Links;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::fault::keeps_clocks;
@@ -57,7 +57,7 @@ mod tests {
     use distsys::sim::Fault;
 
     fn excused(template: &str, change: impl Fn(Run) -> Run) -> [bool; 2] {
-        let scenario = crate::worked(Template::named(template).unwrap()).unwrap();
+        let scenario = crate::trials::watched::worked(Template::named(template).unwrap()).unwrap();
         let run = change(Run::new(&scenario, 1));
         [Kind::Safety, Kind::Liveness].map(|kind| excuse(&scenario, &run, kind).unwrap().is_some())
     }

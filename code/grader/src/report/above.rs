@@ -1,8 +1,8 @@
 //! A run as the builder's nodes see it, if they use another algorithm, such as Raft below a key-value store. The
 //! pictures show the packets of that algorithm, which the builder's nodes never get.
 
-use crate::evidence::is_own;
-use crate::focus::{END, SCREEN};
+use super::evidence::is_own;
+use super::focus::{END, SCREEN};
 use distsys::draw::{Layers, Style, transcript};
 use distsys::layer::MILLIS;
 use distsys::lines::{Noted, noted};

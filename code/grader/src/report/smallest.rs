@@ -1,8 +1,8 @@
 //! Makes a failing run small. The result stays within the assumptions of its guarantee, so a run in which something never
 //! happens has fair timers.
 
-use crate::assumptions::{excuse, fair};
-use crate::task::is_about_the_code;
+use crate::solution::guard::is_about_the_code;
+use crate::trials::assumptions::{excuse, fair};
 use distsys::scenarios::{Heal, Run, Scenario};
 use distsys::search;
 use distsys::sim::{EventId, Fault, Script};

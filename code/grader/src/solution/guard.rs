@@ -1,12 +1,10 @@
 //! Worlds in which the panic of a node ends the run and breaks a guarantee.
 
-use crate::foreign::IS_FOREIGN;
-use crate::limits;
-use crate::trials::Trials;
+use super::{IS_FOREIGN, limits};
 use distsys::facts::Fact;
 use distsys::layer::Env;
 use distsys::node::{NodeId, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario, scenarios};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario};
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
@@ -14,7 +12,6 @@ use std::any::Any;
 use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
-use templates::Template;
 
 /// The guarantee that nodes do not panic.
 pub const NO_PANIC: Guarantee = Guarantee {
@@ -45,36 +42,13 @@ pub const LEADS: Guarantee = Guarantee {
     kind: Kind::Liveness,
 };
 
-/// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and
-/// [`LEADS`]. The faults to be tolerated are those of the template, whichever model the nodes declare.
-pub fn watched(mut scenario: Scenario) -> Scenario {
-    let all = scenarios();
-    let worked = all.iter().find(|worked| worked.name == scenario.name);
-    if let Some(worked) = worked {
-        scenario.model = worked.model;
-    }
-    // A mutant has a name of its own, but the title of its original, or none and the same guarantees.
-    let template = |it: &Scenario| Template::of_scenario(it.name).ok();
-    let is_original = |it: &&Scenario| match scenario.title {
-        "" => it.promises == scenario.promises && it.parameters == scenario.parameters,
-        title => it.title == title,
-    };
-    let original = || all.iter().filter(is_original).find_map(template);
-    match worked.map_or_else(original, template) {
-        Some(template) => watched_as(template, scenario),
-        None => guarded(scenario),
-    }
+/// Returns whether the guarantee is one that the grader adds: no panics, or determinism.
+pub(crate) fn is_about_the_code(guarantee: &str) -> bool {
+    [NO_PANIC.name, SAME_AGAIN.name].contains(&guarantee)
 }
 
-/// Does the same as [`watched`] for a scenario of this template that already has the template's model.
-pub fn watched_as(template: &Template, scenario: Scenario) -> Scenario {
-    let mut scenario = (Trials::of(template.name).graded)(scenario);
-    // The nodes keep the letters of the README, because a node can have several roles in the grader's runs.
-    scenario.style.names.clear();
-    guarded(scenario)
-}
-
-fn guarded(scenario: Scenario) -> Scenario {
+/// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and [`LEADS`].
+pub(crate) fn guarded(scenario: Scenario) -> Scenario {
     scenario.with_worlds(&[NO_PANIC, ANSWERS, LEADS], |open| {
         limits::begin_run();
         let world = caught(open)

@@ -4,7 +4,7 @@
 //! tests of a copied folder start. Nothing in the program shows this, so it lets cargo compile and run the project in
 //! the project's own target folder.
 
-use crate::stale;
+use super::stale;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};

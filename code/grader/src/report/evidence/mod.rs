@@ -21,27 +21,14 @@ mod tokens;
 
 pub(crate) use case::is_own;
 
+use crate::verdict::task::Finding;
 use case::{Case, Event};
 use distsys::node::NodeId;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Move;
 use distsys::sim::trace::{Text, Trace};
-use serde::{Deserialize, Serialize};
 use source::{Site, Source};
 use std::path::Path;
-
-/// A line of the builder's code, and the evidence against it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
-    /// The function that contains the line.
-    pub function: String,
-    /// The line, as in `src/lib.rs:84`.
-    pub line: String,
-    /// The evidence, in sentences.
-    pub evidence: String,
-    /// The index of the record with which the event begins.
-    pub record: usize,
-}
 
 /// An event in which a node does something wrong.
 struct Clue {

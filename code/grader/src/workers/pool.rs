@@ -2,9 +2,10 @@
 //! answers as lines of JSON. Workers report their progress, so the last step of one that dies is known. A new worker
 //! replaces it.
 
-use crate::player::{Player, share};
-use crate::task::{Answer, Task, carry_out};
-use crate::{limits, watch};
+use super::execute::carry_out;
+use super::player::share;
+use crate::solution::{guard, limits};
+use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::Scenario;
 use std::env;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -28,7 +29,7 @@ pub(crate) fn is_worker() -> bool {
 /// Carries out tasks from standard input until the input ends.
 pub(crate) fn work(scenario: &Scenario) -> ExitCode {
     limits::limit_memory();
-    watch::keep_panics_quiet();
+    guard::keep_panics_quiet();
     let say = |answer: &Answer| {
         if let Answer::Trying(run) = answer {
             limits::allow_each_run(limits::seconds_for(scenario, run));

@@ -1,11 +1,11 @@
 //! Prints why a step has failed, and where to look.
 
-use crate::failure::{self, FOLDER, StoredFailure};
-use crate::judge::{Failure, Why};
-use crate::pool::{self, Pool};
-use crate::report::{capitalised, is_coloured, paint, print_indented};
-use crate::task::{Answer, Task};
-use crate::{Explained, Finding, Shown};
+use super::stored::{self, FOLDER, StoredFailure};
+use crate::report::explain::{self, Explained};
+use crate::report::text::{capitalised, is_coloured, paint, print_indented};
+use crate::verdict::judge::{Failure, Why};
+use crate::verdict::task::{Answer, Finding, Shown, Task};
+use crate::workers::pool::{self, Pool};
 use distsys::scenarios::{Run, Scenario};
 use templates::Template;
 
@@ -19,7 +19,7 @@ pub(crate) fn explain(
     let step = &template.steps[failure.step];
     println!("\n{}. {}: {}", failure.step + 1, step.name, step.wanted);
     let Explained { run, shown, ask } = match &failure.why {
-        Why::Broken(_) => crate::explain(template, pool, failure, is_coloured())?,
+        Why::Broken(_) => explain::explain(template, pool, failure, is_coloured())?,
         Why::Died(how) => died(pool, &failure.run, how, false).0,
         Why::Unfit(error) => {
             println!("\n  {error}");
@@ -36,7 +36,7 @@ pub(crate) fn explain(
     }
     print_indented(&shown.terminal);
     StoredFailure::of(failure, run).write()?;
-    failure::write("run.svg", &shown.svg)?;
+    stored::write("run.svg", &shown.svg)?;
     if !shown.ending.is_empty() {
         println!("\n{}", shown.ending);
     }

@@ -1,11 +1,12 @@
 //! The failure that a builder is working on. It is stored in the project's `target/grade`, for
 //! hints and replays.
 
-use crate::judge::{Failure, Why};
+use crate::solution::project;
+use crate::verdict::judge::{Failure, Why};
 use distsys::scenarios::Run;
 use serde::{Deserialize, Serialize};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 /// The stored failure.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -65,11 +66,6 @@ pub(crate) fn write(name: &str, text: &str) -> Result<(), String> {
 
 /// The grader's folder, relative to the project, as builders see it in messages.
 pub(crate) const FOLDER: &str = "target/grade";
-
-/// Returns the folder of the builder's project, which cargo names in the environment.
-pub(crate) fn project() -> PathBuf {
-    env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from).unwrap_or_default()
-}
 
 fn folder() -> PathBuf {
     project().join(Path::new(FOLDER))

@@ -1,8 +1,9 @@
 //! The live picture of `cargo run`. It is a program of its own in the same project, `live`, because
 //! it takes longer to compile than the grader.
 
+use super::stored::StoredFailure;
+use crate::solution::{guard, limits};
 use crate::trials::Trials;
-use crate::{failure, limits, watch};
 use distsys::scenarios::{Run, Scenario};
 use std::env;
 use std::io::{IsTerminal, stdout};
@@ -70,7 +71,7 @@ fn project_has_it() -> bool {
 /// Returns the index of the step that failed last, from 0, and the smallest run that shows the
 /// failure.
 pub fn last_failure() -> Option<(usize, Run)> {
-    let kept = failure::StoredFailure::read().ok()?;
+    let kept = StoredFailure::read().ok()?;
     Some((kept.step, kept.run))
 }
 
@@ -90,5 +91,5 @@ pub fn parameters_in_grading(scenario: &Scenario) -> Vec<(String, u64)> {
 /// they are reported with the run.
 pub fn limit_this_process() {
     limits::limit_memory();
-    watch::keep_panics_quiet();
+    guard::keep_panics_quiet();
 }

@@ -1,8 +1,9 @@
 //! Judges the steps one after the other, until one fails.
 
-use crate::task::{Answer, Task, is_about_the_code};
-use crate::trials::Trials;
-use crate::{ANSWERS, Effort, LEADS, NO_PANIC, Plan, Player, SAME_AGAIN, Situation};
+use super::task::{Answer, Player, Task};
+use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, is_about_the_code};
+use crate::trials::plan::{Effort, Plan};
+use crate::trials::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::Tried;
 use distsys::spec::Kind;

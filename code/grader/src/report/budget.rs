@@ -1,21 +1,11 @@
 //! Compares the cost of a solution with that of the worked one: the number of packets, and the time
 //! until a node leads.
 
-use crate::task::{Answer, Task};
+use crate::verdict::task::{Answer, Cost, Task};
 use distsys::facts::Fact;
 use distsys::layer::{MILLIS, SECONDS, Time};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::trace::What;
-use serde::{Deserialize, Serialize};
-
-/// The cost of a solution in a few runs without faults.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Cost {
-    /// The number of packets that the nodes send in all of these runs.
-    pub packets: u64,
-    /// The time until a node leads, summed over these runs. A run without a leader adds 0.
-    pub leaderless: Time,
-}
 
 /// The number of runs to measure.
 const RUNS: u64 = 3;

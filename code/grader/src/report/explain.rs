@@ -1,10 +1,10 @@
 //! Explains why a step fails: the smallest run that shows the failure, a question for the builder,
 //! and the line to look at, if the run has evidence against one.
 
-use crate::shown::is_unwritten;
-use crate::task::{Answer, Task, is_about_the_code};
-use crate::watch::SAME_AGAIN;
-use crate::{Failure, Player, Shown, Why};
+use super::shown::is_unwritten;
+use crate::solution::guard::{SAME_AGAIN, is_about_the_code};
+use crate::verdict::judge::{Failure, Why};
+use crate::verdict::task::{Answer, Player, Shown, Task};
 use distsys::scenarios::Run;
 use templates::{Step, Template, question};
 

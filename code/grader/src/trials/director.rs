@@ -3,7 +3,6 @@
 //! A director knows no name of a timer and no type of a packet. It writes each decision into the script of a run, so the
 //! result is an ordinary run, which can be replayed and made smaller.
 
-use crate::task::Answer;
 use distsys::facts::Fact;
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::model::{Nodes, Timing};
@@ -51,7 +50,7 @@ pub(crate) struct Director<'a> {
     held: Vec<PacketId>,
     /// Requests that have not been made: the number, the node, and the request as text.
     unasked: Vec<(u32, NodeId, String)>,
-    tell: &'a mut dyn FnMut(Answer),
+    tell: &'a mut dyn FnMut(&Run),
 }
 
 impl<'a> Director<'a> {
@@ -61,7 +60,7 @@ impl<'a> Director<'a> {
         scenario: &'a Scenario,
         parameters: &[(&str, u64)],
         seed: u64,
-        tell: &'a mut dyn FnMut(Answer),
+        tell: &'a mut dyn FnMut(&Run),
     ) -> Result<Self, String> {
         let menu = FaultMenu { until: 0, ..FaultMenu::of_network(Network::calm()) };
         let script = Script { faults: Some(Vec::new()), ..Script::default() };
@@ -209,7 +208,7 @@ impl Director<'_> {
     /// Plays the run again with the new decisions, up to the moment at which they take effect.
     fn catch_up(&mut self) -> Steered {
         if std::mem::take(&mut self.is_stale) {
-            (self.tell)(Answer::Trying(self.run.clone()));
+            (self.tell)(&self.run);
             self.world = self.scenario.open(&self.run).map_err(Halt::Unfit)?;
             self.world.finish(self.now).map_err(|_| Halt::Stuck)?;
         }

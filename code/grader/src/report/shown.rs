@@ -1,45 +1,20 @@
 //! Describes a run for people: in words, for a terminal, and as a picture.
 
-use crate::evidence::{self, Finding};
-use crate::focus::{PICTURE, SCREEN, focus};
-use crate::task::Answer;
-use crate::watch::{LEADS, NO_PANIC, SAME_AGAIN};
-use crate::{above, ending, quiet_timers};
+use super::focus::{PICTURE, SCREEN, focus};
+use super::{above, ending, evidence, quiet_timers};
+use crate::solution::IS_FOREIGN;
+use crate::solution::guard::{LEADS, NO_PANIC, SAME_AGAIN};
+use crate::verdict::task::{Answer, Finding, Shown};
 use distsys::draw::story::Story;
 use distsys::draw::{Layers, Style, svg, terminal_lines, transcript};
-use distsys::layer::Time;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Move;
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The number of lines that fit on a screen.
 const LINES: usize = 45;
-
-/// The description of a run.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Shown {
-    /// A sentence about the violation; empty if the guarantee is kept.
-    pub explanation: String,
-    /// Sentences about the end of the run, if the guarantee is judged there.
-    #[serde(default)]
-    pub ending: String,
-    /// The events that show the violation, in words.
-    pub conflict: Vec<String>,
-    /// The last event at the node that went wrong, in words.
-    pub last_event: String,
-    /// The line against which the run has evidence, and the event that shows it, in words.
-    pub finding: Option<(Finding, String)>,
-    /// The time at which something went wrong, and at which the run is cut off; `None` if the
-    /// violation is that something never happens.
-    pub wrong_at: Option<Time>,
-    /// The run for a terminal; of a long run, only the decisive part.
-    pub terminal: String,
-    /// The run as a standalone SVG picture; of a long run, only the decisive part.
-    pub svg: String,
-}
 
 /// The options for describing a run.
 pub(crate) struct Show<'a> {
@@ -112,7 +87,7 @@ impl Show<'_> {
         is_never: bool,
         trace: &Trace<Text>,
     ) -> Option<Finding> {
-        if crate::foreign::IS_FOREIGN {
+        if IS_FOREIGN {
             // The rules read Rust sources and call stacks.
             None
         } else if self.guarantee == NO_PANIC.name {

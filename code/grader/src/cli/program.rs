@@ -1,13 +1,14 @@
 //! The program of a project: runs the nodes, and draws the run.
 
-use crate::assumptions::{excuse, is_faultless};
-use crate::judge::judged;
-use crate::live::Live;
-use crate::pool::Pool;
-use crate::report::{capitalised, is_coloured, print_indented};
-use crate::shown::beginning;
-use crate::task::{Answer, Task, is_about_the_code};
-use crate::{ANSWERS, Explained, LEADS, Shown, failed, hint, limits, watch};
+use super::live::Live;
+use super::{failed, hints};
+use crate::report::explain::Explained;
+use crate::report::shown::beginning;
+use crate::report::single_run::{first_broken, kept};
+use crate::report::text::{capitalised, is_coloured, print_indented};
+use crate::solution::{guard, limits};
+use crate::verdict::task::{Answer, Shown, Task};
+use crate::workers::pool::Pool;
 use distsys::draw::{Style, svg, terminal};
 use distsys::scenarios::{Guarantee, Report, Run, Scenario};
 use distsys::sim::trace::{Text, Trace};
@@ -15,7 +16,6 @@ use distsys::spec::{Kind, Violation};
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 use std::path::PathBuf;
-use templates::Template;
 
 const HELP: &str = "\
 Usage: cargo run -- [OPTION…]
@@ -59,7 +59,7 @@ enum Wanted {
 
 /// Does what the options ask for, and returns whether the nodes kept their guarantees.
 pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
-    watch::keep_panics_quiet();
+    guard::keep_panics_quiet();
     let (run, output) = match options(scenario).map_err(|error| format!("{error}\n\n{HELP}"))? {
         Wanted::Help => {
             println!("{HELP}\n\nParameters:");
@@ -68,7 +68,7 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
             }
             return Ok(true);
         }
-        Wanted::Hint => return hint::next(scenario).map(|()| true),
+        Wanted::Hint => return hints::next(scenario).map(|()| true),
         Wanted::Run(run, output) => (run, output),
         Wanted::Live(live, run) => return live.show(run.as_deref()).map(|()| true),
     };
@@ -112,22 +112,6 @@ fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Res
     Ok(false)
 }
 
-/// Returns the first guarantee that applies to a run and stays broken if the nodes get more time.
-pub fn first_broken(
-    scenario: &Scenario,
-    run: &Run,
-    verdicts: Vec<(Guarantee, Option<Violation>)>,
-) -> Result<Option<(Guarantee, Violation)>, String> {
-    let for_good = run.permanently_broken(scenario)?;
-    let mut broken = None;
-    for (guarantee, violation) in verdicts.into_iter().rev() {
-        if for_good.contains(&guarantee.name) && applies(scenario, run, &guarantee)? {
-            broken = violation.map(|violation| (guarantee, violation)).or(broken);
-        }
-    }
-    Ok(broken)
-}
-
 impl Output {
     /// Prints and draws a run. Of a long run, prints the excerpt, or its beginning and its end if the excerpt is empty.
     fn print(&self, trace: &Trace<Text>, style: &Style, excerpt: &str) -> Result<(), String> {
@@ -151,29 +135,6 @@ impl Output {
         println!("\nThe run is drawn in {}.", file.display());
         Ok(())
     }
-}
-
-/// Whether a run that belongs to no step must keep this guarantee.
-fn applies(scenario: &Scenario, run: &Run, guarantee: &Guarantee) -> Result<bool, String> {
-    if [ANSWERS, LEADS].contains(guarantee) {
-        let steps = Template::of_scenario(scenario.name).map_or(&[][..], |it| it.steps);
-        let mut names = steps.iter().flat_map(|step| judged(step, scenario));
-        if !is_faultless(run) || !names.any(|name| name == guarantee.name) {
-            return Ok(false);
-        }
-    }
-    Ok(is_about_the_code(guarantee.name) || excuse(scenario, run, guarantee.kind)?.is_none())
-}
-
-/// Returns the verdict on a run that breaks no guarantee which applies to it.
-pub fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
-    Ok(match [excuse(scenario, run, Kind::Safety)?, excuse(scenario, run, Kind::Liveness)?] {
-        [Some(reason), _] => format!("No guarantee applies to this run: {reason}."),
-        [None, Some(reason)] => {
-            format!("All safety guarantees hold. Progress is not judged: {reason}.")
-        }
-        [None, None] => "All guarantees hold.".to_string(),
-    })
 }
 
 fn options(scenario: &Scenario) -> Result<Wanted, lexopt::Error> {

@@ -1,18 +1,12 @@
 //! Executors of tasks. A builder's code runs in worker processes (`pool.rs`); trusted code runs in this process.
 
-use crate::limits;
-use crate::task::{Answer, Task, carry_out};
+use super::execute::carry_out;
+use crate::solution::limits;
+use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::Scenario;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
-
-/// An executor of tasks.
-pub trait Player {
-    /// Returns the answers to the tasks in order, up to the first that satisfies `enough`. Later tasks may be started,
-    /// but their answers are discarded.
-    fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer>;
-}
 
 /// A player that runs tasks in this process.
 pub struct InProcess<'a> {

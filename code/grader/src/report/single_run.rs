@@ -1,0 +1,47 @@
+//! The verdict on a run that belongs to no step.
+
+use crate::solution::guard::{ANSWERS, LEADS, is_about_the_code};
+use crate::trials::assumptions::{excuse, is_faultless};
+use crate::verdict::judge::judged;
+use distsys::scenarios::{Guarantee, Run, Scenario};
+use distsys::spec::{Kind, Violation};
+use templates::Template;
+
+/// Returns the first guarantee that applies to a run and stays broken if the nodes get more time.
+pub fn first_broken(
+    scenario: &Scenario,
+    run: &Run,
+    verdicts: Vec<(Guarantee, Option<Violation>)>,
+) -> Result<Option<(Guarantee, Violation)>, String> {
+    let for_good = run.permanently_broken(scenario)?;
+    let mut broken = None;
+    for (guarantee, violation) in verdicts.into_iter().rev() {
+        if for_good.contains(&guarantee.name) && applies(scenario, run, &guarantee)? {
+            broken = violation.map(|violation| (guarantee, violation)).or(broken);
+        }
+    }
+    Ok(broken)
+}
+
+/// Whether a run that belongs to no step must keep this guarantee.
+fn applies(scenario: &Scenario, run: &Run, guarantee: &Guarantee) -> Result<bool, String> {
+    if [ANSWERS, LEADS].contains(guarantee) {
+        let steps = Template::of_scenario(scenario.name).map_or(&[][..], |it| it.steps);
+        let mut names = steps.iter().flat_map(|step| judged(step, scenario));
+        if !is_faultless(run) || !names.any(|name| name == guarantee.name) {
+            return Ok(false);
+        }
+    }
+    Ok(is_about_the_code(guarantee.name) || excuse(scenario, run, guarantee.kind)?.is_none())
+}
+
+/// Returns the verdict on a run that breaks no guarantee which applies to it.
+pub fn kept(scenario: &Scenario, run: &Run) -> Result<String, String> {
+    Ok(match [excuse(scenario, run, Kind::Safety)?, excuse(scenario, run, Kind::Liveness)?] {
+        [Some(reason), _] => format!("No guarantee applies to this run: {reason}."),
+        [None, Some(reason)] => {
+            format!("All safety guarantees hold. Progress is not judged: {reason}.")
+        }
+        [None, None] => "All guarantees hold.".to_string(),
+    })
+}

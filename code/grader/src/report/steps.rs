@@ -1,0 +1,82 @@
+//! The line about each step, and the summary of a pass.
+
+use super::budget;
+use super::text::paint;
+use crate::trials::Situation;
+use crate::verdict::judge::Grade;
+use crate::verdict::task::{Answer, Task};
+use distsys::scenarios::Scenario;
+use templates::{Step, Template};
+
+/// Describes a grading in which all of this many runs have passed. `ask` carries out a task with the builder's nodes.
+pub fn passed(
+    runs: usize,
+    grade: &Grade,
+    worked: &Scenario,
+    ask: impl FnOnce(&Task) -> Answer,
+) -> Result<String, String> {
+    let mut text = format!(
+        "Your solution kept every guarantee in {runs} runs. That is no proof: some mistakes show only in rare runs.\n"
+    );
+    if let Some(tried) = &grade.tried {
+        text += &format!("\nIn the last step, a search aimed faults at your nodes.\n{tried}");
+    }
+    Ok(format!("{text}{}\n{}", reach(&grade.situations), budget::compared(worked, ask)?))
+}
+
+/// Returns the line about a step, given the number of its runs if it has passed. Adds that number to `all`, unless an
+/// earlier step has judged the same runs.
+pub fn result(template: &Template, step: usize, runs: Option<usize>, all: &mut usize) -> String {
+    let Step { name, runs: class, .. } = template.steps[step];
+    let Some(runs) = runs else { return format!("{} {}. {name}", paint("31", "✗"), step + 1) };
+    let head = format!("{} {}. {name:<28}", paint("32", "✓"), step + 1);
+    if let Some(earlier) = template.steps[..step].iter().position(|it| it.runs == class) {
+        return format!("{head}   the runs of step {}", earlier + 1);
+    }
+    *all += runs;
+    format!("{head} {runs:>5} runs")
+}
+
+/// Lists the situations that the nodes have come through, and those into which no script brought them.
+fn reach(situations: &[(&Situation, bool)]) -> String {
+    let (reached, missed): (Vec<_>, Vec<_>) = situations.iter().partition(|(_, reached)| *reached);
+    let mut text = String::new();
+    if !reached.is_empty() {
+        text += "\nIt was steered into these situations, and showed no sign of a mistake there:\n";
+        text.extend(reached.iter().map(|(situation, _)| format!("  {}\n", situation.name)));
+    }
+    if !missed.is_empty() {
+        text += "\nThese situations were not reached. That is no failure, but nothing is known about them:\n";
+        text.extend(missed.iter().map(|(Situation { name, unless, .. }, _)| match *unless {
+            "" => format!("  {name}\n"),
+            unless => format!("  {name} (this cannot happen {unless})\n"),
+        }));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::trials::Trials;
+
+    #[test]
+    fn the_runs_of_the_steps_add_up_to_the_total() {
+        let (raft, mut all) = (Template::named("raft").unwrap(), 0);
+        let text: String =
+            (0..raft.steps.len()).map(|step| result(raft, step, Some(70), &mut all)).collect();
+        assert!(text.contains("the runs of step"), "{text}");
+        assert_eq!(70 * text.matches("70 runs").count(), all);
+        assert!(!result(raft, 8, None, &mut all).contains("runs"));
+    }
+
+    #[test]
+    fn no_sign_of_a_mistake_is_claimed_only_for_situations_that_were_reached() {
+        let [first, .., last] = Trials::of("raft").situations else { panic!("Raft has some") };
+        let text = reach(&[(first, true), (last, false)]);
+        let (reached, missed) = text.split_once("were not reached").unwrap();
+        assert!(reached.contains("no sign") && reached.contains(first.name), "{text}");
+        assert!(missed.contains(last.name) && missed.contains(last.unless), "{text}");
+        assert!(!reach(&[(last, false)]).contains("no sign"));
+    }
+}

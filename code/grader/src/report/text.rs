@@ -1,0 +1,27 @@
+//! Colours and sentences for a terminal.
+
+use std::io::{IsTerminal, stdout};
+
+/// Returns the text in this colour, if the output shows colours.
+pub(crate) fn paint(colour: &str, text: &str) -> String {
+    match is_coloured() {
+        true => format!("\x1b[{colour}m{text}\x1b[0m"),
+        false => text.to_string(),
+    }
+}
+
+pub(crate) fn is_coloured() -> bool {
+    stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none()
+}
+
+/// Prints a text with an indent.
+pub(crate) fn print_indented(text: &str) {
+    text.lines().for_each(|line| println!("  {line}"));
+}
+
+/// Turns a clause into a sentence.
+pub fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
+    let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
+    first + letters.as_str() + if text.ends_with(['.', '?']) { "" } else { "." }
+}

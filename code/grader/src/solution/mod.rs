@@ -1,0 +1,15 @@
+//! The builder's nodes, prepared so that the grader can run them and print their values.
+
+pub(crate) mod guard;
+pub(crate) mod labels;
+pub(crate) mod limits;
+
+use std::path::PathBuf;
+
+/// Whether the grader is being compiled for nodes in another language.
+pub(crate) const IS_FOREIGN: bool = cfg!(target_family = "wasm");
+
+/// Returns the folder of the builder's project, which cargo names in the environment.
+pub(crate) fn project() -> PathBuf {
+    std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from).unwrap_or_default()
+}

@@ -1,0 +1,4 @@
+//! Judges a solution by its trials. A [`Player`](task::Player) runs the nodes, so nothing here depends on where they run.
+
+pub(crate) mod judge;
+pub(crate) mod task;

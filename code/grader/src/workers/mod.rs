@@ -1,0 +1,5 @@
+//! The players that carry out tasks: in this process, or in worker processes with limits.
+
+pub(crate) mod execute;
+pub(crate) mod player;
+pub(crate) mod pool;
