@@ -1,4 +1,4 @@
-// Types of the messages between a lab and its engine, as code/live/lab/src/view.rs and the files beside it define them.
+// Types of the messages between a lab and its engine, as code/live/lab/src/views/view.rs and the files beside it define them.
 
 /** All that a lab shows depends on it. Only the engine knows what is in it. */
 interface State {
@@ -45,7 +45,7 @@ interface Picture {
     times: number[];
 }
 
-/** A run as code/live/lab/src/stage tells it. Times are in nanoseconds. */
+/** A run as code/live/lab/src/views/stage tells it. Times are in nanoseconds. */
 interface Stage {
     trips: Trip[];
     scenes: Scene[];

@@ -12,7 +12,7 @@ interface LabEvent {
     kind: string;
     /** The event whose handler made this record. For a receipt or a loss, the sending. */
     cause?: LabEvent;
-    /** The request, packet, indication, timer or first stored change, as code/live/lab/src/records.rs converts it. */
+    /** The request, packet, indication, timer or first stored change, as code/live/lab/src/views/records.rs converts it. */
     value: any;
     /** All stored changes. */
     values: any[];

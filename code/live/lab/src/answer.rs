@@ -1,12 +1,13 @@
 //! Questions of a page and their answers, as JSON.
 
-use crate::action::Action;
-use crate::explore::Values;
-use crate::hunt::{Aim, Hunt};
-use crate::labs::{About, Chapter};
-use crate::puzzle::Block;
-use crate::state::State;
-use crate::view::View;
+use crate::engine::action::Action;
+use crate::model::chapter::Chapter;
+use crate::model::explorer::Values;
+use crate::model::puzzle::Block;
+use crate::model::search::{Aim, Hunt};
+use crate::model::state::State;
+use crate::views::page::About;
+use crate::views::view::View;
 use serde::{Deserialize, Serialize};
 
 /// A question of a page about a run.

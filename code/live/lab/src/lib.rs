@@ -4,52 +4,42 @@
 //! state ([`Action`]), and a [`View`](view::View) shows it. So undo returns to the previous state, a link contains the
 //! state, and the terminal shows the same run as the browser.
 //!
+//! The folders are `model`, `engine`, `views` and `catalogue`. Each uses only those before it.
+//!
 //! The page asks in JSON and gets answers in JSON ([`answer()`]). Only `exports.rs` depends on WebAssembly.
 
 // Without the zoo, its names lead to empty ones here.
 #[cfg(not(feature = "zoo"))]
 extern crate self as zoo;
 
-mod action;
-mod address;
 mod answer;
-mod assumptions;
-mod board;
-mod challenge;
-mod explore;
+pub mod catalogue;
+mod engine;
 mod exports;
-mod hunt;
-mod intervention;
-pub mod labs;
-mod look;
+mod model;
 #[cfg(not(feature = "zoo"))]
 mod no_zoo;
-mod pin;
-mod play;
-mod player;
-mod puzzle;
-mod records;
-mod saved;
-pub mod stage;
-mod state;
-mod typed;
-mod verdicts;
-pub mod view;
+mod views;
 
-pub use action::Action;
-pub use address::chapter_of;
 pub use answer::{answer, answer_simple};
-pub use assumptions::Assumptions;
-pub use board::Board;
-pub use challenge::{Outcome, Progress};
-pub use explore::{Explorer, Scene};
-pub use hunt::Zoo;
-pub use intervention::{Ask, Asked, Intervention, Offer};
-pub use labs::{CHAPTERS, Chapter, Lab};
-pub use look::Detail;
+pub use catalogue as labs;
+pub use catalogue::puzzle::{judge, page as puzzle_page};
+pub use catalogue::{CHAPTERS, chapter_of};
+pub use engine::action::Action;
+pub use engine::challenge::Outcome;
+pub use engine::look::Detail;
+pub use model::assumptions::Assumptions;
+pub use model::board::Board;
+pub use model::challenge::Progress;
+pub use model::chapter::Chapter;
+pub use model::explorer::{Explorer, Scene};
+pub use model::intervention::{Ask, Asked, Intervention, Offer};
+pub use model::lab::Lab;
+pub use model::played::Played;
+pub use model::puzzle::{Block, Judge, Judgement};
+pub use model::search::Zoo;
+pub use model::state::{Hand, State};
+pub use model::typed::Typed;
 #[cfg(not(feature = "zoo"))]
 pub use no_zoo::{Maker, Mutant, Topic, broken, topic};
-pub use play::Played;
-pub use puzzle::{Block, Judge, Judgement, judge, page as puzzle_page};
-pub use state::{Hand, State};
-pub use typed::Typed;
+pub use views::{stage, view};
