@@ -12,7 +12,6 @@ use super::tactics::{FAULT_KINDS, Tactics, WHOLE};
 use crate::fingerprint::mix;
 use crate::rng::Rng;
 use contract::node::SECONDS;
-use contract::random::Draws;
 use scenarios::{Run, Scenario};
 use simulator::pending::Pending;
 use std::rc::Rc;
@@ -116,9 +115,8 @@ impl Attack<'_> {
         }
         if let Some(step) = self.live.step.take() {
             // The run continues from a known state, at which its first fault is aimed.
-            let seed = self.rng.seed();
-            if !self.inject(&step, self.tactics.first, seed)? {
-                self.inject(&step, FAULT_KINDS, seed)?;
+            if !self.inject(&step, self.tactics.first)? {
+                self.inject(&step, FAULT_KINDS)?;
             }
         } else if self.tactics.races && self.live.choose_alike() {
             self.replay()?;
@@ -133,28 +131,23 @@ impl Attack<'_> {
             && matches!(step.event, Pending::Timer { .. })
         {
             self.tactics.races = false;
-            self.inject(step, &[Timer], 0)?;
+            self.inject(step, &[Timer])?;
         }
         Ok(())
     }
 
     /// Strikes at a step if the tactics say so. Returns whether it did.
     fn consider(&mut self, step: &Step) -> Result<bool, String> {
-        let seed = match self.tactics.policy_seed {
-            Some(policy) => mix(policy, step.kind),
-            None => self.rng.seed(),
-        };
-        let mut rng = Rng(Draws::new(seed));
-        if self.tactics.faults_left == 0 || !rng.one_in(self.tactics.odds) {
+        if self.tactics.faults_left == 0 || !self.rng.one_in(self.tactics.odds) {
             return Ok(false);
         }
         self.tactics.faults_left -= 1;
-        self.inject(step, &self.tactics.kinds.clone(), rng.seed())
+        self.inject(step, &self.tactics.kinds.clone())
     }
 
-    /// Strikes with one of these kinds of faults, which the seed chooses. Returns false if none is possible.
-    fn inject(&mut self, step: &Step, kinds: &[FaultKind], seed: u64) -> Result<bool, String> {
-        let first = Rng(Draws::new(seed)).index(kinds.len());
+    /// Strikes with one of these kinds of faults. Returns false if none is possible.
+    fn inject(&mut self, step: &Step, kinds: &[FaultKind]) -> Result<bool, String> {
+        let first = self.rng.index(kinds.len());
         for &kind in kinds[first..].iter().chain(&kinds[..first]) {
             // At an odd time, because events of the same time might come in another order in a replay.
             let begin = self.live.world.now() + 2 + self.rng.below(1_000);

@@ -21,16 +21,10 @@ pub(super) enum FaultKind {
     RestartAndCutSender,
     /// Any other partition begins, perhaps in one direction only.
     Cut,
-    /// Packets from or to the node are lost.
-    Lose,
-    /// Such packets are held back.
-    Hold,
     /// The node pauses.
     Pause,
     /// Timers expire early or late.
     Timer,
-    /// Earlier faults end.
-    End,
 }
 
 /// The links from each node of a group to each node of another.
@@ -77,10 +71,7 @@ impl Injection<'_> {
             FaultKind::RestartAndCutSender => return self.restart_and_cut_sender(),
             FaultKind::Isolate => self.isolate(),
             FaultKind::Cut => self.cut(),
-            FaultKind::Lose => self.lose(),
-            FaultKind::Hold => self.hold(),
             FaultKind::Pause => self.pause(),
-            FaultKind::End => self.live.end_outages(self.begin, |_| !self.rng.one_in(3)),
         };
         is_applied.then_some(Changed::Future)
     }
@@ -149,38 +140,6 @@ impl Injection<'_> {
             };
             plan.run.script.crashes.insert(event, done);
         }
-    }
-
-    /// Returns some of the packets that the node has just sent, or else some that are on their way to it.
-    fn packets(&mut self) -> Vec<usize> {
-        let (all, sent) = (&self.live.observer.packets, self.step.sent.clone());
-        if !sent.is_empty() && sent.end <= all.len() && !self.rng.one_in(4) {
-            return self.rng.some(sent.collect());
-        }
-        let is_coming =
-            |it: &usize| all[*it].id.to == self.step.node && all[*it].arrived.is_empty();
-        self.rng.some((all.len().saturating_sub(RECENT)..all.len()).filter(is_coming).collect())
-    }
-
-    fn lose(&mut self) -> bool {
-        if !self.is_lossy() {
-            return false;
-        }
-        let mut packets = self.packets();
-        packets.retain(|it| self.live.reroute(*it, None));
-        !packets.is_empty()
-    }
-
-    fn hold(&mut self) -> bool {
-        self.end = self.live.plan.left.synchrony.latest(self.begin, self.end);
-        let mut packets = self.packets();
-        packets.retain(|it| self.live.reroute(*it, Some(self.end + *it as Time)));
-        if packets.is_empty() {
-            return false;
-        }
-        let held = packets.iter().map(|it| self.live.observer.packets[*it].id).collect();
-        self.begin(Outage { held, ..Outage::default() });
-        true
     }
 
     fn isolate(&mut self) -> bool {

@@ -1,7 +1,7 @@
 //! Varies the kinds, the number and the pace of faults from run to run.
 
 use super::injection::FaultKind::{
-    self, Crash, Cut, End, Hold, Isolate, Lose, Pause, Restart, RestartAndCutSender, Timer,
+    self, Crash, Cut, Isolate, Pause, Restart, RestartAndCutSender, Timer,
 };
 use crate::rng::Rng;
 
@@ -18,12 +18,8 @@ pub(super) const FAULT_KINDS: &[FaultKind] = &[
     Cut,
     Cut,
     Cut,
-    Hold,
-    Hold,
-    Lose,
     Pause,
     Timer,
-    End,
 ];
 /// The length of a run that is attacked for as long as it has requests.
 pub(super) const WHOLE: u64 = 960;
@@ -41,8 +37,6 @@ pub(super) struct Tactics {
     pub(super) warm_up: u64,
     /// One in this many rare steps is struck.
     pub(super) odds: u64,
-    /// If given, decides for each kind of step whether and how it is struck. So every new leader may be cut off.
-    pub(super) policy_seed: Option<u64>,
     /// Old packets are tried after one in this many steps, and after all timeouts and recoveries.
     pub(super) probes: u64,
     /// The number of old packets that may still arrive.
@@ -64,7 +58,6 @@ impl Tactics {
             length,
             warm_up: rng.below(length / 2),
             odds: 1 << rng.below(3 + size / 2),
-            policy_seed: if rng.below(5) < 2 { Some(rng.seed()) } else { None },
             probes: if rng.one_in(2) { 3 } else { 30 },
             old_packets: 6,
             races: rng.one_in(2),
@@ -88,7 +81,7 @@ impl Tactics {
 
     /// Draws tactics with one long fault.
     pub(super) fn long_fault(rng: &mut Rng) -> Self {
-        let first = &[Isolate, Isolate, Cut, Cut, Crash, Hold, Pause];
+        let first = &[Isolate, Isolate, Cut, Cut, Crash, Pause];
         Tactics { first, faults_left: 0, is_long_fault: true, ..Tactics::continuing(rng, 0) }
     }
 }
