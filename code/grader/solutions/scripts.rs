@@ -41,6 +41,7 @@ fn main() -> Result<(), String> {
     {
         // The runs of that one mutant would take hours.
         let mutants = zoo::mutants()
+            .chain(zoo::Topic::UNMET.iter().flat_map(|topic| topic.mutants))
             .filter(|it| it.scenario == template.scenario && it.name != "raft-never-backs-off");
         let patches = solutions::SOLUTIONS
             .iter()

@@ -457,7 +457,7 @@ impl Mistake for ComesBackAsleep {
 #[test]
 fn a_store_remembers_and_goes_on_after_a_crash() {
     let in_memory = store(|all, every| Mistaken::<OnlyInMemory>::new(Store::new(all, every)));
-    assert_eq!(rejected_for(in_memory), "shared_map::overwritten");
+    assert_eq!(rejected_for(in_memory), "map::latest");
     let asleep = store(|all, every| Mistaken::<ComesBackAsleep>::new(Store::new(all, every)));
     assert_eq!(rejected_for(asleep), "map::recovered");
 }

@@ -16,8 +16,11 @@ pub(crate) fn graded(solution: &Solution) -> &'static Grade {
         let template = Template::named(solution.template).expect("it has a template");
         let scenario = watched((solution.scenario)());
         // A correct solution goes through all runs, which takes long.
-        let is_quick = solution.faulty.is_none() && std::env::var_os("DISTSYS_THOROUGH").is_none();
-        let effort = if is_quick { Effort::Quick } else { Effort::Usual };
+        let effort = match (solution.faulty, std::env::var("DISTSYS_THOROUGH").as_deref()) {
+            (None, Err(_)) => Effort::Quick,
+            (None, Ok("grader")) => Effort::Thorough,
+            _ => Effort::Usual,
+        };
         let mut here = InProcess { scenario: &scenario, threads: 1 };
         grade(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be graded")
     })

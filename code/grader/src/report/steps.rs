@@ -19,7 +19,9 @@ pub fn passed(
         "Your solution kept every guarantee in {runs} runs. That is no proof: some mistakes show only in rare runs.\n"
     );
     if let Some(tried) = &grade.tried {
-        text += &format!("\nIn the last step, a search aimed faults at your nodes.\n{tried}");
+        text += &format!(
+            "\nThe last step tried small changes to short runs, and then a search aimed faults at your nodes.\n{tried}"
+        );
     }
     if grade.reordered > 0 {
         text += &format!(
@@ -55,7 +57,7 @@ fn reach(situations: &[(&Situation, bool)]) -> String {
     let (reached, missed): (Vec<_>, Vec<_>) = situations.iter().partition(|(_, reached)| *reached);
     let mut text = String::new();
     if !reached.is_empty() {
-        text += "\nIt was steered into these situations, and showed no sign of a mistake there:\n";
+        text += "\nScripts steered your nodes into these situations, and they showed no sign of a mistake there:\n";
         text.extend(reached.iter().map(|(situation, _)| format!("  {}\n", situation.name)));
     }
     if !missed.is_empty() {

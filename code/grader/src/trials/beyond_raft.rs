@@ -11,7 +11,7 @@ use super::{Situation, Trials};
 use crate::trials::director::{Director, Steered};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{FaultMenu, Network};
-use templates::Runs::{self, Crashes, Cut, Lossy};
+use templates::Runs::{self, Crashes, Cut};
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
@@ -71,26 +71,25 @@ const fn situation(
     Situation { name, unless: "", class, runs, parameters, script }
 }
 
-const DEPOSED: &str = "a deposed leader is asked for a read";
-const NEW_LEADER: &str = "a new leader is asked for a read before it knows what is committed";
-const BEHIND: &str = "a follower is asked for a read before it has the last committed entry";
-const LATE_ANSWERS: &str = "the answers to one read arrive during the next";
-const NEEDS_SNAPSHOT: &str = "a node needs entries that a snapshot has replaced";
-const CRASH_INSTALLING: &str = "a node crashes while it installs a snapshot";
-const CRASH_COMPACTING: &str = "a node crashes while it compacts its log";
-
 const OF_LOG: &[Situation] = &[
-    situation(DEPOSED, (Cut, 2), THREE, reads::deposed_leader::<Log>),
-    situation(NEW_LEADER, (Cut, 1), THREE, reads::new_leader::<Log>),
-    situation(BEHIND, (Cut, 1), THREE, reads::follower_behind::<Log>),
-    situation(LATE_ANSWERS, (Cut, 2), THREE, reads::late_answers::<Log>),
+    situation(
+        "a deposed leader is asked for a read",
+        (Cut, 2),
+        THREE,
+        reads::deposed_leader::<Log>,
+    ),
+    situation(
+        "a new leader is asked for a read before it knows what is committed",
+        (Cut, 1),
+        THREE,
+        reads::new_leader::<Log>,
+    ),
     situation(
         "a deposed leader is asked for a read, and still reaches a minority",
         (Cut, 2),
         FOUR,
         members::read_in_a_minority,
     ),
-    situation(NEEDS_SNAPSHOT, (Cut, 3), THREE, snapshots::needed::<Log>),
     situation(
         "a new member needs a snapshot that the leader has itself received",
         (Cut, 1),
@@ -105,25 +104,11 @@ const OF_LOG: &[Situation] = &[
     ),
     situation("all members but one leave", (Crashes, 1), THREE, members::last_member),
     situation(
-        "a leader in a minority is asked to remove two members",
-        (Cut, 1),
-        FOUR,
-        members::two_changes,
-    ),
-    situation(
         "a new leader is asked to remove a member while an earlier change is open",
         (Cut, 1),
         FOUR,
         members::early_change,
     ),
-    situation(
-        "a candidate's request arrives after the voter has got further entries",
-        (Cut, 1),
-        THREE,
-        votes::overtaken_candidate,
-    ),
-    situation(CRASH_INSTALLING, (Crashes, 5), THREE, snapshots::crash_installing::<Log>),
-    situation(CRASH_COMPACTING, (Crashes, 2), THREE, snapshots::crash_compacting::<Log>),
     situation(
         "a node gets a snapshot or restarts between two requests for its vote",
         (Crashes, 2),
@@ -136,27 +121,25 @@ const OF_LOG: &[Situation] = &[
         THREE,
         votes::snapshot_of_an_old_term,
     ),
-    situation("a snapshot arrives when it is out of date", (Lossy, 3), THREE, snapshots::outdated),
 ];
 
 const OF_STORE: &[Situation] = &[
-    situation(DEPOSED, (Cut, 2), KEYS, reads::deposed_leader::<Store>),
-    situation(NEW_LEADER, (Cut, 1), KEYS, reads::new_leader::<Store>),
-    situation(BEHIND, (Cut, 1), KEYS, reads::follower_behind::<Store>),
-    situation(LATE_ANSWERS, (Cut, 2), KEYS, reads::late_answers::<Store>),
-    situation(NEEDS_SNAPSHOT, (Cut, 6), KEYS, snapshots::needed::<Store>),
+    situation(
+        "the answers to one read arrive during the next",
+        (Cut, 2),
+        KEYS,
+        reads::late_answers::<Store>,
+    ),
+    situation(
+        "a node needs entries that a snapshot has replaced",
+        (Cut, 6),
+        KEYS,
+        snapshots::needed::<Store>,
+    ),
     situation(
         "a client's set is open while its replica applies another one",
         (Cut, 1),
         SESSIONS,
         clients::open_set,
-    ),
-    situation(CRASH_INSTALLING, (Crashes, 3), KEYS, snapshots::crash_installing::<Store>),
-    situation(CRASH_COMPACTING, (Crashes, 6), KEYS, snapshots::crash_compacting::<Store>),
-    situation(
-        "clients go on after all replicas have restarted",
-        (Crashes, 2),
-        SESSIONS,
-        clients::sessions,
     ),
 ];

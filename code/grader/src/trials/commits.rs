@@ -6,8 +6,7 @@ use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::node::names::{A, B, C, D};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::printed::satisfies;
-use distsys::sim::trace::What;
-use distsys::sim::{Fault, FaultMenu, Network, Partitions, Rate};
+use distsys::sim::{FaultMenu, Network, Partitions, Rate};
 use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
@@ -104,58 +103,24 @@ const fn situation(
 
 const SITUATIONS: &[Situation] = &[
     situation("a packet is lost, and a later transaction needs the locks", Runs::Lossy, 10, loss),
-    situation("a node crashes again while it recovers", Runs::Crashes, 20, crash_twice),
     situation("old packets overtake a late one after a restart", Runs::Crashes, 60, overtaken),
-    situation(
-        "a participant restarts in doubt, and a rival wants its locks",
-        Runs::Crashes,
-        2,
-        rival,
-    ),
 ];
 
-/// The names of indications.
-const READY: &[&str] = &["Ready"];
-const OUTCOME: &[&str] = &["Decided", "Ended"];
-
-/// Returns whether a request or an indication is of one of these kinds, and about the transaction.
-fn is_about(text: &str, kinds: &[&str], tx: u32) -> bool {
+/// Returns whether a request is of this kind, and about the transaction.
+fn is_about(text: &str, kind: &str, tx: u32) -> bool {
     satisfies(text, |it| {
-        kinds.contains(&it.name())
+        it.name() == kind
             && it.parts().first().is_some_and(|first| first.text() == format!("T{tx}"))
-    })
-}
-
-/// Returns the nodes that have made one of these indications about the transaction, in order.
-fn indicated(it: &Director, kinds: &[&str], tx: u32) -> Vec<NodeId> {
-    let records = it.trace().records.into_iter();
-    let meant = records.filter(|record| match &record.what {
-        What::Deliver { indication } => is_about(indication, kinds, tx),
-        _ => false,
-    });
-    meant.map(|record| record.node).collect()
-}
-
-/// Goes on until a node makes one of these indications about the transaction, and returns this node.
-fn until(it: &mut Director, kinds: &[&str], tx: u32) -> Steered<NodeId> {
-    let mut seen = 0;
-    it.until_some(|it| {
-        // Reading the trace is slow, so it is read only after a new indication.
-        if it.indications() == seen {
-            return None;
-        }
-        seen = it.indications();
-        indicated(it, kinds, tx).first().copied()
     })
 }
 
 /// Begins a transaction, and asks to commit it when its work has arrived. If it `is_doomed`, its work for D is lost.
 fn transact(it: &mut Director, tx: u32, is_doomed: bool) -> Steered {
-    it.ask_for(|_, request| is_about(request, &["Begin"], tx))?;
+    it.ask_for(|_, request| is_about(request, "Begin", tx))?;
     it.wait(MILLIS)?;
     it.lose(|packet| is_doomed && packet.to == D);
     it.wait(30 * MILLIS)?;
-    it.ask_for(|_, request| is_about(request, &["Commit"], tx))
+    it.ask_for(|_, request| is_about(request, "Commit", tx))
 }
 
 /// Ends all faults. Much later, the last transaction needs the locks of the earlier ones.
@@ -163,14 +128,6 @@ fn lock_again(it: &mut Director) -> Steered {
     it.heal();
     it.wait(8 * SECONDS)?;
     transact(it, 3, false)
-}
-
-/// Does the same. Then all nodes restart, and must still have their data.
-fn lock_again_and_restart(it: &mut Director) -> Steered {
-    lock_again(it)?;
-    it.wait(2 * SECONDS)?;
-    it.restart_each(&it.nodes());
-    Ok(())
 }
 
 /// Returns one of the variants, and leaves the rest of the number for further choices.
@@ -214,38 +171,4 @@ fn overtaken(it: &mut Director) -> Steered {
     it.repeat(|_| true);
     it.wait(MILLIS)?;
     lock_again(it)
-}
-
-/// Crashes the coordinator or a participant before the outcome is known, and again within its recovery.
-fn crash_twice(it: &mut Director) -> Steered {
-    let number = &mut it.seed();
-    let (effects, is_coordinator) = (pick(number, &[1, 2, 3, 4, 0]), pick(number, &[true, false]));
-    let moment = pick(number, &[READY, OUTCOME]);
-    transact(it, 1, false)?;
-    until(it, moment, 1)?;
-    let node = if is_coordinator { B } else { C };
-    it.lose(|packet| packet.to == C);
-    it.fault(Fault::Crash(node));
-    it.fault(Fault::CrashWithin(node, effects));
-    it.fault(Fault::Recover(node));
-    it.reached();
-    it.wait(50 * MILLIS)?;
-    it.fault(Fault::Recover(node));
-    lock_again_and_restart(it)
-}
-
-/// Restarts a participant in doubt, and keeps the outcome from it while the work of a rival arrives.
-fn rival(it: &mut Director) -> Steered {
-    let restarts = 1 + it.seed() % 2;
-    transact(it, 1, false)?;
-    let node = until(it, READY, 1)?;
-    it.connect(|from, to| to != node || from == A);
-    for _ in 0..restarts {
-        it.wait(15 * MILLIS)?;
-        it.restart(node);
-    }
-    it.reached();
-    transact(it, 2, false)?;
-    it.wait(5 * MILLIS)?;
-    lock_again_and_restart(it)
 }

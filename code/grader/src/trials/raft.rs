@@ -76,12 +76,6 @@ const FIVE: Situation = Situation { parameters: &cluster(5, 10), ..THREE };
 
 const SITUATIONS: &[Situation] = &[
     Situation {
-        name: "a node votes, hears from the winner, and is then asked by the loser",
-        class: Runs::Lossy,
-        script: elections::late_rival,
-        ..THREE
-    },
-    Situation {
         name: "a vote arrives after its candidate has begun another term",
         class: Runs::Lossy,
         runs: 4,
@@ -93,12 +87,6 @@ const SITUATIONS: &[Situation] = &[
         class: Runs::Lossy,
         script: elections::repeated_votes,
         ..FIVE
-    },
-    Situation {
-        name: "two candidates each have the votes of two of four nodes",
-        parameters: &cluster(4, 5),
-        script: elections::halves,
-        ..THREE
     },
     Situation {
         name: "a node whose log lacks committed entries stands for election",
@@ -133,20 +121,9 @@ const SITUATIONS: &[Situation] = &[
         ..THREE
     },
     Situation {
-        name: "a node that was cut off for long returns with a short log",
-        script: elections::returning_candidate,
-        ..THREE
-    },
-    Situation {
         name: "of the last two nodes, one has the longer log and the other the later term",
         class: Runs::Crashes,
         script: elections::longer_and_later,
-        ..THREE
-    },
-    Situation {
-        name: "a deposed leader is the only node that can be elected",
-        class: Runs::Crashes,
-        script: elections::only_the_old_leader,
         ..THREE
     },
     Situation {
@@ -182,40 +159,18 @@ const SITUATIONS: &[Situation] = &[
         ..THREE
     },
     Situation {
-        name: "all nodes restart, some of them while they append or commit an entry",
-        class: Runs::Crashes,
-        runs: 14,
-        script: logs::all_restart,
-        ..THREE
-    },
-    Situation {
-        name: "figure 8 with one entry: it is on a majority, and its term is not the leader's",
+        name: "figure 8 of the Raft paper with one entry, while the leader's log ends with an entry of its own term",
         unless: "if a new leader sends a blank entry together with it",
         class: Runs::Crashes,
-        script: |director| logs::figure_8(director, 1, false),
+        script: |director| logs::figure_8(director, 1),
         ..THREE
     },
     Situation {
-        name: "figure 8 with one entry, while the leader's log ends with an entry of its own term",
-        unless: "if a new leader sends a blank entry together with it",
-        class: Runs::Crashes,
-        script: |director| logs::figure_8(director, 1, true),
-        ..THREE
-    },
-    Situation {
-        name: "figure 8 with many entries: they are on a majority, and their term is not the leader's",
+        name: "figure 8 of the Raft paper with many entries, while the leader's log ends with an entry of its own term",
         unless: "if a new leader sends a blank entry together with 70 others",
         class: Runs::Crashes,
         runs: 1,
         parameters: &cluster(3, 80),
-        script: |director| logs::figure_8(director, 70, false),
-    },
-    Situation {
-        name: "figure 8 with many entries, while the leader's log ends with an entry of its own term",
-        unless: "if a new leader sends a blank entry together with 70 others",
-        class: Runs::Crashes,
-        runs: 1,
-        parameters: &cluster(3, 80),
-        script: |director| logs::figure_8(director, 70, true),
+        script: |director| logs::figure_8(director, 70),
     },
 ];

@@ -53,24 +53,21 @@ const fn situation(
 }
 
 /// Returns the situations of all registers on quorums, for a workload in which only A sets.
-const fn of_quorums(three: &'static [(&'static str, u64)]) -> [Situation; 3] {
+const fn of_quorums(three: &'static [(&'static str, u64)]) -> [Situation; 2] {
     [
         situation("a client is cut off for 40 seconds", (Runs::Cut, 2), three, cut_off),
         situation("a replica crashes while it takes a value", (Runs::Crashes, 10), three, forgets),
-        situation("old replies reach a client that has restarted", (Runs::Crashes, 4), three, old),
     ]
 }
 
 const QUORUM: &[Situation] = &of_quorums(&[("operations", 10), ("writers", 1)]);
 
 const ABD: &[Situation] = &{
-    let [cut_off, forgets, old] = of_quorums(&[("operations", 6)]);
+    let [cut_off, forgets] = of_quorums(&[("operations", 6)]);
     let five = &[("operations", 2), ("nodes", 5)];
-    let partial = "a get meets a value that only a minority has";
-    let restart = "all nodes restart after a get has met such a value";
-    let partial = situation(partial, (Runs::Cut, 4), five, |it| minority(it, false));
-    let restart = situation(restart, (Runs::Crashes, 4), five, |it| minority(it, true));
-    [partial, cut_off, forgets, old, restart]
+    let restart = "all nodes restart after a get has met a value that only a minority has";
+    let restart = situation(restart, (Runs::Crashes, 6), five, minority);
+    [cut_off, forgets, restart]
 };
 
 /// Lets only the links among these nodes work.
@@ -137,27 +134,8 @@ fn forgets(it: &mut Director) -> Steered {
     get(it, &[C, B])
 }
 
-/// Repeats the replies to a client's first operation while its first operation after a restart is cut off.
-fn old(it: &mut Director) -> Steered {
-    let client = if it.seed().is_multiple_of(2) { C } else { A };
-    if client == C { get(it, &[C, A, B]) } else { set(it, &[A, B, C]) }?;
-    it.wait(SECONDS)?;
-    if client == C {
-        set(it, &[A, B])?;
-    }
-    only(it, &[]);
-    it.restart(client);
-    it.wait(50 * MILLIS)?;
-    if client == C { begin_get(it, C) } else { begin_set(it) }?;
-    it.wait(if (it.seed() / 2).is_multiple_of(2) { MILLIS } else { 15 * MILLIS })?;
-    it.repeat(|packet| packet.to == client && packet.from != client);
-    it.reached();
-    it.wait(50 * MILLIS)?;
-    if client == A { get(it, &[B, C]) } else { Ok(()) }
-}
-
-/// Lets a set reach only A and B. A get at C meets B, and a later get at E meets neither of the two.
-fn minority(it: &mut Director, restarts: bool) -> Steered {
+/// Lets a set reach only A and B. A get meets one or both, all nodes restart, and a get at E meets neither of the two.
+fn minority(it: &mut Director) -> Steered {
     // A set sends its value at once, or after a round of questions.
     let asks_first = it.seed() % 2 == 1;
     only(it, if asks_first { &[A, B, C, D, E] } else { &[A, B] });
@@ -166,14 +144,12 @@ fn minority(it: &mut Director, restarts: bool) -> Steered {
     it.wait(15 * MILLIS)?;
     only(it, &[A, B]);
     it.wait(50 * MILLIS)?;
-    let client = if (it.seed() / 2).is_multiple_of(2) { [C, B, D] } else { [B, C, D] };
+    let client = [[C, B, D], [B, C, D], [C, B, A]][it.seed() as usize / 2 % 3];
     get(it, &client)?;
     it.reached();
     it.lose(|_| true);
     only(it, &[]);
-    if restarts {
-        it.restart_each(&it.nodes());
-    }
+    it.restart_each(&it.nodes());
     it.wait(50 * MILLIS)?;
     get(it, &[E, D, C])
 }

@@ -106,6 +106,15 @@ const BROADCASTS: &[Mutant] = mutants! {
 
 const REGISTERS: &[Mutant] = mutants! {
     in "quorum/abd.rs" of "abd" {
+        "abd-gives-up" breaks "registers::termination": "an operation gives up after 30 seconds",
+            - "ctx.set_timer(op, self.patience..self.patience + 1);"
+            + "if ctx.clock().monotonic < 30 * SECONDS { ctx.set_timer(op, self.patience..self.patience + 1); }";
+        "abd-write-back-in-memory" breaks "registers::linearizable": "a replica does not store a value that is written back",
+            - "if self.replica.take_if_newer(key, &pair) {"
+            + "if self.replica.take_if_newer(key, &pair) && from == NodeId(0) {";
+        "abd-two-have-it" breaks "registers::linearizable": "a get skips its write-back if two replicas have the value",
+            - "let result = RegisterResult::Got(newest.value.clone());"
+            + "let (result, enough) = (RegisterResult::Got(newest.value.clone()), 2);";
         "abd-returns-twice" breaks "registers::linearizable": "an operation stays open after its result",
             - "self.phases.remove(&op);" + "";
         "abd-set-returns-got" breaks "registers::linearizable": "a set ends like a get",
@@ -119,6 +128,9 @@ const REGISTERS: &[Mutant] = mutants! {
 
 const STORES: &[Mutant] = mutants! {
     in "replication/anti_entropy.rs" of "anti-entropy" {
+        "entropy-stops-comparing" breaks "shared_map::convergence": "a node stops comparing after half a minute",
+            - "if !others.is_empty() {"
+            + "if !others.is_empty() && ctx.clock().monotonic < 30 * SECONDS {";
         "entropy-unknown-key-unanswered" breaks "map::reads": "a node answers a read only if it has the key",
             - "ctx.indicate(Holds { key, values });"
             + "if self.records.contains_key(&key) { ctx.indicate(Holds { key, values }); }";
@@ -199,6 +211,30 @@ const TRANSACTIONS: &[Mutant] = mutants! {
 };
 
 const LOGS: &[Mutant] = mutants! {
+    in "raft/beyond/snapshots.rs" of "raft-members" {
+        "raft-snapshot-forgets-members" breaks "replicated_log::one_log": "a snapshot forgets the changes of the members",
+            - "longer.members = Some(members.clone());"
+            + "";
+        "raft-snapshot-not-passed-on" breaks "replicated_log::termination": "a node does not keep the state of a snapshot that it installs",
+            - "ctx.indicate(LogEvent::Restore { length, state });"
+            + "ctx.indicate(LogEvent::Restore { length, state }); self.state = None;";
+        "raft-snapshot-lowers-term" breaks "raft::election_safety": "a node takes the term of any snapshot",
+            - "if term > self.raft.current_term {"
+            + "if term != self.raft.current_term {";
+    }
+    in "raft/beyond/reads.rs" of "raft-members" {
+        "raft-reads-count-strangers" breaks "replicated_log::fresh_reads": "a read counts the answers of nodes that are not members",
+            - "members.iter().filter(agrees)"
+            + "read.keys().filter(agrees)";
+        "raft-reads-count-later-terms" breaks "replicated_log::fresh_reads": "a read counts answers of later terms",
+            - "it.term == term"
+            + "it.term >= term";
+    }
+    in "raft/beyond/members.rs" of "raft-members" {
+        "raft-keeps-two-members" breaks "replicated_log::termination": "the last member but one is never removed",
+            - "members.len() > 1"
+            + "members.len() > 2";
+    }
     in "raft/beyond/extended.rs" of "raft-members" {
         "raft-appends-twice" breaks "replicated_log::one_log": "a message is appended twice",
             - "LogCall::Append(msg) => {"

@@ -155,18 +155,6 @@ fn round(director: &mut Director, nodes: &[NodeId]) -> Steered {
     director.until(|it| it.indications() >= results)
 }
 
-/// Each client makes several operations, before and after a restart of all replicas.
-pub(super) fn sessions(director: &mut Director) -> Steered {
-    director.settled()?;
-    for _ in 0..3 + director.seed() % 2 {
-        round(director, &MEMBERS)?;
-    }
-    director.restart_each(&MEMBERS);
-    director.wait(MILLIS)?;
-    director.reached();
-    (0..4).try_for_each(|_| round(director, &MEMBERS))
-}
-
 /// A follower whose client has set a value before hears the leader, but cannot pass on the client's next set. It must
 /// not take the leader's set for that one.
 pub(super) fn open_set(director: &mut Director) -> Steered {

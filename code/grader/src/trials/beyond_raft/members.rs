@@ -103,21 +103,6 @@ pub(super) fn last_member(director: &mut Director) -> Steered {
     probe::<Log>(director, &[C])
 }
 
-/// B leads five members, and reaches only C while it is asked to remove A and E. If it removed both at once, B and C would
-/// be a majority for it, and A, D and E for another leader.
-pub(super) fn two_changes(director: &mut Director) -> Steered {
-    elect(director, B)?;
-    change(director, A, "Add", &ALL)?;
-    director.groups(&[&[B, C], &[A, D, E]]);
-    request(director, B, "Remove(A)")?;
-    request(director, C, "Remove(E)")?;
-    director.wait(MOMENT)?;
-    Log::write(director, B, 1)?;
-    director.reached();
-    let leader = level(director, &[A, D, E])?;
-    commit::<Log>(director, leader, 3)
-}
-
 /// A adds E, and only E hears of it. B is elected, loses D, and is asked to remove A. If B did so before an entry of its
 /// own term was committed, B and C would be a majority for it, and A, D and E for another leader.
 pub(super) fn early_change(director: &mut Director) -> Steered {

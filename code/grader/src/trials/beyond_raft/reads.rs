@@ -45,17 +45,6 @@ pub(super) fn new_leader<S: Clients>(director: &mut Director) -> Steered {
     director.wait(MOMENT)
 }
 
-/// A follower misses an entry, and reads as soon as it reaches the leader again.
-pub(super) fn follower_behind<S: Clients>(director: &mut Director) -> Steered {
-    let [leader, behind, other] = begin::<S>(director)?;
-    director.groups(&[&[leader, other]]);
-    commit::<S>(director, leader, 1)?;
-    director.connect(|_, _| true);
-    S::read(director, behind)?;
-    director.reached();
-    Ok(())
-}
-
 /// The leader, or a follower in every other run, reads and is cut off. It reads again after the others have committed an
 /// entry, and only then gets the answers to its first read, each of them twice.
 pub(super) fn late_answers<S: Clients>(director: &mut Director) -> Steered {

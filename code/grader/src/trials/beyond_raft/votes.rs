@@ -1,8 +1,7 @@
 //! Situations in which a node can give a vote that it must refuse. A pre-vote hides such mistakes, unless the request for
 //! the vote itself is late.
 
-use super::clients::{Clients, Log, begin, commit, outrun};
-use super::reads::go_on;
+use super::clients::{Clients, Log, begin, outrun};
 use super::snapshots::installed;
 use crate::trials::cluster::MOMENT;
 use crate::trials::director::{Director, Steered};
@@ -15,19 +14,6 @@ fn held_candidate(director: &mut Director, two: [NodeId; 2], term: u64) -> Steer
     let first = director.until_some(|it| two.iter().position(|node| it.term(*node) > term))?;
     director.hold(|packet| packet.from == two[first]);
     Ok([two[first], two[1 - first]])
-}
-
-/// While a candidate's request is under way, the old leader and the voter commit an entry.
-pub(super) fn overtaken_candidate(director: &mut Director) -> Steered {
-    let [leader, one, other] = begin::<Log>(director)?;
-    director.groups(&[&[one, other]]);
-    let [candidate, voter] = held_candidate(director, [one, other], director.term(leader))?;
-    director.groups(&[&[leader, voter]]);
-    commit::<Log>(director, leader, 1)?;
-    director.groups(&[&[candidate, voter]]);
-    director.release(|_| true, 1);
-    director.reached();
-    go_on::<Log>(director, &[candidate, voter]).map(drop)
 }
 
 /// Two nodes stand in the same term. The voter elects one, and installs its snapshot or restarts. Then the request of the

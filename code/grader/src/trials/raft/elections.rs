@@ -2,7 +2,7 @@
 
 use crate::trials::cluster::MOMENT;
 use crate::trials::director::{Director, Halt, Steered};
-use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::layer::{MILLIS, NodeId};
 use distsys::sim::Fault;
 
 /// Waits until one of these nodes stands in `term`, and returns it. Its requests are held back, and nothing more that it
@@ -51,12 +51,6 @@ fn second_request(d: &mut Director, [winner, rival]: [NodeId; 2], voter: NodeId)
     d.wait(MOMENT)
 }
 
-pub(super) fn late_rival(d: &mut Director) -> Steered {
-    let [winner, rival] = rivals(d)?;
-    let [voter] = d.others(&[winner, rival])?;
-    vote_and_follow(d, [winner, rival], voter)
-}
-
 /// The voter refuses the winner's first entries, so the rival's log stays good enough even if one of them is blank.
 pub(super) fn late_rival_of_a_lagging_voter(d: &mut Director) -> Steered {
     let leader = d.settled()?;
@@ -98,19 +92,6 @@ pub(super) fn restarted_voter(d: &mut Director) -> Steered {
     d.fault(Fault::Recover(voter));
     d.wait(11 * MILLIS)?;
     second_request(d, [winner, rival], voter)
-}
-
-pub(super) fn halves(d: &mut Director) -> Steered {
-    let [first, second] = rivals(d)?;
-    let [one, other] = d.others(&[first, second])?;
-    d.groups(&[&[first, one], &[second, other]]);
-    canvass(d, first, one)?;
-    canvass(d, second, other)?;
-    d.reached();
-    d.wait(MOMENT)?;
-    d.ask(first, 1)?;
-    d.ask(second, 1)?;
-    d.wait(SECONDS)
 }
 
 /// Each rival has two votes of five, and would have a majority if it counted the copy.
@@ -209,22 +190,6 @@ pub(super) fn longer_and_later(d: &mut Director) -> Steered {
     Ok(())
 }
 
-/// A node is cut off while the others commit, and stands again and again. All nodes must deliver in the end.
-pub(super) fn returning_candidate(d: &mut Director) -> Steered {
-    let leader = d.settled()?;
-    let [follower, _] = d.others(&[leader])?;
-    d.groups(&[&[leader, follower]]);
-    d.commit(leader, 2)?;
-    d.wait(4 * SECONDS)?;
-    d.connect(|_, _| true);
-    d.reached();
-    if d.seed().is_multiple_of(2) {
-        d.settled()?;
-        d.ask(leader, 1)?;
-    }
-    Ok(())
-}
-
 /// The candidate's log is longer and older, or shorter and of the same term, or empty.
 pub(super) fn stale_candidate(d: &mut Director) -> Steered {
     let first = d.settled()?;
@@ -255,22 +220,4 @@ pub(super) fn stale_candidate(d: &mut Director) -> Steered {
         }
     }
     Ok(())
-}
-
-pub(super) fn only_the_old_leader(d: &mut Director) -> Steered {
-    let leader = d.settled()?;
-    let [behind, follower] = d.others(&[leader])?;
-    d.groups(&[&[leader, follower]]);
-    d.commit(leader, 2)?;
-    // The leader hears of a higher term from a node whose log is too short, or else it restarts.
-    let term = d.term(leader);
-    d.wait(3 * SECONDS)?;
-    d.kill(follower);
-    if d.term(behind) == term {
-        d.restart(leader);
-    }
-    d.connect(|_, _| true);
-    d.reached();
-    let leader = d.elected(&[leader, behind], term)?;
-    d.ask(leader, 1)
 }

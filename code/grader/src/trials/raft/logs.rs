@@ -155,38 +155,10 @@ pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
     d.go_on()
 }
 
-/// One node crashes within the event in which it appends or commits an entry, and the others right after it.
-pub(super) fn all_restart(d: &mut Director) -> Steered {
-    let leader = d.settled()?;
-    let [follower, third] = d.others(&[leader])?;
-    d.commit(leader, 1)?;
-    d.settled()?;
-    d.groups(&[&[leader, follower]]);
-    let (variant, length) = (d.seed() % 14, d.log(leader).len() + 1);
-    d.ask(leader, 1)?;
-    let node = if variant < 8 { follower } else { leader };
-    match variant {
-        0..4 => d.until(|d| d.log(node).len() >= length)?,
-        _ => d.until(|d| d.committed(node) >= length)?,
-    }
-    d.crash_in_last_event(node, if variant < 8 { 1 + variant % 4 } else { variant - 8 } as u32);
-    d.wait(15 * MILLIS)?;
-    for node in [leader, follower, third] {
-        d.restart(node);
-    }
-    d.reached();
-    // The old leader takes no part in the next election.
-    d.groups(&[&[follower, third]]);
-    let next = d.elected(&[follower, third], 0)?;
-    d.ask(next, 1)?;
-    d.wait(5 * MOMENT)?;
-    d.go_on()
-}
-
 /// Figure 8 of the paper, for which three nodes are enough. The first leader has `entries` that no other node has, and the
 /// second one has an entry in their place. The first leads again and copies its entries to the third node, and then the
 /// second leads again without them.
-pub(super) fn figure_8(d: &mut Director, entries: usize, with_own_entry: bool) -> Steered {
+pub(super) fn figure_8(d: &mut Director, entries: usize) -> Steered {
     let first = d.settled()?;
     let (others, shared): ([_; 2], _) = (d.others(&[first])?, d.log(first).len());
     d.cut_off(first, &others);
@@ -206,7 +178,7 @@ pub(super) fn figure_8(d: &mut Director, entries: usize, with_own_entry: bool) -
     d.lose(|packet| packet.from == first);
     d.connect(|from, to| (from, to) == (third, first));
     d.hold(|packet| packet.from == third);
-    if with_own_entry && d.log(first).len() == old.len() {
+    if d.log(first).len() == old.len() {
         d.append(first, 1)?;
     }
     d.release(|_| true, 1);
