@@ -87,7 +87,7 @@ impl Attack<'_> {
             return pace.idle > IDLE && !self.has_requests() && plan.end() + SECONDS < world.now();
         }
         // The harm of a fault usually shows in the first indications after it.
-        let has_shown = world.delivered() > self.indications + 2;
+        let has_shown = world.delivered() > self.indications.saturating_add(2);
         let is_long = *events > 3 * pace.start + 2 * self.tactics.length;
         pace.idle > IDLE || (pace.aftermath == 0 && (has_shown || is_long))
     }
