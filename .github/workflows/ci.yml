@@ -29,7 +29,7 @@ jobs:
       - run: rustup toolchain install stable --profile minimal --component rustfmt --component clippy
       - run: rustup default stable
       # `.ci/run` installs these only for root.
-      - run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends poppler-utils valgrind
+      - run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends poppler-utils valgrind webkit2gtk-driver xvfb xauth
       - uses: actions/cache@v5
         with:
           path: |

@@ -1,6 +1,7 @@
 //! The parts of the grader for nodes in another language, which `code/python` compiles to WebAssembly. None of them
 //! prints, or needs files, threads or processes.
 
+pub use crate::report::explain::question;
 pub use crate::report::hint::{Hint, Stuck};
 pub use crate::report::single_run::{first_broken, kept};
 pub use crate::report::steps::{passed, result};
@@ -8,5 +9,5 @@ pub use crate::report::text::capitalised;
 pub use crate::solution::guard::{is_in_a_run, raise};
 pub use crate::solution::lines::{Origin, note_origins, wants_origins};
 pub use crate::trials::watched::watched_as;
-pub use crate::verdict::judge::{StepResult, grade_steps};
+pub use crate::verdict::judge::{StepResult, grade_steps, why};
 pub use crate::workers::execute::carry_out;

@@ -4,10 +4,10 @@ import ast
 import json
 import pickle
 from dataclasses import dataclass
-from string import ascii_uppercase
 from typing import Any
 
-from . import mistakes, turn, values
+from . import mistakes, tracing, values
+from .call import NAMES, Call
 from .mistakes import Fatal, Mistake
 from .node import Node
 from .reading import check_class, check_imports, line_of
@@ -18,7 +18,6 @@ from .values import pickled, show
 #: The greatest length of a reply. `ROOM` in `host.rs` is the same.
 ROOM = 16 << 20
 
-_NAMES = list(ascii_uppercase)
 _encode = json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
 
 
@@ -26,9 +25,17 @@ _encode = json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
 class Entry:
     """A call of a handler in the run that is reported."""
 
+    call: Call
     time: str
-    node: str
+    #: Whether the report lists it among the causes of the failure.
+    is_listed: bool
+    raises: bool
+    effects: list[str]
     output: str
+    remark: str
+
+    def __str__(self) -> str:
+        return f"{self.call.me} at {self.time}"
 
 
 class Handlers:
@@ -40,95 +47,55 @@ class Handlers:
         check_imports(self.tree)
         self.shared = Shared(node, self.tree)
         values.literals = {it.value for it in ast.walk(self.tree) if isinstance(it, ast.Constant) and isinstance(it.value, str)}
-        values.literals -= set(_NAMES)
+        values.literals -= set(NAMES)
         values.pickled_name.cache_clear()
         values.shape_of.cache_clear()
-        #: The node and the event of the call that is running.
-        self.running: tuple[int, str, str, list[bytes]] | None = None
+        self.running: Call | None = None
         #: The message and the lines of the last exception.
         self.raised: tuple[str, list[int]] | None = None
         self.last_sending_line: int | None = None
-        #: The time of the current event, while calls are written to the journal.
-        self.moment: str | None = None
+        #: The time of the current event and whether it is listed, while calls are written to the journal.
+        self.moment: tuple[str, bool] | None = None
         self.journal: list[Entry] = []
 
     def handle(self, head: list[Any], body: bytes) -> bytes:
         """Answers the message that `Call::ask` in `reaction.rs` sends."""
-        _, me, nodes, event, detail, choices, clocks, lengths, wants_origins = head
-        at, given = lengths[0], []
-        state = body[:at]
-        for length in lengths[1:]:
-            given.append(body[at : at + length])
-            at += length
-        now = turn.current = Turn(_NAMES[:nodes], choices, clocks)
-        if self.moment:
-            now.output = []
-        if wants_origins:
-            now.origins = []
-        self.running = me, event, detail, given
-        outcome = self._outcome(now, _NAMES[me], state, (event, detail, given))
+        call = self.running = Call(head, body)
+        now = call.begin(is_reported=head[-1] or self.moment is not None)
+        outcome = self._outcome(call, now)
         self.shared.check()
+        self.last_sending_line = now.sending_line or self.last_sending_line
         if self.moment and "Choose" not in outcome:
-            self.journal.append(Entry(self.moment, _NAMES[me], "".join(now.output or [])))
+            output = "".join(now.output or [])
+            self.journal.append(Entry(call, *self.moment, "Raised" in outcome, now.calls(), output, _changed_packet(now)))
         reply = b"".join([_encode([outcome, now.reads_clock, now.sizes]).encode(), b"\n", *now.values])
         if len(reply) > ROOM:
             raise Fatal(f"The state and the packets of one node take more than {ROOM >> 20} MB. Which of them grows without end?")
         self.running = None
         return reply
 
-    def _outcome(self, now: Turn, me: str, state: bytes, event: tuple[str, str, list[bytes]]) -> dict[str, object]:
-        node, part = None, "__init__"
+    def _outcome(self, call: Call, now: Turn) -> dict[str, object]:
+        node = None
         try:
-            node = pickle.loads(state) if state else self._construct(now, me)
-            part, *arguments = self._arguments(*event)
-            now.closed = ""
-            getattr(node, part)(*arguments)
+            node = call.node(self.node)
+            call.run(node)
             if now.ending:
                 raise now.ending
             now.closed = "in `facts`"
-            if now.sent:
-                self._check_packets(now)
-            after = self._snapshot(node)
-            part = "facts" if hasattr(node, "facts") else part
-            return {"Done": [None if after == state else [now.attach(after, 0), node._distsys_observed()], now.effects]}
+            after = self._snapshot(call, node)
+            call.part = "facts" if hasattr(node, "facts") else call.part
+            new = None if after == call.state else [now.attach(after, 0), now.attach(node._distsys_observed(), 0)]
+            return {"Done": [new, now.effects]}
         except BaseException as error:
             if isinstance(now.ending, ChoiceNeeded):
                 return {"Choose": now.ending.args[0]}
             if now.ending:
                 raise now.ending from None
-            lines = mistakes.lines_of(error) or [line_of(part, self.tree) or line_of(self.node.__name__, self.tree) or 1]
+            lines = mistakes.lines_of(error) or [line_of(call.part, self.tree) or line_of(self.node.__name__, self.tree) or 1]
             self.raised = mistakes.message_of(error, node), lines
             return {"Raised": [self.raised[0], lines[0]]}
 
-    def _construct(self, now: Turn, me: str) -> Node:
-        now.closed = "in `__init__`, which also runs after a crash. Call it in `on_start`"
-        node = self.node.__new__(self.node)
-        node.me, node.nodes = me, list(now.nodes)
-        self.node.__init__(node, me, list(now.nodes))
-        return node
-
-    def _arguments(self, event: str, detail: str, given: list[bytes]) -> tuple[Any, ...]:
-        """Returns the name of an event's handler, and its arguments."""
-        if event == "receive":
-            return "on_receive", detail, pickle.loads(given[0])
-        if event == "request":
-            return self.node._distsys_request(json.loads(detail))
-        loaded = [pickle.loads(it) for it in given]
-        if event == "recovery":
-            return "on_recovery", dict(zip(loaded[::2], loaded[1::2], strict=True))
-        return f"on_{event}", *loaded
-
-    def _check_packets(self, now: Turn) -> None:
-        for packet, snapshot, line in now.sent:
-            self.last_sending_line = line
-            if pickled(packet) != snapshot and (sent := show(pickle.loads(snapshot))) != show(packet):
-                raise Mistake(
-                    f"This line sends {sent:.150}, and then the handler changes that packet to {show(packet):.150}. The change "
-                    "cannot reach the receiver. Finish the packet before you send it, or send a copy, such as `list(…)`.",
-                    line,
-                )
-
-    def _snapshot(self, node: Node) -> bytes:
+    def _snapshot(self, call: Call, node: Node) -> bytes:
         try:
             return pickled(node, "The node")
         except Mistake:
@@ -136,15 +103,22 @@ class Handlers:
                 try:
                     pickled(value, f"`self.{name}`")
                 except Mistake as mistake:
-                    raise Mistake(str(mistake), line_of(name, self.tree)) from None
+                    raise Mistake(str(mistake), tracing.spoiling_line(call, self.node, name)) from None
             raise
 
     def call(self) -> str:
         """Describes the call that is running, as in `B runs on_timeout('retry')`."""
-        if not self.running:
-            return ""
-        name, *arguments = self._arguments(*self.running[1:])
-        return f"{_NAMES[self.running[0]]} runs {name}({', '.join(map(show, arguments))})"
+        return f"{self.running.me} runs {self.running.text(self.node)}" if self.running else ""
+
+
+def _changed_packet(now: Turn) -> str:
+    for packet, sent, line in now.sent:
+        if sent != show(packet):
+            return (
+                f"Your code sends {sent:.150}{f' in line {line}' if line else ''}, and then changes that packet to "
+                f"{show(packet):.150}. The receiver gets it as it was sent."
+            )
+    return ""
 
 
 def text_of(snapshot: bytes) -> str:

@@ -1,5 +1,6 @@
 """Mistakes in the reader's code, and the lines at which they show."""
 
+import difflib
 import linecache
 import sys
 import traceback
@@ -25,10 +26,14 @@ class Fatal(BaseException):
         self.line = line
 
 
+class Refused(Exception):
+    """The grader cannot answer a question, for instance because a stored run is damaged."""
+
+
 def own_frames(frame: FrameType | None) -> list[FrameType]:
     """Returns the reader's frames from this one outwards, as far as the call of the grader."""
     frames = []
-    while frame and frame.f_globals.get("__name__") != "distsys.session":
+    while frame and frame.f_globals.get("__name__") not in ("distsys.session", "distsys.start"):
         if frame.f_code.co_filename == file:
             frames.append(frame)
         frame = frame.f_back
@@ -76,6 +81,9 @@ def message_of(error: BaseException, node: object = None) -> str:
     text = f"{type(error).__name__}: {error!s:.500}".removesuffix(": ")
     if isinstance(error, NameError) and error.name and hasattr(node, error.name):
         return f"{text}. Did you mean `self.{error.name}`?"
+    if isinstance(error, AttributeError) and error.name and error.obj is not None:
+        for name in difflib.get_close_matches(error.name, [it for it in dir(error.obj) if it != error.name], 1, 0.75):
+            return f"{text}. Did you mean `{name}`?"
     if isinstance(error, TypeError) and text.startswith(
         ("TypeError: OverLinks.send() takes", "TypeError: OverBroadcast.broadcast() takes")
     ):

@@ -90,9 +90,9 @@ class Node:
         """Turns a request of the grader into the name of a handler and its arguments."""
         raise NotImplementedError
 
-    def _distsys_observed(self) -> dict[str, object]:
-        """Returns the part of the state that the grader reads."""
-        return {}
+    def _distsys_observed(self) -> bytes:
+        """Returns the part of the state that the grader reads, as JSON."""
+        return b"{}"
 
 
 class OverLinks(Node):

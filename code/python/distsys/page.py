@@ -1,37 +1,42 @@
 """The grader under Pyodide, as the worker of a page calls it. All results are JSON."""
 
 import gc
+import importlib
 import json
 import linecache
+import logging
 import signal
 import sys
 from collections.abc import Callable
-from dataclasses import asdict
 from types import FrameType, ModuleType
 from typing import Any
 
-from . import mistakes, turn
+from . import mistakes, start, turn
+from .grader import Grader
 from .handlers import ROOM
 from .mistakes import Fatal
-from .report import MOST_LINES, Report, of_mistake
-from .session import Refused, Session, captured
-from .start import UNGRADED, Submitted
+from .node import Node
+from .report import MOST_LINES
 from .watchdog import Watchdog
 
 #: The worker copies each message of the module here, and finds the reply here.
 buffer = memoryview(bytearray(ROOM))
 
 
+class _Submitted(BaseException):
+    """Ends the reader's file, and carries the class to grade."""
+
+
 class Page:
     """One version of the reader's file, and one instance of the module.
 
     `enter` and `tell` are those of a `Session`. The worker raises SIGINT every 100 ms. If the code is in an endless loop,
-    `tell` gets ["stuck", report], and the worker must be terminated.
+    `tell` gets ["stuck", reply], and the worker must be terminated.
     """
 
     def __init__(self, enter: Callable[[], bool], tell: Callable[[str], None]) -> None:
         self.enter, self.tell = enter, tell
-        self.session: Session | None = None
+        self.grader = Grader()
         self.watchdog = Watchdog()
         signal.signal(signal.SIGINT, self._look)
 
@@ -43,45 +48,34 @@ class Page:
 
     def _look(self, _: int, frame: FrameType | None) -> None:
         if mistake := self.watchdog.look(frame):
-            report = of_mistake(mistake, self.session.handlers.call() if self.session else "")
-            self.tell(json.dumps(["stuck", asdict(report)]))
+            self.tell(json.dumps(["stuck", self.grader.stopped(mistake)]))
 
     def serve(self, length: int) -> int:
         """Replaces the message in the buffer by its reply, and returns the reply's length."""
-        reply = self.session.serve(buffer[:length].tobytes()) if self.session else b"\n"
+        reply = self.grader.session.serve(buffer[:length].tobytes())
         buffer[: len(reply)] = reply
         return len(reply)
 
-    def grade(self, project: str, source: str) -> str:
-        """Runs the reader's file, grades its class, and returns the `Report`."""
+    def load(self, project: str, source: str) -> str:
+        """Runs the reader's file. Returns a reply of the `Grader`, with what the file has printed as its "output"."""
         loading = turn.current = turn.Turn([], [], [0, 0])
         loading.output = []
+        reply: dict[str, Any] = {}
         try:
-            self.session = Session(_load(source), self.enter, lambda news: self.tell(json.dumps(news)))
-            if (other := self.session.handlers.node._project) != project:
+            self.grader.open(_load(source), self.enter, lambda news: self.tell(json.dumps(news)))
+            if (other := self.grader.session.handlers.node._project) != project:
                 raise Fatal(f"Your class belongs to the project `{other}`, but this editor grades `{project}`.")
-            self.report: Report = self.session.report({"Grade": {"thorough": False}})
         except BaseException as error:
-            self.report = of_mistake(error)
-        self.report.output = "\n".join([*"".join(loading.output).splitlines()[:MOST_LINES], self.report.output]).strip()
-        return json.dumps(asdict(self.report))
+            reply = self.grader.stopped(error)
+        return json.dumps({**reply, "output": "\n".join("".join(loading.output).splitlines()[:MOST_LINES])})
 
-    def hint(self, index: int) -> str:
-        """Returns {"ok": {"text": …, "svg": …}} with hint 0, 1 or 2 about the run that failed, or {"error": …}."""
-        assert self.session
-        failure = {"index": index, "step": self.session.passed, "guarantee": self.report.guarantee, "run": self.report.run}
-        try:
-            return json.dumps({"ok": self.session.hint(failure)})
-        except (Fatal, Refused) as error:
-            return json.dumps({"error": str(error)})
+    def answer(self, question: str) -> str:
+        """Answers a list with the name of a method of the `Grader` and its arguments."""
+        return json.dumps(self.grader.answer(*json.loads(question)))
 
-    def lab(self, question: str) -> str:
-        """Answers a question about the lab "python", as the engine of any lab does."""
-        assert self.session
-        try:
-            return str(self.session.ask({"Lab": question}))
-        except (Fatal, Refused) as error:
-            return json.dumps({"error": str(error)})
+
+def _submit(node: type[Node]) -> None:
+    raise _Submitted(node)
 
 
 def _load(source: str) -> Any:
@@ -92,9 +86,11 @@ def _load(source: str) -> Any:
     linecache.clearcache()
     main = sys.modules["__main__"] = ModuleType("__main__")
     main.__file__ = mistakes.file
+    start.submit = _submit
+    # The last version of the file may have configured it.
+    importlib.reload(logging)
     try:
-        with captured():
-            exec(compile(source, mistakes.file, "exec"), vars(main))
-    except Submitted as submitted:
+        exec(compile(source, mistakes.file, "exec"), vars(main))
+    except _Submitted as submitted:
         return submitted.args[0]
-    raise Fatal(UNGRADED)
+    raise Fatal(start.UNGRADED)

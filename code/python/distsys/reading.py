@@ -17,6 +17,7 @@ _UNUSABLE = {
     **dict.fromkeys(["time", "datetime"], _TIME),
     **dict.fromkeys(["threading", "multiprocessing", "asyncio", "socket"], _WORLD),
 }
+_MUTABLE = ("list", "set", "dict", "deque", "defaultdict", "Counter")
 
 
 def check_imports(tree: ast.Module) -> None:
@@ -79,6 +80,21 @@ def _check_spelling(missing: list[str], handlers: list[str], tree: ast.Module) -
             # With `getattr`, any method may be called, so the names must be closer.
             for meant in difflib.get_close_matches(it.name.lower(), missing, 1, 0.88 if "getattr" in used else 0.77):
                 raise Fatal(f"Nothing calls `{it.name}`. Did you mean the handler `{meant}`?", it.lineno)
+
+
+def aliases(tree: ast.Module) -> list[str]:
+    """Returns a remark about each line that puts one list, set or dictionary in several places."""
+    remarks = []
+    for it in ast.walk(tree):
+        match it:
+            case ast.Call(ast.Attribute(_, "fromkeys"), [_, value]) | ast.BinOp(ast.List([value]), ast.Mult()):
+                is_made = isinstance(value, ast.Call) and ast.unparse(value.func) in _MUTABLE
+                if is_made or isinstance(value, ast.List | ast.Set | ast.Dict):
+                    remarks.append(
+                        f"In line {it.lineno}, all entries share one `{ast.unparse(value):.40}`, so a change to one changes all. "
+                        "A comprehension makes a new one for each."
+                    )
+    return remarks
 
 
 def line_of(name: str, tree: ast.Module) -> int | None:

@@ -21,7 +21,8 @@ class Report:
     verdict: str
     #: The lines of a mistake in the use of Python or of the library, the innermost first.
     lines: list[int] = field(default_factory=list)
-    #: What the failed step requires.
+    #: The index of the failed step, and what it requires.
+    step: int = 0
     wanted: str = ""
     #: The name of the broken guarantee, and its sentence.
     guarantee: str = ""
@@ -42,6 +43,15 @@ class Report:
     address: str = ""
     #: The number of the node whose state the lab shows first.
     node: int = 0
+    #: The node and time of each call of a handler in the run, and the index of the last one that `cause` lists.
+    events: list[str] = field(default_factory=list)
+    decisive: int = 0
+    #: Remarks about suspect lines, or about lines that never ran.
+    remarks: list[str] = field(default_factory=list)
+    #: The lines that no run has reached.
+    unreached: list[int] = field(default_factory=list)
+    #: Whether a `breakpoint()` was passed over.
+    has_breakpoint: bool = False
 
 
 def of_mistake(error: BaseException, call: str = "") -> Report:
@@ -56,6 +66,7 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
     report = Report(
         result["passed"],
         result["verdict"],
+        step=result.get("step", 0),
         wanted=result.get("wanted", ""),
         guarantee=run["guarantee"],
         says=run["says"] or "",
@@ -68,7 +79,9 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
         run=run["json"],
         svg=shown["svg"],
         address=run["address"],
-        node=ord(journal[-1].node) - ord("A") if journal else 0,
+        node=ord(journal[-1].call.me) - ord("A") if journal else 0,
+        events=[str(entry) for entry in journal],
+        decisive=max((at for at, entry in enumerate(journal) if entry.is_listed or entry.raises), default=len(journal) - 1),
     )
     if report.guarantee == "node::no_panic" and raised:
         (report.verdict, report.lines), report.says = raised, ""
@@ -76,7 +89,7 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
 
 
 def _output(journal: list[Entry]) -> str:
-    lines = [_cut(f"{entry.time}, {entry.node}: {line}") for entry in journal for line in entry.output.splitlines()]
+    lines = [_cut(f"{entry.time}, {entry.call.me}: {line}") for entry in journal for line in entry.output.splitlines()]
     if len(lines) > MOST_LINES:
         lines[MOST_LINES // 4 : -MOST_LINES * 3 // 4] = [f"… {len(lines) - MOST_LINES} more lines"]
     return "\n".join(lines)

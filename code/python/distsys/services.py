@@ -2,7 +2,8 @@
 
 import json
 from collections.abc import Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
+from itertools import starmap
 from string import ascii_uppercase as NAMES
 from typing import Any, Literal, NamedTuple
 
@@ -76,7 +77,7 @@ class RaftNode(OverLinks, _Ordering):
         """Returns the node's role, term, log and commit length. The grader reads them after every event."""
         raise NotImplementedError
 
-    def _distsys_observed(self) -> dict[str, object]:
+    def _distsys_observed(self) -> bytes:
         facts = self.facts()
         _expect(isinstance(facts, Facts), "`facts` must return `Facts(role, term, log, commit_length)`", facts)
         role, term, log, length = facts
@@ -85,16 +86,15 @@ class RaftNode(OverLinks, _Ordering):
             _is_count(term) and _is_count(length), "The term and the commit length in `facts` must be 0 or more", (term, length)
         )
         try:
-            entries = [_entry(*entry) for entry in log]
+            return _facts(role.lower(), term, length, *starmap(_entry, log))
         except TypeError:
             raise Mistake(f"The log in `facts` must be a list of pairs (message, term), not {show(log):.120}.") from None
-        values = {
-            "role": {"Text": role.lower()},
-            "term": {"Number": term},
-            "log": {"List": entries},
-            "commit length": {"Number": length},
-        }
-        return {"facts": [{"name": name, "value": value} for name, value in values.items()]}
+
+
+@lru_cache(maxsize=1024)
+def _facts(role: str, term: int, length: int, *entries: str) -> bytes:
+    values = {"role": {"Text": role}, "term": {"Number": term}, "log": {"List": entries}, "commit length": {"Number": length}}
+    return json.dumps({"facts": [{"name": name, "value": value} for name, value in values.items()]}).encode()
 
 
 @cache
@@ -227,11 +227,11 @@ class AtomicCommit(OverLinks):
         tx, work = request["Begin"]
         return "on_begin", tx, {NAMES[int(node)]: [(it["key"], it["value"]) for it in work[node]] for node in work}
 
-    def _distsys_observed(self) -> dict[str, object]:
+    def _distsys_observed(self) -> bytes:
         data = getattr(self, "data", None)
         is_data = isinstance(data, dict) and all(map(_is_key, data)) and all(map(_is_count, data.values()))
         _expect(is_data, "`self.data` must be a dictionary with the committed value of each key", data)
-        return {"data": data}
+        return json.dumps({"data": data}).encode()
 
 
 def _transaction(tx: int) -> int:

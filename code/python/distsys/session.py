@@ -1,17 +1,14 @@
 """The conversation with the grader's WebAssembly module, whichever runtime executes it."""
 
-import io
 import json
-import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+import logging
+from collections.abc import Callable
 from typing import Any
 
-from . import report, turn
-from .handlers import Handlers, text_of
-from .mistakes import Fatal
+from . import turn
+from .handlers import ROOM, Handlers, text_of
+from .mistakes import Fatal, Refused
 from .node import Node
-from .report import Report
 from .watchdog import Watchdog, endless_run
 
 _decode = json.JSONDecoder().raw_decode
@@ -33,32 +30,11 @@ _IN_PYTHON = {
 }
 
 
-class Refused(Exception):
-    """The grader cannot answer a question, for instance because a stored run is damaged."""
-
-
-class _Output(io.TextIOBase):
-    def write(self, text: str) -> int:
-        turn.current.write(text)
-        return len(text)
-
-
-@contextmanager
-def captured() -> Iterator[None]:
-    """Passes all output to the current turn. A grading plays thousands of runs, and reports the output of one."""
-    streams = sys.stdin, sys.stdout, sys.stderr
-    sys.stdin, sys.stdout, sys.stderr = io.StringIO(), _Output(), _Output()
-    try:
-        yield
-    finally:
-        sys.stdin, sys.stdout, sys.stderr = streams
-
-
 class Session:
     """One class of the reader, and one instance of the module, which caches that class's reactions.
 
     `enter` calls the module's export, and returns False if it traps. Meanwhile, the module's import must call `serve`.
-    `tell` gets the news: ["begin", title, steps], ["progress", done, all] and ["step", index, passed, line, untried].
+    `tell` gets the news: ["step", index, passed, line, untried], and ["again", index, line] if an earlier run still fails.
     """
 
     def __init__(self, node: type[Node], enter: Callable[[], bool], tell: Callable[[list[Any]], None]) -> None:
@@ -68,8 +44,8 @@ class Session:
         self.answer: Any = None
         #: What has ended the grading. The instance cannot be used after that.
         self.ending: BaseException | None = None
-        #: The number of steps that have passed.
-        self.passed = 0
+        #: The level up to which the reader's own code has disabled logging.
+        self.unlogged = logging.root.manager.disable
 
     def serve(self, message: bytes) -> bytes:
         """Returns the reply to a message of the module. An empty line makes the module trap."""
@@ -78,7 +54,10 @@ class Session:
             head = _decode(line.decode())[0]
             if head[0] == "handle":
                 return self.handlers.handle(head, body)
-            return json.dumps(self._reply(head, body)).encode() + b"\n"
+            reply = json.dumps(self._reply(head, body)).encode() + b"\n"
+            if len(reply) > ROOM:
+                raise Refused(f"the grader cannot take more than {ROOM >> 20} MB of runs at once")
+            return reply
         except BaseException as error:
             self.ending = error
             return b"\n"
@@ -95,21 +74,22 @@ class Session:
                 self.answer = answer
             case ["busy", is_new, requests]:
                 self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
-            case ["moment", time]:
-                self.handlers.moment = time
+            case ["moment", time, is_listed]:
+                self.handlers.moment = time, is_listed
+                logging.disable(self.unlogged)
             case _:
-                self.passed += head[0] == "step" and head[2]
                 self.tell(head)
         return None
 
     def ask(self, question: object) -> Any:
         """Returns the answer to a `Question` of `lib.rs`. Raises `Fatal` or `Refused` if there is none."""
         self.question, self.handlers.moment, self.handlers.journal = question, None, []
-        with captured():
-            if self.ending or not self.enter():
-                symptom = "has stopped the grader, probably by using all its memory"
-                self.ending = self.ending or endless_run(symptom, self.handlers.last_sending_line)
-                raise self.ending
+        # A log file would otherwise get the lines of all runs.
+        logging.disable()
+        if self.ending or not self.enter():
+            symptom = "has stopped the grader, probably by using all its memory"
+            self.ending = self.ending or endless_run(symptom, self.handlers.last_sending_line)
+            raise self.ending
         if "Err" not in self.answer:
             return self.answer["Ok"]
         # A node that fails as soon as it starts has no run.
@@ -123,11 +103,3 @@ class Session:
             for old, new in _IN_PYTHON.get(self.handlers.node._project, {}).items():
                 hint["text"] = hint["text"].replace(old, new)
         return hint
-
-    def report(self, question: object) -> Report:
-        """Grades the nodes or replays a run."""
-        try:
-            result = self.ask(question)
-        except Fatal as mistake:
-            return report.of_mistake(mistake, self.handlers.call())
-        return report.of_run(result, self.handlers.journal, self.handlers.raised)

@@ -30,6 +30,7 @@ class Shared:
         for kind, space in zip(self.kinds, self.spaces, strict=True):
             for name, value in space.items():
                 self._add(kind, name, value)
+        self.views = [space.values() for space in self.spaces]
         self.texts, self.snapshot = self._texts(), self._snapshot()
 
     def _add(self, kind: str, name: str, value: Any) -> None:
@@ -62,7 +63,9 @@ class Shared:
         return isinstance(value, list | dict | set | deque | bytearray) or type(value).__module__ in self.modules
 
     def _snapshot(self) -> list[object]:
-        snapshot: list[object] = [[*space.values()] for space in self.spaces]
+        snapshot: list[object] = []
+        for view in self.views:
+            snapshot += view
         if self.mutable or self.cells:
             try:
                 snapshot.append(pickled([*self.mutable.values(), *(it.cell_contents for it in self.cells.values())]))

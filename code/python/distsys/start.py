@@ -3,25 +3,38 @@
 import atexit
 import os
 import sys
-from typing import NoReturn
+from collections.abc import Callable
 
 from .node import Node
 
 UNGRADED = "Nothing was graded. End your file with a line such as `grade(YourClass)`, without indentation."
 
+#: What `grade` does instead when it is the grader that runs the reader's file: in a worker or a page.
+submit: Callable[[type[Node]], None] | None = None
 
-class Submitted(BaseException):
-    """Ends the reader's file in a page, and carries the class to grade."""
 
+def grade(node: type[Node]) -> None:
+    """Grades a class, and ends the program: with status 0 only if it passes all steps.
 
-def grade(node: type[Node]) -> NoReturn:
-    """Grades a class, and ends the program: with status 0 only if it passes all steps."""
+    Under `python3 -i`, it returns. Under pytest, it fails the test that calls it, or adds a test to the file that does.
+    """
     atexit.unregister(_fail_if_ungraded)
-    if sys.platform == "emscripten":
-        raise Submitted(node)
+    if submit:
+        return submit(node)
     from .terminal import main
 
-    sys.exit(main(node))
+    def test_grade() -> None:
+        assert main(node, ["--all"]) == 0, "the nodes do not pass; the report is in the output"
+
+    caller = sys._getframe(1)
+    if "pytest" not in sys.modules or caller.f_globals["__name__"] == "__main__":
+        status = main(node, sys.argv[1:])
+        if not (sys.flags.inspect or hasattr(sys, "ps1")):
+            sys.exit(status)
+    elif caller.f_code.co_name == "<module>":
+        caller.f_globals.setdefault("test_grade", test_grade)
+    else:
+        test_grade()
 
 
 @atexit.register

@@ -4,85 +4,74 @@ import argparse
 import io
 import json
 import os
-import signal
-import subprocess
 import sys
-import threading
-import time
+from contextlib import closing
 from pathlib import Path
 from textwrap import indent
 from typing import Any
 
-from . import mistakes
-from .mistakes import Fatal
+from . import commands, debugging, mistakes
+from .commands import typed
+from .mistakes import Refused
 from .node import Node
-from .report import Report, of_mistake
-from .session import Refused, Session
-from .watchdog import INTERVAL
-
-_PYTHON = "py" if os.name == "nt" and sys.prefix == sys.base_prefix else "python" if os.name == "nt" else "python3"
+from .pool import MOST_WORKERS, Pool, Stopped, cores
+from .program import Program
+from .report import Report
 
 
-def main(node: type[Node]) -> int:
+def main(node: type[Node], arguments: list[str]) -> int:
     """Returns the exit status: 0 if all is well, 1 if the nodes fail, and 2 if they cannot be graded."""
-    # Otherwise, Ctrl-C would look like an exception in a handler.
-    signal.signal(signal.SIGINT, signal.SIG_DFL)
-    if hasattr(signal, "SIGPIPE"):
-        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
-    program = getattr(sys.modules["__main__"], "__file__", "")
     try:
-        if not os.path.isfile(program):
-            raise Refused(f"save your code in a file, and run `{_PYTHON} main.py`")
-        if os.environ.get("PYTHONHASHSEED") != "0":
-            return _restart(program)
-        module = node.__module__ if isinstance(node, type) and not node.__module__.startswith("distsys") else "__main__"
-        mistakes.file = getattr(sys.modules[module], "__file__", program)
-        return 0 if Terminal(Path(program)).run(node) else 1
+        program = Program.of(node)
+        mistakes.file = program.file
+        return 0 if Terminal(node, program).run(arguments) else 1
+    except KeyboardInterrupt:
+        return 130
+    except BrokenPipeError:
+        # Python flushes the output once more when it exits.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return 141
     except (Refused, OSError) as error:
         print(f"error: {error}", file=sys.stderr)
         return 2
 
 
-def _restart(program: str) -> int:
-    """Starts the program again with a fixed order for sets of strings, without which no run could be replayed."""
-    command, variables = [sys.executable, program, *sys.argv[1:]], {**os.environ, "PYTHONHASHSEED": "0"}
-    if os.name == "posix":
-        os.execve(sys.executable, command, variables)
-    return subprocess.call(command, env=variables)
-
-
 class Terminal:
     """One run of the reader's program."""
 
-    def __init__(self, program: Path) -> None:
-        self.folder = program.with_name("grade")
-        self.command = f"{_PYTHON} {_short(program)}"
+    def __init__(self, node: type[Node], program: Program) -> None:
+        self.node, self.script = node, Path(program.script or program.file)
+        self.folder = self.script.with_name("grade")
+        self.command = f"{commands.python()} {typed(self.script)}"
+        self.pool = Pool(program, self._tell)
         self.screen = sys.stdout
+        # IDLE's shell claims to be a terminal, but cannot replace a line.
+        self.is_terminal = isinstance(self.screen, io.TextIOWrapper) and self.screen.isatty()
         if isinstance(self.screen, io.TextIOWrapper):
             self.screen.reconfigure(encoding="utf-8", errors="replace")
         self.steps: list[str] = []
+        self.judged = 0
         self.status = ""
 
-    def run(self, node: type[Node]) -> bool:
+    def run(self, arguments: list[str]) -> bool:
         """Does what the options ask for, and returns whether all is well."""
-        options = self._options()
+        options = self._options(arguments)
+        commands.require_runtime(self.script)
+        self._show_status("Starting the grader. The first time, this takes a few seconds …")
         try:
-            self.session = Session(node, lambda: enter(), self._tell)
-            try:
-                from .runtime import instantiate
-            except ImportError as error:
-                raise Refused(f"{error}. Install the grader's runtime with `{_PYTHON} -m pip install wasmtime`") from None
-            self._show_status("Starting the grader. The first time, this takes a few seconds …")
-            enter = instantiate(self.session.serve)
-            threading.Thread(target=self._watch, args=[threading.get_ident()], daemon=True).start()
-            if options.hint:
-                return self._hint()
-            return self._replay(options.replay) if options.replay else self._grade(options.thorough)
-        except Fatal as mistake:
-            self._print_report(of_mistake(mistake))
+            with closing(self.pool):
+                if options.hint:
+                    return self._hint()
+                if options.debug is not None:
+                    return self._debug(options.replay or self.folder / "run.json", options.debug)
+                return self._replay(options.replay) if options.replay else self._grade(options)
+        except Stopped as stopped:
+            self._print_report(stopped.report)
             return False
+        finally:
+            self._show_status("")
 
-    def _options(self) -> argparse.Namespace:
+    def _options(self, arguments: list[str]) -> argparse.Namespace:
         parser = argparse.ArgumentParser(
             self.command, description="Grades your nodes. The exit status is 0 only if all steps pass."
         )
@@ -91,44 +80,81 @@ class Terminal:
         last = self.folder / "run.json"
         add("--replay", nargs="?", const=last, type=Path, metavar="FILE", help="print all of the run that failed, or of this one")
         add("--thorough", action="store_true", help="twenty times as many runs")
-        return parser.parse_args()
+        add = parser.add_argument
+        add("--debug", nargs="*", metavar="WHEN", help="stop in pdb before the report's last event, or before another: B 152.5")
+        add("--all", action="store_true", help="begin with step 1, even if the run that failed still fails")
+        jobs = range(1, MOST_WORKERS + 1)
+        add("--jobs", type=int, choices=jobs, default=cores(), metavar="N", help="the number of cores to use")
+        return parser.parse_args(arguments)
 
-    def _watch(self, thread: int) -> None:
-        while not (mistake := self.session.watchdog.look(sys._current_frames().get(thread))):
-            time.sleep(INTERVAL)
-        self._print_report(of_mistake(mistake, self.session.handlers.call()))
-        # The loop might catch any exception.
-        os._exit(1)
+    def _retry(self) -> Report | None:
+        """Returns the report on the run that failed last time, if it still fails."""
+        try:
+            failure = self._failure()
+            if failure.get("script", self.script.name) != self.script.name:
+                return None
+            report = self.pool.ask("retry", failure)
+        except Refused:
+            return None
+        if not report:
+            self._print("The run that failed last time no longer fails in that way.\n")
+        return Report(**report) if report else None
 
-    def _grade(self, thorough: bool) -> bool:
+    def _grade(self, options: argparse.Namespace) -> bool:
+        again = None if options.all else self._retry()
         for name in ["failure.json", "run.json", "run.svg", "replay.svg", "solution.svg"]:
             (self.folder / name).unlink(missing_ok=True)
-        report = self.session.report({"Grade": {"thorough": thorough}})
+        report = again or self.pool.grade(options.thorough, options.jobs)
         self._print_report(report)
-        if report.passed and not thorough:
-            self._print(f"\nTo try twenty times as many runs: {self.command} --thorough")
-        elif report.run and not report.passed:
-            failure = {"index": 0, "step": self.session.passed, "guarantee": report.guarantee, "run": report.run}
-            self._write("failure.json", json.dumps(failure))
+        if not report.passed:
+            failure = {"index": 0, "step": report.step, "guarantee": report.guarantee, "run": report.run}
+            self._write("failure.json", json.dumps({**failure, "script": self.script.name}))
             self._print(f"\n  The picture       {self._write('run.svg', report.svg)}")
             self._print(f"  The whole run     {self.command} --replay {self._write('run.json', report.run)}")
+            self._print(f"  The debugger      {self.command} --debug {report.events[report.decisive]}")
             self._print(f"  A hint            {self.command} --hint")
+        elif not options.thorough:
+            self._print(f"\nTo try twenty times as many runs: {self.command} --thorough")
+        if again:
+            self._print(f"  All steps         {self.command} --all")
+        if debugging.is_attached():
+            self._repeat([])
+        elif report.has_breakpoint:
+            self._write("run.json", report.run)
+            run = "a calm run" if report.passed else "this run"
+            self._print(f"\nThe search has passed over `breakpoint()`. To stop there in {run}: {self.command} --replay")
         return report.passed
 
     def _replay(self, file: Path) -> bool:
-        report = self.session.report({"Replay": json.dumps(self._read(file))})
+        report = Report(**self.pool.ask("replay", json.dumps(self._read(file))))
         self._print_report(report, is_replay=True)
-        if report.svg:
-            self._print(f"\n  The picture       {self._write('replay.svg', report.svg)}")
+        self._print(f"\n  The picture       {self._write('replay.svg', report.svg)}")
+        if report.has_breakpoint or debugging.is_attached():
+            self._repeat([])
         return report.passed
 
+    def _debug(self, file: Path, when: list[str]) -> bool:
+        report = Report(**self.pool.ask("replay", json.dumps(self._read(file))))
+        stops = debugging.stops(report, " ".join(when))
+        self._print(report.verdict)
+        self._repeat(stops)
+        return report.passed
+
+    def _repeat(self, stops: list[int]) -> None:
+        """Calls the handlers of the reported run in this process, where a debugger can stop them."""
+        journal = self.pool.ask("exported")
+        self.pool.close()
+        debugging.repeat(self.node, journal, stops)
+
+    def _failure(self) -> Any:
+        match failure := self._read(self.folder / "failure.json"):
+            case {"index": 0 | 1 | 2, "step": int(step), "guarantee": str(), "run": str()} if 0 <= step < 100:
+                return failure
+        raise Refused(f"the stored failure is damaged. Run `{self.command}` again")
+
     def _hint(self) -> bool:
-        failure = self._read(self.folder / "failure.json")
-        match failure:
-            case {"index": 0 | 1 | 2 as index, "step": int(step), "guarantee": str(), "run": str()} if 0 <= step < 100:
-                hint = self.session.hint(failure)
-            case _:
-                raise Refused(f"the stored failure is damaged. Run `{self.command}` again")
+        failure = self._failure()
+        hint, index, step = self.pool.ask("hint", failure), failure["index"], failure["step"]
         if not hint:
             self._print(f"Your code has changed: this run keeps the guarantee now. Try `{self.command}`.")
             return True
@@ -142,14 +168,14 @@ class Terminal:
         try:
             return json.loads(file.read_bytes())
         except FileNotFoundError:
-            raise Refused(f"there is no {_short(file)}. `{self.command}` stores a run when a step fails") from None
+            raise Refused(f"there is no {typed(file)}. `{self.command}` stores a run when a step fails") from None
         except (ValueError, RecursionError) as error:
-            raise Refused(f"{_short(file)} is not a file of the grader: {error}") from None
+            raise Refused(f"{typed(file)} is not a file of the grader: {error}") from None
 
     def _write(self, name: str, text: str) -> str:
         self.folder.mkdir(exist_ok=True)
         (self.folder / name).write_text(text, encoding="utf-8")
-        return _short(self.folder / name)
+        return typed(self.folder / name)
 
     def _tell(self, news: list[Any]) -> None:
         match news:
@@ -157,9 +183,12 @@ class Terminal:
                 self.steps = steps
                 self._print(f"{title}, in {len(steps)} steps\n")
             case ["progress", done, total]:
-                self._show_status(f"  {self.session.passed + 1}. {self.steps[self.session.passed]}: {100 * done // total} %")
-            case ["step", _, _, line, _]:
+                self._show_status(f"  {self.judged + 1}. {self.steps[self.judged]}: {100 * done // total} %")
+            case ["step", self.judged, _, line, _]:
+                self.judged += 1
                 self._print(line)
+            case ["again", _, line]:
+                self._print(f"The run that failed last time still fails, so no other run was tried.\n\n{line}")
 
     def _print_report(self, report: Report, is_replay: bool = False) -> None:
         run = "one calm" if report.passed and not is_replay else "this"
@@ -174,22 +203,18 @@ class Terminal:
             report.verdict if report.cause.count("\n") > 32 else "",
             report.ending,
             report.output and f"Your code prints in {run} run:\n{indent(report.output, '  ')}",
+            *report.remarks,
+            "\n".join(f"  {mistakes.quoted(line)}" for line in report.unreached),
             report.ask and f"Ask yourself: {report.ask}",
         ]
         self._print("\n".join(f"\n{part.rstrip()}" for part in parts if part.strip()))
 
     def _show_status(self, status: str) -> None:
         """Replaces the last line of a terminal."""
-        if self.screen.isatty() and status != self.status:
+        if self.is_terminal and status != self.status:
             print(f"\r{status:{len(self.status)}}\r", end="", file=self.screen, flush=True)
             self.status = status
 
     def _print(self, text: str) -> None:
         self._show_status("")
         print(text, file=self.screen, flush=True)
-
-
-def _short(path: Path) -> str:
-    """Returns a path as one would type it."""
-    text = str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)
-    return f'"{text}"' if " " in text else text

@@ -23,6 +23,7 @@ class Turn:
     reads_clock = False
     printed = 0
     chosen = 0
+    sending_line: int | None = None
     #: What ends the handler, even if the reader's code catches it.
     ending: BaseException | None = None
     #: An `Origin` of `lines.rs` for each effect, and the output, if they are wanted for a report.
@@ -34,7 +35,8 @@ class Turn:
         self.effects: list[dict[str, Any]] = []
         self.values: list[bytes] = []
         self.sizes: list[tuple[int, int]] = []
-        self.sent: list[tuple[object, bytes, int | None]] = []
+        #: For a report, each packet with its text and the line that has sent it.
+        self.sent: list[tuple[object, str, int | None]] = []
 
     def add(self, kind: str, effect: object, method: str, *arguments: object) -> None:
         """Adds an effect, for which the reader has called this method."""
@@ -47,6 +49,10 @@ class Turn:
             lines = (f"line {it.f_lineno}" for it in own_frames(sys._getframe()))
             call = f"{method}({', '.join(map(show, arguments)):.230})"
             self.origins.append({"line": next(lines, "another file"), "caller": next(lines, None), "call": call})
+
+    def calls(self) -> list[str]:
+        """Returns the effects so far as the reader has written them, if the turn is reported."""
+        return [it["call"] or "" for it in self.origins or []]
 
     def end(self, ending: BaseException) -> BaseException:
         """Notes why the handler ends, and returns the exception to raise."""
@@ -62,7 +68,9 @@ class Turn:
     def packet(self, packet: object) -> int:
         """Attaches a packet as it is now."""
         snapshot = pickled(packet, "This packet")
-        self.sent.append((packet, snapshot, current_line()))
+        self.sending_line = self.sending_line or current_line()
+        if self.origins is not None:
+            self.sent.append((packet, show(packet), current_line()))
         if self.values and self.values[-1] == snapshot:
             return len(self.values) - 1
         return self.attach(snapshot, shape_of(snapshot))

@@ -3,6 +3,7 @@
 import dataclasses
 import enum
 import io
+import logging
 import pickle
 import sys
 import zlib
@@ -16,20 +17,21 @@ from .mistakes import Mistake
 #: The strings in the reader's source. In a packet, they name its kind, and all other strings are data.
 literals: set[str] = set()
 
-_codes: list[CodeType] = []
+#: The code of the lambdas in snapshots. Another process needs this list to load them.
+codes: list[CodeType] = []
 
 
 class _WithLambdas(pickle.Pickler):
-    """Also pickles lambdas and inner functions, as in `defaultdict(lambda: 1)`, for use in this process."""
+    """Also pickles lambdas and inner functions, as in `defaultdict(lambda: 1)`."""
 
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, CellType):
             return _cell, (), [value.cell_contents], None, None, _fill
         if not isinstance(value, FunctionType) or "<" not in value.__qualname__:
             return NotImplemented
-        if value.__code__ not in _codes:
-            _codes.append(value.__code__)
-        code = _codes.index(value.__code__)
+        if value.__code__ not in codes:
+            codes.append(value.__code__)
+        code = codes.index(value.__code__)
         return _function, (code, value.__module__, value.__defaults__, value.__kwdefaults__, value.__closure__)
 
 
@@ -42,7 +44,7 @@ def _fill(cell: CellType, contents: list[object]) -> None:
 
 
 def _function(code: int, module: str, defaults: Any, keywords: Any, closure: Any) -> FunctionType:
-    function = FunctionType(_codes[code], vars(sys.modules[module]), None, defaults, closure)
+    function = FunctionType(codes[code], vars(sys.modules[module]), None, defaults, closure)
     function.__qualname__, function.__kwdefaults__ = f"<locals>.{function.__name__}", keywords
     return function
 
@@ -115,7 +117,7 @@ def show(value: Any, around: tuple[int, ...] = ()) -> str:
     """Does what `repr` does, but in the same way on every machine: it sorts sets, and prints no addresses."""
     if isinstance(value, enum.Enum):
         return f"{type(value).__name__}.{value.name}"
-    if value is None or isinstance(value, str | int | float | bytes):
+    if value is None or isinstance(value, str | int | float | bytes | logging.Logger):
         return repr(value)
     if id(value) in around or len(around) > 20:
         return "..."

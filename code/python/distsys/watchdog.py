@@ -37,6 +37,8 @@ class Watchdog:
             return None
         stuck = next((it for it in frames if all(it in look for look in self.looks)), None)
         line = _loop_around([look[stuck] for look in self.looks]) if stuck else frames[0].f_lineno
+        if frames[-1].f_code.co_name == "<module>":
+            return Fatal("Your file has been running for a second without reaching `grade`. Is this an endless loop?", line)
         return Fatal(
             "Your code has been running for a second without returning. Is this an endless loop? No packet arrives and no "
             "time passes until a handler returns.",

@@ -25,10 +25,16 @@ class InFolder(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
-    def main(self, source, *options):
-        """Returns the exit status and the output. No program, such as cargo, is on the PATH."""
+    def main(self, source, *options, typed=""):
         (self.folder / "main.py").write_bytes(source.encode())
+        return self.python("main.py", *options, typed=typed)
+
+    def python(self, *arguments, typed=""):
+        return self.call([sys.executable, *arguments], typed)
+
+    def call(self, command, typed=""):
+        """Returns the exit status and the output. No program, such as cargo, is on the PATH."""
         variables = {**os.environ, "PYTHONPATH": str(PYTHON), "PATH": ""}
-        command = [sys.executable, "main.py", *options]
-        done = subprocess.run(command, cwd=self.folder, env=variables, capture_output=True, encoding="utf-8")
+        options = {"cwd": self.folder, "env": variables, "shell": isinstance(command, str)}
+        done = subprocess.run(command, input=typed, capture_output=True, encoding="utf-8", **options)
         return done.returncode, done.stdout + done.stderr

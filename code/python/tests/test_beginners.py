@@ -33,6 +33,9 @@ MISTAKES = {
     "bare_method": ("mean `self.send`", SEND, "send(to, msg)  # here"),
     "swapped_arguments": ("'alfa' is not a node", SEND, "self.send('alfa', to)  # here"),
     "generator": ("`self.rest` cannot be copied", INIT, f"{INIT}; self.rest = (it for it in nodes)  # here"),
+    "generator_inside": ("`self.buffer` cannot be copied", COUNT, "self.buffer[to] = (it for it in msg)  # here"),
+    "misspelt_method": ("Did you mean `deliver`?", COUNT, "self.delivr(to, msg)  # here"),
+    "one_dictionary": ("share one `{}`", INIT, "self.buffer = dict.fromkeys(nodes, {})  # here", COUNT, ""),
     "hidden_method": ("hides the method", INIT, f"{INIT}; self.store = []", COUNT, "self.store(1, 2)  # here"),
     "instance": ("Pass your class itself", "grade(Fifo)", "grade(Fifo('A', []))  # here"),
 }
@@ -44,7 +47,7 @@ class Beginners(InFolder):
             with self.subTest(name):
                 source = edited(FIFO, *edits)
                 line = source[: source.index("# here")].count("\n") + 1
-                status, output = self.main(source)
+                status, output = self.main(source, "--all")
                 self.assertEqual(status, 1, output)
                 self.assertIn(answer, output)
                 self.assertRegex(output, rf"line {line}\b")

@@ -1,5 +1,6 @@
 """Solutions pass, starters fail, and the zoo's mistakes fail at the step at which they fail in Rust."""
 
+import ast
 import json
 import re
 
@@ -60,7 +61,7 @@ def source(project, file):
 
 class Projects(InFolder):
     def failed_step(self, code):
-        status, output = self.main(code)
+        status, output = self.main(code, "--all")
         self.assertEqual(status, 1, output)
         return int(re.search(r"^✗ (\d+)\.", output, re.MULTILINE)[1]), output
 
@@ -71,6 +72,16 @@ class Projects(InFolder):
                 status, output = self.main(source(project, "solution.py"))
                 self.assertEqual(status, 0, output)
 
+    def test_a_starter_with_given_parts_differs_from_its_solution_only_in_what_is_left_to_write(self):
+        for project in ["raft", "two-phase-commit", "eventual-consistency"]:
+            starter, solution = (ast.parse(source(project, it)) for it in ["starter.py", "solution.py"])
+            worked = {it.name: it.body for it in ast.walk(solution) if isinstance(it, ast.FunctionDef)}
+            for it in ast.walk(starter):
+                match it:
+                    case ast.FunctionDef(body=[ast.Expr(ast.Constant())] | [ast.Expr(ast.Constant()), ast.Raise()]):
+                        it.body = worked[it.name]
+            self.assertEqual(ast.unparse(starter), ast.unparse(solution))
+
     def test_each_starter_fails_early_and_gets_its_hints(self):
         for project in MISTAKES:
             with self.subTest(project):
@@ -80,6 +91,16 @@ class Projects(InFolder):
                 self.assertRegex(output, "not yet implemented|The broken guarantee")
                 for hint in ["The state of", "describes the work", "the worked solution does this"]:
                     self.assertIn(hint, self.main(starter, "--hint")[1])
+
+    def test_the_report_does_not_depend_on_the_number_of_workers(self):
+        abd = source("abd", "solution.py")
+        late_loop = "while stored: pass\n        self.last_set = stored.get"
+        for code in [
+            edited(abd, *MISTAKES["abd"]["abd-writer-begins-again"]),
+            edited(abd, "self.last_set = stored.get", late_loop),
+            source("multi-value-map", "solution.py"),
+        ]:
+            self.assertEqual(self.main(code, "--all", "--jobs=1"), self.main(code, "--all", "--jobs=4"))
 
     def test_mistakes_fail_at_the_same_step_as_in_rust(self):
         for project, mistakes in MISTAKES.items():

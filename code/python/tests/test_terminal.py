@@ -1,6 +1,8 @@
 """The options, files and exit statuses of `python3 main.py`."""
 
 import re
+import sys
+import unittest
 from xml.etree import ElementTree
 
 from support import FIFO, InFolder, edited
@@ -71,6 +73,39 @@ class Terminal(InFolder):
         self.assertEqual(self.main(STALLS, "--replay")[0], 1)
         self.assertEqual(self.main(FIFO, "--replay", "grade/run.json")[0], 0)
         self.assertIn("Your code has changed", self.main(FIFO, "--hint")[1])
+
+    def test_the_run_that_failed_is_tried_first_but_a_pass_needs_all_steps(self):
+        unordered = edited(FIFO, "= packet", "= packet; return self.deliver(sender, msg)")
+        first = self.main(unordered)
+        status, output = self.main(unordered)
+        self.assertEqual((status, re.findall("still fails|[✓✗] .", output)), (1, ["still fails", "✗ 2"]))
+        self.assertEqual(self.main(unordered, "--all"), first)
+        status, output = self.main(STALLS)
+        self.assertEqual((status, re.findall("no longer fails|[✓✗] .", output)), (1, ["no longer fails", "✗ 1"]))
+        (self.folder / "grade/failure.json").write_text("{")
+        self.assertEqual(self.main(unordered), first)
+
+    def test_logging_is_treated_as_print_is(self):
+        logs = edited(STALLS, "print('got', number)", "logging.info('got %d', number)")
+        output = self.main(f"import logging\nlogging.basicConfig(level='INFO')\n{logs}")[1]
+        self.assertEqual(re.findall(r"(ms, B: )?INFO:root:got (\d)", output), [("ms, B: ", "2"), ("ms, B: ", "1")])
+        self.main(f"import logging\nlogging.basicConfig(level='INFO', filename='log')\n{logs}")
+        self.assertEqual((self.folder / "log").read_text().count("got"), 2)
+
+    @unittest.skipIf(sys.version_info < (3, 12), "it needs the monitoring of Python 3.12")
+    def test_a_pass_names_the_lines_that_never_ran(self):
+        lines = [
+            "= packet",
+            "'A text.'",
+            "size: int",
+            "if number == 9:",
+            "    size = (",
+            "1)",
+            "elif not number:",
+            "    size = 2",
+        ]
+        status, output = self.main(edited(FIFO, "= packet", "\n        ".join(lines)))
+        self.assertEqual((status, re.findall(r"line \d+: (.*)", output)), (0, ["size = 2"]), output)
 
     def test_a_wrong_effect_is_shown_with_its_line(self):
         source = edited(FIFO, "= packet", "= packet; return self.deliver(sender, msg)")

@@ -54,7 +54,7 @@ fn ask(player: &mut dyn Player, task: Task) -> Option<Answer> {
 }
 
 /// Returns a question about something that the run shows. General questions are left to the hints.
-pub(crate) fn question(guarantee: &str, step: &Step, shown: &Shown) -> &'static str {
+pub fn question(guarantee: &str, step: &Step, shown: &Shown) -> &'static str {
     if is_unwritten(&shown.explanation) {
         return step.ask;
     }

@@ -218,7 +218,7 @@ const REPEATED_RUNS: usize = 2;
 
 /// Returns the reason why an answer fails a step. If the run breaks several guarantees, one about
 /// the code itself comes first.
-fn why(answer: &Answer, judged: &[String]) -> Option<Why> {
+pub fn why(answer: &Answer, judged: &[String]) -> Option<Why> {
     match answer {
         Answer::Broken(broken)
         | Answer::Steered { broken, .. }

@@ -1,16 +1,16 @@
-//! Grades the nodes, replays a run and gives hints. The results are JSON, which `report.py` lays out.
+//! Explains a grade, replays a run and gives hints. The results are JSON, which `report.py` lays out.
 
 use crate::projects::Project;
-use crate::reaction::{uncached, work};
+use crate::reaction::{forget, uncached, work};
 use crate::{host, node, stage};
+use distsys::draw::story::Times;
 use distsys::draw::terminal;
-use distsys::node::ms;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Move;
 use grader::foreign::{
-    StepResult, Stuck, capitalised, carry_out, first_broken, grade_steps, kept, passed, result,
+    StepResult, Stuck, capitalised, carry_out, first_broken, kept, passed, question, result,
 };
-use grader::{Answer, Effort, Explained, Player, SAME_AGAIN, Shown, Task, Why};
+use grader::{Answer, Explained, Grade, Player, SAME_AGAIN, Shown, Task, Why};
 use serde_json::{Value, json};
 use std::cell::Cell;
 
@@ -23,22 +23,25 @@ thread_local! {
 }
 
 /// Carries out tasks with the reader's nodes, one after the other.
-struct Nodes(Scenario);
+pub(crate) struct Nodes(pub(crate) Scenario);
 
 impl Nodes {
-    fn of(project: Project) -> Self {
+    pub(crate) fn of(project: Project) -> Self {
         Nodes(project.own().with_worlds(&[], |open| {
             if work() < LIMIT.get() { open() } else { Err("it takes too long".to_string()) }
         }))
     }
 
-    fn ask(&self, task: &Task) -> Answer {
+    pub(crate) fn ask(&self, task: &Task) -> Answer {
         let answer = || carry_out(&self.0, task.clone(), &mut |_| {});
         match task {
             // With cached reactions, every node would seem deterministic.
             Task::Play { twice: true, .. } => uncached(answer),
             Task::Show { guarantee, .. } if guarantee == SAME_AGAIN.name => uncached(answer),
             Task::Shrink { run, guarantee } => {
+                // The result must not depend on which tasks this instance has played.
+                forget();
+                node::forget_exception();
                 let is_short = || run.report(&self.0).is_ok_and(|it| it.trace.records.len() < 30);
                 // The shrinker would crash the nodes that have had no event yet, which only distracts.
                 if guarantee == grader::NO_PANIC.name && is_short() {
@@ -63,46 +66,68 @@ impl Nodes {
     }
 }
 
+/// For explanations, which ask for one task at a time.
 impl Player for &Nodes {
-    fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
-        let mut answers = Vec::new();
-        while answers.len() < tasks.len() && !answers.last().is_some_and(enough) {
-            if answers.len() % tasks.len().div_ceil(20) == 0 {
-                host::tell(&("progress", answers.len(), tasks.len()));
-            }
-            answers.push(self.ask(&tasks[answers.len()]));
-        }
-        answers
+    fn play(&mut self, tasks: Vec<Task>, _: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
+        tasks.iter().map(|task| self.ask(task)).collect()
     }
 }
 
-/// Grades the nodes. Describes the smallest run that fails, or else a run without faults.
-pub(crate) fn grade(project: Project, thorough: bool) -> Result<Value, String> {
-    let (template, nodes, mut all) = (project.template, Nodes::of(project), 0);
-    host::tell(&("begin", template.title, Vec::from_iter(template.steps.iter().map(|it| it.name))));
-    let mut on_step = |done: &StepResult| {
-        let line = result(template, done, &mut all);
-        host::tell(&("step", done.step, done.is_passed, line, &done.untried));
-    };
-    let effort = if thorough { Effort::Thorough } else { Effort::Usual };
-    let grade = grade_steps(template, &nodes.0, effort, &mut &nodes, &mut on_step)?;
+/// Describes the smallest run that fails in a grading, or else a run without faults.
+pub(crate) fn conclude(project: Project, grade: &Grade, runs: usize) -> Result<Value, String> {
+    let nodes = Nodes::of(project);
     let Some(failure) = &grade.failure else {
-        let verdict = passed(all, &grade, &project.worked(), |task| nodes.ask(task))?;
+        let verdict = passed(runs, grade, &project.worked(), |task| nodes.ask(task))?;
+        // In Python, stores are never torn.
+        let verdict = Vec::from_iter(verdict.lines().filter(|it| !it.contains("torn writes")));
         let run = Run::new(&nodes.0, 1);
         let run = described(project, &run, "", &nodes.show(&run, "")?)?;
-        return Ok(json!({ "passed": true, "verdict": verdict, "run": run }));
+        return Ok(json!({ "passed": true, "verdict": verdict.join("\n"), "run": run }));
     };
     let guarantee = match &failure.why {
         Why::Broken(guarantee) => guarantee,
         Why::Died(error) | Why::Unfit(error) => return Err(error.clone()),
     };
-    let Explained { run, shown, ask } = grader::explain(template, &mut &nodes, failure, false)?;
+    let explained = grader::explain(project.template, &mut &nodes, failure, false)?;
+    failed(project, failure.step, guarantee, &explained)
+}
+
+/// Plays the run that has failed a step before. Returns `null` unless it breaks the same guarantee again.
+pub(crate) fn retry(
+    project: Project,
+    step: usize,
+    guarantee: &str,
+    run: Run,
+) -> Result<Value, String> {
+    let nodes = Nodes::of(project);
+    let wanted = project.template.steps.get(step).ok_or("the step that failed is gone")?;
+    let mut verdicts = run.report(&nodes.0)?.verdicts;
+    let raises = verdicts.iter().any(|(it, broken)| *it == grader::NO_PANIC && broken.is_some());
+    verdicts.retain(|(it, _)| it.name == guarantee && raises == (*it == grader::NO_PANIC));
+    if first_broken(&nodes.0, &run, verdicts)?.is_none() {
+        return Ok(Value::Null);
+    }
+    let line = result(project.template, &StepResult { step, ..StepResult::default() }, &mut 0);
+    host::tell(&("again", step, line));
+    let shown = nodes.show(&run, guarantee)?;
+    let ask = question(guarantee, wanted, &shown);
+    failed(project, step, guarantee, &Explained { run, shown, ask })
+}
+
+fn failed(
+    project: Project,
+    step: usize,
+    guarantee: &str,
+    explained: &Explained,
+) -> Result<Value, String> {
+    let Explained { run, shown, ask } = explained;
     Ok(json!({
         "passed": false,
         "verdict": capitalised(&shown.explanation),
-        "wanted": template.steps[failure.step].wanted,
+        "step": step,
+        "wanted": project.template.steps[step].wanted,
         "ask": ask,
-        "run": described(project, &run, guarantee, &shown)?,
+        "run": described(project, run, guarantee, shown)?,
     }))
 }
 
@@ -142,19 +167,22 @@ pub(crate) fn hint(
     Ok(json!(stuck.hint(index, project.worked())?))
 }
 
-/// Describes a run. It is played once more up to its violation, so that Python can note what the reader's code
-/// prints.
+/// Describes a run. It is played once more up to its violation, so that Python can note each call of a
+/// handler.
 fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Result<Value, String> {
     let scenario = project.own();
-    let report = run.report(&scenario)?;
+    let mut report = run.report(&scenario)?;
     let last = shown.wrong_at.and(report.breaks(guarantee)).and_then(|it| it.records.iter().max());
-    let records = &report.trace.records[..];
-    let records = last.and_then(|&last| records.get(..=last as usize)).unwrap_or(records);
+    if let Some(&last) = last {
+        report.trace.records.truncate(last as usize + 1);
+    }
+    let (records, times) = (&report.trace.records, Times::of(&report.trace));
     uncached(|| {
-        host::tell(&("moment", ms(0)));
+        host::tell(&("moment", times.ms(0), false));
         let mut world = scenario.open(run)?;
         while let Some(next) = records.get(world.records()) {
-            host::tell(&("moment", ms(next.at)));
+            let is_listed = shown.cause.records.binary_search(&world.records()).is_ok();
+            host::tell(&("moment", times.ms(next.at), is_listed));
             if world.play(Move::Next).is_err() {
                 break;
             }

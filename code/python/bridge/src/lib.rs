@@ -7,8 +7,10 @@ mod pickled;
 mod projects;
 mod reaction;
 mod stage;
+mod tasks;
 
 use distsys::scenarios::Run;
+use grader::Effort;
 use projects::Project;
 use serde::Deserialize;
 use serde_json::Value;
@@ -16,8 +18,14 @@ use serde_json::Value;
 /// A question of the host about a project.
 #[derive(Deserialize)]
 enum Question {
-    /// Grades the nodes.
-    Grade { thorough: bool },
+    /// Lists the tasks of a grading. It must come before the next two.
+    Plan { thorough: bool },
+    /// Plays the task with this index.
+    Play(usize),
+    /// Judges the answers to the first tasks.
+    Judge(Vec<String>),
+    /// Plays the run of an earlier failure.
+    Retry { step: usize, guarantee: String, run: String },
     /// Plays this run, given as JSON, and describes it.
     Replay(String),
     /// Gives the hint with this index about a failure.
@@ -44,7 +52,13 @@ fn answer(project: Project, question: Question) -> Result<Value, String> {
         }
     };
     match question {
-        Question::Grade { thorough } => grading::grade(project, thorough),
+        Question::Plan { thorough: false } => tasks::plan(project, Effort::Usual),
+        Question::Plan { thorough: true } => tasks::plan(project, Effort::Thorough),
+        Question::Play(index) => tasks::play(project, index),
+        Question::Judge(answers) => tasks::judge(project, &answers),
+        Question::Retry { step, guarantee, run } => {
+            grading::retry(project, step, &guarantee, read(&run)?)
+        }
         Question::Replay(run) => grading::replay(project, &read(&run)?),
         Question::Hint { index, step, guarantee, run } => {
             grading::hint(project, index, step, &guarantee, &read(&run)?)

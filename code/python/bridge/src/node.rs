@@ -2,7 +2,7 @@
 
 use crate::host;
 use crate::pickled::{Disk, Item, Pickled, Timer};
-use crate::reaction::{Call, Effect, Event, Observed, Outcome};
+use crate::reaction::{Call, Effect, Event, Observed, Outcome, observed};
 use distsys::layer::{Context, Env, Fact, Layer, Model, NodeId, Nodes, Service, Timing};
 use distsys::scenarios::{AnyWorld, OpenWorld};
 use distsys::service::{Broadcast, Deliver, SendTo};
@@ -35,6 +35,10 @@ pub(crate) fn with_same_exception<T>(act: impl FnOnce() -> T) -> T {
     let result = act();
     WANTED_LINE.set(None);
     result
+}
+
+pub(crate) fn forget_exception() {
+    RAISED_IN.set(None);
 }
 
 /// Ends a run after an exception.
@@ -108,9 +112,9 @@ impl<S: Upper, U: Lower> Python<S, U> {
                 Outcome::Choose(bound) => call.choices.push(ctx.choose(*bound)),
                 Outcome::Raised(message, line) => return fail(ctx.env(), message, *line),
                 Outcome::Done(new, effects) => {
-                    if let Some((state, observed)) = new {
+                    if let Some((state, json)) = new {
                         self.state = Some(reaction.values[*state].clone());
-                        self.observed = Rc::clone(observed);
+                        self.observed = observed(&reaction.values[*json]);
                     }
                     if wants_origins() {
                         note_origins(&host::ask::<Vec<Origin>>(&["origins"], &[]));

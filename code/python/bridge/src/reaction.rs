@@ -37,8 +37,8 @@ pub(crate) enum Event {
 /// The result of a call. Its numbers of type `usize` are indexes into [`Reaction::values`].
 #[derive(Deserialize)]
 pub(crate) enum Outcome {
-    /// The handler has returned, with a new state unless that is unchanged, and with these effects.
-    Done(Option<(usize, Rc<Observed>)>, Vec<Effect>),
+    /// The handler has returned, with a new state and its [`Observed`] part unless it is unchanged, and with these effects.
+    Done(Option<(usize, usize)>, Vec<Effect>),
     /// The handler must be called again, with one more choice below this bound.
     Choose(u32),
     /// The handler has raised an exception with this message, in this line.
@@ -72,6 +72,7 @@ pub(crate) struct Reaction {
 struct Cache {
     reactions: HashMap<Call, Rc<Reaction>>,
     values: HashSet<Pickled>,
+    observed: HashMap<Pickled, Rc<Observed>>,
     bytes: usize,
 }
 
@@ -99,6 +100,18 @@ pub(crate) fn uncached<T>(act: impl FnOnce() -> T) -> T {
     result
 }
 
+/// Reads the JSON of an observed state. Many states have the same.
+pub(crate) fn observed(json: &Pickled) -> Rc<Observed> {
+    let read = || serde_json::from_slice(json.bytes()).unwrap_or_else(|_| std::process::abort());
+    CACHE
+        .with_borrow_mut(|cache| Rc::clone(cache.observed.entry(json.clone()).or_insert_with(read)))
+}
+
+/// Empties the cache.
+pub(crate) fn forget() {
+    CACHE.take();
+}
+
 /// Returns an estimate of the work so far that needs no clock. A cached call counts as 1.
 pub(crate) fn work() -> u64 {
     WORK.get()
@@ -115,9 +128,7 @@ impl Call {
             return known;
         }
         let (reaction, reads_clock) = self.ask(clock);
-        // The facts of a state take about as much room as its pickle.
-        let bytes =
-            400 + reaction.values.iter().map(|it| 100 + 2 * it.bytes().len()).sum::<usize>();
+        let bytes = 400 + reaction.values.iter().map(|it| 100 + it.bytes().len()).sum::<usize>();
         WORK.set(
             WORK.get() + 20 + self.state.as_ref().map_or(0, |it| it.bytes().len() as u64 / 50),
         );

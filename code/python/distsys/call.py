@@ -1,0 +1,69 @@
+"""An event at a node, with all that is needed to repeat it."""
+
+import json
+import pickle
+from string import ascii_uppercase
+from typing import Any
+
+from . import turn
+from .node import Node
+from .turn import Turn
+from .values import show
+
+NAMES = list(ascii_uppercase)
+
+
+class Call:
+    """The message that `Call::ask` in `reaction.rs` sends."""
+
+    #: The name of the reader's method that is running.
+    part = "__init__"
+
+    def __init__(self, head: list[Any], body: bytes) -> None:
+        _, me, self.nodes, self.event, self.detail, self.choices, self.clocks, lengths, _ = head
+        self.me: str = NAMES[me]
+        at = lengths[0]
+        self.state = body[:at]
+        self.given: list[bytes] = []
+        for length in lengths[1:]:
+            self.given.append(body[at : at + length])
+            at += length
+
+    def begin(self, is_reported: bool) -> Turn:
+        """Begins a turn that has no effects yet."""
+        now = turn.current = Turn(NAMES[: self.nodes], self.choices, self.clocks)
+        if is_reported:
+            now.origins, now.output = [], []
+        return now
+
+    def node(self, kind: type[Node]) -> Node:
+        """Returns a copy of the node as it is before the event."""
+        node: Node = pickle.loads(self.state) if self.state else kind.__new__(kind)
+        if not self.state:
+            node.me, node.nodes = self.me, NAMES[: self.nodes]
+        return node
+
+    def run(self, node: Node) -> None:
+        """Calls the handler. At the start and after a crash, `__init__` comes first."""
+        if not self.state:
+            turn.current.closed = "in `__init__`, which also runs after a crash. Call it in `on_start`"
+            type(node).__init__(node, self.me, NAMES[: self.nodes])
+        self.part, *arguments = self._arguments(type(node))
+        turn.current.closed = ""
+        getattr(node, self.part)(*arguments)
+
+    def text(self, kind: type[Node]) -> str:
+        """Describes the call, as in `on_timeout('retry')`."""
+        name, *arguments = self._arguments(kind)
+        return f"{name}({', '.join(map(show, arguments))})"
+
+    def _arguments(self, kind: type[Node]) -> tuple[Any, ...]:
+        """Returns the name of the handler, and its arguments."""
+        if self.event == "receive":
+            return "on_receive", self.detail, pickle.loads(self.given[0])
+        if self.event == "request":
+            return kind._distsys_request(json.loads(self.detail))
+        loaded = [pickle.loads(it) for it in self.given]
+        if self.event == "recovery":
+            return "on_recovery", dict(zip(loaded[::2], loaded[1::2], strict=True))
+        return f"on_{self.event}", *loaded

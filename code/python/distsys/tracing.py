@@ -1,0 +1,110 @@
+"""Repeats one call line by line."""
+
+import os
+import sys
+from collections.abc import Callable
+from types import FrameType
+from typing import Any
+
+from . import mistakes, turn
+from .call import Call
+from .mistakes import Mistake
+from .node import Node
+from .values import pickled, show
+
+#: The greatest number of rows for one event, and the width of a value in them.
+MOST_ROWS, WIDTH = 400, 120
+
+#: The reader's frames, the innermost last, each with the line that it is running.
+Stack = list[tuple[FrameType, int]]
+
+
+def _follow(call: Call, kind: type[Node], after: Callable[[Node, Stack], None]) -> str:
+    """Calls `after` whenever a line of the reader's file ends or calls another. Returns the error, if one is raised."""
+    stack: Stack = []
+
+    def trace(frame: FrameType, event: str, _: object) -> Any:
+        # A comprehension or a lambda counts as part of its line.
+        if frame.f_code.co_filename != mistakes.file or frame.f_code.co_name.startswith("<"):
+            return None
+        if event == "exception" or event == "line" and stack[-1][1] == frame.f_lineno:
+            return trace
+        if stack:
+            after(node, stack)
+        if event != "call":
+            stack.pop()
+        if event != "return":
+            stack.append((frame, frame.f_lineno))
+        return trace
+
+    call.begin(is_reported=True)
+    node = call.node(kind)
+    sys.settrace(trace)
+    try:
+        call.run(node)
+    except BaseException as error:
+        return mistakes.message_of(error, node)
+    finally:
+        sys.settrace(None)
+    return ""
+
+
+def lines(call: Call, kind: type[Node]) -> str:
+    """Lists the lines that run, each with its effects and with the attributes and variables that it changes."""
+    rows: list[str] = []
+    known: dict[FrameType | None, dict[str, str]] = {None: _attributes(call.node(kind))}
+    effects = depth = 0
+
+    def after(node: Node, stack: Stack) -> None:
+        nonlocal effects, depth
+        if len(rows) > MOST_ROWS:
+            return
+        (frame, line), calls = stack[-1], turn.current.calls()
+        changes, variables = calls[effects:], {name: show(it) for name, it in frame.f_locals.items() if it is not node}
+        for owner, new in (frame, variables), (None, _attributes(node)):
+            old, known[owner] = known.get(owner, {}), new
+            changes += [
+                _change(name, old.get(name), new.get(name, "deleted")) for name in old | new if old.get(name) != new.get(name)
+            ]
+        # After a call has returned, its line is repeated only if it goes on to change something.
+        if changes or len(stack) >= depth:
+            margin = "  " * (len(stack) - 1)
+            rows.extend([margin + mistakes.quoted(line), *(f"{margin}    ▸ {it}" for it in changes)])
+        effects, depth = len(calls), len(stack)
+
+    error = _follow(call, kind, after)
+    if len(rows) > MOST_ROWS:
+        rows.append("… further lines are left out")
+    return "\n".join([*rows, error]).strip() or "No line of your file runs."
+
+
+def _attributes(node: Node) -> dict[str, str]:
+    return {f"self.{name}": show(value, (id(node),)) for name, value in vars(node).items()}
+
+
+def _change(name: str, old: str | None, new: str) -> str:
+    if old is None:
+        return f"{name} = {_part(new, 0)}"
+    # Of a long value, the part that differs is shown.
+    start = max(0, len(os.path.commonprefix([old, new])) - WIDTH // 4) if max(len(old), len(new)) > WIDTH else 0
+    return f"{name}: {_part(old, start)} → {_part(new, start)}"
+
+
+def _part(text: str, start: int) -> str:
+    return ("…" if start else "") + text[start : start + WIDTH] + ("…" if len(text) > start + WIDTH else "")
+
+
+def spoiling_line(call: Call, kind: type[Node], attribute: str) -> int | None:
+    """Returns the line after which this attribute can no longer be copied."""
+    found = None
+
+    def after(node: Node, stack: Stack) -> None:
+        nonlocal found
+        try:
+            pickled(vars(node).get(attribute))
+            found = None
+        except Mistake:
+            found = found or stack[-1][1]
+
+    _follow(call, kind, after)
+    return found
