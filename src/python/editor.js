@@ -19,7 +19,7 @@ class PythonEditor {
         this.marks = new pythonLibraries.Compartment();
         this.extensions = this.setup(grade);
         this.view = new pythonLibraries.EditorView();
-        this.element = make("div", {}, this.tools, this.view.dom, this.notice);
+        this.element = make("div", {}, this.tools, this.notice, this.view.dom);
         this.openDraft(this.drafts()[0]?.key);
         addEventListener("storage", () => this.list());
         addEventListener("beforeunload", (event) => this.isUnsaved && event.preventDefault());

@@ -1,10 +1,11 @@
-// The inside of the sandbox: passes the page's questions to the worker, and shows the lab. The lab is here because the
-// worker's answers to it contain markup.
-/* global fill, make, PythonEngine, PythonLab */
+// The inside of the sandbox: passes the page's questions to the workers, and shows the lab. The lab is here because the
+// workers' answers to it contain markup.
+/* global fill, make, PythonEngine, PythonLab, PythonPool */
 /* exported pythonFrame */
 
 /** @param {Awaited<ReturnType<typeof pythonParts>>} parts */
-function pythonFrame({ files, binaries, worker: script, style, fonts }) {
+function pythonFrame(parts) {
+    const { style, fonts } = parts;
     const post = (/** @type {unknown} */ message) => parent.postMessage(message, "*");
     const content = make("div", { class: "content" });
     document.body.append(make("style", {}, style), content);
@@ -12,20 +13,14 @@ function pythonFrame({ files, binaries, worker: script, style, fonts }) {
     const resize = () => post({ height: content.hasChildNodes() ? content.offsetHeight : 0 });
     new ResizeObserver(resize).observe(content);
 
-    const worker = new Worker(`data:text/javascript;charset=utf-8,${encodeURIComponent(script)}`, { type: "module" });
-    /** The worker answers in the order of the questions. @type {((answer: any) => void)[]} */
-    const waiting = [];
-    worker.onmessage = ({ data }) => ("answer" in data ? waiting.shift()?.(data.answer) : post(data));
-    worker.onerror = ({ message }) => post({ error: message ?? "this browser cannot run it" });
-    worker.postMessage({ files, binaries }, Object.values(binaries));
-    /** @param {string} method @param {unknown[]} given @returns {Promise<any>} */
-    const ask = (method, given) => new Promise((resolve) => (waiting.push(resolve), worker.postMessage({ method, given })));
+    const pool = new PythonPool(parts, (news) => post({ news }));
+    const askLab = (/** @type {string} */ question) => pool.main.ask("lab", question).then((reply) => reply.ok ?? reply);
 
     /** @type {PythonLab | undefined} */
     let lab;
     const show = async (/** @type {PythonReport} */ { address, node }) => {
         try {
-            lab = await PythonLab.start(content, new PythonEngine((question) => ask("lab", [question])), address);
+            lab = await PythonLab.start(content, new PythonEngine(askLab), address);
             lab.fields.select(node);
         } catch (error) {
             fill(content, make("p", {}, `This run cannot be shown as a lab: ${error instanceof Error ? error.message : error}.`));
@@ -36,13 +31,14 @@ function pythonFrame({ files, binaries, worker: script, style, fonts }) {
     onmessage = async ({ source, data: { id, method, given, theme } }) => {
         if (source !== parent) return;
         if (theme !== undefined) return void (document.documentElement.className = theme);
-        if (method === "grade") {
-            lab?.time.pause();
-            fill(content);
-            resize();
-        }
-        const answer = await ask(method, given);
-        if (answer.address) await show(answer);
-        post({ id, answer });
+        if (method !== "grade") return post({ id, answer: await pool.main.ask(method, ...given) });
+        lab?.time.pause();
+        fill(content);
+        resize();
+        const [project, code, failure] = given;
+        const { ok, report = ok, error, output } = await pool.grade(project, code, failure);
+        if (!report) return post({ error });
+        if (report.address) await show(report);
+        post({ id, answer: { ...report, output: `${output ?? ""}\n${report.output}`.trim() } });
     };
 }

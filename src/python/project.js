@@ -13,10 +13,12 @@ class PythonProject {
         this.steps.forEach((step) => step.prepend(make("i", { role: "img", "aria-label": "not graded" })));
         this.grader = button("Grade", () => void this.grade(), { class: "lab-button python-grade", title: "Ctrl+Enter" });
         this.stopper = button("Stop", () => this.sandbox.stop(), { disabled: true });
-        this.bar = make("progress", { hidden: true, "aria-label": "Progress" });
+        this.whole = button("Grade all steps", () => (this.grader.focus(), void this.grade(true)), { hidden: true });
+        // It always has a value. Without a GPU, WebKit spends more time on an animated bar than on starting Python.
+        this.bar = make("progress", { hidden: true, value: 0, "aria-label": "Progress" });
         this.status = make("span", { class: "python-status" });
         this.editor.tools.append(button("Download", () => void this.download(), { title: "A folder in which a terminal grades this draft" }));
-        fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.bar, this.status),
+        fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.whole, this.bar, this.status),
             box.querySelector("ol"), this.result.above, this.result.below, this.sandbox.element);
         /** The code that the report is about. @type {string | undefined} */
         this.graded = undefined;
@@ -26,18 +28,20 @@ class PythonProject {
         box.addEventListener("keydown", (event) => event.stopPropagation());
     }
 
-    async grade() {
+    /** @param {boolean} [isWhole] whether to begin with step 1, even if the run that failed still fails */
+    async grade(isWhole = false) {
         if (this.grader.ariaDisabled) return;
         const code = (this.graded = this.editor.text());
         this.status.classList.remove("python-stale");
-        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = ["true", false, false];
+        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden, this.whole.hidden] = ["true", false, false, true];
+        this.isRetry = false;
         this.steps.forEach((_, index) => this.mark(index, "not graded"));
         this.result.say();
         this.progress(this.sandbox.frame ? "Grading …" : "Loading Python …");
         /** @type {PythonReport | undefined} */
         let report;
         try {
-            report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code));
+            report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code, !isWhole && this.result.failure));
             this.result.show(report, code);
             if (report.passed) this.solve();
         } catch (error) {
@@ -47,28 +51,36 @@ class PythonProject {
         if (document.activeElement === this.stopper) this.grader.focus();
         [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = [null, true, true];
         const passed = this.steps.filter((it) => it.dataset.is === "passed" || it.dataset.is === "not fully tried").length;
-        this.progress(report ? `${passed} of ${this.steps.length} steps passed` : "");
+        const outcome = this.isRetry ? "The run that failed last time still fails" : `${passed} of ${this.steps.length} steps passed`;
+        this.whole.hidden = !this.isRetry;
+        this.progress(report ? outcome : "");
         if (document.activeElement === this.grader) this.result.above.scrollIntoView({ block: "nearest" });
     }
 
     /** @param {any[]} news */
     tell([kind, first, second, , untried]) {
         if (kind === "loading") this.progress(`Loading Python: ${(first / 1e6).toFixed(1)} of ${(second / 1e6).toFixed(1)} MB`, first / second);
-        if (kind === "starting") this.progress("Starting Python …");
+        if (kind === "starting") this.progress("Starting Python. This takes a few seconds, or up to a minute on a slow device …");
         if (kind === "begin") this.mark(0, "running");
         if (kind === "progress") {
             const step = this.steps.findIndex((it) => it.dataset.is === "running");
-            this.progress(step < 0 ? "Shrinking the run that fails …" : `Grading step ${step + 1} …`, first / second);
+            this.progress(`Grading step ${step + 1} …`, first / second);
         }
-        if (kind === "step") this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed");
-        if (kind === "step" && second) this.mark(Number(first) + 1, "running");
+        if (kind === "again") {
+            this.isRetry = true;
+            this.mark(Number(first), "failed");
+        }
+        // Each verdict repeats the earlier steps.
+        if (kind !== "step" || this.steps[first]?.dataset.is !== "running") return;
+        this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed");
+        if (second) this.mark(Number(first) + 1, "running");
+        else this.progress("Shrinking the run that fails …", 1);
     }
 
     /** @param {string} says @param {number} [part] */
-    progress(says, part) {
+    progress(says, part = 0) {
         fill(this.status, says);
-        if (part !== undefined) this.bar.value = part;
-        else this.bar.removeAttribute("value");
+        this.bar.value = part;
     }
 
     /** @param {number} index @param {"not graded" | "running" | "passed" | "not fully tried" | "failed"} is */

@@ -4,7 +4,7 @@
 /* exported PythonSandbox */
 
 class PythonSandbox {
-    /** @param {string} project @param {(news: any[]) => void} tell gets ["loading", done, all], ["starting"], and the news of `session.py` */
+    /** @param {string} project @param {(news: any[]) => void} tell gets ["loading", done, all], ["starting"], and the news of `pool.py` */
     constructor(project, tell) {
         this.project = project;
         this.tell = tell;
@@ -13,8 +13,10 @@ class PythonSandbox {
         this.parts = undefined;
         /** @type {HTMLIFrameElement | undefined} */
         this.frame = undefined;
-        /** The question that is being answered. @type {{ id: number, resolve: (answer: any) => void, reject: (error: unknown) => void } | undefined} */
-        this.waiting = undefined;
+        /** The open questions, by their numbers. @type {Map<unknown, { resolve: (answer: any) => void, reject: (error: unknown) => void }>} */
+        this.waiting = new Map();
+        /** The timer that ends a start which takes too long. */
+        this.timer = 0;
         this.asked = 0;
         addEventListener("message", ({ source, data }) => source && source === this.frame?.contentWindow && this.receive(data));
         new MutationObserver(() => this.post({ theme: document.documentElement.className })).observe(document.documentElement, { attributeFilter: ["class"] });
@@ -28,13 +30,16 @@ class PythonSandbox {
     /** @param {{ id?: number, answer?: unknown, error?: string, news?: any[], height?: number }} message */
     receive({ id, answer, error, news, height }) {
         if (height !== undefined) return this.resize(Math.min(Number(height), 4000));
-        if (news?.[0] === "stuck") {
-            this.waiting?.resolve(news[1]);
-            return this.stop();
-        }
+        if (news?.[0] === "started") clearTimeout(this.timer);
         if (news) return this.tell(news);
-        if (error !== undefined) return this.stop(new Error(`Python has stopped: ${error}. Press Grade to start it again.`));
-        if (id === this.waiting?.id) this.waiting?.resolve(answer);
+        if (error !== undefined) return this.fail(`Python has stopped: ${error}`);
+        this.waiting.get(id)?.resolve(answer);
+        this.waiting.delete(id);
+    }
+
+    /** @param {string} why */
+    fail(why) {
+        this.stop(new Error(`${why}. Press Grade to try again, or Download to be graded in a terminal.`));
     }
 
     /** @param {number} height */
@@ -42,12 +47,12 @@ class PythonSandbox {
         if (this.frame) Object.assign(this.frame, { inert: !height }).style.height = `${height}px`;
     }
 
-    /** Calls a method of `Page` in `page.py`, and first starts Python if need be. @param {string} method @param {unknown[]} given @returns {Promise<any>} */
+    /** Calls "grade" of `pool.js`, which first starts Python if need be, or a method of `grader.py`. @param {string} method @param {unknown[]} given @returns {Promise<any>} */
     ask(method, ...given) {
         return new Promise((resolve, reject) => {
             const id = ++this.asked;
-            this.waiting = { id, resolve, reject };
-            this.start().then(() => this.waiting?.id === id && this.post({ id, method, given }), (error) => {
+            this.waiting.set(id, { resolve, reject });
+            this.start().then(() => this.waiting.has(id) && this.post({ id, method, given }), (error) => {
                 this.parts = undefined;
                 this.stop(error);
             });
@@ -59,10 +64,11 @@ class PythonSandbox {
         const frame = make("iframe", { title: "The run of your nodes", sandbox: "allow-scripts", src: `${path_to_root}python/frame.html` });
         this.frame = frame;
         this.resize(0);
-        this.parts ??= pythonParts(this.project, (done, all) => this.waiting && this.tell(["loading", done, all]));
+        this.parts ??= pythonParts(this.project, (done, all) => this.waiting.size > 0 && this.tell(["loading", done, all]));
         const [parts] = await Promise.all([this.parts, new Promise((onload) => this.element.append(Object.assign(frame, { onload })))]);
         if (frame !== this.frame) return;
         this.tell(["starting"]);
+        this.timer = setTimeout(() => this.fail("Python has not started within three minutes"), 180_000);
         this.post(parts);
         this.post({ theme: document.documentElement.className });
     }
@@ -70,7 +76,9 @@ class PythonSandbox {
     /** Ends Python, whatever it is doing. @param {unknown} [why] */
     stop(why = new DOMException("Stopped.", "AbortError")) {
         this.frame?.remove();
-        this.waiting?.reject(why);
-        this.frame = this.waiting = undefined;
+        this.frame = undefined;
+        clearTimeout(this.timer);
+        for (const { reject } of this.waiting.values()) reject(why);
+        this.waiting.clear();
     }
 }

@@ -65,14 +65,16 @@
     onmessage = async ({ data }) => {
         try {
             const python = await (started ??= start(data));
-            if (data.method === "grade") {
+            if (!data.question) return postMessage({ news: ["started"] });
+            const [method, ...given] = data.question;
+            if (method === "load") {
                 page?.close();
                 page?.destroy();
                 page = open(python);
             }
-            if (data.method) postMessage({ answer: JSON.parse(page[data.method](...data.given)) });
+            postMessage({ reply: JSON.parse(method === "load" ? page.load(...given) : page.answer(JSON.stringify(data.question))) });
         } catch (error) {
-            postMessage({ error: String(error).slice(-300) });
+            postMessage({ error: String(Object(error).message ?? error).slice(-300) });
         }
     };
 })();
