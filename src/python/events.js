@@ -3,11 +3,12 @@
 /* exported PythonEvents */
 
 class PythonEvents {
-    /** @param {PythonResult} result @param {string[]} events the node and time of each @param {number} first */
-    constructor(result, events, first) {
+    /** @param {PythonResult} result @param {PythonReport} report */
+    constructor(result, { events, listed, decisive }) {
         this.result = result;
         this.events = events;
-        this.index = first;
+        this.listed = listed;
+        this.index = decisive;
         this.slider = make("input", { type: "range", min: "0", max: String(events.length - 1), "aria-label": "Event" });
         this.slider.oninput = () => void this.show(Number(this.slider.value));
         this.title = make("b");
@@ -15,7 +16,7 @@ class PythonEvents {
         const step = (/** @type {string} */ name, /** @type {number} */ by) => button(name, () => void this.show(this.index + by));
         this.element = make("div", { class: "python-events" },
             make("div", { class: "python-stepper" }, step("Previous event", -1), step("Next event", 1), this.slider, this.title), this.lines);
-        void this.show(first);
+        void this.show(decisive);
     }
 
     /** @param {number} index */
@@ -35,8 +36,8 @@ class PythonEvents {
             const parts = text.data.split(/(?<=^ *)([\d.]+ ms)(?= +[A-Z]\b)/m);
             text.replaceWith(...parts.map((time, place) => {
                 const [, node] = /^ +([A-Z])\b(?! crashes)/.exec(parts[place + 1]) ?? [];
-                const index = place % 2 ? this.events.indexOf(`${node} at ${time}`, last + 1) : -1;
-                if (index < 0) return time;
+                const index = this.listed.find((it) => it > last && this.events[it] === `${node} at ${time}`);
+                if (index === undefined) return time;
                 last = index;
                 return button(time, async () => {
                     this.element.closest("details")?.setAttribute("open", "");

@@ -4,7 +4,7 @@
 
 /**
  * `Report` in `report.py`.
- * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached", number[]> & Record<"events" | "remarks", string[]> & Record<"node" | "step" | "decisive", number>
+ * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached" | "listed", number[]> & Record<"events" | "remarks", string[]> & Record<"node" | "step" | "decisive", number>
  *     & Record<"guarantee" | "run" | "verdict" | "says" | "table" | "ending" | "title" | "cause" | "output" | "ask" | "address", string>} PythonReport
  */
 
@@ -46,7 +46,7 @@ class PythonResult {
     show(report, code) {
         const { passed, verdict, lines, says, table, ending, title, cause, output, ask, address, step, guarantee, run } = report;
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
-        const events = run ? new PythonEvents(this, report.events, report.decisive) : undefined;
+        const events = run ? new PythonEvents(this, report) : undefined;
         const quote = (/** @type {number[]} */ numbers) => numbers.length > 0
             && this.listing(numbers.map((line) => `line ${line}: ${code.split("\n")[line - 1]?.trim() ?? ""}`).join("\n"));
         const [headline, ...rest] = passed ? verdict.split("\n") : [verdict];

@@ -13,8 +13,8 @@ from types import FrameType, FunctionType
 
 from . import mistakes, values
 from .call import Call
-from .handlers import Entry
-from .mistakes import Refused
+from .handlers import Entry, text_of
+from .mistakes import Fatal, Refused
 from .node import Node
 from .report import Report
 from .turn import ChoiceNeeded
@@ -36,8 +36,8 @@ def stops(report: Report, when: str) -> list[int]:
         return [report.decisive]
     words = re.sub(r"\bAT\b|MS\b|,", " ", when.upper()).split()
     if found := [index for index, event in enumerate(report.events) if set(words) <= set(event.split())]:
-        return found
-    raise Refused(f"no handler runs at `{when}`. Give a node or a time of the report, or both: {report.events[report.decisive]}")
+        return sorted(set(found) & set(report.listed)) or found
+    raise Refused(f"no handler runs at `{when}`. Name an event other than a fault, as in: {report.events[report.decisive]}")
 
 
 class _Debugger(pdb.Pdb):
@@ -84,7 +84,7 @@ def repeat(kind: type[Node], exported: tuple[list[Entry], bytes], stops: list[in
         sys.breakpointhook = pdb.set_trace = debugger.pause
         debugger.reset()
     else:
-        print("\nThis run is now repeated for your debugger.\n")
+        print("\nYour debugger now sees the run that fails, or else a calm one.\n")
     try:
         for index, entry in enumerate(journal):
             heading = f"{entry}: {entry.call.text(kind):.300}"
@@ -95,12 +95,20 @@ def repeat(kind: type[Node], exported: tuple[list[Entry], bytes], stops: list[in
             if not _is_as_recorded(entry, kind, index in stops) and not has_differed:
                 has_differed = True
                 print(
-                    f"The effects of {entry} differ from those in the run, which goes on as it was. Unless you have changed a "
+                    f"{entry} has acted otherwise than in the run, which goes on as it was. Unless you have changed a "
                     "variable, the handler iterates over a set, whose order differs in this process. `sorted` avoids that."
                 )
         print("\nThe run is over.")
-    except bdb.BdbQuit:
-        pass
+    except (bdb.BdbQuit, pdb.Restart):
+        if not debugger:
+            raise
+    except (Exception, Fatal) as error:
+        if not debugger:
+            raise
+        print(f"\n{mistakes.message_of(error)}")
+        debugger.set_quit()
+        debugger.reset()
+        debugger.interaction(None, error.__traceback__)
     finally:
         sys.breakpointhook, pdb.set_trace = hooks
         if debugger:
@@ -111,12 +119,9 @@ def _is_as_recorded(entry: Entry, kind: type[Node], stops: bool) -> bool:
     now = entry.call.begin(is_reported=True)
     # The name of this function shows the node and the time in an editor's call stack.
     event = FunctionType(_event.__code__.replace(co_name=str(entry)), globals())
+    node = entry.call.node(kind)
     try:
-        event(entry.call, entry.call.node(kind), stops)
+        event(entry.call, node, stops)
     except ChoiceNeeded:
         return False
-    except Exception as error:
-        if isinstance(error, bdb.BdbQuit) or not entry.raises:
-            raise
-        print(f"{entry}: {mistakes.message_of(error)}")
-    return now.calls() == entry.effects
+    return not entry.after or (now.calls(), text_of(values.pickled(node))) == (entry.effects, text_of(entry.after))

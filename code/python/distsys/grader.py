@@ -114,6 +114,9 @@ class Grader:
 
     def exported(self) -> tuple[list[Entry], bytes]:
         """Returns the report's calls for `debugging.repeat`, with the lambdas that their snapshots refer to."""
+        if hasattr(self, "session") and (call := self.session.handlers.running):
+            # It has stopped the grading, so there is no run, and no time but that of the node's clock.
+            self.journal = [Entry(call, f"{call.clocks[0] // 1_000_000} ms")]
         return self.journal, marshal.dumps([*values.codes])
 
     def lab(self, question: str) -> Any:

@@ -3,7 +3,7 @@
 import ast
 import json
 import pickle
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from . import mistakes, tracing, values
@@ -28,11 +28,12 @@ class Entry:
     call: Call
     time: str
     #: Whether the report lists it among the causes of the failure.
-    is_listed: bool
-    raises: bool
-    effects: list[str]
-    output: str
-    remark: str
+    is_listed: bool = True
+    #: The effects, and the snapshot of the node afterwards. It is empty if the handler does not return.
+    effects: list[str] = field(default_factory=list)
+    after: bytes = b""
+    output: str = ""
+    remark: str = ""
 
     def __str__(self) -> str:
         return f"{self.call.me} at {self.time}"
@@ -62,19 +63,19 @@ class Handlers:
         """Answers the message that `Call::ask` in `reaction.rs` sends."""
         call = self.running = Call(head, body)
         now = call.begin(is_reported=head[-1] or self.moment is not None)
-        outcome = self._outcome(call, now)
+        outcome, after = self._outcome(call, now)
         self.shared.check()
         self.last_sending_line = now.sending_line or self.last_sending_line
         if self.moment and "Choose" not in outcome:
             output = "".join(now.output or [])
-            self.journal.append(Entry(call, *self.moment, "Raised" in outcome, now.calls(), output, _changed_packet(now)))
+            self.journal.append(Entry(call, *self.moment, now.calls(), after, output, _changed_packet(now)))
         reply = b"".join([_encode([outcome, now.reads_clock, now.sizes]).encode(), b"\n", *now.values])
         if len(reply) > ROOM:
             raise Fatal(f"The state and the packets of one node take more than {ROOM >> 20} MB. Which of them grows without end?")
         self.running = None
         return reply
 
-    def _outcome(self, call: Call, now: Turn) -> dict[str, object]:
+    def _outcome(self, call: Call, now: Turn) -> tuple[dict[str, object], bytes]:
         node = None
         try:
             node = call.node(self.node)
@@ -85,15 +86,15 @@ class Handlers:
             after = self._snapshot(call, node)
             call.part = "facts" if hasattr(node, "facts") else call.part
             new = None if after == call.state else [now.attach(after, 0), now.attach(node._distsys_observed(), 0)]
-            return {"Done": [new, now.effects]}
+            return {"Done": [new, now.effects]}, after
         except BaseException as error:
             if isinstance(now.ending, ChoiceNeeded):
-                return {"Choose": now.ending.args[0]}
+                return {"Choose": now.ending.args[0]}, b""
             if now.ending:
                 raise now.ending from None
             lines = mistakes.lines_of(error) or [line_of(call.part, self.tree) or line_of(self.node.__name__, self.tree) or 1]
             self.raised = mistakes.message_of(error, node), lines
-            return {"Raised": [self.raised[0], lines[0]]}
+            return {"Raised": [self.raised[0], lines[0]]}, b""
 
     def _snapshot(self, call: Call, node: Node) -> bytes:
         try:

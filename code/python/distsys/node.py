@@ -85,6 +85,10 @@ class Node:
         turn.current.reads_clock = True
         return turn.current.clocks[1] / _NANOSECONDS
 
+    def __repr__(self) -> str:
+        attributes = ", ".join(f"{name}={show(value, (id(self),))}" for name, value in vars(self).items())
+        return f"{type(self).__name__}({attributes})"
+
     @staticmethod
     def _distsys_request(request: Any) -> tuple[Any, ...]:
         """Turns a request of the grader into the name of a handler and its arguments."""

@@ -28,8 +28,8 @@ def cores() -> int:
 class Stopped(Exception):
     """A mistake that has no run has ended the grading."""
 
-    def __init__(self, report: Report) -> None:
-        self.report = report
+    def __init__(self, reply: Any) -> None:
+        self.report, self.exported = Report(**reply["report"]), reply["exported"]
 
 
 class _Process:
@@ -124,7 +124,7 @@ class Pool:
 
 def _result(reply: Any) -> Any:
     if "report" in reply:
-        raise Stopped(Report(**reply["report"]))
+        raise Stopped(reply)
     if "error" in reply:
         raise Refused(reply["error"])
     return reply["ok"]

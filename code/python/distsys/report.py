@@ -43,8 +43,9 @@ class Report:
     address: str = ""
     #: The number of the node whose state the lab shows first.
     node: int = 0
-    #: The node and time of each call of a handler in the run, and the index of the last one that `cause` lists.
+    #: The node and time of each call of a handler in the run, and the indexes of those that `cause` lists, and the last of these.
     events: list[str] = field(default_factory=list)
+    listed: list[int] = field(default_factory=list)
     decisive: int = 0
     #: Remarks about suspect lines, or about lines that never ran.
     remarks: list[str] = field(default_factory=list)
@@ -63,6 +64,7 @@ def of_mistake(error: BaseException, call: str = "") -> Report:
 def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | None) -> Report:
     """Reports a result of `grading.rs`, given the calls in its run."""
     run, shown = result["run"], result["run"]["shown"]
+    listed = [index for index, entry in enumerate(journal) if entry.is_listed or not entry.after]
     report = Report(
         result["passed"],
         result["verdict"],
@@ -81,7 +83,8 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
         address=run["address"],
         node=ord(journal[-1].call.me) - ord("A") if journal else 0,
         events=[str(entry) for entry in journal],
-        decisive=max((at for at, entry in enumerate(journal) if entry.is_listed or entry.raises), default=len(journal) - 1),
+        listed=listed,
+        decisive=max(listed, default=len(journal) - 1),
     )
     if report.guarantee == "node::no_panic" and raised:
         (report.verdict, report.lines), report.says = raised, ""

@@ -29,7 +29,10 @@ def grade(node: type[Node]) -> None:
     caller = sys._getframe(1)
     if "pytest" not in sys.modules or caller.f_globals["__name__"] == "__main__":
         status = main(node, sys.argv[1:])
-        if not (sys.flags.inspect or hasattr(sys, "ps1")):
+        if "pydevd" in sys.modules:
+            # An editor's debugger would show SystemExit as a crash.
+            atexit.register(os._exit, status)
+        elif not (sys.flags.inspect or hasattr(sys, "ps1")):
             sys.exit(status)
     elif caller.f_code.co_name == "<module>":
         caller.f_globals.setdefault("test_grade", test_grade)

@@ -4,6 +4,8 @@ import argparse
 import io
 import json
 import os
+import signal
+import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
@@ -24,7 +26,7 @@ def main(node: type[Node], arguments: list[str]) -> int:
     try:
         program = Program.of(node)
         mistakes.file = program.file
-        return 0 if Terminal(node, program).run(arguments) else 1
+        return Terminal(node, program).run(arguments)
     except KeyboardInterrupt:
         return 130
     except BrokenPipeError:
@@ -53,20 +55,37 @@ class Terminal:
         self.judged = 0
         self.status = ""
 
-    def run(self, arguments: list[str]) -> bool:
-        """Does what the options ask for, and returns whether all is well."""
+    def run(self, arguments: list[str]) -> int:
+        """Does what the options ask for, and returns the exit status."""
         options = self._options(arguments)
         commands.require_runtime(self.script)
+        if (options.replay or options.debug is not None) and self._can_use_child():
+            # There, pdb sees sets in the same order as the workers do. Ctrl-C is for pdb, too.
+            signal.signal(signal.SIGINT, lambda *_: None)
+            return subprocess.call([sys.executable, self.script, *arguments], env={**os.environ, "PYTHONHASHSEED": "0"})
+        return 0 if self._obey(options) else 1
+
+    def _can_use_child(self) -> bool:
+        is_plain = isinstance(sys.stdin, io.TextIOWrapper) and not sys.flags.inspect and not debugging.is_attached()
+        return is_plain and os.environ.get("PYTHONHASHSEED") != "0"
+
+    def _obey(self, options: argparse.Namespace) -> bool:
         self._show_status("Starting the grader. The first time, this takes a few seconds …")
         try:
             with closing(self.pool):
                 if options.hint:
                     return self._hint()
                 if options.debug is not None:
-                    return self._debug(options.replay or self.folder / "run.json", options.debug)
+                    return self._debug(options)
                 return self._replay(options.replay) if options.replay else self._grade(options)
         except Stopped as stopped:
             self._print_report(stopped.report)
+            if options.debug is None and not options.replay and not options.hint:
+                self._forget()
+            if stopped.exported[0] and (options.debug is not None or debugging.is_attached()):
+                debugging.repeat(self.node, stopped.exported, [0])
+            elif stopped.exported[0]:
+                self._print(f"\n  The debugger      {self.command} --debug")
             return False
         finally:
             self._show_status("")
@@ -102,10 +121,9 @@ class Terminal:
 
     def _grade(self, options: argparse.Namespace) -> bool:
         again = None if options.all else self._retry()
-        for name in ["failure.json", "run.json", "run.svg", "replay.svg", "solution.svg"]:
-            (self.folder / name).unlink(missing_ok=True)
         report = again or self.pool.grade(options.thorough, options.jobs)
         self._print_report(report)
+        self._forget()
         if not report.passed:
             failure = {"index": 0, "step": report.step, "guarantee": report.guarantee, "run": report.run}
             self._write("failure.json", json.dumps({**failure, "script": self.script.name}))
@@ -133,9 +151,13 @@ class Terminal:
             self._repeat([])
         return report.passed
 
-    def _debug(self, file: Path, when: list[str]) -> bool:
-        report = Report(**self.pool.ask("replay", json.dumps(self._read(file))))
-        stops = debugging.stops(report, " ".join(when))
+    def _debug(self, options: argparse.Namespace) -> bool:
+        file = options.replay or self.folder / "run.json"
+        if options.replay or file.exists():
+            report = Report(**self.pool.ask("replay", json.dumps(self._read(file))))
+        else:
+            report = self.pool.grade(options.thorough, options.jobs)
+        stops = debugging.stops(report, " ".join(options.debug))
         self._print(report.verdict)
         self._repeat(stops)
         return report.passed
@@ -145,6 +167,10 @@ class Terminal:
         journal = self.pool.ask("exported")
         self.pool.close()
         debugging.repeat(self.node, journal, stops)
+
+    def _forget(self) -> None:
+        for name in ["failure.json", "run.json", "run.svg", "replay.svg", "solution.svg"]:
+            (self.folder / name).unlink(missing_ok=True)
 
     def _failure(self) -> Any:
         match failure := self._read(self.folder / "failure.json"):

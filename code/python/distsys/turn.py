@@ -83,6 +83,8 @@ class Turn:
 
     def number(self, node: object) -> int:
         """Returns the number of the node with this name."""
+        if not self.nodes:
+            raise Mistake("A node can have effects only while the grader calls its handler.")
         if not isinstance(node, str) or node not in self.nodes:
             raise Mistake(f"{show(node):.80} is not a node. The first argument must be one of {self.nodes}.")
         return self.nodes.index(node)

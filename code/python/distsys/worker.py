@@ -66,7 +66,9 @@ class Worker:
             time.sleep(INTERVAL)
         self._stop(mistake)
 
-    def _send(self, message: object) -> None:
+    def _send(self, message: dict[str, object]) -> None:
+        if "report" in message:
+            message["exported"] = self.grader.exported()
         self.output.write(pickle.dumps(message))
         self.output.flush()
 

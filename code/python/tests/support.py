@@ -34,7 +34,7 @@ class InFolder(unittest.TestCase):
 
     def call(self, command, typed=""):
         """Returns the exit status and the output. No program, such as cargo, is on the PATH."""
-        variables = {**os.environ, "PYTHONPATH": str(PYTHON), "PATH": ""}
+        variables = {**os.environ, "PYTHONPATH": str(PYTHON), "PYTHONHASHSEED": "random", "PATH": ""}
         options = {"cwd": self.folder, "env": variables, "shell": isinstance(command, str)}
         done = subprocess.run(command, input=typed, capture_output=True, encoding="utf-8", **options)
         return done.returncode, done.stdout + done.stderr

@@ -35,6 +35,19 @@ class Debuggers(InFolder):
             output = self.call(command, "p number\nc\np number\nc\n")[1]
             self.assertEqual(re.findall(r"\(Pdb: B at \d+ ms\) (\d)", output), ["2", "1"], output)
 
+    def test_an_exception_and_an_endless_loop_can_be_examined(self):
+        for mistake, typed in [("{}[number]", "c\n"), ("\n        while number: pass", "n\n")]:
+            output = self.main(edited(FIFO, "= packet", f"= packet; {mistake}"))[1]
+            output = self.call(re.search("The debugger +(.*)", output)[1], f"{typed}p number, self\nq\n")[1]
+            self.assertRegex(output, r"\(\d, Fifo\(me='B'")
+            self.assertNotIn("Traceback", output)
+
+    def test_a_set_has_the_order_of_the_run_or_else_there_is_a_warning(self):
+        source = edited(STALLS, "= packet", "= packet; self.order = ''.join(set('abcdefghijklmnop'))")
+        order = re.search("order: absent → (.*)", self.main(source)[1])[1]
+        self.assertIn(order, self.main(source, "--debug", typed="n\np self.order\nq\n")[1])
+        self.assertIn("acted otherwise", self.python("-i", "main.py", "--debug", typed="c\n")[1])
+
     def test_pdb_stops_with_the_node_and_the_time_in_its_stack(self):
         (self.folder / "main.py").write_text(STALLS)
         output = self.python("-m", "pdb", "main.py", typed=f"b {LINE}\nc\np packet\nw\nc\np packet\nq\n")[1]

@@ -38,7 +38,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         );
         starters::write(&project.code(), template.name, &folder)?;
         println!("{} is yours to write: main.py in {}.\n", template.title, folder.display());
-        println!("  cd {}\n  pip install wasmtime\n  python3 main.py", quoted(&folder));
+        println!("  cd {}\n  python3 -m pip install wasmtime\n  python3 main.py", quoted(&folder));
         return Ok(());
     }
     write(&project, template, &folder, git)?;
