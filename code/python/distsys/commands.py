@@ -14,28 +14,16 @@ from .mistakes import Refused
 
 def typed(path: Path) -> str:
     """Returns a path as one would type it."""
-    text = _relative(path)
+    text = str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)
     if os.name == "nt":
-        return _quoted_for_windows(text)
+        return text if re.fullmatch(r"[\w.:\\-]+", text) else f'"{text}"'
     return text if re.fullmatch(r"[\w./-]+", text) else shlex.quote(text)
 
 
-def _relative(path: Path) -> str:
-    return str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)
-
-
-def _quoted_for_windows(text: str) -> str:
-    return text if re.fullmatch(r"[\w.:\\-]*", text) else f'"{text}"'
-
-
 def _program(path: Path) -> str:
-    if path.parent == Path.cwd():
-        return os.path.join(".", path.name)
-    if os.name != "nt":
-        return typed(path)
-    # PowerShell takes a command that begins with a quote for a string, so only single folders are quoted.
-    text = "\\".join(map(_quoted_for_windows, _relative(path).split("\\")))
-    return f".\\{text}" if text.startswith('"') else text
+    text = os.path.join(".", path.name) if path.parent == Path.cwd() else typed(path)
+    # PowerShell would take a command in quotes for a string. Only cmd sets this variable.
+    return f"& {text}" if text.startswith('"') and "PROMPT" not in os.environ else text
 
 
 def python() -> str:
