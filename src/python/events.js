@@ -36,7 +36,8 @@ class PythonEvents {
             const parts = text.data.split(/(?<=^ *)([\d.]+ ms)(?= +[A-Z]\b)/m);
             text.replaceWith(...parts.map((time, place) => {
                 const [, node] = /^ +([A-Z])\b(?! crashes)/.exec(parts[place + 1]) ?? [];
-                const index = this.listed.find((it) => it > last && this.events[it] === `${node} at ${time}`);
+                const event = `${node} at ${time}`;
+                const index = parts[place + 1]?.trimStart().startsWith(`${node} starts`) ? this.events.indexOf(event) : this.listed.find((it) => it > last && this.events[it] === event);
                 if (index === undefined) return time;
                 last = index;
                 return button(time, async () => {

@@ -64,6 +64,13 @@ export async function testPython(tools) {
         assert.equal(await steps(page), "pfnnn");
         await grade(page, FIFO.replace("while (", "print('<b>', number)\n        if ("));
         await page.getByText("B: <b> 2").waitFor();
+        const lines = page.locator(".python-events");
+        await lines.getByText(/▸ deliver\('A', 'alfa'\)/).waitFor();
+        await press(page, "Previous event");
+        await lines.getByText(/= msg\s+▸ self.buffer: {} → {\('A', 2\): 'bravo'}/).waitFor();
+        assert.doesNotMatch(await lines.innerText(), /deliver/);
+        await press(page, "1 ms");
+        await lines.getByText(`line ${LINE}: ${COUNT}`).waitFor();
         await lab.getByRole("slider").press("End");
         await lab.getByText("buffer: {('A', 2): 'bravo'}").waitFor();
         await lab.getByRole("slider").press("Home");
@@ -76,7 +83,8 @@ export async function testPython(tools) {
         await lab.getByText("State of B").waitFor();
         for (const hint of [1, 2, 3]) await press(page, `Hint ${hint} of 3`);
         await page.getByText("the worked solution does this").waitFor();
-        assert.match(await grade(page, FIFO), /kept every guarantee/);
+        const unreached = FIFO.replace(COUNT, `breakpoint(); ${COUNT}\n        if not to:\n            print("never")`);
+        assert.match(await grade(page, unreached), /kept every guarantee[^]*known about them:\s+line \d+: print\("never"\)\s+The page passes over breakpoint/);
         assert.equal(await steps(page), "ppppp");
         await press(page, "Start again");
         await page.locator(".python-stale").waitFor();
@@ -95,6 +103,35 @@ export async function testPython(tools) {
         await skipUntil(lab.getByText("role: 'candidate'").filter({ visible: true }));
     }, "raft");
 
+    await test("any number of cores finds the same run, which is tried first the next time", async (page) => {
+        const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution("abd").replace('self.store("replica", self.replica)', "logging.info('unstored')")}`;
+        const verdicts = [];
+        for (const value of [1, 3]) {
+            await page.addInitScript((value) => Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), value);
+            await page.reload();
+            verdicts.push(await grade(page, code));
+            assert.equal(await steps(page), "pppfn");
+        }
+        assert.equal(verdicts[0], verdicts[1]);
+        assert.equal(await grade(page), verdicts[0]);
+        assert.equal(await steps(page), "nnnfn");
+        await page.getByText(/ms, [A-E]: INFO:root:unstored/).waitFor();
+        await press(page, "Grade all steps");
+        await page.getByText("3 of 5 steps passed").waitFor({ timeout: 400_000 });
+    }, "abd");
+
+    await test("if Python fails or hangs at its start, the page points to the download", async (page) => {
+        await page.route("**/pyodide.mjs", (route) => route.fulfill({ body: "throw new Error('broken')" }));
+        assert.match(await grade(page), /broken.*Download/);
+        await page.route("**/pyodide.mjs", (route) => route.fulfill({ body: "await new Promise(() => {})" }));
+        await page.reload();
+        await page.evaluate(() => {
+            const set = setTimeout;
+            globalThis.setTimeout = (act, delay) => set(act, delay > 60_000 ? 0 : delay);
+        });
+        assert.match(await grade(page), /has not started.*Download/);
+    });
+
     await test("beginners' mistakes get their line, and keep the draft", async (page) => {
         for (const [mistake, answer] of [
             ["if to = 1: pass", "SyntaxError"], ["[][0]", "IndexError"], ["self.on_request(to, msg)", "calls itself"], ["input()", "EOFError"],
@@ -107,11 +144,13 @@ export async function testPython(tools) {
         }
         const loopInC = FIFO.replace(COUNT, "sum(iter(int, 1))");
         await type(page, loopInC);
+        await page.reload();
         await press(page, "Grade");
-        await page.locator("[data-is=running]").waitFor();
+        await page.locator("[data-is=running]").waitFor({ timeout: 400_000 });
         await press(page, "Stop");
         await page.getByText("Stopped.").waitFor();
         assert.deepEqual(await drafts(page), [loopInC]);
+        assert.match(await grade(page, "while True: pass"), /without reaching grade/);
         assert.match(await grade(page, "x = 1"), /Nothing was graded/);
     });
 
