@@ -102,6 +102,12 @@ class Projects(InFolder):
         ]:
             self.assertEqual(self.main(code, "--all", "--jobs=1"), self.main(code, "--all", "--jobs=4"))
 
+    def test_an_abd_that_stores_only_its_last_key_fails(self):
+        code = edited(source("abd", "solution.py"), '"replica", self.replica)', '"replica", {key: pair})')
+        step, output = self.failed_step(code)
+        self.assertEqual(step, 4)
+        self.assertIn("registers::linearizable", output)
+
     def test_mistakes_fail_at_the_same_step_as_in_rust(self):
         for project, mistakes in MISTAKES.items():
             for name, edits in mistakes.items():

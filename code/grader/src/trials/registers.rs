@@ -2,11 +2,11 @@
 
 use super::{Situation, Trials, extremes};
 use crate::trials::director::{Director, Steered};
-use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::layer::{MILLIS, NodeId, Nodes, SECONDS};
 use distsys::node::names::{A, B, C, D, E};
 use distsys::scenarios::{Parameter, Run, Scenario};
-use distsys::sim::Fault;
 use distsys::sim::printed::mentions;
+use distsys::sim::{Fault, Script};
 use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
@@ -30,7 +30,7 @@ fn from_one_node(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-/// Returns the scenario's random runs with several keys, on clusters of one to five nodes, and a long run.
+/// Returns the scenario's random runs with several keys, on clusters of one to five nodes, and long runs.
 fn once(scenario: &Scenario) -> Vec<Run> {
     let mut drawn = scenario.hunts();
     drawn.retain(|run| !run.script.calm && run.script.fates.is_empty());
@@ -40,7 +40,18 @@ fn once(scenario: &Scenario) -> Vec<Run> {
         run.with_seed(seed).with("nodes", nodes).with("keys", 2 + seed % 2).with("operations", 6)
     });
     let long = Run::new(scenario, 0).with("operations", 50).with("gap", 100).with("keys", 12);
-    varied.chain([long]).chain(extremes::run(scenario)).collect()
+    let restarted = (scenario.model.nodes == Nodes::CrashRecovery).then(|| with_restarts(&long));
+    varied.chain([long]).chain(restarted).chain(extremes::run(scenario)).collect()
+}
+
+/// Restarts all three nodes once a second, so that gets find only what is on stable storage.
+fn with_restarts(run: &Run) -> Run {
+    let mut faults = Vec::new();
+    for at in [1, 2, 3, 4].map(|second| second * SECONDS) {
+        faults.extend([A, B, C].map(|node| (at, Fault::Crash(node))));
+        faults.extend([A, B, C].map(|node| (at + MILLIS, Fault::Recover(node))));
+    }
+    run.clone().with("keys", 4).with_script(Script { faults: Some(faults), ..Script::calm() })
 }
 
 const fn situation(
