@@ -226,9 +226,10 @@ class Terminal:
             indent(report.table, "  ") if is_replay else "",
             report.cause and f"{report.title}\n\n{indent(report.cause, '  ')}",
             # A long listing has pushed the verdict off the screen.
-            report.verdict if report.cause.count("\n") > 32 else "",
+            report.verdict if (report.cause + report.table * is_replay).count("\n") > 32 else "",
             report.ending,
             report.output and f"Your code prints in {run} run:\n{indent(report.output, '  ')}",
+            "" if Path(mistakes.file) == self.script else f"Line numbers are those of {typed(Path(mistakes.file))}.",
             *report.remarks,
             "\n".join(f"  {mistakes.quoted(line)}" for line in report.unreached),
             report.ask and f"Ask yourself: {report.ask}",
