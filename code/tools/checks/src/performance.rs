@@ -81,17 +81,25 @@ fn ratios(targets: &[Target]) -> String {
 /// Returns a table of figures that have the same number of rounds. A single round has no median and no range.
 fn table(figures: &[Figure]) -> String {
     let rounds = figures.first().map_or(0, |figure| figure.runs.len());
+    // A unit that all figures share is named only once.
+    let (corner, column, rule) = match figures {
+        [first, ..] if figures.iter().all(|it| it.unit == first.unit) => {
+            (format!(" {}", first.unit), "", "")
+        }
+        _ => (String::new(), " |", " --- |"),
+    };
     let mut text = match rounds {
-        1 => "| | measured once | |\n| --- | --: | --- |\n".to_owned(),
+        1 => format!("|{corner} | measured once |{column}\n| --- | --: |{rule}\n"),
         _ => format!(
-            "| | median of {rounds} rounds | lowest to highest | |\n| --- | --: | --: | --- |\n"
+            "|{corner} | median of {rounds} rounds | lowest to highest |{column}\n| --- | --: | --: |{rule}\n"
         ),
     };
     for Figure { name, unit, median, runs } in figures {
         let lowest = number(runs.iter().copied().fold(f64::INFINITY, f64::min));
         let highest = number(runs.iter().copied().fold(0.0, f64::max));
         let range = if rounds == 1 { String::new() } else { format!(" {lowest} to {highest} |") };
-        let _ = writeln!(text, "| {name} | {} |{range} {unit} |", number(*median));
+        let unit = if column.is_empty() { String::new() } else { format!(" {unit} |") };
+        let _ = writeln!(text, "| {name} | {} |{range}{unit}", number(*median));
     }
     text
 }
@@ -133,7 +141,10 @@ mod tests {
         let page = with_measured(text, &report()).unwrap();
         assert!(page.starts_with("a\n<!-- measured: work -->\n\nWork.\n"), "{page}");
         assert!(page.ends_with("\n<!-- end -->\nb\n") && !page.contains("old"));
-        assert!(page.contains("| ours | 2,000 | 1,000 to 3,000 | ns |"), "{page}");
+        assert!(
+            page.contains("| ours | 2,000 | 1,000 to 3,000 |\n") && page.contains("| ns | median"),
+            "{page}"
+        );
         assert!(page.contains("| ours | theirs | 2 |") && !page.contains("1.5"), "{page}");
         assert_eq!(with_measured(&page, &report()).unwrap(), page, "writing again");
     }
@@ -142,12 +153,14 @@ mod tests {
     fn each_table_states_its_rounds_and_one_round_has_no_median_or_range() {
         let figures = [vec![3.0, 1.0, 2.0], vec![18.9]].map(|runs| Figure::new("wait", "s", runs));
         let text = measured("work", &Section::new("Work.", "cargo bench", figures.into()));
-        let (several, once) = text.split_once("\n\n| | measured once | |\n").unwrap();
+        let (several, once) = text.split_once("\n\n| s | measured once |\n").unwrap();
         assert!(
             several.contains("median of 3 rounds") && several.contains("| 2 | 1 to 3 |"),
             "{text}"
         );
-        assert!(once.starts_with("| --- | --: | --- |\n| wait | 18.9 | s |\n"), "{text}");
+        assert!(once.starts_with("| --- | --: |\n| wait | 18.9 |\n"), "{text}");
+        let mixed = table(&["s", "MB"].map(|unit| Figure::new("wait", unit, vec![1.0])));
+        assert!(mixed.ends_with("| wait | 1 | s |\n| wait | 1 | MB |\n"), "{mixed}");
     }
 
     #[test]
