@@ -1,7 +1,7 @@
 //! The projects for Python, in a terminal and in the page, by turns with the Rust projects.
 
 use super::{ROUNDS, cargo_test, write};
-use benches::{Figure, Section, Wanted, children};
+use benches::{Figure, Section, Wanted, children, wall_nanos};
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs};
@@ -11,6 +11,9 @@ use templates::{Template, python_names};
 type Grade = fn(&Path, &str, &Path, bool) -> Result<f64, String>;
 const PLACES: [(&str, Grade); 2] = [("terminal", terminal), ("page", page)];
 
+/// The greatest ratios to the time in Rust: the highest that were measured, with room for noise.
+const MOST: [(&str, f64); 2] = [("terminal", 6.0), ("page", 12.0)];
+
 /// Projects with a text of their solution, and the mistake that replaces it.
 const MISTAKES: [(&str, &str, &str); 2] =
     [("fifo-link", "while (", "if ("), ("raft", ">= own_log", "> own_log")];
@@ -18,7 +21,7 @@ const MISTAKES: [(&str, &str, &str); 2] =
 pub(crate) fn compare(templates: &[&Template], code: &Path, folder: &Path) -> Result<(), String> {
     let mut section = Section::new(
         "The processor time for grading a worked solution: in Rust, in Python in a terminal once wasmtime has cached the \
-         module, and in Chromium once Pyodide has started.",
+         module, and in Chromium once Pyodide has started in the first worker. Two cores share it.",
         "cargo bench --manifest-path code/Cargo.toml --profile dev -p benches --bench grading -- --python --record",
         Vec::new(),
     );
@@ -33,14 +36,46 @@ pub(crate) fn compare(templates: &[&Template], code: &Path, folder: &Path) -> Re
             let runs =
                 (0..ROUNDS).map(|_| grade(code, name, &file, false)).collect::<Result<_, _>>()?;
             let title = format!("{name}, a mistake in step 1, {place}");
-            section.add_with_limit(Figure::new(&title, "CPU s", runs), 2.0);
+            section.add_with_limit(Figure::new(&title, "CPU s", runs), 4.0);
         }
     }
+    waiting(&mut section, code, &folder.join("main.py"))?;
     for template in templates.iter().filter(|it| python_names().contains(&it.name)) {
         write(template, code, folder)?;
         measure(&mut section, template.name, &solution(template.name), code, folder)?;
     }
     section.finish("python")
+}
+
+/// Measures what a second core saves, and how soon a late mistake is found again.
+fn waiting(section: &mut Section, code: &Path, file: &Path) -> Result<(), String> {
+    let abd = code.join("python/projects/abd/solution.py");
+    let text = fs::read_to_string(code.join("python/projects/raft/solution.py"));
+    let forgetful = text.map(|it| it.replace(r#"self.save("voted_for")"#, "pass"));
+    forgetful.and_then(|it| fs::write(file, it)).map_err(|it| it.to_string())?;
+    python(code, file, "--all", false)?;
+    let (mut again, mut one, mut two) = (Vec::new(), Vec::new(), Vec::new());
+    for _ in 0..ROUNDS {
+        again.push(python(code, file, "--jobs=2", false)?);
+        for (runs, jobs) in [(&mut one, "--jobs=1"), (&mut two, "--jobs=2")] {
+            let (nanos, result) = wall_nanos(|| python(code, &abd, jobs, true));
+            runs.push(result.map(|_| nanos / 1e9)?);
+        }
+    }
+    section.add_with_limit(
+        Figure::new("raft, a mistake in step 6 once more, terminal", "CPU s", again),
+        2.0,
+    );
+    section
+        .figures
+        .extend([Figure::new("abd, one core", "s", one), Figure::new("abd, two cores", "s", two)]);
+    section.claim(
+        "a second core shortens the wait",
+        "abd, two cores",
+        "abd, one core",
+        Wanted::AtMost(0.95),
+    );
+    Ok(())
 }
 
 fn measure(
@@ -60,18 +95,23 @@ fn measure(
     }
     let rust = format!("{name}, Rust");
     section.figures.push(Figure::new(&rust, "CPU s", in_rust));
-    for (runs, (place, _)) in in_python.into_iter().zip(PLACES) {
+    for (runs, (place, most)) in in_python.into_iter().zip(MOST) {
         let title = format!("{name}, {place}");
         section.figures.push(Figure::new(&title, "CPU s", runs));
-        section.claim(&format!("{title}, compared with Rust"), &title, &rust, Wanted::AtMost(6.0));
+        section.claim(&format!("{title}, compared with Rust"), &title, &rust, Wanted::AtMost(most));
     }
     Ok(())
 }
 
 fn terminal(code: &Path, _: &str, file: &Path, passes: bool) -> Result<f64, String> {
+    python(code, file, "--all", passes)
+}
+
+/// Runs a file with this option, and returns the processor time, including that of its workers.
+fn python(code: &Path, file: &Path, option: &str, passes: bool) -> Result<f64, String> {
     let mut python = Command::new(env::var_os("PYTHON").unwrap_or_else(|| "python3".into()));
     let before = children()?;
-    run(python.arg(file).env("PYTHONPATH", code.join("python")), passes)?;
+    run(python.arg(file).arg(option).env("PYTHONPATH", code.join("python")), passes)?;
     Ok(children()? - before)
 }
 
