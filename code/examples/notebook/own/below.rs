@@ -79,7 +79,7 @@ stacks! {
     /// Builds a broadcast that delivers in the same order at all nodes. It stops delivering when a node crashes.
     fn total_order_broadcast(n) -> FifoTotalOrderBroadcast of Broadcast {} by OverTotalOrderBroadcast
         over LamportOrder::new(n).over(broadcast::Fifo::new(n).over(eager(n)));
-    /// Builds a total order broadcast by Raft, which delivers while a majority of the nodes is up and connected. It
+    /// Builds a total order broadcast by Raft, which delivers while a majority is up and no link is cut. It
     /// assumes partial synchrony, and its timers never stop.
     fn raft_broadcast(n) -> FifoTotalOrderBroadcast of Broadcast {} by OverRaft over raft(n);
 }

@@ -1,6 +1,7 @@
 //! Raft, chapter 6.
 
 pub mod elections;
+pub mod partitions;
 pub mod puzzle;
 pub mod shown;
 

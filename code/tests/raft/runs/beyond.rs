@@ -4,7 +4,7 @@
 use distsys::lectures::raft::puzzle::logs;
 use distsys::lectures::raft::{self as runs, Word, elect, world_of};
 use distsys::node::names::{A, B, C};
-use distsys::raft::{Options, Raft};
+use distsys::raft::{Extended, Options, Raft};
 use distsys::scenarios::{Report, Scenario, raft};
 use distsys::sim::{Fault, What};
 use std::collections::BTreeSet;
@@ -34,6 +34,10 @@ fn scenarios() -> Vec<Scenario> {
         raft::replicated("announced", |n| Raft::new(n).with(announced())),
         raft::replicated("backed off", |n| Raft::new(n).with(backed_off())),
         raft::replicated("pre-voted", |n| Raft::new(n).with(pre_voted())),
+        raft::replicated("checked", |n| Raft::new(n).with(pre_voted()).with_check_quorum()),
+        raft::members("checked members", |n, members| {
+            Extended::new(n).with_members(members).with_check_quorum()
+        }),
     ];
     apart.into_iter().chain(raft::scenarios().into_iter().skip(1)).collect()
 }

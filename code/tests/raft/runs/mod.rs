@@ -5,6 +5,7 @@ mod beyond;
 mod exercise;
 mod extended;
 mod lecture;
+mod partitions;
 mod pictures;
 mod roles;
 mod states;

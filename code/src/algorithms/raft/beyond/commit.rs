@@ -12,6 +12,7 @@ impl<M: Value> Raft<M> {
         ctx: &mut Context<Self>,
     ) {
         if term == self.current_term && self.current_role == Role::Leader {
+            self.note_response(follower);
             self.note_answered(follower, success);
             if success && ack >= self.acked_length[follower] {
                 self.sent_length[follower] = self.sent_after(follower, ack);

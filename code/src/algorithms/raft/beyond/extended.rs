@@ -84,6 +84,11 @@ impl<M: Value, S: Value> Extended<M, S> {
         self
     }
 
+    /// Returns the same node with [`Raft::with_check_quorum`].
+    pub fn with_check_quorum(self) -> Self {
+        Extended { raft: self.raft.with_check_quorum(), ..self }
+    }
+
     // ANCHOR: inside
     /// Hands an event to the Raft inside.
     pub(super) fn inside(
@@ -146,6 +151,7 @@ impl<M: Value, S: Value> Extended<M, S> {
         let msg = match packet {
             Packet::LogRequest(request) => Packet::LogRequest(self.after_snapshot(request)),
             Packet::LogResponse(response) if self.needs_snapshot(from, response) => {
+                self.raft.note_response(from);
                 return self.send_snapshot(from, ctx);
             }
             other => other,

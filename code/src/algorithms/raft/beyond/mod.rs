@@ -8,12 +8,14 @@
 //!
 //! **How it works**: as the Raft of the course, with the same messages, the same steps on stable storage and the same
 //! effects in the same order, as long as no option is set. [`Options`] adds a window and batches, hints in refusals,
-//! pre-votes and a no-op. Around this type, [`Extended`] adds reads, snapshots and changes of the members.
+//! pre-votes and a no-op, and [`Raft::with_check_quorum`] a leader that steps down without a quorum. Around this type,
+//! [`Extended`] adds reads, snapshots and changes of the members.
 //!
 //! **Source**: Ongaro and Ousterhout (2014), and Ongaro's thesis of the same year.
 //!
 //! **Departures**: those of the course's Raft, and one more. Its log may have a `beginning` that a snapshot replaces.
 
+mod check_quorum;
 mod commit;
 mod extended;
 mod follow;
@@ -36,6 +38,7 @@ pub use options::Options;
 pub use reads::Standing;
 pub use snapshots::{Beginning, Snapshot, Stored, Write};
 
+use self::check_quorum::Responded;
 use self::options::OptionState;
 use crate::facts::{COMMIT_LENGTH, FactValue, LOG, ROLE, TERM};
 use crate::layer::*;
@@ -71,6 +74,7 @@ pub struct Raft<M> {
     // Beyond the course:
     options: Options<M>,
     beyond: OptionState,
+    responded: Responded,
 }
 
 impl<M: Value> Raft<M> {
@@ -89,6 +93,7 @@ impl<M: Value> Raft<M> {
             acked_length: PerNode::new(n, 0),
             options: Options::default(),
             beyond: OptionState::default(),
+            responded: Responded::default(),
         }
     }
 
@@ -187,9 +192,10 @@ impl<M: Value> Layer for Raft<M> {
         }
     }
 
-    /// The node has heard from no leader for too long, or a heartbeat is due.
+    /// The node has heard from no leader for too long, or a check or a heartbeat is due.
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
+            Timer::Election if self.current_role == Role::Leader => self.check_quorum(ctx),
             Timer::Election => self.on_silence(ctx),
             Timer::Heartbeat => self.on_heartbeat(ctx),
         }

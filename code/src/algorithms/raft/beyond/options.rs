@@ -19,7 +19,8 @@ pub struct Options<M> {
     pub announce: bool,
     /// A refusal contains the follower's commit length, and the leader goes back there in one step.
     pub back_off: bool,
-    /// A node asks whether it can win before it stands for election.
+    /// A node asks whether it can win before it stands for election. Without
+    /// [`Raft::with_check_quorum`], this can keep a leader in office that has lost its quorum.
     pub pre_vote: bool,
     /// A new leader broadcasts this message, so that entries of earlier terms are committed without
     /// waiting for the next message of the application.

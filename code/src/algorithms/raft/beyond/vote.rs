@@ -55,6 +55,7 @@ impl<M: Value> Raft<M> {
         self.current_role = Role::Leader;
         self.current_leader = Some(ctx.me);
         ctx.cancel_timer(Timer::Election);
+        self.await_responses(ctx);
         self.begin_to_lead();
         for node in self.nodes() {
             self.sent_length[node] = self.length();

@@ -3,8 +3,8 @@
 //! **Implements** [`FifoTotalOrderBroadcast`]. **Uses** [`FairLossLink`].
 //!
 //! **Model**: fair-loss links, crash-recovery, partially synchronous. Messages are delivered while a majority of the
-//! nodes is up and connected; without a majority nothing is delivered, and nothing breaks. Entries of earlier terms
-//! are delivered only together with one of the current term.
+//! nodes is up, and all running nodes reach each other in time. A partial partition can stop deliveries even if a
+//! majority is connected. Entries of earlier terms are delivered only together with one of the current term.
 //!
 //! **Guarantees**: election safety (`raft::election_safety`), log matching
 //! (`raft::log_matching`), leader completeness (`raft::leader_completeness`), state machine
