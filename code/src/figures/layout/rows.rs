@@ -126,7 +126,7 @@ pub(super) fn rows(
     extra: &[i32],
     overhang: &dyn Fn(usize) -> Option<i32>,
 ) -> Rows {
-    let scale = Scale::of(story, moments);
+    let (scale, effect) = (Scale::of(story, moments), distance_of_labels(story));
     let (y, breaks, folds, starts) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
     let mut rows = Rows { y, breaks, folds, starts, bottom: TOP };
     let mut free: BTreeMap<NodeId, i32> = BTreeMap::new();
@@ -151,12 +151,19 @@ pub(super) fn rows(
         }
         y += extra;
         rows.starts.push(y);
-        let end = place_records(story, moment, y, &mut rows.y, overhang);
+        let end = place_records(story, moment, (y, effect), &mut rows.y, overhang);
         free.insert(moment.node, end + APART);
         lowest = lowest.max(y);
         rows.bottom = rows.bottom.max(end);
     }
     rows.raised()
+}
+
+/// Returns the distance from an event to the first label that it causes. In a trace without requests and timeouts,
+/// the labels name the events themselves, so their dots lie on the ends of the arrows.
+fn distance_of_labels(story: &Story) -> i32 {
+    let is_cause = |what: &What<_>| matches!(what, What::Request { .. } | What::Timeout { .. });
+    if story.trace.records.iter().any(|record| is_cause(&record.what)) { EFFECT } else { 0 }
 }
 
 impl Rows {
@@ -196,7 +203,7 @@ fn sender_height(story: &Story, rows: &Rows, record: usize) -> Option<i32> {
 fn place_records(
     story: &Story,
     moment: &Moment,
-    start: i32,
+    (start, effect): (i32, i32),
     heights: &mut BTreeMap<usize, i32>,
     overhang: &dyn Fn(usize) -> Option<i32>,
 ) -> i32 {
@@ -210,7 +217,7 @@ fn place_records(
             y = y.max(sends.get(&id.to).map_or(y, |last| last + LINE));
             sends.insert(id.to, y);
         } else if let Some(more) = overhang(index) {
-            y = free.max(if i == 1 { y + EFFECT } else { y });
+            y = free.max(if i == 1 { y + effect } else { y });
             free = y + LINE + more;
         }
         heights.insert(index, y);
