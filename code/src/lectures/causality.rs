@@ -27,7 +27,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.3",
         title: "the same run with physical timestamps",
-        caption: "Run R3.3 adds physical timestamps, and B's clock is 20 ms behind. B receives m1 before it sends m2, yet m2 gets the earlier timestamp, so C cannot restore the order by sorting.",
+        caption: "The messages carry physical timestamps, and B's clock is 20 ms behind. B receives m1 before it sends m2, yet m2 gets the earlier timestamp, so C cannot restore the order by sorting.",
         play: || {
             Played::new(
                 without_requests(&dated_moon().text()),
@@ -62,7 +62,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.2",
         title: "vector timestamps",
-        caption: "In run R4.2 each vector timestamp counts the events at A, B and C in the event's causal past. The timestamp of f counts two events at A, although A sent nothing to C, because m2 carried this count from B.",
+        caption: "Each vector timestamp counts the events at A, B and C in the event's causal history. The timestamp of f counts two events at A, although A sent nothing to C, because m2 carried this count from B.",
         play: || {
             let text = |time: &VectorTime| format!(" = {time}");
             Played::new(named(&events(true, Vector::new(3)), &NAMES, text), stamped())

@@ -26,13 +26,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R2.2a",
         title: "G2 lies",
-        caption: "In run R2.2a the traitor is G2. G1 tells both of the other generals to attack, but G2 tells G3 that G1 ordered a retreat.",
+        caption: "The traitor is G2. G1 tells both of the other generals to attack, but G2 tells G3 that G1 ordered a retreat.",
         play: || played(&second_lies(), 3),
     },
     CourseRun {
         id: "R2.2b",
         title: "G1 lies",
-        caption: "In run R2.2b the traitor is G1, which tells G3 to attack and G2 to retreat. G2 reports its order truthfully, so G3 receives \
+        caption: "The traitor is G1, which tells G3 to attack and G2 to retreat. G2 reports its order truthfully, so G3 receives \
                   the same two messages as before.",
         play: || played(&first_lies(), 3),
     },

@@ -21,7 +21,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.8",
         title: "a quorum of two out of three",
-        caption: "Run R5.8 uses quorums of two out of three: B and C acknowledge the write, and A and B answer the read. B is in both quorums, and its response has \
+        caption: "A quorum is two replicas out of three: B and C acknowledge the write, and A and B answer the read. B is in both quorums, and its response has \
                   the greater timestamp, so the client reads v1.",
         play: || Played::new(two_of_three().text(), style(NAMES)),
     },

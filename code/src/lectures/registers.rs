@@ -26,7 +26,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.3",
         title: "one client after another",
-        caption: "In run R7.3 the write ends before the reads start, so both reads must return v1, even though client 2 knows nothing about the write.",
+        caption: "The write ends before the reads start, so both reads must return v1, even though client 2 knows nothing about the write.",
         play: || boxes("R7.3", &real_time()),
     },
     CourseRun {
@@ -39,7 +39,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.5",
         title: "quorum reads are not linearizable (message view)",
-        caption: "In run R7.5 client 2 receives responses from A and B, and returns v1. Client 3 starts later, but receives \
+        caption: "Client 2 receives responses from A and B, and returns v1. Client 3 starts later, but receives \
                   responses from B and C, which do not have v1 yet, so it returns v0. (Requests marked with a red \
                   cross are lost.)",
         play: || played(&plain_quorums(), NAMES),
@@ -47,7 +47,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.6",
         title: "quorum reads are not linearizable (client view)",
-        caption: "R7.6 shows the same run as the clients see it. Client 2 returns v1 before client 3 starts, yet client 3 returns the older value v0.",
+        caption: "The clients see only when their operations start and end. Client 2 returns v1 before client 3 starts, yet client 3 returns the older value v0.",
         play: || boxes("R7.6", &plain_quorums()),
     },
     CourseRun {

@@ -29,14 +29,14 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.3a",
         title: "a removal reaches only one replica",
-        caption: "In run R5.3a the client adds x at both replicas, but its request to remove x reaches only A. In the end, B has x and A does \
+        caption: "The client adds x at both replicas, but its request to remove x reaches only A. In the end, B has x and A does \
                   not.",
         play: || Played::new(still_there().text(), likes_style(NAMES)),
     },
     CourseRun {
         id: "R5.3b",
         title: "an addition reaches only one replica",
-        caption: "In run R5.3b the client adds x, but only B receives the request. In the end, B has x and A does not, as in R5.3a.",
+        caption: "The client adds x, but only B receives the request. In the end, B has x and A does not, exactly as after a lost removal.",
         play: || Played::new(not_yet_here().text(), likes_style(NAMES)),
     },
     CourseRun {

@@ -16,7 +16,7 @@ use simulator::printed::Printed;
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R5.10",
     title: "commit order on the leader and a follower",
-    caption: "In run R5.10 transaction T2 begins after T1, but commits first. The follower F commits the transactions in the same order as the leader L: T2, then T1.",
+    caption: "Transaction T2 begins after T1, but commits first. The follower F commits the transactions in the same order as the leader L: T2, then T1.",
     play: || Played::new(leader_database().text(), drawn()),
 }];
 

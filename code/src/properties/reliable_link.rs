@@ -118,7 +118,9 @@ type Alike<'a, M> = std::collections::HashMap<&'a M, (Vec<u64>, Vec<u64>)>;
 fn undelivered<M: Value>(from: NodeId, to: NodeId, msg: &M, sent: usize, got: usize) -> String {
     match (sent, got) {
         (1, 0) => {
-            format!("node {from} sent {msg:?} to {to}, and the run ended before {to} delivered it")
+            format!(
+                "node {from} was asked to send {msg:?} to {to}, but the run ended before {to} delivered it"
+            )
         }
         (_, 0) => {
             format!("node {from} sent {msg:?} to {to} {sent} times, but {to} never delivered it")

@@ -32,14 +32,22 @@ where
         let leader = *leader.get_or_insert(node);
         let (says, mut records) = match commits[&leader].get(position) {
             Some((first, there, _)) if (first, *there) == (name, data) => continue,
-            Some((first, there, record)) => (format!("T{first} and {there:?}"), vec![*record]),
-            None => ("no transaction".to_string(), vec![]),
+            Some((first, there, record)) if first == name => (
+                format!("and then holds {data:?}, whereas node {leader} held {there:?}"),
+                vec![*record],
+            ),
+            Some((first, _, record)) => {
+                (format!("at the point where node {leader} committed T{first}"), vec![*record])
+            }
+            None => (
+                format!(
+                    "ahead of node {leader}, although {leader} was ahead earlier, so neither is following the other"
+                ),
+                vec![],
+            ),
         };
         records.push(index);
-        let explanation = format!(
-            "at {at} node {node} commits T{name} at position {}, reaching the state {data:?}, but node {leader}, which committed first, has {says} at that position",
-            position + 1
-        );
+        let explanation = format!("at {at} node {node} commits T{name} {says}");
         return Err(Violation { explanation, records });
     }
     Ok(())

@@ -161,10 +161,13 @@ where
             if let Some(old) = held.into_iter().find(|it| saw.contains(it)) {
                 let [old, new] = [old, value].map(|it| listed(&[it]));
                 let change = match new.as_str() {
-                    TOMBSTONE => format!("removed the value {old} from {key:?}"),
-                    _ => format!("changed {key:?} from {old} to {new}"),
+                    TOMBSTONE => "deleted that value".to_string(),
+                    _ => format!("overwritten that value with {new}"),
                 };
-                let explanation = format!("node {by} {change}, but node {node} ends up with {old}");
+                let writer = if by == node { "it".to_string() } else { format!("node {by}") };
+                let explanation = format!(
+                    "node {node} ends up with {old} under the key {key:?}, although {writer} had {change}"
+                );
                 return Err(Violation { explanation, records: vec![*record] });
             }
         }

@@ -59,12 +59,11 @@ impl<T: Value> Stamps<T> {
 
     pub(super) fn violation(&self, a: (usize, &T), b: (usize, &T), relation: &str) -> Violation {
         let of = |(event, time): (usize, &T)| {
-            let Event { node, received } = self.events[event];
+            let node = self.events[event].node;
             let number = self.events[..=event].iter().filter(|other| other.node == node).count();
-            let what = if received.is_some() { ", a receive event," } else { "" };
-            format!("event {number} at node {node}{what} has timestamp {time:?}")
+            format!("{node}'s event {number} has timestamp {time:?}")
         };
-        let explanation = format!("{}, and {}, {relation}", of(a), of(b));
+        let explanation = format!("{} and {}, {relation}", of(a), of(b));
         Violation { explanation, records: vec![self.records[a.0], self.records[b.0]] }
     }
 }

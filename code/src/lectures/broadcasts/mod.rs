@@ -28,26 +28,26 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.3",
         title: "FIFO broadcast",
-        caption: "In run R4.3 the network delays m1 on its way to C, so C delivers m2 first. FIFO broadcast allows this, because m1 and m2 come \
+        caption: "The network delays m1 on its way to C, so C delivers m2 first. FIFO broadcast allows this, because m1 and m2 come \
                   from different nodes.",
         play: || played(&fifo()),
     },
     CourseRun {
         id: "R4.4",
         title: "causal broadcast",
-        caption: "Run R4.4 uses causal broadcast. Every node delivers m1 first, because m2 and m3 were broadcast by nodes that had already delivered m1. Since m2 and m3 are concurrent, they may be delivered in either order.",
+        caption: "With causal broadcast, every node delivers m1 first, because m2 and m3 were broadcast by nodes that had already delivered m1. Since m2 and m3 are concurrent, they may be delivered in either order.",
         play: || played(&causal()),
     },
     CourseRun {
         id: "R4.5",
         title: "total order broadcast, one possible order",
-        caption: "Run R4.5 uses total order broadcast, and all nodes deliver m1, then m2, then m3. A holds back its own message m3 until m2 has arrived.",
+        caption: "With total order broadcast, all nodes deliver m1, then m2, then m3. A holds back its own message m3 until m2 has arrived.",
         play: || played(&total_order(M2_FIRST)),
     },
     CourseRun {
         id: "R4.6",
         title: "total order broadcast, another order",
-        caption: "In run R4.6 the nodes broadcast the same messages, but now all of them deliver m3 before m2. This time, B holds \
+        caption: "The nodes broadcast the same messages, but now all of them deliver m3 before m2. This time, B holds \
                   back its own message m2 until m3 has arrived.",
         play: || played(&total_order(M3_FIRST)),
     },
