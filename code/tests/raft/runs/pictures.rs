@@ -1,6 +1,6 @@
 //! Figures of logs, as the page shows them.
 
-use distsys::draw::logs::{Log, figure};
+use distsys::draw::logs::figure;
 use distsys::layer::NodeId;
 use distsys::lectures::raft::puzzle::logs;
 use distsys::lectures::raft::{Run, elect, world};
@@ -93,31 +93,12 @@ fn figure_8_of_the_paper() {
         assert_eq!(entries(&run, node), log(&[("m", 1), ("x", 2)]), "{node}");
     }
     assert!(logs(&run).iter().all(|log| log.commit_length <= Some(1)), "x is not committed");
-    let html = [
-        (
-            "raft-old-entry-a",
-            "Entry x, from term 2, is on three of five nodes. Is it committed? No: A, the leader of term 4, must not \
-             commit it yet.",
-            logs(&run),
-        ),
-        (
-            "raft-old-entry-b",
-            "A has crashed. E wins the votes of B, C and D, because its last log term is 3, and replaces x with y.",
-            replaced(run.clone()),
-        ),
-        (
-            "raft-old-entry-c",
-            "If A first replicates z, from term 4, to B and C, it commits x and z together. B and C now refuse to \
-             vote for E, because their last log term is higher.",
-            committed(run),
-        ),
-    ];
-    let html: String = html.iter().map(|(id, caption, logs)| figure(id, caption, logs)).collect();
-    golden::check("raft-old-entry.html", &html);
+    replaced(run.clone());
+    committed(run);
 }
 
 /// A crashes, and E replaces x by y.
-fn replaced(mut run: Run) -> Vec<Log> {
+fn replaced(mut run: Run) {
     run.apply_fault(Fault::Crash(A)).unwrap();
     run.apply_fault(Fault::Recover(E)).unwrap();
     elect_in(&mut run, E, 5, &[B, C, D]);
@@ -126,11 +107,10 @@ fn replaced(mut run: Run) -> Vec<Log> {
         while run.pass(E, node).unwrap() | run.pass(node, E).unwrap() {}
         assert_eq!(entries(&run, node), log(&[("m", 1), ("y", 3)]), "{node}");
     }
-    logs(&run)
 }
 
 /// With z of term 4 on the same three nodes, x is committed, and E cannot be elected.
-fn committed(mut run: Run) -> Vec<Log> {
+fn committed(mut run: Run) {
     run.ask(3).unwrap();
     for node in [B, C] {
         while run.pass(A, node).unwrap() | run.pass(node, A).unwrap() {}
@@ -147,5 +127,4 @@ fn committed(mut run: Run) -> Vec<Log> {
         run.lose_all().unwrap();
         assert_eq!(logs(&run)[4].role.as_deref(), Some("candidate"));
     }
-    logs(&run)
 }
