@@ -121,12 +121,7 @@ fn compare(names: &[&str], options: &Options) -> Result<ExitCode, String> {
 type Harm = fn(&Run, &Report) -> bool;
 
 /// The harm that a crash can do.
-const HARMS: [(&str, Harm); 3] = [
-    ("reorder messages", |_, report| {
-        // A's words are in alphabetical order. A repetition counts as a duplicate, not as a reordering.
-        let mut seen = BTreeSet::new();
-        !delivered(report).into_iter().filter(|word| seen.insert(word.clone())).is_sorted()
-    }),
+const HARMS: [(&str, Harm); 2] = [
     ("lose a message", |run, report| {
         let delivered = delivered(report);
         sent(run, report).iter().any(|word| !delivered.contains(word))
@@ -138,8 +133,9 @@ const HARMS: [(&str, Harm); 3] = [
 ];
 
 fn explain(links: &[Runs]) -> Explanation {
-    let mut table =
-        "A or B crashes once, at every possible point. Can the link then …\n".to_string();
+    let mut table = "A message that is skipped violates order as well as delivery.\n\n\
+                     A or B crashes once, at every possible point. Does the link then …\n"
+        .to_string();
     let mut abilities = Vec::new();
     for (name, runs) in
         ["link of exercise 4", "at-most-once link", "at-least-once link"].iter().zip(links)
