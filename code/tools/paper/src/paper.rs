@@ -6,6 +6,7 @@ mod light;
 mod numbers;
 mod pdf;
 mod pictures;
+mod shapes;
 
 use std::fs;
 use std::path::Path;

@@ -1,7 +1,7 @@
 //! A page as it is on paper: without scripts, buttons, folded remarks and the runs in words. Folded code may be printed
 //! in its place. Hints, solutions and answers are collected for an appendix.
 
-use super::find;
+use super::{find, shapes};
 use crate::tree::{Element, Node, text_of};
 
 /// The part of `reading.md` that explains the pictures.
@@ -82,6 +82,7 @@ impl PrintFilter {
         }
         element.children = self.apply(element.children);
         match element.name.as_str() {
+            "svg" => element.children = shapes::joined(element.children),
             "h1" => {
                 self.section = text_of(&element.children);
                 self.questions = 0;
