@@ -37,23 +37,30 @@ const NEW_EXERCISE: &str = "ch04-broadcast/4.2-delivery-order.md";
 /// The element with a lesson's links to the lecture.
 const LECTURE: &str = "<div class=\"lecture\">";
 
-/// Adds its place in both editions to a lesson, given by its path below `src/`, and to each of its exercises.
+/// Ends a lesson, given by its path below `src/`, with its links to the lecture and its place in both editions. An exercise
+/// gets its number in 2025/26 if that differs.
 pub(crate) fn with_places(page: &str, text: &str) -> String {
     let Some(section) = section_of_lesson(page) else { return text.to_owned() };
     let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
-    let place = place_of_section(section);
     let headings = headings(text);
-    if let Some(lecture) = lines.iter_mut().find(|line| line.trim_end() == LECTURE) {
-        let _ = writeln!(lecture, "\n{place}");
-    } else if let Some(title) = headings.first() {
-        let _ = writeln!(lines[title.line - 1], "\n{LECTURE}\n\n{place}\n\n</div>");
-    }
     let exercises = headings.iter().filter_map(|heading| Exercise::under(heading, page));
     for exercise in exercises.filter(Exercise::is_of_the_course) {
-        let place = place_of_exercise(exercise.number);
-        let _ = writeln!(lines[exercise.line - 1], "\n<div class=\"edition\">{place}</div>\n");
+        if let Some((_, theirs)) = EXERCISES.iter().find(|(ours, _)| *ours == exercise.number) {
+            let place = format!("Exercise {theirs} in 2025/26");
+            let _ = writeln!(lines[exercise.line - 1], "\n<div class=\"edition\">{place}</div>\n");
+        }
     }
-    lines.concat()
+    let links = take_links(&mut lines).unwrap_or_default();
+    format!("{}\n{LECTURE}\n\n{links}\n{}\n\n</div>\n", lines.concat(), place_of_section(section))
+}
+
+/// Removes the element with the links to the lecture, and returns its content.
+fn take_links(lines: &mut Vec<String>) -> Option<String> {
+    let start = lines.iter().position(|line| line.trim_end() == LECTURE)?;
+    let end = start + lines[start..].iter().position(|line| line.trim_end() == "</div>")?;
+    let links = lines[start + 1..end].concat();
+    lines.drain(start..=end);
+    Some(links)
 }
 
 fn place_of_section(section: &str) -> String {
@@ -66,17 +73,6 @@ fn place_of_section(section: &str) -> String {
     format!(
         "This page accompanies section {section} {rest} ([all differences](../introduction.md#editions))."
     )
-}
-
-fn place_of_exercise(number: u32) -> String {
-    match EXERCISES.iter().find(|(ours, _)| *ours == number) {
-        None => format!("Exercise {number} in both 2021/22 and 2025/26"),
-        Some((_, theirs)) => {
-            format!(
-                "Exercise {number} in 2021/22, and <strong>exercise {theirs}</strong> in 2025/26"
-            )
-        }
-    }
 }
 
 /// Returns the table of the sections and exercises whose places differ. `base` is the way from the table's file to `src/`.
@@ -115,15 +111,21 @@ mod tests {
             shown.contains("section 6.2 in 2021/22, and **section 7.2** in [2025/26]"),
             "{shown}"
         );
-        assert!(shown.contains("<strong>exercise 21</strong> in 2025/26</div>\n\nTask"), "{shown}");
+        assert!(shown.contains("Exercise 21 in 2025/26</div>\n\nTask"), "{shown}");
         assert_eq!(shown.matches(LECTURE).count(), 1);
+        assert!(shown.find("Task") < shown.find("Video"), "{shown}");
     }
 
     #[test]
-    fn a_lesson_without_links_to_a_lecture_gives_its_place_below_its_title() {
+    fn an_exercise_with_one_number_says_nothing_of_editions() {
+        assert!(!with_places(RAFT, "### Exercise 17: Same\n").contains("class=\"edition\""));
+    }
+
+    #[test]
+    fn a_lesson_without_links_to_a_lecture_gives_its_place_at_its_foot() {
         let shown = with_places("ch08-case-studies/8.2-spanner.md", "# Spanner\n\nText\n");
-        assert!(shown.starts_with(&format!("# Spanner\n\n{LECTURE}\n\n")), "{shown}");
-        assert!(shown.contains("**no longer taught**") && shown.ends_with("</div>\n\nText\n"));
+        assert!(shown.starts_with(&format!("# Spanner\n\nText\n\n{LECTURE}\n\n")), "{shown}");
+        assert!(shown.contains("**no longer taught**") && shown.ends_with("</div>\n"));
     }
 
     #[test]

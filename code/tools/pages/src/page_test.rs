@@ -1,26 +1,24 @@
-//! The test of a page, which `mdbook test` runs and readers see as one line.
+//! The test of a page, which `mdbook test` runs and readers do not see.
 
 use notes::html::{self, Token};
 
 /// The tag with which a test begins.
 pub const OPENING: &str = "<div class=\"page-test\">";
 
-const LINE: &str = "`mdbook test` checks the code on this page in simulated runs.";
-
-/// Replaces the contents of each test with one line. A test that is never closed stays on the page.
-pub(crate) fn as_one_line(content: &str) -> String {
+/// Removes each test from a page. A test that is never closed stays on the page.
+pub(crate) fn removed(content: &str) -> String {
     if !content.contains(OPENING) {
         return content.to_owned();
     }
     let (mut shown, mut copied, mut opened) = (String::new(), 0, None);
     for (token, range) in html::around_drawings(content) {
         if content[range.clone()] == *OPENING {
-            opened = Some(range.end);
+            opened = Some(range.start);
         } else if matches!(&token, Token::End { name } if name == "div")
             && let Some(start) = opened.take()
         {
-            shown.extend([&content[copied..start], "\n\n", LINE, "\n\n"]);
-            copied = range.start;
+            shown += &content[copied..start];
+            copied = range.end;
         }
     }
     shown + &content[copied..]
@@ -31,19 +29,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn readers_see_one_line_and_no_code() {
+    fn readers_see_nothing_of_a_test() {
         let page = format!("Before\n\n{OPENING}\n\n```rust\n// </div>\n```\n\n</div>\n\nAfter\n");
-        assert_eq!(
-            as_one_line(&page),
-            format!("Before\n\n{OPENING}\n\n{LINE}\n\n</div>\n\nAfter\n")
-        );
+        assert_eq!(removed(&page), "Before\n\n\n\nAfter\n");
     }
 
     #[test]
     fn a_test_that_is_quoted_or_never_closed_stays() {
         let quoted = format!("````markdown\n{OPENING}\n\n```rust\n```\n\n</div>\n````\n");
         for page in [quoted, format!("{OPENING}\n\nMy notes\n")] {
-            assert_eq!(as_one_line(&page), page);
+            assert_eq!(removed(&page), page);
         }
     }
 }

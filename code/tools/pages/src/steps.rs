@@ -157,9 +157,9 @@ fn refuse(pictures: &[Problem]) -> Result<()> {
     Ok(())
 }
 
-/// Dedents the code of a page, fills in the seed, and leaves one line of its test.
+/// Dedents the code of a page, fills in the seed, and removes its test.
 fn for_readers(content: &str, seed: u64) -> String {
-    dedented(&page_test::as_one_line(content)).replace("{{seed}}", &seed.to_string())
+    dedented(&page_test::removed(content)).replace("{{seed}}", &seed.to_string())
 }
 
 #[cfg(test)]
