@@ -5,19 +5,44 @@ const PAGE = "ch03-time/3.1-physical-clocks";
 
 /** @typedef {import("playwright-core").Page} Page */
 
+/** Scrolls to a snippet, and waits for its editor. @param {import("playwright-core").Locator} snippet */
+export async function editorIn(snippet) {
+    await snippet.scrollIntoViewIfNeeded();
+    await snippet.getByRole("button", { name: "Undo changes" }).waitFor();
+}
+
 /** Returns the text in each editor of the page. @param {Page} page @returns {Promise<string[]>} */
-const texts = (page) => page.evaluate(() => window.editors.map((editor) => editor.getValue()));
+async function texts(page) {
+    await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+    await editorIn(page.locator(".playground:has(code.editable)").first());
+    return page.evaluate(() => window.editors.map((editor) => editor.getValue()));
+}
 
 /**
  * @param {object} tools
- * @param {(path: string, how?: { bypassCSP?: boolean }) => Promise<{ page: Page, troubles: string[] }>} tools.open
+ * @param {(path: string, how?: { bypassCSP?: boolean, theme?: string }) => Promise<{ page: Page, troubles: string[] }>} tools.open
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  * @param {(page: Page, code?: string) => Promise<string>} tools.run runs the first snippet, replaced by `code`
  */
 export async function testSnippets({ open, test, run }) {
+    await test("the editor is loaded when the reader comes to it, in the page's theme, and moves no text", async () => {
+        const { page, troubles } = await open("ch04-broadcast/4.1-logical-time", { theme: "navy" });
+        const snippet = page.locator(".playground:has(code.editable)").first();
+        const height = () => snippet.evaluate((it) => document.fonts.ready.then(() => it.clientHeight));
+        const before = await height();
+        assert.equal(await page.evaluate("typeof ace"), "undefined");
+        await editorIn(snippet);
+        await snippet.locator(".ace_dark .ace_keyword").first().waitFor();
+        assert.equal(await height(), before);
+        await page.locator("#mdbook-theme-light").dispatchEvent("click");
+        await snippet.locator(".ace-dawn").waitFor();
+        await snippet.getByRole("textbox", { name: "Code, to edit and run" }).press("Control+Enter");
+        await snippet.locator(".result").waitFor({ state: "attached" });
+        assert.deepEqual(troubles, []);
+    });
+
     await test("an edited snippet survives leaving the page, until the edit is undone", async () => {
         const { page, troubles } = await open(PAGE);
-        await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
         const [address, original] = [page.url(), await texts(page)];
         const snippet = page.locator(".playground", { has: page.locator("code.editable") }).nth(1);
         await snippet.locator("code.editable").click();
@@ -33,7 +58,6 @@ export async function testSnippets({ open, test, run }) {
         await page.reload();
         assert.deepEqual(await texts(page), edited);
 
-        await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
         await snippet.hover();
         await snippet.getByRole("button", { name: "Undo changes" }).click();
         await page.reload();

@@ -1,4 +1,4 @@
-//! mdBook's code editor, which is larger than most pages: it is loaded only where there is code to edit.
+//! mdBook's code editor, which is larger than most pages: it is loaded only when the reader comes to code to edit.
 
 use std::fs;
 use std::path::Path;
@@ -9,42 +9,51 @@ use notes::page::files_below;
 /// The prefixes of the editor's file names.
 const FILES: [&str; 5] = ["ace-", "mode-rust-", "editor-", "theme-dawn-", "theme-tomorrow_night-"];
 
-/// Removes the editor from all pages of a built book that have no code to edit.
-pub(crate) fn leave_out(book: &Path) -> Result<()> {
+const LOADER: &str = include_str!("editor.js");
+
+/// Removes the editor from all pages of a built book, and gives those with code to edit a script that loads it.
+pub(crate) fn defer(book: &Path) -> Result<()> {
     for path in files_below(book, "html")? {
         let named = || path.display().to_string();
         let html = fs::read_to_string(&path).with_context(named)?;
-        if let Some(html) = without(&html) {
+        if let Some(html) = deferred(&html) {
             fs::write(&path, html).with_context(named)?;
         }
     }
     Ok(())
 }
 
-/// Returns the page without the editor, if it has one and does not need it.
-fn without(html: &str) -> Option<String> {
-    let is_editor = |line: &&str| {
-        let address = line.trim_start().strip_prefix("<script src=\"").unwrap_or_default();
-        let file = address.trim_start_matches("../");
-        FILES.iter().any(|name| file.starts_with(name))
-    };
-    if html.contains(" editable") || !html.lines().any(|line| is_editor(&line)) {
+/// Returns the page without the editor's scripts, if it has them.
+fn deferred(html: &str) -> Option<String> {
+    let files: Vec<_> = html.lines().filter_map(file_of_editor).collect();
+    if files.is_empty() {
         return None;
     }
-    Some(html.split_inclusive('\n').filter(|line| !is_editor(line)).collect())
+    let loader = format!("<script data-files=\"{}\">\n{LOADER}</script>\n", files.join(" "));
+    let mut loader = html.contains(" editable").then_some(loader.as_str());
+    let kept = |line| if file_of_editor(line).is_some() { loader.take() } else { Some(line) };
+    Some(html.split_inclusive('\n').filter_map(kept).collect())
+}
+
+/// Returns the address of the script in a line, if it is part of the editor.
+fn file_of_editor(line: &str) -> Option<&str> {
+    let (address, _) = line.trim_start().strip_prefix("<script src=\"")?.split_once('"')?;
+    let file = address.trim_start_matches("../");
+    FILES.iter().any(|name| file.starts_with(name)).then_some(address)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::without;
+    use super::deferred;
 
     #[test]
-    fn a_page_without_code_to_edit_loads_no_editor() {
+    fn only_a_page_with_code_to_edit_can_load_the_editor() {
         let scripts = "<script src=\"../ace-2a3c.js\"></script>\n  <script src=\"../book-609e.js\"></script>\n";
         let page = |class: &str| format!("<code class=\"language-rust{class}\">\n{scripts}");
         let rest = "<code class=\"language-rust\">\n  <script src=\"../book-609e.js\"></script>\n";
-        assert_eq!(without(&page("")).as_deref(), Some(rest));
-        assert_eq!(without(&page(" editable")), None);
-        assert_eq!(without(rest), None);
+        assert_eq!(deferred(&page("")).as_deref(), Some(rest));
+        let editable = deferred(&page(" editable")).unwrap();
+        assert!(editable.contains("<script data-files=\"../ace-2a3c.js\">"), "{editable}");
+        assert_eq!(deferred(&editable), None);
     }
 }

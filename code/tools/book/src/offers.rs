@@ -35,7 +35,7 @@ pub fn pdf_of(chapter: &Chapter) -> String {
 
 /// Links the pages to the deck, and to the PDFs of these chapters, and removes the scripts that they do not need.
 pub fn link(book: &Path, chapters: &[&Chapter]) -> Result<()> {
-    editor::leave_out(book)?;
+    editor::defer(book)?;
     for chapter in chapters {
         let file = pdf_of(chapter);
         for page in chapter.pages() {

@@ -9,14 +9,14 @@
  * @property {(event: "change", listener: () => void) => void} on
  */
 
-// mdBook creates the editors in a script at the end of the page.
-document.addEventListener("DOMContentLoaded", () => {
+// mdBook creates the editors at the end of the page, unless tools/book/src/editor.js does so later.
+for (const event of ["DOMContentLoaded", "notebook-editors"]) document.addEventListener(event, () => {
     const page = /** @type {Window & { editors?: SnippetEditor[], keepsEdits?: boolean }} */ (window);
     // print.html has this script many times.
-    if (page.keepsEdits) return;
+    if (page.keepsEdits || !page.editors) return;
     page.keepsEdits = true;
 
-    const editors = page.editors ?? [];
+    const { editors } = page;
     editors.forEach((editor, index) => {
         // An edit belongs to the snippet's text, so it stays in place when other snippets are added to the page.
         const equal = editors.slice(0, index).filter((other) => other.originalCode === editor.originalCode);

@@ -110,7 +110,7 @@
         const code = block.querySelector("code");
         const hash = /\brecorded-(\w+)/.exec(code?.className ?? "")?.[1];
         if (!code || !hash) return undefined;
-        const editor = code.classList.contains("editable") ? page.ace?.edit(code) : undefined;
+        const editor = code.classList.contains("ace_editor") ? page.ace?.edit(code) : undefined;
         const isEdited = editor && editor.getValue() !== editor.originalCode;
         return isEdited ? undefined : notebook.recorded?.[hash];
     }
