@@ -189,7 +189,8 @@
 
     /** Ticks the box of the exercise that a figure belongs to, unless another of its diagrams is unsolved. @param {Element} figure */
     function tickExercise(figure) {
-        const parts = [...figure.parentElement?.children ?? []];
+        const siblings = [...(figure.closest(".task") ?? figure).parentElement?.children ?? []];
+        const parts = siblings.flatMap((part) => (part.matches(".task") ? [...part.children] : part));
         const isHeading = (/** @type {Element} */ part) => /^H\d$/.test(part.tagName);
         const start = parts.slice(0, parts.indexOf(figure)).findLastIndex(isHeading);
         const end = parts.findIndex((part, i) => i > start && isHeading(part));
@@ -231,7 +232,7 @@
             box.replaceChildren(svg, this.sheet);
             box.removeAttribute("tabindex");
             box.before(help);
-            box.after(element("p", { class: "stamps-bar" }, button, this.status));
+            figure.append(element("p", { class: "stamps-bar" }, button, this.status));
             figure.classList.add("stamps");
             // On the button, mdBook would take an arrow key to mean that the page should be turned.
             button.addEventListener("keydown", (event) => event.stopPropagation());

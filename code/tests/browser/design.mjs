@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { editorIn } from "./snippets.mjs";
 
 const LESSON = "ch02-models/2.4-fifo-links";
 const THEMES = ["light", "rust", "coal", "navy", "ayu"];
@@ -33,7 +34,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     await test("the front page has the title, its old anchors, and a card for every lab", async () => {
         const { page } = await open("index");
         assert.equal(await page.locator("main h1").innerText(), "Distributed Systems, runnable");
-        const anchors = ["about-this-notebook", "where-to-begin", "the-course", "the-exercises", "the-source"];
+        const anchors = ["about-this-notebook", "where-to-begin", "the-course", "the-exercises", "the-source", "the-labs", "editions"];
         for (const id of anchors) assert.equal(await page.locator(`main #${id}`).count(), 1, id);
 
         const cards = await page.locator(".gallery a").evaluateAll((all) => all.map((one) => one.getAttribute("href")));
@@ -45,6 +46,17 @@ export async function testDesign({ root, open, test, each, barriers }) {
         await page.locator(".gallery a[href$='#lab-transformation']").click();
         await page.locator("#lab-transformation").waitFor();
     });
+
+    await each([{ width: 1280, height: 800 }, { width: 390, height: 844 }], (size) =>
+        test(`the front page begins with the course and three offers, and folds the editions (${size.width} pixels)`, async () => {
+            const { page } = await open("index", size);
+            assert.match(await page.locator(".lede").innerText(), /unofficial.*Kleppmann.*Cambridge.*Read.*Play.*Write your own.*Python or Rust/s);
+            assert.ok(await page.locator(".lede").evaluate((it) => it.getBoundingClientRect().bottom < innerHeight));
+            assert.equal(await page.getByRole("cell", { name: /^(0|not taught)$/ }).count(), 0);
+            await page.goto(new URL("introduction.html#editions", page.url()).href);
+            await page.getByRole("cell", { name: "not taught" }).waitFor();
+        }),
+    );
 
     await test("the manual's addresses on the front page lead to its own page", async () => {
         const { page } = await open("index");
@@ -91,28 +103,25 @@ export async function testDesign({ root, open, test, each, barriers }) {
             assert.deepEqual(await barriers(page), []);
             const things = { packet: ".run-way", delivery: ".run-deliver", fault: ".run-crash" };
             for (const [word, thing] of Object.entries(things)) {
-                assert.equal(await style(page, `.word-${word}`, "color"), await style(page, `td ${thing}`, "stroke"), word);
+                assert.equal(await style(page, `.word-${word}`, "color", "::before"), await style(page, `td ${thing}`, "stroke"), word);
             }
         }),
     );
 
-    await test("exercises and each kind of fold have signs of their own, and guarantees stand out from assumptions", async () => {
-        const { page } = await open(LESSON);
-        const folds = ["Hint", "Solution", "Order, as a function", "A broken variant that omits", "The same run in words", "B has received"];
-        const signs = [];
-        for (const selector of ["#exercise-4", ...folds.map((text) => `summary:has-text("${text}")`)]) {
-            signs.push(await style(page, selector, "mask-image", "::before"));
-        }
-        assert.equal(new Set([...signs, "none"]).size, signs.length + 1);
-        const ground = (/** @type {string} */ text) => style(page, `tr:has-text("${text}")`, "background-color");
-        assert.equal(await ground("no creation"), await ground("no duplication"));
-        assert.notEqual(await ground("no creation"), await ground("crash-stop"));
+    await test("hint, solution and tick share a line, only links are blue, and guarantees stand out from assumptions", async () => {
+        const { page } = await open("ch04-broadcast/4.1-logical-time");
+        const tops = await page.locator("#exercise-14 ~ :is(details, .progress-tick)").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
+        assert.deepEqual(tops.slice(1, 3), [tops[0], tops[0]]);
+        const colours = await page.locator("main :not(a, a *, .run *)").evaluateAll((all) => all.map((one) => getComputedStyle(one).color));
+        assert.ok(!colours.includes(await style(page, "main p > a", "color")));
+        assert.notEqual(await style(page, "td > strong", "color"), await style(page, "td:text-is('timing')", "color"));
     });
 
     await each([1280, 390], (width) =>
         test(`Run shows without being pointed at, covers no code, and a recorded output says so first (${width} pixels)`, async () => {
             const { page } = await open(LESSON, { width });
             const program = ".playground:has(code.editable)";
+            await editorIn(page.locator(program));
             const button = page.locator(`${program} .play-button`);
             assert.equal(await style(page, `${program} .buttons`, "opacity"), "1");
             const [code, run] = [await page.locator(`${program} .editable`).boundingBox(), await button.boundingBox()];
@@ -124,11 +133,23 @@ export async function testDesign({ root, open, test, each, barriers }) {
         }),
     );
 
-    await test("the sidebar shows the course, and folds the other chapters unless the reader is in one", async () => {
+    await test("the sidebar opens on all chapters, Review and Glossary, and always shows the current page", async () => {
+        const { page } = await open("index", { width: 1280 });
+        const front = page.url();
+        assert.match(await page.locator("#mdbook-sidebar").innerText(), /Case studies\s+9\. Practice\s+Study and reference\s+Review\s+Glossary\s+Going further/i);
+        await page.setViewportSize({ width: 1280, height: 500 });
+        for (const path of ["glossary", "practice/8-exactly-once", "engine/performance"]) {
+            await page.goto(new URL(`${path}.html`, front).href);
+            const box = await page.locator("#mdbook-sidebar a.active").boundingBox();
+            assert.ok(box && box.y >= 0 && box.y + box.height <= 500, path);
+        }
+    });
+
+    await test("the sidebar folds a chapter unless the reader is in it", async () => {
         const { page } = await open("zoo/links", { width: 1280 });
         const sidebar = page.locator("#mdbook-sidebar");
         const shows = (/** @type {string} */ text) => sidebar.locator("a", { hasText: text }).first().isVisible();
-        assert.deepEqual([await shows("Quorums"), await shows("About the zoo"), await shows("For teachers")], [true, true, false]);
+        assert.deepEqual([await shows("Quorums"), await shows("About the zoo"), await shows("For teachers")], [false, true, false]);
         await sidebar.getByRole("button", { name: "Manuals of the tools", expanded: false }).press("Enter");
         assert.ok((await shows("For teachers")) && (await shows("Under Maelstrom")));
         const headings = await sidebar.locator(".on-this-page").innerText();
@@ -149,12 +170,23 @@ export async function testDesign({ root, open, test, each, barriers }) {
         }
     });
 
+    await test("the search puts the definition first and quotes prose, even if the prose arrives late", async () => {
+        const { page } = await open("glossary");
+        const teasers = page.locator("#mdbook-searchresults .teaser");
+        await page.route("**/prose.js", (route) => teasers.first().waitFor().then(() => route.continue()));
+        await page.locator("#mdbook-search-toggle").click();
+        await page.locator("#mdbook-searchbar").pressSequentially("clock skew");
+        await teasers.first().filter({ hasText: "clock skew: The difference" }).waitFor();
+        assert.match(await page.locator("#mdbook-searchresults a").first().getAttribute("href") ?? "", /3\.2-clock/);
+        assert.doesNotMatch((await teasers.allInnerTexts()).join(), /::|\);|\d ms:/);
+    });
+
     await test("a page is served with the icon and a link preview of its own", async () => {
         const { page } = await open(LESSON);
         const get = async (/** @type {string} */ path) => (await fetch(new URL(path, page.url()))).text();
         const head = async (/** @type {string} */ path) => (await get(path)).split("</head>")[0];
         assert.match(await head(""), /og:title" content="2\.4\.1 FIFO links">\s*<meta property="og:description" content="One of our shop/);
-        assert.match(await head("../index.html"), /og:description" content="Distributed systems go wrong/);
+        assert.match(await head("../index.html"), /og:description" content="An unofficial companion/);
         const icon = await page.locator("link[rel=icon]").getAttribute("href");
         assert.equal(await get(icon ?? ""), readFileSync(join(root, "code/tools/book/theme/favicon.svg"), "utf8"));
     });

@@ -15,7 +15,7 @@ const PHONE = { width: 390, height: 844 };
 const LEGIBLE = 9;
 
 /** Returns the paths of the lessons, without their extension. */
-function lessons() {
+export function lessons() {
     const chapters = readdirSync(SOURCE).filter((name) => /^(ch\d|practice)/.test(name));
     const files = chapters.flatMap((chapter) => readdirSync(new URL(chapter, SOURCE)).map((file) => `${chapter}/${file}`));
     return files.filter((file) => file.endsWith(".md")).map((file) => file.slice(0, -".md".length));

@@ -10,6 +10,7 @@ const SWEEPS = [
     [/picture and sentence answer the reader/, / 390 /],
     [/opens without errors, and all can read it|all can read the front page and the manual/, /\((light|navy)\)/],
     [/^review: fresh-/, /fresh-lamport/],
+    [/has short lines, large labels/, /4\.1-logical-time|6\.2-raft /],
     [/^no figure of a lesson scrolls/],
 ];
 

@@ -26,10 +26,11 @@ import { testPublished } from "./published.mjs";
 import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
 import { testServedRuns } from "./served-runs.mjs";
-import { testSnippets } from "./snippets.mjs";
+import { editorIn, testSnippets } from "./snippets.mjs";
 import { isInPart } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
+import { testTypography } from "./typography.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -101,6 +102,7 @@ async function open(path, { theme = "light", width = 1200, height = 900, ...rest
 async function run(page, code) {
     const snippet = page.locator(".playground", { has: page.locator("code.editable") }).first();
     if (code !== undefined) {
+        await editorIn(snippet);
         await snippet.locator("code.editable").evaluate((element, code) => {
             /** @type {any} */ (window).ace.edit(element).setValue(code, -1);
         }, code);
@@ -293,6 +295,7 @@ await testPrinting({ open, test });
 await testAlgorithms({ open, test, barriers });
 await testDesign({ root: ROOT, open, test, each, barriers });
 await testFigures({ open, test, each });
+await testTypography({ open, test, each });
 await testLabs({ open, test, each, barriers });
 await testReview({ open, test, each, barriers });
 await testTimestamps({ open, test, barriers });

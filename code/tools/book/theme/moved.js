@@ -11,6 +11,10 @@
     const follow = () => {
         const [, lab] = /^#lab=([\w-]+)/.exec(location.hash) ?? [];
         const link = document.getElementById(lab ? `lab-${lab}` : location.hash.slice(1));
+        // Older browsers do not open a fold for an address that points into it.
+        const fold = link?.parentElement?.closest("details:not([open], .solution)");
+        fold?.setAttribute("open", "");
+        if (fold) link?.scrollIntoView();
         if (!(link instanceof HTMLAnchorElement) || !link.closest(".moved")) return;
         location.replace(lab ? link.href.split("#")[0] + location.hash : link.href);
     };
