@@ -31,4 +31,5 @@ mod examples {
     mod p7_depot_log_flawed;
     mod p8_bike_key;
     mod p8_bike_key_flawed;
+    mod paxos;
 }
