@@ -25,6 +25,7 @@ pub(crate) const LOG: Template = Template {
         "src/algorithms/raft/beyond/messages.rs",
         "src/algorithms/raft/beyond/options.rs",
         "src/algorithms/raft/beyond/prevote.rs",
+        "src/algorithms/raft/beyond/check_quorum.rs",
         "src/algorithms/raft/beyond/vote.rs",
         "src/algorithms/raft/beyond/replicate.rs",
         "src/algorithms/raft/beyond/follow.rs",
