@@ -17,3 +17,10 @@ fn no_two_runs_have_one_name() {
     let ids: BTreeSet<_> = runs().iter().map(|run| run.id).collect();
     assert_eq!(ids.len(), runs().len());
 }
+
+#[test]
+fn no_caption_names_a_run_by_its_id() {
+    for run in runs() {
+        assert!(runs().iter().all(|other| !run.caption.contains(other.id)), "{}", run.caption);
+    }
+}
