@@ -241,6 +241,26 @@ fn replicas_are_said_to_have_converged_only_when_they_show_the_same() {
 }
 
 #[test]
+fn an_acknowledgement_from_before_the_crash_does_not_show_that_a_write_survives_it() {
+    assert_eq!(Reader::of("quorum").strikes(21, Crash(C)).met("quorum-one-down"), None);
+}
+
+#[test]
+fn commit_wait_names_the_step_that_is_missing() {
+    let why = |it: &Reader| it.outcome("wait-wrong-clock").and_then(|it| it.near).expect("a miss");
+    let fast = Reader::of("commit-wait").strikes(500, Step(A, 200 * MILLIS as i64));
+    assert!(why(&fast).contains("no write has begun"));
+    let too_late = fast.asks(510, A, WRITE).asks(900, B, WRITE);
+    assert!(why(&too_late).contains("before that clock reaches"));
+}
+
+#[test]
+fn the_diagram_of_the_map_has_the_titles_of_its_calendars() {
+    let words = Reader::of("map-crdt").asks(100, A, "Set the title").view().picture.words;
+    assert!(words.iter().any(|(_, says)| says.contains("title := Picnic")), "{words:?}");
+}
+
+#[test]
 fn the_texts_of_challenges_fit_on_a_phone() {
     for goal in labs().flat_map(|(_, lab)| lab.goals) {
         assert!(goal.says.chars().count() <= 90, "{}", goal.says);

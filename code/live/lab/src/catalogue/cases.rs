@@ -6,6 +6,7 @@ use crate::model::challenge::Progress;
 use crate::model::played::Played;
 use crate::model::state::State;
 use distsys::crdt::{OperationMap, Text};
+use distsys::draw::{Style, shared_label};
 use distsys::node::{NodeId, SECONDS, Time};
 use distsys::scenarios::shared_data;
 use distsys::sim::What;
@@ -81,6 +82,7 @@ const MAP: Lab = Lab {
     first: ["partitions", "changes"],
     menu: "until=1s",
     asks: asks::MAPS,
+    style: |style| Style { label: calendar_label, ..style },
     goals: &[Goal {
         name: "map-split",
         says: "Cut the link, set the title at both of its ends, and heal it. Which title wins?",
@@ -92,6 +94,35 @@ const MAP: Lab = Lab {
     until: 2 * SECONDS,
     ..Lab::PLAIN
 };
+
+/// Labels a request, packet or indication of a map with the titles and times that the lab's calendars show.
+fn calendar_label(text: &str) -> String {
+    let mut key = "";
+    let parts = text.split('"').map(|part| {
+        if matches!(part, "title" | "time") {
+            key = part;
+        }
+        worded(key, part).unwrap_or_else(|| part.to_string())
+    });
+    shared_label(&parts.collect::<Vec<_>>().join("\""))
+}
+
+/// Returns the title or time for a value such as `a1`, like `worded` in `/src/lab/topics/map-crdt.js`.
+fn worded(key: &str, value: &str) -> Option<String> {
+    const TITLES: [&[&str]; 4] = [
+        &["Gym", "Lunch", "Exam", "Swim"],
+        &["Yoga", "Coffee", "Choir", "Golf"],
+        &["Chess", "Tea", "Talk", "Walk"],
+        &["Picnic", "Film", "Tennis", "Party", "Dinner", "Hike", "Quiz", "Opera"],
+    ];
+    let author = "abcm".find(value.chars().next()?)?;
+    let (titles, number) = (TITLES[author], value[1..].parse::<usize>().ok()?.checked_sub(1)?);
+    if key == "time" {
+        return (number < 4).then(|| format!("{}:{:02}", 10 + author, 15 * number));
+    }
+    let (title, round) = (titles[number % titles.len()], number / titles.len());
+    Some(if round == 0 { title.to_string() } else { format!("{title} {}", round + 1) })
+}
 
 /// Returns the outages of the reader's latest attempt, which began when all editors were last connected.
 fn latest_outages(played: &Played) -> Vec<Outage> {

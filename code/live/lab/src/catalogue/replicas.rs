@@ -38,7 +38,7 @@ pub const REGISTER: Chapter = Chapter {
 
 const TWO_PHASE: Lab = Lab {
     name: "two-phase-commit",
-    caption: "All participants vote first, and then the coordinator decides.",
+    caption: "A transaction must commit at every database or at none, so the coordinator collects their votes before it decides.",
     scenario: "two-phase-commit",
     rivals: &["fault-tolerant-commit"],
     seed: 1,
@@ -61,7 +61,7 @@ const TWO_PHASE: Lab = Lab {
     goals: &[
         Goal {
             name: "commit-in-doubt",
-            says: "Leave a participant in doubt, with its lock, for as long as you like.",
+            says: "Crash the coordinator at the worst moment: leave a participant locked and in doubt.",
             hint: "Crash the coordinator after a participant was asked to prepare, but before the decision is sent.",
             learnt: "The participant has promised to commit if it is told to, so it may neither abort nor commit on its own. It waits until it hears from the coordinator.",
             by_settings: false,

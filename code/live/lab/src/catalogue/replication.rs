@@ -47,7 +47,7 @@ const QUORUM: Lab = Lab {
     goals: &[
         Goal {
             name: "quorum-one-down",
-            says: "Crash a replica. Can a write still complete?",
+            says: "Crash a replica, and then write a value. Can the write still complete?",
             hint: "The run begins with a few reads and writes of its own. Select a node to crash it, and another one to write a value.",
             learnt: "It can. Any majority of the replicas is a quorum, and the client does not wait for the others.",
             by_settings: false,
@@ -76,11 +76,18 @@ fn results(played: &Played) -> impl Iterator<Item = (usize, NodeId, &str, bool)>
 }
 
 fn one_down(_: &State, played: &Played) -> Progress {
-    let is_one_down = |record| {
-        NodeId::all(played.trace.nodes).any(|node| down_since(played, node, record).is_some())
+    // A write that began before the crash may have an acknowledgement from the crashed replica.
+    let began_after = |crash: usize, op: &Printed| {
+        records(played).skip(crash).any(|(_, it)| {
+            matches!(&it.what, What::Request { request, .. } if request.contains(op.text()))
+        })
     };
-    let met = indications(played)
-        .find(|(record, _, result)| result.find("Done").is_some() && is_one_down(*record));
+    let met = indications(played).find(|(record, _, result)| {
+        let mut crashes =
+            NodeId::all(played.trace.nodes).filter_map(|node| down_since(played, node, *record));
+        result.find("Done").is_some()
+            && result.field("op").is_some_and(|op| crashes.any(|crash| began_after(crash, op)))
+    });
     Progress::of(
         met.map(|it| it.0),
         &[
@@ -90,10 +97,10 @@ fn one_down(_: &State, played: &Played) -> Progress {
             ),
             (
                 down(played) > 0,
-                "No write has finished since the crash. Select a node that is up, and write a value.",
+                "No write has both begun and finished since the crash. Select a node that is up, and write a value.",
             ),
         ],
-        "No write has finished while a replica was down. Crash one first.",
+        "No write has both begun and finished while a replica was down. Crash one first.",
     )
 }
 

@@ -1,10 +1,13 @@
 //! Section 8.2: Spanner's commit wait.
 
-use super::observe::violation;
+use super::observe::{records, violation};
 use super::{Chapter, Goal, Lab, Zoo, all, asks};
 use crate::model::challenge::Progress;
+use crate::model::played::Played;
+use crate::model::state::State;
 use distsys::node::SECONDS;
 use distsys::scenarios;
+use distsys::sim::What;
 
 /// The lab of section 8.2. By itself, since the texts and maps of section 8.1 need none of its code.
 pub const SPANNER: Chapter = Chapter {
@@ -19,7 +22,7 @@ pub const SPANNER: Chapter = Chapter {
 
 const COMMIT_WAIT: Lab = Lab {
     name: "commit-wait",
-    caption: "A transaction ends only when its timestamp is certain to be in the past at every node.",
+    caption: "No clock knows the exact time, so a write waits until its timestamp is certain to be in the past.",
     scenario: "commit-wait",
     rivals: &[],
     seed: 1,
@@ -36,22 +39,38 @@ const COMMIT_WAIT: Lab = Lab {
     has_clocks: true,
     goals: &[Goal {
         name: "wait-wrong-clock",
-        says: "Give a transaction a smaller timestamp than one that ended before it began.",
+        says: "Set a clock ahead, so that a later write gets a smaller timestamp than an earlier one.",
         hint: "Commit wait trusts the clocks. Select a node, set its clock ahead, and write there. When that write has ended, write at another node.",
         learnt: "A clock was further off than its node assumed, so the wait was too short. Spanner guarantees nothing for such a clock.",
         by_settings: false,
-        progress: |_, played| {
-            let why = match played.assumptions.safety {
-                Some(_) => {
-                    "The order still holds. A write at a node with a fast clock must end before one at another node begins."
-                }
-                None => {
-                    "Every clock is within its uncertainty, so commit wait preserves the order."
-                }
-            };
-            let met = violation(played, "transactions::external_consistency");
-            Progress::of(met, &[], why)
-        },
+        progress: out_of_order,
     }],
     ..Lab::PLAIN
 };
+
+fn out_of_order(_: &State, played: &Played) -> Progress {
+    let mut wrong = records(played).filter(|(_, it)| {
+        matches!(&it.what, What::Clock { clock } if clock.offset.unsigned_abs() > clock.uncertainty)
+    });
+    let is_any_wrong = wrong.clone().next().is_some();
+    let is_used = wrong.any(|(since, clock)| {
+        records(played).skip(since).any(|(_, it)| {
+            it.node == clock.node
+                && matches!(&it.what, What::Request { request, .. } if request.contains("Update"))
+        })
+    });
+    Progress::of(
+        violation(played, "transactions::external_consistency"),
+        &[
+            (
+                is_used,
+                "Let a write at the fast node commit. Then write at a node with a slower clock, before that clock reaches the first write's timestamp.",
+            ),
+            (
+                is_any_wrong,
+                "A clock is wrong, but no write has begun at its node since then. Write a value there.",
+            ),
+        ],
+        "Every clock is within its uncertainty, so commit wait preserves the order. Select a node, and set its clock ahead.",
+    )
+}
