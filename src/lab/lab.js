@@ -57,7 +57,7 @@ class Lab {
         this.opener = button("More", () => {
             this.unfold(!this.isUnfolded());
             this.modes.row.scrollIntoView({ block: "nearest", behavior: "instant" });
-        }, { "aria-expanded": "false", title: "Break the algorithm, change its settings, or see the space-time diagram" });
+        }, { "aria-expanded": "false", title: "Compare runs, change the settings, or see the space-time diagram" });
         this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Undo your last action (Ctrl+Z)", hidden: true });
         this.story = new LabStory(this);
         this.hands = new LabHands(this);
@@ -79,7 +79,7 @@ class Lab {
     build(root) {
         const { challenges, verdicts, hands, time, panels: { tools, layers, rest, detail, share } } = this;
         fill(this.screen,
-            make("div", { class: "lab-head" }, challenges.label, challenges.hint, challenges.task),
+            make("div", { class: "lab-head" }, challenges.label, challenges.hint, this.modes.breaker, challenges.task),
             tools, this.view.texts && this.editors.box, this.pictures, this.sentence,
             make("div", { class: "lab-bar" }, this.topic?.story && this.story.bar, time.bar, this.undoer, this.opener),
             challenges.outcome, verdicts.harm, this.message, this.fields.element);

@@ -5,8 +5,9 @@
 /** @typedef {{ x: number, y: number, width: number, height: number }} Area a rectangle around its centre */
 
 class LabLettering {
-    /** @param {number} width @param {number} height @param {Area[]} taken */
-    constructor(width, height, taken) {
+    /** @param {number} width @param {number} height @param {Area[]} taken @param {Area[]} avoided is covered only if there is no other room */
+    constructor(width, height, taken, avoided) {
+        this.avoided = avoided;
         this.width = width;
         this.height = height;
         this.taken = [...taken];
@@ -14,8 +15,7 @@ class LabLettering {
 
     /** Takes an area if it is free, and returns whether it was. @param {Area} area */
     claim(area) {
-        const isFree = this.taken.every(({ x, y, width, height }) =>
-            2 * Math.abs(x - area.x) >= width + area.width || 2 * Math.abs(y - area.y) >= height + area.height);
+        const isFree = labIsClear(area, this.taken);
         if (isFree) this.taken.push(area);
         return isFree;
     }
@@ -32,8 +32,13 @@ class LabLettering {
             y: within(y + direction[1] * (distance + height / 2), height, this.height),
             width, height, direction,
         }));
-        return areas.find((area) => this.claim(area));
+        return areas.find((area) => labIsClear(area, this.avoided) && this.claim(area)) ?? areas.find((area) => this.claim(area));
     }
+}
+
+/** Returns whether an area overlaps none of the others. @param {Area} area @param {Area[]} others */
+function labIsClear(area, others) {
+    return others.every(({ x, y, width, height }) => 2 * Math.abs(x - area.x) >= width + area.width || 2 * Math.abs(y - area.y) >= height + area.height);
 }
 
 /** Returns the area of a text from `labText`, in a group at this origin. @param {Element} text @param {number[]} [origin] @returns {Area} */

@@ -20,13 +20,20 @@ class LabModes {
         this.lab = lab;
         this.row = make("div", { class: "lab-modes", role: "group", "aria-label": "What to do" });
         this.bugs = lab.topic?.bugs ?? [];
+        /** Leads to the bugs and back, without "More". */
+        this.breaker = button("", () => this.enter(this.isBroken() ? "play" : "break"), { hidden: this.bugs.length === 0 });
         /** The reader's own run, while a counterexample has taken its place. @type {State | null} */
         this.setAside = null;
         /** The number of moves with which the reader took over the network. */
         this.movesTakenOver = 0;
     }
 
+    isBroken() {
+        return this.lab.view.state.run.subject !== this.lab.about.subject;
+    }
+
     show() {
+        refill(this.breaker, this.isBroken(), () => [this.isBroken() ? "Fix it" : "Break it"]);
         const { about, topic, mode: current } = this.lab;
         const has = { story: topic?.story, play: true, hand: true, break: !topic || this.bugs.length > 0, compare: about.can_compare, predict: about.asks };
         refill(this.row, current, () => LAB_MODES.map(([mode, name]) =>
@@ -122,11 +129,17 @@ class LabModes {
         return lab.do({ Beside: rival });
     }
 
-    /** Returns the buttons of the bugs, and the changed line of the one that runs. */
+    /** Returns the buttons of the bugs, and the sentence and the code of the one that runs. */
     tools() {
-        const { mode, about, view: { state: { run: { subject } } } } = this.lab;
+        const { mode, about, view: { state: { run: { subject, seed } } } } = this.lab;
         const patch = about.twins.find(({ name }) => name === subject);
         const buttons = this.bugs.map(([bug, name]) => button(name, () => this.enter(mode, bug), { "aria-pressed": bug === subject, "data-key": bug }));
-        return [make("div", { class: "lab-bugs", role: "group", "aria-label": "Bugs" }, ...buttons), patch && mode === "break" ? labDiff(patch) : ""];
+        // What to watch for is true of the known run, but not of one that a search has found.
+        const [says, known] = [this.bugs.find(([bug]) => bug === subject)?.[2], globalThis.labKnown?.[subject]];
+        const change = patch && mode === "break" ? [
+            make("p", { class: "lab-change" }, known && known.seed !== seed ? says?.replace(/: watch .*/, ".") : says),
+            make("details", { class: "lab-code" }, make("summary", {}, "The change in the code"), labDiff(patch)),
+        ] : [];
+        return [make("div", { class: "lab-bugs", role: "group", "aria-label": "Bugs" }, ...buttons), ...change];
     }
 }

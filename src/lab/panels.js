@@ -32,7 +32,7 @@ class LabPanels {
         this.seed.value = String(view.state.run.seed ?? 0);
         this.all.checked = view.state.everything ?? false;
         const { mode, topic } = this.lab;
-        refill(this.tools, mode === "hand" || mode === "predict" || !topic ? undefined : [mode, view.state.run.subject], () => this.toolsOf(view));
+        refill(this.tools, mode === "hand" || mode === "predict" || !topic ? undefined : [mode, view.state.run.subject, view.state.run.seed], () => this.toolsOf(view));
         refill(this.rest, mode === "break" ? undefined : [mode, view.controls, view.state.beside], () => [...this.settingsOf(view), this.speed]);
     }
 

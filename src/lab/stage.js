@@ -4,7 +4,7 @@
 /** The stage's width, a node's radius and the height of a line of text, in SVG units. */
 const LAB_STAGE = { width: 360, node: 18, line: 15 };
 /** The directions in which a label can lie from its node or packet. */
-const LAB_AROUND = [[0, -1], [0, 1], [1, 0], [-1, 0], [0.7, -1], [-0.7, -1], [0.7, 1], [-0.7, 1]];
+const LAB_AROUND = [[0, -1], [0, 1], [1, 0], [-1, 0], [0.7, -1], [-0.7, -1], [0.7, 1], [-0.7, 1], [1, -1], [-1, -1], [1, 1], [-1, 1], [0, -1.6], [1, -1.6], [-1, -1.6]];
 /** The time for which a lost packet is shown, in nanoseconds: about as long as other packets are in flight. */
 const LAB_WAY = 10e6;
 
@@ -51,6 +51,8 @@ class LabStage {
         this.element = make("div", { class: "stage" },
             draw("svg", { class: "lab-art", viewBox: `0 0 ${LAB_STAGE.width} ${this.height}`, role: "group", "aria-label": "The nodes and the packets in flight" },
                 this.backdrop, ...this.links(), ...this.nodes, this.packets, this.texts));
+        /** Points along the links, which labels avoid. @type {Area[]} */
+        this.wires = this.ways.flatMap(([link]) => Array.from({ length: 21 }, (_, step) => this.between(link, step / 20, 0))).map(([x, y]) => ({ x, y, width: 2, height: 2 }));
     }
 
     /** Returns a node's position. Two nodes face each other; more form a circle, with the first at the top. @param {number} node */
@@ -148,7 +150,7 @@ class LabStage {
 
     /** Puts each label beside its packet, on the same side for as long as possible, and hides it while there is no room. @param {ReturnType<LabStage["launch"]>[]} packets */
     labelTrips(packets) {
-        const lettering = new LabLettering(LAB_STAGE.width, this.height, this.taken);
+        const lettering = new LabLettering(LAB_STAGE.width, this.height, this.taken, this.wires);
         const reveal = (/** @type {Element} */ text, /** @type {unknown} */ hasRoom) => text.setAttribute("visibility", hasRoom ? "visible" : "hidden");
         for (const { letters, place } of packets) letters.forEach((text) => reveal(text, lettering.claim(labArea(text, place))));
         lettering.taken.push(...packets.map(({ place: [x, y] }) => ({ x, y, width: 12, height: 12 })));
@@ -211,7 +213,8 @@ class LabStage {
         const lettering = new LabLettering(LAB_STAGE.width, this.height, [
             ...places.map(([x, y]) => ({ x, y, width: 2 * radius + 4, height: 2 * radius + 4 })),
             ...[...this.figures, this.backdrop].flatMap((part, node) => [...part.querySelectorAll("text")].map((text) => labArea(text, places[node]))),
-        ]);
+            ...(look.reserved ?? []),
+        ], this.wires);
         fill(this.texts, ...moment.scenes.flatMap((scene) => {
             const [x, y] = places[scene.node];
             const outwards = (/** @type {number[]} */ [right, down]) =>

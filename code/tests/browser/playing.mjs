@@ -43,6 +43,7 @@ async function playAll(lab) {
         await lab.modes.enter("break", bug);
         if (lab.verdicts.harm.textContent) faults.add(`${bug} opens at its violation`);
         if (!lab.root.querySelector(".lab-diff")?.textContent) faults.add(`${bug} shows no changed line`);
+        if (!/: watch /.test(lab.root.querySelector(".lab-change")?.textContent)) faults.add(`${bug} does not say what to watch for`);
         play(bug, 200);
         if (!lab.verdicts.harm.textContent) faults.add(`${bug} does not reach its violation`);
         await lab.modes.enter("compare", bug);
@@ -109,6 +110,7 @@ export async function testPlaying({ open, test, each }) {
         const { page, troubles } = await open(FIRST_CLICKS[name][0], { ...screen, reducedMotion: "reduce" });
         const visitor = await Visitor.arrive(page, name);
         await visitor.canRead();
+        assert.equal(await visitor.box.getByRole("button", { name: "Break it" }).count(), name === "two-generals" ? 0 : 1);
         await CHECKS[name](visitor);
         await page.evaluate(() => localStorage.clear());
         await page.goto(page.url().replace(/(#.*)?$/, "?again"));
@@ -117,6 +119,14 @@ export async function testPlaying({ open, test, each }) {
         for (let round = 1; round <= Number(process.env.ROUNDS ?? 3); round += 1) await wander(lab, ORACLES[name], round * screen.width * 7919);
         assert.deepEqual(troubles, []);
     }));
+    await test("a lab that has not loaded shows no other picture, except in print", async () => {
+        const { page } = await open(FIRST_CLICKS.text[0], layout.SCREENS[0]);
+        await Visitor.arrive(page, "map-crdt");
+        const still = page.locator("#lab-text-static");
+        assert.ok(await still.isHidden());
+        await page.emulateMedia({ media: "print" });
+        assert.ok(await still.isVisible());
+    });
     await test("the check of the layout finds text that is small, clipped or covered, and a lab that is too tall", async () => {
         const { page } = await open(FIRST_CLICKS.raft[0], { ...layout.SCREENS[1], reducedMotion: "reduce" });
         const { box } = await Visitor.arrive(page, "raft");

@@ -81,6 +81,8 @@ interface StageLook {
     /** Whether an arc around each node shows its next timer. If not given, only nodes without a `figure` have one. */
     hasTimers?: boolean;
     places?(run: LabRun): number[][];
+    /** The parts of the drawing that no label may cover. */
+    reserved?: Area[];
     /** Is drawn behind everything else. */
     backdrop?(moment: LabMoment): Element[];
     /** Replaces a node's circle and letter. The node's centre is at the origin. */
@@ -96,8 +98,8 @@ interface StageLook {
 interface LabTopic {
     /** The title of the lab's card in the gallery. */
     title: string;
-    /** The broken variants that "Break it" offers, each with a name of up to 22 characters. */
-    bugs: [string, string][];
+    /** The broken variants that "Break it" offers, each with a name of up to 22 characters, and a sentence on the change and what to watch for. */
+    bugs: [string, string, string][];
     /** Returns the remarks on a run of the algorithm or of one of `bugs`. They override the usual ones on faults. */
     narrate(run: LabRun): Remark[];
     /** `false` if the board is the whole picture. */

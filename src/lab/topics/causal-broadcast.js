@@ -68,7 +68,11 @@
 
     LAB_TOPICS["causal-broadcast"] = {
         title: "Causal broadcast",
-        bugs: [["causal-no-own-entry", "Omit own messages"], ["causal-only-own-entry", "Omit others' messages"], ["causal-if-for-while", "“if” for “while”"]],
+        bugs: [
+            ["causal-no-own-entry", "Omit own messages", "A vector now omits the sender's own earlier messages: watch B deliver a2 before a1."],
+            ["causal-only-own-entry", "Omit others' messages", "A vector now omits the messages of other nodes: watch A deliver b2 before its cause a1."],
+            ["causal-if-for-while", "“if” for “while”", "Each arrival now releases at most one message: watch b2 stay in A's buffer when its turn has come."],
+        ],
         narrate: (run) => new LabGroup(run, run.events, explain).remarks,
         stage: {
             ...LAB_GROUP_STAGE,

@@ -7,16 +7,18 @@
  * @property {LabEvent} source the record with its timestamp
  * @property {number} index
  * @property {number} node
- * @property {number} column
+ * @property {number} row
  * @property {number[]} time a Lamport timestamp has one entry
  * @property {ClockEvent} [previous] the event before it at its node
  * @property {ClockEvent} [send] the send of the message that it receives
  * @property {bigint} past has a bit for each event that happened before it
  */
 
-/** @type {[string, string][]} */
+/** @type {LabTopic["bugs"]} */
 const LAB_VECTOR_BUGS = [
-    ["vector-only-sender-entry", "Merge only one entry"], ["vector-overwritten", "Overwrite the vector"], ["vector-forgets-own-entry", "Skip the increment"],
+    ["vector-only-sender-entry", "Merge only one entry", "A receiver now merges only the sender's entry: watch C miss what A knew about B."],
+    ["vector-overwritten", "Overwrite the vector", "A receiver now replaces its vector with the message's: watch A's own entry go backwards."],
+    ["vector-forgets-own-entry", "Skip the increment", "A receiver no longer adds 1 to its own entry: watch both ends of an arrow get the same vector."],
 ];
 
 /** The events of a run, ordered by the messages between them and not by their timestamps, which a bug may falsify. */
@@ -43,9 +45,9 @@ class LabCausality {
             const previous = this.events.findLast((it) => it.node === node);
             const send = this.sendOf(source.cause?.kind === "Receive" ? source.cause : undefined);
             const causes = [previous, send].flatMap((it) => it ?? []);
-            const column = Math.max(this.events.at(-1)?.column ?? 0, ...causes.map((it) => it.column + 1));
+            const row = Math.max(this.events.at(-1)?.row ?? 0, ...causes.map((it) => it.row + 1));
             const past = causes.reduce((bits, it) => bits | it.past | (1n << BigInt(it.index)), 0n);
-            this.events.push({ source, index: this.events.length, node, column, time: [value.time].flat(), previous, send, past });
+            this.events.push({ source, index: this.events.length, node, row, time: [value.time].flat(), previous, send, past });
         }
         this.messages = run.stage.trips.flatMap((trip) => {
             const send = this.sendOf(run.events[trip.record]);
@@ -69,7 +71,7 @@ class LabCausality {
     }
 }
 
-/** A space-time diagram of the latest events, in which time runs from left to right. */
+/** A space-time diagram of the latest events, in which time runs down, as in the lessons' figures. */
 class LabLifelines {
     /** @param {LabMoment} moment @param {BoardRoom} room @param {(event: ClockEvent) => string} label */
     constructor(moment, room, label) {
@@ -81,35 +83,36 @@ class LabLifelines {
         this.events = events.filter(({ source }) => source.record < moment.past.length);
         this.size = room.width > 360 ? 15 : 13;
         this.pill = labWidth(events.map(label).reduce((a, b) => (b.length > a.length ? b : a), "00"), this.size, true) + 14;
-        const needed = Math.max(2, (events.at(-1)?.column ?? 0) + (messages.every(({ receipt }) => receipt) ? 1 : 2));
-        const columns = Math.min(needed, Math.floor((room.width - 44) / (this.pill + 10)));
-        this.step = (room.width - 44) / columns;
-        this.latest = this.events.at(-1)?.column ?? 0;
-        this.first = Math.max(0, Math.min(needed, this.latest + 2) - columns);
-        this.shown = this.events.filter(({ column }) => column >= this.first);
+        const needed = Math.max(2, (events.at(-1)?.row ?? 0) + (messages.every(({ receipt }) => receipt) ? 1 : 2));
+        const rows = Math.min(needed, Math.floor((room.height - 38) / 32));
+        this.step = (room.height - 38) / rows;
+        this.latest = this.events.at(-1)?.row ?? 0;
+        /** The top row. Once the diagram has scrolled, it stands for all earlier events. */
+        this.top = Math.max(0, Math.min(needed, this.latest + 2) - rows);
+        this.first = this.top > 0 ? this.top + 1 : 0;
+        this.shown = this.events.filter(({ row }) => row >= this.first);
         /** The centres of the labels. */
-        this.taken = this.shown.map(({ column, node }) => [this.x(column), this.y(node)]);
+        this.taken = this.shown.map(({ row, node }) => [this.x(node), this.y(row)]);
         if (room.memory.events !== this.events.length) Object.assign(room.memory, { events: this.events.length, picks: [] });
         /** The events that the reader has selected since the latest one happened, newest first. @type {ClockEvent[]} */
         this.picks = room.memory.picks.map((/** @type {number} */ index) => events[index]);
     }
 
-    /** @param {number} column */
-    x(column) {
-        return Math.min(this.room.width - 10, Math.max(40, 42 + (column - this.first + 0.5) * this.step));
+    /** @param {number} node */
+    x(node) {
+        return (this.room.width * (node + 0.5)) / this.moment.run.names.length;
     }
 
-    /** @param {number} node */
-    y(node) {
-        const nodes = this.moment.run.names.length;
-        return (this.room.height * (node + 0.4)) / (nodes - 0.2);
+    /** @param {number} row */
+    y(row) {
+        return Math.min(this.room.height - 10, 32 + (Math.max(0, row - this.top) + 0.5) * this.step);
     }
 
     /** @param {(event: ClockEvent) => string} colour @param {ClockEvent[]} selected @param {boolean} isStamped whether messages show timestamps */
     parts(colour, selected, isStamped) {
         const { past, run } = this.moment;
         const isShown = (/** @type {LabCausality["messages"][0]} */ { trip, send, end, receipt }) =>
-            Math.max(trip.record, send.source.record) < past.length && ((receipt ?? send).column >= this.first || !end || end.record >= past.length);
+            Math.max(trip.record, send.source.record) < past.length && ((receipt ?? send).row >= this.first || !end || end.record >= past.length);
         const stubs = run.names.flatMap((_, node) => this.stub(node));
         const messages = this.causality.messages.filter(isShown).slice(-24).reverse().map((it) => this.message(it, isStamped, selected[0]));
         return [...run.names.map((_, node) => this.lifeline(node)), ...messages.map(([arrow]) => arrow), ...messages.flatMap((it) => it.slice(1)),
@@ -118,31 +121,29 @@ class LabLifelines {
 
     /** Stands for a node's events that have left the picture, where their messages begin. @param {number} node */
     stub(node) {
-        const [y, next] = [this.y(node), this.shown.find((it) => it.node === node)];
-        if (!this.events.some((it) => it.node === node && it.column < this.first)) return [];
-        const width = Math.min(54, next ? this.x(next.column) - this.pill / 2 - 39 : Infinity);
-        if (width <= 14) return [];
-        this.taken.push([37 + width / 2, y]);
-        return [labBox(37, y - 14, width, 28, "soft", { fill: labColour("paper"), "fill-opacity": 1, "stroke-dasharray": "2 3", "stroke-width": 1 }),
-            labText(37 + width / 2, y + 4, width > 42 ? "earlier" : "…", { size: 12, colour: "soft" })];
+        if (!this.events.some((it) => it.node === node && it.row < this.first)) return [];
+        const [x, y, width] = [this.x(node), this.y(this.top), Math.max(50, this.pill)];
+        this.taken.push([x - 10, y], [x + 10, y]);
+        return [labBox(x - width / 2, y - 12, width, 24, "soft", { rx: 12, fill: labColour("paper"), "fill-opacity": 1, "stroke-dasharray": "2 3" }),
+            labText(x, y + 4, "earlier", { size: 12, colour: "soft" })];
     }
 
     /** @param {number} node */
     lifeline(node) {
         const { run, scenes, past } = this.moment;
-        const [y, name, state] = [this.y(node), run.names[node], scenes[node]?.is];
+        const [x, name, state] = [this.x(node), run.names[node], scenes[node]?.is];
         const isCut = (/** @type {number} */ to) => run.stage.cuts.findLast((it) => it.record < past.length && it.from === node && it.to === to)?.cut;
         const fault = state === "down" ? "down" : state === "paused" ? state : run.names.every((_, to) => to === node || isCut(to)) && "cut off";
         const colour = fault === "paused" ? "wait" : fault ? "bad" : "ink";
-        const face = draw("g", {}, labBox(4, y - 15, 30, 30, colour, { rx: 7, "fill-opacity": 0.08 }), labText(19, y + 5, name, { size: 15, bold: true, colour }));
-        return draw("g", {}, labArrow(35, y, this.room.width - 2, y, "line", { "stroke-dasharray": state === "down" ? "2 6" : "none" }),
-            this.room.handle(face, `Node ${name}`, { node }), fault ? labText(1, y + 27, fault, { size: 12, colour, anchor: "start" }) : "");
+        const face = draw("g", {}, labBox(x - 32, 1, 64, 28, colour, { rx: 7, "fill-opacity": 0.08 }),
+            labText(x, 20, fault ? `${name} ${fault}` : name, { size: fault ? 12 : 15, bold: true, colour }));
+        return draw("g", {}, labArrow(x, 30, x, this.room.height - 1, "line", { "stroke-dasharray": state === "down" ? "2 6" : "none" }), this.room.handle(face, `Node ${name}`, { node }));
     }
 
     /** @param {ClockEvent} event @param {string} colour @param {ClockEvent[]} selected */
     event(event, colour, selected) {
-        const [x, y, isSelected] = [this.x(event.column), this.y(event.node), selected.includes(event)];
-        const box = (/** @type {string} */ fill, /** @type {Attributes} */ look) => labBox(x - this.pill / 2, y - 14, this.pill, 28, fill, { rx: 14, ...look });
+        const [x, y, isSelected] = [this.x(event.node), this.y(event.row), selected.includes(event)];
+        const box = (/** @type {string} */ fill, /** @type {Attributes} */ look) => labBox(x - this.pill / 2, y - 12, this.pill, 24, fill, { rx: 12, ...look });
         const part = draw("g", { "aria-pressed": String(isSelected) }, box("paper", { "fill-opacity": 1, stroke: "transparent", "stroke-width": 12 }),
             box(colour, { "fill-opacity": isSelected ? 1 : colour === "soft" ? 0 : 0.2 }),
             labText(x, y + 5, this.label(event), { size: this.size, bold: true, colour: isSelected ? "paper" : "ink" }));
@@ -151,21 +152,21 @@ class LabLifelines {
         });
     }
 
-    /** Returns the points of a message's way, which bends around the events of a node in between. @param {ClockEvent} send @param {number} to @param {number} column */
-    way(send, to, column) {
-        const edge = 15 * Math.sign(to - send.node);
-        const [x1, y1, x2, y2] = [this.x(send.column) + 7, this.y(send.node) + edge, this.x(column) - 7, this.y(to) - edge];
+    /** Returns the points of a message's way, which bends around the events of a node in between. @param {ClockEvent} send @param {number} to @param {number} row */
+    way(send, to, row) {
+        const edge = (this.pill / 2) * Math.sign(to - send.node);
+        const [x1, y1, x2, y2] = [this.x(send.node) + edge, this.y(send.row) + 2, this.x(to) - edge, this.y(row) - 3];
         const isInWay = (/** @type {ClockEvent} */ it) => (it.node - send.node) * (to - it.node) > 0
-            && (it.column - send.column) * (to - send.node) === (column - send.column) * (it.node - send.node);
+            && Math.abs(y1 + ((y2 - y1) * (this.x(it.node) - x1)) / (x2 - x1) - this.y(it.row)) < 12;
         const bend = this.shown.some(isInWay) ? 2 * this.step : 0;
-        return (/** @type {number} */ share) => [Math.max(42, x1 + (x2 - x1) * share - bend * share * (1 - share)), y1 + (y2 - y1) * share];
+        return (/** @type {number} */ share) => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share - bend * share * (1 - share)];
     }
 
     /** Returns a message's arrow, and what lies on it. @param {LabCausality["messages"][0]} message @param {boolean} isStamped @param {ClockEvent} [focus] */
     message({ trip, send, end, receipt, time }, isStamped, focus) {
         const { now, past, run } = this.moment;
         const isOver = end && (receipt?.source ?? end).record < past.length;
-        const point = this.way(send, trip.to, receipt?.column ?? (isOver ? send.column : this.latest) + 1);
+        const point = this.way(send, trip.to, receipt?.row ?? (isOver ? send.row : this.latest) + 1);
         const progress = trip.ends === null ? 0.5 : (now - trip.leaves) / (trip.ends - trip.leaves || 1);
         const share = isOver && receipt ? 1 : 0.2 + (receipt ? 0.6 : 0.15) * Math.min(1, progress);
         const path = `M${Array.from({ length: 13 }, (_, i) => point((share * i) / 12)).join("L")}`;
@@ -173,7 +174,7 @@ class LabLifelines {
         if (isOver && !receipt) return [labLine(path, "bad", { "stroke-dasharray": "3 4" }), labLine(`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, "bad", { "stroke-width": 2.5 })];
         const line = labLine(path, "packet");
         if (isOver) {
-            const tag = isStamped && (time.length === 1 || receipt === focus) && this.tag((x - point(0)[0] > this.step ? [0.62, 0.3] : [0.3, 0.7]).map(point), time);
+            const tag = isStamped && (time.length === 1 || receipt === focus) && this.tag([0.3, 0.5, 0.7].map(point), time);
             return [draw("g", {}, line, labArrow(nearX, nearY, x, y, "packet")), ...(tag ? [tag] : [])];
         }
         const dot = draw("circle", { cx: x, cy: y, r: 7, fill: labColour("packet"), stroke: "transparent", "stroke-width": 18 });
@@ -184,7 +185,7 @@ class LabLifelines {
     /** Draws a message's timestamp at the first of these places that is free, if any is. @param {number[][]} places @param {number[]} time */
     tag(places, time) {
         const width = labWidth(time.join(), 12, true) + 12;
-        const place = places.find(([x, y]) => x - width / 2 > 42 && x + width / 2 < this.room.width
+        const place = places.find(([x, y]) => x > width / 2 && x + width / 2 < this.room.width
             && this.taken.every((it) => Math.abs(it[0] - x) > this.pill || Math.abs(it[1] - y) > 19));
         if (!place) return undefined;
         this.taken.push(place);

@@ -1,5 +1,5 @@
-// Commit wait: a node's interval of uncertainty slides along true time until it has cleared the timestamp.
-/* global LAB_TOPICS, draw, labColour, labWidth, labText, labBox, labLine, labArrow */
+// Commit wait: a node's interval of uncertainty slides down the axis of true time until it has cleared the timestamp.
+/* global LAB_TOPICS, draw, labColour, labText, labBox, labLine, labArrow */
 
 /**
  * @typedef {object} TimedTransaction
@@ -89,7 +89,7 @@
         }
         if (!it.isWrite) return remark("good", `Snapshot ${name} has its answers, so it returns the values as of its timestamp ${ms(stamp)}.`);
         if (interval(run.events, end)[0] <= stamp) return remark("wait", `${name} commits before ${end.name}'s interval has passed ${ms(stamp)}, so its timestamp is in the past only by luck.`);
-        return remark("good", earlier ? `${name} commits; it began after ${earlier.name} had waited and ended, so its timestamp is greater: ${ms(stamp)} > ${ms(earlier.stamp ?? 0)}.`
+        return remark("good", earlier ? `${name} commits once its timestamp has certainly passed. So did ${earlier.name} before ${name} began, which keeps them in order: ${ms(stamp)} > ${ms(earlier.stamp ?? 0)}.`
             : `After ${ms(end.at - start.at)} ms, ${end.name}'s whole interval has passed ${ms(stamp)}, so that timestamp is in the past and ${name} commits.`);
     };
 
@@ -107,25 +107,32 @@
         }));
     };
 
-    /** The latest transactions, one below the other, above an axis of true time. */
+    /** The width of the axis with its numbers. */
+    const AXIS = 36;
+
+    /** Draws a timestamp's mark. @param {number} x @param {number} y @param {string} colour */
+    const diamond = (x, y, colour) => labLine(`M${x} ${y - 6}l6 6l-6 6l-6 -6z`, "paper", { fill: labColour(colour), "stroke-width": 1 });
+
+    /** The latest transaction of each node, beside an axis on which true time runs down. */
     class Timeline {
-        /** @param {LabMoment} moment @param {BoardRoom} room @param {number} top */
-        constructor(moment, room, top) {
+        /** @param {LabMoment} moment @param {number} width @param {number} top @param {number} bottom */
+        constructor(moment, width, top, bottom) {
+            const { run, past } = moment;
             this.moment = moment;
-            this.width = room.width;
+            this.width = width;
             this.top = top;
-            this.bottom = room.height - 34;
-            this.all = transactions(moment.run, moment.past.length);
-            const [whole, rows] = [transactions(moment.run), Math.floor((this.bottom - top) / 68)];
+            this.bottom = bottom;
+            this.pitch = (width - AXIS) / run.names.length;
+            /** Whether a column has room for labels on both sides. */
+            this.isWide = this.pitch > 220;
+            this.all = transactions(run, past.length);
             const activity = (/** @type {TimedTransaction} */ it) => (it.end ?? it.start)?.record ?? -1;
-            const recent = this.all.toSorted((a, b) => activity(b) - activity(a)).slice(0, rows).flatMap((it) => [it, overtaken(it, this.all) ?? it]);
-            const kept = [...new Set(recent)].slice(0, rows);
-            this.shown = this.all.filter((it) => kept.includes(it));
-            this.pitch = (this.bottom - top - 6) / Math.max(1, Math.min(rows, whole.length));
+            const recent = this.all.toSorted((a, b) => activity(b) - activity(a)).flatMap((it) => [it, overtaken(it, this.all) ?? it]);
+            this.shown = this.all.filter((it) => it === recent.find(({ request }) => request.node === it.request.node));
             // The axis has room for what is still to come, so that it stands still while the run plays.
-            const framed = whole.filter((_, i) => whole.length <= rows || kept.includes(this.all[i]) || i + kept.length === 0);
+            const framed = transactions(run).filter((_, i) => this.shown.includes(this.all[i]) || (i >= this.all.length && i < run.names.length));
             const times = framed.flatMap((it) => [it.stamp ?? it.request.at, it.request.at,
-                ...[it.start ?? it.request, this.last(it)].flatMap((when) => [when.at, ...interval(moment.run.events, when)])]);
+                ...[it.start ?? it.request, this.last(it)].flatMap((when) => [when.at, ...interval(run.events, when)])]);
             this.from = Math.min(...times, times[0] ?? 0);
             this.span = Math.max(4e6, Math.max(...times) - this.from);
         }
@@ -135,140 +142,121 @@
             return end ?? crash ?? { node, at: this.moment.now, record: this.moment.past.length - 1 };
         }
 
+        /** @param {number} node */
+        x(node) {
+            return AXIS + this.pitch * node + (this.isWide ? this.pitch / 2 + 4 : 25);
+        }
+
         /** @param {number} time */
-        x(time) {
-            return 14 + ((time - this.from) / this.span) * (this.width - 32);
-        }
-
-        /** @param {TimedTransaction} it */
-        y(it) {
-            return this.top + (this.shown.indexOf(it) + 0.5) * this.pitch - 12;
-        }
-
-        /** Draws a text as near to a time as the edges allow, in front of the lines. @param {number} time @param {number} y @param {string} text @param {string} colour */
-        note(time, y, text, colour, bold = false) {
-            const half = labWidth(text, 12, bold) / 2 + 2;
-            const x = Math.max(half, Math.min(this.width - half, this.x(time)));
-            return draw("g", {}, labBox(x - half, y - 11, 2 * half, 14, "paper", { "fill-opacity": 1, stroke: "none" }), labText(x, y, text, { size: 12, colour, bold }));
-        }
-
-        /** Returns a path down to the axis, from below the transactions in its way. @param {number} time @param {number} from */
-        plumb(time, from) {
-            const x = this.x(time);
-            const isInWay = (/** @type {TimedTransaction} */ it) => {
-                const times = [it.start ?? it.request, this.last(it)].flatMap((when) => [when.at, ...interval(this.moment.run.events, when)]);
-                const half = labWidth(this.words(it)[0], 12, true) / 2 + 4;
-                const middle = Math.max(half, Math.min(this.width - half, this.x((it.start && it.stamp) ?? it.request.at)));
-                return Math.abs(x - middle) < half || (x > this.x(Math.min(...times)) - 4 && x < this.x(Math.max(...times)) + 4);
-            };
-            return `M${x} ${Math.min(this.bottom, Math.max(from, ...this.shown.filter(isInWay).map((it) => this.y(it) + 51)))}V${this.bottom}`;
+        y(time) {
+            return this.top + Math.max(0, Math.min(1, (time - this.from) / this.span)) * (this.bottom - this.top);
         }
 
         axis() {
-            const { from, span, width, bottom, moment: { now } } = this;
-            const least = (span * 50) / width;
+            const { from, span, top, bottom, moment: { now } } = this;
+            const least = (span * 26) / (bottom - top);
             const step = [1, 2, 5, 10].map((factor) => factor * 10 ** Math.floor(Math.log10(least))).find((it) => it >= least) ?? least;
-            const parts = [labArrow(4, bottom, width - 2, bottom, "soft"), labText(width - 2, bottom + 31, "true time in ms", { size: 12, colour: "soft", anchor: "end" })];
+            const [isNow, look] = [now >= from && now <= from + span, { size: 12, colour: "soft", anchor: "end", room: AXIS - 5 }];
+            const parts = [labArrow(AXIS, top - 4, AXIS, bottom + 6, "soft"), ...["true", "time", "(ms)"].map((word, row) => labText(AXIS - 5, 11 + 13 * row, word, look))];
             for (let time = Math.ceil(from / step) * step; time <= from + span; time += step) {
-                parts.push(labLine(`M${this.x(time)} ${bottom}v4`, "soft"), this.note(time, bottom + 18, ms(time), "soft"));
+                if (!isNow || Math.abs(this.y(time) - this.y(now)) > 12) parts.push(labLine(`M${AXIS} ${this.y(time)}h-3`, "soft"), labText(AXIS - 5, this.y(time) + 4, ms(time), look));
             }
-            return now < from || now > from + span ? parts : [labLine(`M${this.x(now)} ${bottom}l-4 -8h8z`, "soft", { fill: labColour("soft") }), ...parts];
+            if (isNow) parts.push(labLine(`M${AXIS} ${this.y(now)}H${this.width}`, "line", { opacity: 0.35 }), labText(AXIS - 5, this.y(now) + 4, "now", { ...look, colour: "ink", bold: true }));
+            return parts;
         }
 
-        /** Draws an interval of uncertainty. @param {number[]} ends @param {number} y @param {string} colour @param {string} text @param {Attributes} [look] */
-        band([from, to], y, colour, text, look) {
-            const width = Math.max(2, this.x(to) - this.x(from));
-            const label = [text, text.replace("clock ", "")].find((it) => text && labWidth(it, 12) + 12 < width);
-            const fill = `color-mix(in srgb, ${labColour(colour)} 22%, ${labColour("paper")})`;
-            return draw("g", {}, labBox(this.x(from), y, width, 22, colour, { rx: 3, fill, "fill-opacity": 1, ...look }),
-                label ? labText(this.x(from) + width / 2, y + 17, label, { size: 12 }) : "");
+        /** Writes labels as near to their times as they fit. @param {number} x @param {string} anchor @param {[number, string, string, boolean?][]} labels */
+        notes(x, anchor, labels) {
+            let y = this.top - 12;
+            return draw("g", { class: "stage-label" }, ...labels.toSorted(([a], [b]) => a - b).map(([time, text, colour, bold], place) => {
+                y = Math.min(Math.max(y + 14, this.y(time)), this.bottom - 14 * (labels.length - 1 - place));
+                return labText(x, y + 4, text, { size: 12, colour, anchor, bold });
+            }));
         }
 
-        /** Draws the node's interval at the start, and that of a write now or at its commit. @param {TimedTransaction} it */
-        bands(it) {
-            if (!it.start) return [];
-            const [first, second] = [it.start, this.last(it)].map((when) => interval(this.moment.run.events, when));
-            const [y, isClear] = [this.y(it), second[0] >= first[1]];
-            if (!it.isWrite || it.crash) return [this.band(first, y, "wait", "clock at start")];
-            if (!it.end) return [this.band(first, y, "wait", ""), this.band(second, y, "soft", "clock now", { "stroke-dasharray": "4 3", "fill-opacity": 0.55 })];
-            if (isClear) return [this.band(first, y, "wait", "clock at start"), this.band(second, y, misdated(it) ? "bad" : "good", "clock at commit")];
-            return [this.band(first, y, "wait", ""), this.band(second, y, "soft", ""), this.band([second[0], first[1]], y, "bad", "overlap")];
+        /** Draws a node's interval when its transaction began, and its interval now or at the commit. @param {number} node */
+        clock(node) {
+            const { run, now, past, scenes } = this.moment;
+            const [x, it] = [this.x(node), this.shown.find(({ request }) => request.node === node)];
+            const bands = it?.start ? [{ ends: interval(run.events, it.start), says: "clock at start", colour: "one" }] : [];
+            if (it ? it.isWrite && !it.crash : scenes[node].is !== "down") {
+                bands.push({ ends: interval(run.events, it?.end ?? { node, at: now, record: past.length - 1 }), says: it?.end ? "clock at commit" : "clock now", colour: "two" });
+            }
+            return draw("g", {}, labLine(`M${x} ${this.top - 8}V${this.bottom}`, "line", { "stroke-width": 1 }),
+                ...bands.map(({ ends: [from, to], colour }) => labBox(x - 20, this.y(from), 12, Math.max(2, this.y(to) - this.y(from)), colour, { rx: 2 })),
+                this.isWide ? this.notes(x - 25, "end", bands.map(({ ends: [from, to], says, colour }) => [(from + to) / 2, says, colour])) : "");
         }
 
-        /** Draws the gap between true time and an interval that misses it. @param {TimedTransaction} it */
-        gap(it) {
-            if (!it.start) return [];
-            const [{ at }, [earliest], y] = [it.start, interval(this.moment.run.events, it.start), this.y(it) + 17];
-            if (this.x(earliest) - this.x(at) < 80) return [];
-            return [labArrow(this.x(at), y, this.x(earliest) - 2, y, "bad", { "stroke-dasharray": "3 4" }), this.note((at + earliest) / 2, y - 6, "clock error", "bad")];
-        }
-
-        /** Draws the interval of every node, while no transaction has begun. */
-        clocks() {
-            const { run: { names, events }, now, past } = this.moment;
-            return names.flatMap((name, node) => {
-                const [from, to] = interval(events, { node, at: now, record: past.length - 1 }).map((it) => Math.max(this.from, Math.min(this.from + this.span, it)));
-                const y = this.top + ((node + 0.5) * (this.bottom - this.top)) / names.length - 8;
-                return [this.band([from, to], y, "wait", ""), this.note((from + to) / 2, y - 6, `${name}'s clock`, "ink")];
-            });
-        }
-
-        /** Draws a timestamp, its place on the axis, and an arrow from the one that it should follow. @param {TimedTransaction} it */
-        stamp(it) {
-            if (!it.start || it.stamp === undefined) return [];
-            const [x, y, rival] = [this.x(it.stamp), this.y(it) - 1, overtaken(it, this.all)];
-            const colour = rival || misdated(it) ? "bad" : "ink";
-            const diamond = (/** @type {number} */ at) => labLine(`M${x} ${at - 5}l5 5l-5 5l-5 -5z`, colour, { fill: labColour(colour) });
-            const back = rival && this.shown.includes(rival) && this.x(rival.stamp ?? 0) > x + 14
-                ? [labArrow(this.x(rival.stamp ?? 0), this.bottom, x + 6, this.bottom, "bad", { "stroke-width": 2.5 })] : [];
-            return [labLine(this.plumb(it.stamp, y), colour, { "stroke-dasharray": "1 4", opacity: 0.55 }), diamond(y), diamond(this.bottom), ...back];
-        }
-
-        /** Returns the two lines of text about a transaction. @param {TimedTransaction} it */
+        /** Describes a transaction. @param {TimedTransaction} it */
         words(it) {
             const { name, request, start, end, crash, stamp } = it;
             const rival = overtaken(it, this.all);
             const title = `${name} at ${request.name}${start && stamp !== undefined ? `: timestamp ${ms(stamp)}` : ""}${rival ? `, not after ${rival.name}'s` : ""}`;
-            if (crash || !start) return [title, crash ? "lost in the crash" : "queued for the lock"];
-            return [title, it.isWrite ? `${end ? "waited" : "waiting:"} ${Math.round((this.last(it).at - start.at) / 1e6)} ms` : `${end ? "read" : "reading"} a snapshot`];
+            if (crash || !start) return [title, crash ? "lost in crash" : "queued"];
+            return [title, it.isWrite ? `${end ? "waited" : "waits:"} ${Math.round((this.last(it).at - start.at) / 1e6)} ms` : `${end ? "read" : "reading"} a snapshot`];
         }
 
-        /** Draws the time for which a transaction waits, and its text. @param {TimedTransaction} it */
+        /** Draws a transaction from its start to its end, with its timestamp. @param {TimedTransaction} it */
         lifetime(it) {
-            const [from, to, y, [title, state]] = [(it.start ?? it.request).at, this.last(it).at, this.y(it), this.words(it)];
-            const colour = it.crash ? "bad" : it.end ? "soft" : "wait";
-            return [labLine(`M${this.x(from)} ${y + 23}v7H${this.x(to)}v-7`, colour, { "stroke-width": 2 }), this.note((from + to) / 2, y + 43, state, colour),
-                this.note((it.start && it.stamp) ?? from, y - 9, title, overtaken(it, this.all) || misdated(it) ? "bad" : "ink", true)];
+            const { name, isWrite, request, start, end, crash, stamp } = it;
+            const [x, from, to, rival] = [this.x(request.node), (start ?? request).at, this.last(it).at, overtaken(it, this.all)];
+            const parts = [labBox(x - 4, this.y(from), 8, Math.max(2, this.y(to) - this.y(from)), crash ? "bad" : isWrite ? "wait" : "line", { rx: 2, "fill-opacity": 1 })];
+            /** @type {Parameters<Timeline["notes"]>[2]} */
+            const labels = [[from, `${name} ${isWrite ? "begins" : "reads"}`, "ink"]];
+            if (end) labels.push([to, `${name} ${isWrite ? "commits" : "returns"}`, "ink"]);
+            if (isWrite || crash) labels.push([to, this.words(it)[1].replace("waited", "after"), crash ? "bad" : "var(--run-wait-text)"]);
+            if (start && stamp !== undefined) {
+                const [y, colour] = [this.y(stamp), rival || misdated(it) ? "bad" : "ink"];
+                parts.push(labLine(`M${x - 20} ${y}H${x}`, colour), diamond(x, y, colour), diamond(AXIS + 1, y, colour));
+                labels.push([stamp, `${this.isWide ? "timestamp" : "t ="} ${ms(stamp)}`, colour, true]);
+                if (rival) labels.push([stamp, `not after ${rival.name}`, colour, true]);
+            }
+            return [...parts, this.notes(x + 9, "start", labels)];
         }
     }
+
+    /** Explains the bars, in rows from the baseline `y` on. @param {number} y @param {boolean} isWide */
+    const legend = (y, isWide) => {
+        const keys = [["one", "clock's interval at the start"], ["two", "now, or at the commit"], ["wait", "commit wait"], ["ink", isWide ? "timestamp" : "timestamp t"]];
+        return keys.flatMap(([colour, says], place) => {
+            const [x, line] = isWide ? [[70, 270, 445, 565][place], y] : [14 + 185 * (place % 2), y + 16 * Math.floor(place / 2)];
+            return [colour === "ink" ? diamond(x + 5, line - 4, colour) : labBox(x, line - 10, 10, 11, colour, { rx: 2, "fill-opacity": colour === "wait" ? 1 : 0.16 }),
+                labText(x + 16, line, says, { size: 12, anchor: "start" })];
+        });
+    };
 
     /** Draws the nodes, each with the error of its clock. @param {LabMoment} moment @param {BoardRoom} room */
     const nodes = ({ run: { names, events }, past, scenes }, room) => names.map((name, node) => {
         const { offset, uncertainty } = clockOf(events, node, past.length - 1);
         const fault = { up: "", down: "crashed", paused: "paused" }[scenes[node]?.is ?? "up"];
-        const [x, colour] = [(room.width * (node + 0.5)) / names.length - 58, fault === "paused" ? "wait" : fault || Math.abs(offset) > uncertainty ? "bad" : "ink"];
-        const face = draw("g", {}, labBox(x, 2, 116, 38, colour, { rx: 7, "fill-opacity": 0.06 }));
-        const texts = draw("g", { "pointer-events": "none" }, labText(x + 14, 27, name, { size: 16, bold: true, colour }),
-            labText(x + 27, 18, fault || error(offset), { size: 12, colour, anchor: "start", room: 88 }),
-            labText(x + 27, 33, `claims ±${ms(uncertainty)} ms`, { size: 12, colour: "soft", anchor: "start", room: 88 }));
+        const [pitch, colour] = [(room.width - AXIS) / names.length, fault === "paused" ? "wait" : fault || Math.abs(offset) > uncertainty ? "bad" : "ink"];
+        const [x, isWide] = [AXIS + pitch * (node + 0.5), pitch > 220];
+        const face = draw("g", {}, labBox(x - pitch / 2 + 2, 2, pitch - 4, 38, colour, { rx: 7, "fill-opacity": 0.06 }));
+        const texts = draw("g", { "pointer-events": "none" },
+            labText(x, 18, `${name}${isWide && !fault ? "'s clock is" : ":"} ${fault || error(offset)}`, { size: isWide ? 14 : 12, bold: true, colour, room: pitch - 6 }),
+            labText(x, 33, `${isWide ? `${name} trusts it to within` : "claims"} ±${ms(uncertainty)} ms`, { size: 12, colour: "soft" }));
         return draw("g", {}, room.handle(face, `Node ${name}`, { node }), texts);
     });
 
     LAB_TOPICS["commit-wait"] = {
         title: "Commit wait",
-        bugs: [["commit-half-the-wait", "Wait half as long"], ["commit-stamp-earliest", "Take the earliest time"], ["snapshot-of-the-early-end", "Read too far back"]],
+        bugs: [
+            ["commit-half-the-wait", "Wait half as long", "A write now waits half as long: watch T1 commit before its timestamp has passed, and T2 get a smaller one."],
+            ["commit-stamp-earliest", "Take the earliest time", "A write now takes the earliest time of its interval: watch T1 get a timestamp from before it began."],
+            ["snapshot-of-the-early-end", "Read too far back", "A snapshot now reads at the earliest time of its interval: watch T2 miss a write that has already committed."],
+        ],
         stage: false,
         isAnimated: true,
+        opensAtEnd: true,
         narrate,
         board(moment, room) {
-            const isSmall = room.height < 300;
-            const line = new Timeline(moment, room, isSmall ? 4 : 66);
+            const [{ width, height }, isSmall, isWide] = [room, room.height < 300, room.width > 360];
+            const line = new Timeline(moment, width, 50, height - (isSmall || isWide ? 42 : 58));
             const { shown } = line;
-            const rule = labText(room.width / 2, 58, "A write's two intervals of uncertainty must not overlap.", { size: 12, colour: "soft" });
-            const hint = labText(2, room.height - 3, "Tap a node to act on it or its clock.", { size: 12, colour: "soft", anchor: "start" });
+            const hint = isSmall ? [] : [labText(width / 2, height - 3, "Tap a node to write there, or to set its clock ahead.", { size: 12, colour: "soft" })];
             return {
-                parts: [...(isSmall ? [] : [...nodes(moment, room), rule, hint]), ...line.axis(), ...(shown.length === 0 ? line.clocks() : []),
-                    ...shown.flatMap((it) => line.bands(it)), ...shown.flatMap((it) => line.stamp(it)), ...shown.flatMap((it) => [...line.gap(it), ...line.lifetime(it)])],
+                parts: [...nodes(moment, room), ...line.axis(), ...moment.run.names.map((_, node) => line.clock(node)), ...shown.flatMap((it) => line.lifetime(it)),
+                    ...legend(line.bottom + 22, isWide), ...hint],
                 description: shown.map((it) => `${line.words(it).join(", ")}.`).join(" ") || "No transaction has begun yet.",
             };
         },

@@ -106,7 +106,11 @@
 
     LAB_TOPICS["failure-detector"] = {
         title: "Failure detector",
-        bugs: [["detector-never-restores", "Suspect forever"], ["detector-fixed-timeout", "Fixed timeout"], ["detector-no-second-look", "Stop watching"]],
+        bugs: [
+            ["detector-never-restores", "Suspect forever", "A suspicion is now never withdrawn: watch a node stay suspected while its heartbeats arrive."],
+            ["detector-fixed-timeout", "Fixed timeout", "The timeout no longer grows after a mistake: watch a live node be suspected again and again."],
+            ["detector-no-second-look", "Stop watching", "Withdrawing a suspicion no longer restarts the timer: watch B go on trusting A after A has crashed."],
+        ],
         narrate,
         stage: {
             radius: 22,

@@ -67,7 +67,11 @@
 
     LAB_TOPICS["fifo-link"] = {
         title: "FIFO link",
-        bugs: [["fifo-if-for-while", "“if” for “while”"], ["fifo-early-dropped", "Discard early arrivals"], ["fifo-on-arrival", "Ignore the numbers"]],
+        bugs: [
+            ["fifo-if-for-while", "“if” for “while”", "Each arrival now releases at most one message: watch bravo stay in the buffer when its turn has come."],
+            ["fifo-early-dropped", "Discard early arrivals", "The receiver now discards a message that arrives early: watch bravo overtake alfa and never be delivered."],
+            ["fifo-on-arrival", "Ignore the numbers", "The receiver now delivers each message on arrival: watch B deliver bravo before alfa."],
+        ],
         narrate: (run) => new LabPost(run, run.events, explain).remarks,
         stage: LAB_POST_STAGE,
         board,

@@ -24,24 +24,22 @@
 
     /** Shades the past (side −1) or the future (side 1). @param {LabLifelines} lines @param {ClockEvent} focus @param {ClockEvent[]} events @param {number} side */
     const cone = (lines, focus, events, side) => {
-        const edge = side < 0 ? 38 : lines.room.width - 1;
+        const [edge, half] = [side < 0 ? 32 : lines.room.height - 1, lines.pill / 2 + 8];
         const points = lines.moment.run.names.flatMap((_, node) => {
-            const y = lines.y(node);
-            if (node === focus.node) return [[lines.x(focus.column), y]];
-            const nearest = events.filter((it) => it.node === node && it.column >= lines.first).at(side < 0 ? -1 : 0);
-            if (!nearest) return [[edge, y - 22], [edge, y + 22]];
-            const [x, slant] = [lines.x(nearest.column - side / 2), (side * Math.sign(node - focus.node) * (lines.step - lines.pill)) / 4];
-            return [[x - slant, y - 22], [x + slant, y + 22]];
+            const x = lines.x(node);
+            if (node === focus.node) return [[x, lines.y(focus.row)]];
+            const nearest = events.filter((it) => it.node === node && it.row >= lines.first).at(side < 0 ? -1 : 0);
+            const y = nearest ? lines.y(nearest.row) - (side * lines.step) / 2 : edge;
+            return [[x - half, y], [x + half, y]];
         });
-        const outer = (/** @type {number[]} */ [x, y], /** @type {number} */ end) => [edge, x === edge ? y : end];
-        const outline = [outer(points[0], 16), ...points, outer(points[points.length - 1], lines.room.height - 2)];
+        const outline = [[2, edge], ...points, [lines.room.width - 2, edge]];
         return labLine(`M${outline.join("L")}Z`, "none", { fill: labColour(REGIONS[side + 1][1]), "fill-opacity": 0.17 });
     };
 
     /** @param {ClockEvent[][]} sorted @param {BoardRoom} room */
     const legend = (sorted, { width, height }) => REGIONS.flatMap(([name, colour], i) => {
         const x = (width * (i + 0.5)) / 3;
-        return [labBox(x - 58, height - 28, 116, 24, colour, { rx: 12, "fill-opacity": i === 1 ? 0 : 0.2 }), labText(x, height - 11, `${name}: ${sorted[i].length}`, { bold: true })];
+        return [labBox(x - 58, height - 46, 116, 24, colour, { rx: 12, "fill-opacity": i === 1 ? 0 : 0.2 }), labText(x, height - 29, `${name}: ${sorted[i].length}`, { bold: true })];
     });
 
     /** @param {ClockEvent} focus @param {ClockEvent[][]} sorted */
@@ -70,7 +68,7 @@
         narrate: (run) => (showsVectors(run) ? LAB_CLOCK.narrate(run) : LabCausality.of(run).events.map(remark)),
         board(moment, room) {
             if (showsVectors(moment.run)) return LAB_CLOCK.board(moment, room);
-            const lines = new LabLifelines(moment, { ...room, height: room.height - 34 }, named);
+            const lines = new LabLifelines(moment, { ...room, height: room.height - 52 }, named);
             const { interventions = [], hand } = moment.run.view.state;
             const isAtRest = !hand && interventions.length === 0 && lines.events.length === lines.causality.events.length;
             const chosen = lines.picks.at(0) ?? (isAtRest ? example(lines.shown) : undefined);
@@ -78,7 +76,7 @@
             if (!focus) return { parts: lines.parts(() => "soft", [], false), description: "No event has happened yet." };
             const sorted = regions(focus, lines.events);
             const colour = (/** @type {ClockEvent} */ it) => REGIONS.find((_, i) => sorted[i].includes(it))?.[1] ?? "ink";
-            const hint = labText(room.width / 2, 12, "Tap an event for its past and future, or a node to act on it.", { size: 12, colour: "soft" });
+            const hint = labText(room.width / 2, room.height - 4, "Tap an event for its past and future, or a node to act on it.", { size: 12, colour: "soft" });
             return {
                 parts: [cone(lines, focus, sorted[0], -1), cone(lines, focus, sorted[2], 1), ...lines.parts(colour, [focus], false), ...legend(sorted, room), hint],
                 description: `Event ${named(focus)} is selected; ${REGIONS.map(([name], i) => `${name}: ${sorted[i].map(named).join(", ") || "none"}`).join("; ")}.`,

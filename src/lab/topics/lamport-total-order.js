@@ -1,7 +1,8 @@
 // Total order broadcast: each node's queue in timestamp order, and the nodes for which its head still waits.
 /* global LAB_TOPICS, LAB_GROUP_STAGE, LabGroup, draw, labColour, labFind, labCarried, labEffects, labRemark, labNote, labDatabase, labPointer, labBox, labText, labList */
 {
-    const stamped = (/** @type {GroupMessage} */ { word, stamp, sender }) => `${word} (${stamp ? `${stamp},` : ""}${sender})`;
+    /** Writes a message as its packets do. The sender breaks ties, so it is added unless the name shows it. */
+    const stamped = (/** @type {GroupMessage} */ { word, stamp, sender }) => `${word}${stamp ? ` @${stamp}` : ""}${word[0] === sender.toLowerCase() ? "" : ` ${sender}`}`;
     const queue = (/** @type {GroupMember} */ { held }) => [...held].sort((a, b) => (a.stamp ?? Infinity) - (b.stamp ?? Infinity) || a.sender.localeCompare(b.sender));
 
     /** Returns a sender's latest timestamp before the first gap, where FIFO broadcast stops. @param {GroupMember} member @param {string} sender */
@@ -67,7 +68,7 @@
             if (!all[place]) return [labBox(x, y, 71, 24, "line", { stroke: "none", "fill-opacity": 0.1 })];
             const isHarm = place < done ? dissenter(member, place, group) : all[place].isDoomed;
             const isRest = slot === slots - 1 && place < all.length - 1;
-            const text = isRest ? `+${all.length - place}` : stamped(all[place]).length > 10 ? `${all[place].word} (${all[place].sender})` : stamped(all[place]);
+            const text = isRest ? `+${all.length - place}` : stamped(all[place]).length > 10 ? all[place].word : stamped(all[place]);
             return [labBox(x, y, 71, 24, isHarm ? "bad" : place < done ? "good" : "wait", { "stroke-dasharray": place < done ? "none" : "4 3" }),
                 labText(x + 35.5, y + 16.5, text, { size: 12, bold: true })];
         }).flat().concat(labNote(24, y + 16, first > 0 ? "…" : "", { anchor: "middle" }));
@@ -89,7 +90,7 @@
         const told = (/** @type {GroupMember} */ it) => [`${it.name} has delivered ${labList(it.delivered.map(({ word }) => word)) || "nothing"}`, status(it, group).says];
         return {
             description: members.map((it) => `${told(it).filter(Boolean).join("; ")}.`).join(" "),
-            parts: [labNote(33, 12, "message (timestamp, sender)"), labNote(33, 28, "delivered,", { colour: "good" }), labNote(94, 28, "then queued", { colour: "wait" }), labNote(356, 13, "latest timestamp from", { anchor: "end" }), ...rows],
+            parts: [labNote(33, 12, "message @timestamp"), labNote(33, 28, "delivered,", { colour: "good" }), labNote(94, 28, "then queued", { colour: "wait" }), labNote(356, 13, "latest timestamp from", { anchor: "end" }), ...rows],
         };
     };
 
@@ -101,7 +102,11 @@
 
     LAB_TOPICS["lamport-total-order"] = {
         title: "Total order",
-        bugs: [["lamport-order-ties-by-arrival", "No tie-break"], ["lamport-order-word-of-a-majority", "A majority is enough"], ["lamport-order-no-acknowledgement", "No acks"]],
+        bugs: [
+            ["lamport-order-ties-by-arrival", "No tie-break", "Equal timestamps are now ordered by arrival: watch A and B deliver a1 and b1 in opposite orders."],
+            ["lamport-order-word-of-a-majority", "A majority is enough", "A node now waits only for a majority's timestamps: watch A and C deliver b1 and c1 in opposite orders."],
+            ["lamport-order-no-acknowledgement", "No acks", "Nodes no longer acknowledge messages: watch a1 wait forever for a timestamp from B."],
+        ],
         narrate: (run) => new LabGroup(run, run.events, explain).remarks,
         stage: {
             ...LAB_GROUP_STAGE,

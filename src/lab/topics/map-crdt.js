@@ -22,7 +22,7 @@
         m: ["Picnic", "Film", "Tennis", "Party", "Dinner", "Hike", "Quiz", "Opera"],
     };
 
-    /** Returns the title or time that stands for a value. @param {string} key @param {string} value */
+    /** Returns the title or time for a value, like `worded` in the engine's cases.rs. @param {string} key @param {string} value */
     const worded = (key, value) => {
         const [titles, number] = [TITLES[value[0]], Number(value.slice(1)) - 1];
         if (!titles || !(number >= 0)) return value;
@@ -166,7 +166,11 @@
 
     LAB_TOPICS["map-crdt"] = {
         title: "Map CRDT",
-        bugs: [["map-last-to-arrive-wins", "Last arrival wins"], ["map-clock-not-raised", "Clock ignores others"], ["map-own-not-counted", "Clock never ticks"]],
+        bugs: [
+            ["map-last-to-arrive-wins", "Last arrival wins", "A device now keeps whichever write arrives last: watch the two calendars end with different times."],
+            ["map-clock-not-raised", "Clock ignores others", "A clock now ignores the timestamps that it receives: watch a new title lose to the one that it should replace."],
+            ["map-own-not-counted", "Clock never ticks", "A write no longer advances the clock: watch B's second write get the same timestamp and be discarded."],
+        ],
         opensAtEnd: true,
         stage: {
             height: 190,

@@ -63,8 +63,9 @@
         if (result === "nothing" && isEarly) {
             return labRemark(event, `${returns}, which is allowed, because no write had completed when it began.`, "good");
         }
+        const overlap = run.subject === "quorum" ? " It cannot miss a completed write: any two majorities overlap." : "";
         return labRemark(event, stale ? `${returns}: ${stale.name} answered “${stale.value}”, but ${newest.name}'s answer has the greater timestamp.`
-            : `${returns}, because ${members(read)} form a majority and gave the same answer.`, "good");
+            : `${returns} once ${members(read)} have answered.${overlap}`, "good");
     };
 
     /** Returns the remarks, and the write and the read that they last mention. @param {LabRun} run @param {LabEvent[]} events */
@@ -99,47 +100,56 @@
 
     /** Draws a replica's reply. @param {QuorumOperation | undefined} operation @param {string} name @param {number} x @param {number} y @param {number} width */
     const reply = (operation, name, x, y, width) => {
+        const isWide = width > 80;
         if (!operation?.replies.has(name)) {
-            const colour = !operation || operation.end ? "line" : operation.isHarm ? "bad" : "wait";
-            return [labBox(x - width / 2, y, width, 38, colour, { rx: 14, fill: "none", "stroke-dasharray": "3 4", "stroke-width": 1 }),
-                labText(x, y + 24, colour === "line" ? "" : "?", { colour })];
+            const colour = !operation || operation.end ? "soft" : operation.isHarm ? "bad" : "wait";
+            const says = operation?.end?.kind === "Deliver" ? (isWide ? "not counted" : "–") : colour === "soft" ? "" : "waiting";
+            return [labBox(x - width / 2, y, width, 40, colour, { fill: "none", "stroke-dasharray": "3 4", "stroke-width": 1 }), labText(x, y + 24, says, { size: 12, colour })];
         }
         const { stamp, value } = operation.replies.get(name) ?? operation.pair;
-        return [labBox(x - width / 2, y, width, 38, operation.isWrite ? "one" : "two", { rx: 14 }),
-            labText(x, y + 17, operation.isWrite ? "ok" : shown(value), { bold: true }), labText(x, y + 32, timestamp(stamp), { size: 12 })];
+        const [did, pair] = [operation.isWrite ? "confirmed" : "answered", value.is === "Some" ? `x = ${shown(value)} (${timestamp(stamp)})` : shown(value)];
+        return [labBox(x - width / 2, y, width, 40, operation.isWrite ? "one" : "two"),
+            labText(x, y + 17, isWide ? did : shown(value), { size: 12, bold: true }), labText(x, y + 33, isWide ? pair : timestamp(stamp), { size: 12 })];
     };
 
     /** @param {LabMoment} moment */
     const board = ({ run, past, scenes }) => {
         const { write, read } = follow(run, past);
-        const pitch = 356 / run.names.length;
+        const pitch = 304 / run.names.length;
         // A replica that answered before it stored the write does not connect the two.
         const shared = run.names.filter((name) => write?.replies.has(name) && read?.replies.has(name) && compare(read.replies.get(name), write.pair) >= 0);
         const columns = run.names.flatMap((name, node) => {
-            const [x, width, isShared, isDown] = [2 + pitch * (node + 0.5), Math.min(88, pitch - 11), shared.includes(name), scenes[node].is === "down"];
-            return [...(isShared ? [labBox(x - width / 2 - 4, 26, width + 8, 126, "good", { rx: 18, "fill-opacity": 0.06 })] : []),
-                ...reply(write, name, x, 30, width), ...reply(read, name, x, 110, width),
-                labText(x, isShared || isDown ? 87 : 94, name, { size: 15, bold: true }),
-                labText(x, 102, isDown ? "crashed" : isShared ? "in both" : "", { size: 12, colour: isDown ? "bad" : "good" })];
+            const [x, width, isShared, isDown] = [55 + pitch * (node + 0.5), pitch - 10, shared.includes(name), scenes[node].is === "down"];
+            return [...(isShared ? [labBox(x - width / 2 - 4, 20, width + 8, 112, "good", { rx: 8, "fill-opacity": 0.06 })] : []),
+                ...reply(write, name, x, 24, width), ...reply(read, name, x, 70, width),
+                labText(x, 14, width > 80 ? `replica ${name}` : name, { bold: true }),
+                labText(x, 126, isDown ? "crashed" : isShared ? "in both" : "", { size: 12, bold: true, colour: isDown ? "bad" : "good" })];
         });
+        const rows = [["write", "one"], ["read", "two"]].flatMap(([name, colour], row) =>
+            [labNote(2, 41 + 46 * row, name, { size: 15, bold: true, colour }), labNote(2, 57 + 46 * row, "quorum", { colour })]);
         const [above, below] = [write ? status(write) : "No write yet", read ? status(read) : `No read ${write ? "since then" : "yet"}`];
         const answers = [...(read?.replies ?? [])].map(([name, pair]) => `${name} answered ${shown(pair.value)}`);
-        const heading = { anchor: "middle", size: 14, bold: true };
+        const heading = { size: 14, bold: true };
         return {
             description: `${[above, below, ...answers, ...shared.map((name) => `${name} is in both quorums`)].join(". ")}.`,
-            parts: [labNote(180, 17, above, { ...heading, colour: write?.isHarm ? "bad" : "one" }), ...columns,
-                labNote(180, 172, below, { ...heading, colour: read?.isHarm ? "bad" : "two" })],
+            parts: [...rows, ...columns, labNote(60, 152, above, { ...heading, colour: write?.isHarm ? "bad" : "one" }),
+                labNote(60, 172, below, { ...heading, colour: read?.isHarm ? "bad" : "two" })],
         };
     };
 
     LAB_TOPICS.quorum = {
         title: "Quorum reads and writes",
-        bugs: [["quorum-write-one", "One ack is enough"], ["quorum-last-answer-wins", "Ignore timestamps"], ["quorum-waits-for-all", "Wait for all"]],
+        bugs: [
+            ["quorum-write-one", "One ack is enough", "A write now needs only one acknowledgement: watch a later read use the other replicas and miss it."],
+            ["quorum-last-answer-wins", "Ignore timestamps", "A read no longer compares timestamps: watch it return a stale answer although it also has the new one."],
+            ["quorum-waits-for-all", "Wait for all", "An operation now waits for every replica: watch a single crash block A's write forever."],
+        ],
         opensAtEnd: true,
         narrate: (run) => follow(run, run.events).remarks,
         stage: {
             radius: 22,
-            places: labCorners,
+            // From left to right, like the columns of the board.
+            places: (run) => labCorners(run).toSorted(([a], [b]) => a - b),
             figure: (node, { run, scenes }) => labDatabase(run.names[node], scenes[node]),
             captions(node, { past }) {
                 const pair = past.filter((it) => it.node === node && it.kind === "Store").flatMap((it) => it.values).findLast((it) => it.is === "Has")?.[1];

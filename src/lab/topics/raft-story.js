@@ -24,18 +24,18 @@ function labRaftStory() {
     ];
     /** The start and the end of each step, in milliseconds. Only heartbeats happen between steps. @type {[number, number, string][]} */
     const steps = [
-        [0, 601, "Three nodes need a leader to agree on one log: C’s random timer expires first, so it asks for votes."],
-        [601, 618, "A and B vote for C, which becomes the leader as soon as it has a majority: two votes of three."],
-        [618, 646, "A forwards the message a1 to the leader, which appends it to its log and copies it to both followers."],
-        [646, 830, "A majority has stored a1, so C commits it, and its next heartbeat tells the followers."],
-        [895, 917, "A partition cuts C off: it still appends m1, but cannot commit it without a majority."],
+        [0, 601, "Three nodes need a leader. Each ring is a timer: C’s random timer expires first, so C starts term 1 and asks for votes."],
+        [601, 618, "Each node has one vote per term. A and B vote for C, which leads as soon as it has a majority: two votes of three."],
+        [618, 646, "A forwards the message a1 to the leader C, which appends it and copies it to both followers. Pale entries are uncommitted."],
+        [646, 830, "A majority has stored a1, so C commits it: the entry is now final. C’s next heartbeat tells the followers, which deliver a1 too."],
+        [895, 917, "A partition cuts C off: it still appends m1, a new message, but cannot commit it without a majority."],
         [1420, 1470, "A hears no more heartbeats and wins term 2 with B’s vote, while C still believes that it leads."],
-        [1735, 1821, "A and B are a majority, so they commit m2, at the very index where C holds m1."],
-        [1985, 2030, "One link heals, but B rejects C’s append because term 1 is over, and C steps down."],
-        [2470, 2700, "The leader A crashes, which leaves B as the only running node with the committed entry m2."],
-        [2985, 3011, "C stands for election without m2, but B refuses to vote for a log that is less up to date than its own."],
-        [3011, 3475, "B wins instead and repairs C’s log: m2 replaces the uncommitted m1, which C has resubmitted."],
-        [3475, 3690, "A catches up, and m2 has survived, because every majority includes a node that refuses to vote for a log without it."],
+        [1735, 1821, "A and B are a majority, so they commit m2 at index 1. C’s uncommitted m1 has the same index, so it now conflicts."],
+        [1985, 2030, "The link between B and C heals. B rejects C’s append because term 1 is over, so C adopts term 2 and steps down."],
+        [2470, 2700, "The leader A crashes, and its heartbeats stop. Of the two nodes that could succeed it, only B has m2."],
+        [2985, 3011, "C asks for votes in term 3, but B refuses to vote for it: C’s log ends in term 1, and B’s in the later term 2."],
+        [3011, 3475, "B wins term 4 and repairs C’s log: m2 replaces the uncommitted m1. C resubmits m1, which B appends at index 2."],
+        [3475, 3690, "A recovers and catches up. m2 has survived, because every majority has a node that will not vote for a log without it."],
     ];
     return {
         state: { lab: "raft", run, interventions },

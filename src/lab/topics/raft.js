@@ -1,6 +1,6 @@
 // @ts-check
 // Raft: roles and votes on the stage, the logs on the board, and the reason for each decision of a node.
-/* global LAB_TOPICS, draw, labBox, labColour, labList, labRaftStory, labText */
+/* global LAB_TOPICS, draw, labBox, labColour, labLine, labList, labRaftStory, labText */
 {
     /**
      * A node as its latest facts describe it. An entry reads `"a1"/2`, with its message and its term.
@@ -186,6 +186,15 @@
         return [`${name}’s log matches the leader’s so far, so ${name} stores and acknowledges ${added}.`];
     };
 
+    /** Explains the effect of a message whose leader has crashed since. @type {(cluster: Cluster, old: Member, event: LabEvent) => Sentence} */
+    const onLateAppend = (cluster, old, { node, name, cause }) => {
+        const [member, sender] = [cluster.members[node], cluster.members[cause?.trip?.from ?? node]];
+        if (sender.role !== "crashed" || member.role !== "follower" || cluster.lacks(member)) return undefined;
+        const [added, delivered] = [member.log.slice(old.log.length), member.log.slice(old.commit, member.commit)].map(listed);
+        const does = delivered ? `delivers ${delivered}` : added && `stores ${added}`;
+        return does ? [`${sender.name} has crashed, but a message that it sent earlier still arrives, so ${name} ${does}.`, "wait"] : undefined;
+    };
+
     /** Reads an event, and explains it if it matters. @type {(cluster: Cluster, event: LabEvent, subject: string) => Sentence} */
     const explain = (cluster, event, subject) => {
         const old = cluster.members[event.node];
@@ -194,8 +203,9 @@
         if (event.kind === "Send") return onSend(cluster, event);
         if (event.kind === "Receive") return onReceive(cluster, event);
         if (event.kind === "Request" && member.role !== "leader") return [`${event.name} is asked to broadcast ${event.value.msg}, which must first reach a leader.`, "wait"];
+        if (event.kind === "Crash" && old.role === "leader") return [`The leader ${event.name} crashes. No node is told: the only sign is that its heartbeats stop.`, "harm"];
         if (!event.facts) return undefined;
-        if (old.role !== "crashed") return onTruncation(cluster, old, member) ?? onRole(cluster, old, member) ?? onCommit(cluster, old, member) ?? onAppend(old, member);
+        if (old.role !== "crashed") return onTruncation(cluster, old, member) ?? onRole(cluster, old, member) ?? onLateAppend(cluster, old, event) ?? onCommit(cluster, old, member) ?? onAppend(old, member);
         if (subject === "raft-vote-in-memory") return [`${event.name} recovers and reloads its term and its log, but the changed line discards its vote.`, "harm"];
         return [`${event.name} recovers as a follower, and reloads its term, its vote and its log from stable storage.`];
     };
@@ -269,27 +279,33 @@
 
     // The board
 
-    /** The colour and the mark of each status of an entry. */
-    const LOOKS = { committed: ["good", "✓"], uncommitted: ["wait", ""], conflicting: ["wait", "≠"], wrong: ["bad", "✗"] };
+    /** The colours of terms in the lessons' figures: `term_colour` in code/src/figures/logs.rs. */
+    const TERMS = ["#667085", "#7356d6", "#0b7a99", "#ad3bb0", "#2a6bd0"];
+    const MARKS = { committed: "", uncommitted: "", conflicting: "≠", wrong: "✗" };
     /** The least height of a row with two lines of text. */
     const TALL = 35;
 
-    /** @type {(x: number, y: number, width: number, height: number, status: keyof typeof LOOKS) => Element} */
-    const slot = (x, y, width, height, status) =>
-        labBox(x, y, width, height, LOOKS[status][0], status === "committed" || status === "wrong" ? { rx: 4 } : { rx: 4, "stroke-dasharray": "4 2.5" });
+    /** Draws an entry's box in the colour of its term. @type {(box: number[], status: keyof typeof MARKS, term: number) => Element} */
+    const slot = ([x, y, width, height], status, term) => {
+        const alarm = MARKS[status] ? { stroke: labColour("bad"), "stroke-width": 2.5, "stroke-dasharray": status === "wrong" ? "none" : "5 3" } : undefined;
+        return labBox(x, y, width, height, TERMS[term % TERMS.length], { rx: 3, "fill-opacity": status === "committed" ? 1 : 0.22, ...alarm });
+    };
+
+    /** Underlines committed entries. @type {(from: number, to: number, y: number) => Element} */
+    const underline = (from, to, y) => labLine(`M${from} ${y}H${to}v-9`, "good", { "stroke-width": 2.5 });
 
     /** Draws one index of a log, around the height 0. @type {(cluster: Cluster, member: Member, index: number, box: number[]) => Element[]} */
     const cell = (cluster, member, index, [x, width, height]) => {
         const [entry, middle] = [member.log[index], x + width / 2];
         const status = cluster.status(member, index);
         if (!entry && status !== "wrong") return [draw("rect", { x, y: -height / 2, width, height, rx: 4, style: `fill: ${labColour("line")}; opacity: 0.2` })];
-        const [box, mark] = [slot(x, -height / 2, width, height, status), LOOKS[status][1]];
+        const [box, mark, colour] = [slot([x, -height / 2, width, height], status, termOf(entry)), MARKS[status], status === "committed" ? "#fff" : "ink"];
         if (!entry) return [box, labText(middle, 4, "missing", { size: 12, colour: "bad" })];
-        if (height < TALL) return [box, labText(middle, 4, `${messageOf(entry)}/${termOf(entry)}${mark}`, { size: 12, room: width })];
+        if (height < TALL) return [box, labText(middle, 4, `${messageOf(entry)}/${termOf(entry)}${mark}`, { size: 12, colour, room: width })];
         return [
             box,
-            labText(middle, -3, `${messageOf(entry)} ${mark}`.trim(), { size: 14, bold: true, room: width }),
-            labText(middle, 14, `term ${termOf(entry)}`, { size: 12, room: width }),
+            labText(middle, -3, `${messageOf(entry)} ${mark}`.trim(), { size: 14, bold: true, colour, room: width }),
+            labText(middle, 14, `term ${termOf(entry)}`, { size: 12, colour, room: width }),
         ];
     };
 
@@ -302,8 +318,9 @@
     };
 
     const legend = (/** @type {number} */ y) => /** @type {const} */ (["uncommitted", "committed", "conflicting"]).flatMap((status, place) => [
-        slot(14 + 116 * place, y - 10, 16, 12, status),
-        labText(35 + 116 * place, y, `${status} ${LOOKS[status][1]}`, { size: 12, anchor: "start", colour: "soft" }),
+        slot([14 + 116 * place, y - 11, 18, 12], status, 0),
+        ...(status === "committed" ? [underline(14 + 116 * place, 34 + 116 * place, y + 4)] : []),
+        labText(39 + 116 * place, y, `${status} ${MARKS[status]}`, { size: 12, anchor: "start", colour: "soft" }),
     ]);
 
     /** Returns the latest indices that fit. An earlier conflict takes the first column. @type {(cluster: Cluster, many: number) => number[]} */
@@ -326,13 +343,15 @@
     const board = (moment, room) => {
         const cluster = clusterAt(moment);
         const pitch = Math.min(54, (room.height - 38) / cluster.members.length);
-        const [height, harm] = [0.86 * pitch, cluster.harm()];
+        const [height, harm] = [0.8 * pitch, cluster.harm()];
         const left = height < TALL ? 146 : 96;
         const indices = shownIndices(cluster, Math.floor((room.width - left) / 64));
         const step = (room.width - left) / indices.length;
+        const committed = cluster.members.map(({ commit }) => indices.filter((index) => index < commit).length);
         const rows = cluster.members.map((member, node) => draw("g", { transform: `translate(0 ${18 + pitch * (node + 0.5)})` },
             ...heading(cluster, member, height >= TALL),
-            ...indices.flatMap((index, place) => cell(cluster, member, index, [left + step * place, step - 4, height]))));
+            ...indices.flatMap((index, place) => cell(cluster, member, index, [left + step * place, step - 4, height])),
+            committed[node] > 0 ? underline(left, left + step * committed[node] - 2, 0.46 * pitch) : ""));
         const parts = [
             labText(left - 8, 13, height < TALL ? "message/term at index" : "log index", { size: 12, colour: "soft", anchor: "end" }),
             ...indices.map((index, place) => labText(left + step * (place + 0.5) - 2, 13, indices[place + 1] > index + 1 ? `${index} …` : index, { size: 12, colour: "soft" })),
@@ -344,7 +363,11 @@
 
     LAB_TOPICS.raft = {
         title: "Raft",
-        bugs: [["raft-vote-in-memory", "Forgotten vote"], ["raft-no-log-check", "Vote for any log"], ["raft-commits-old-terms", "Early commit"]],
+        bugs: [
+            ["raft-vote-in-memory", "Forgotten vote", "A node now forgets its vote in a crash: watch B vote twice, so that term 1 gets two leaders."],
+            ["raft-no-log-check", "Vote for any log", "Voters no longer check the candidate's log: watch A become the leader without the committed entry b1."],
+            ["raft-commits-old-terms", "Early commit", "A leader now commits an older term's entry once a majority has it: watch A commit a1, and E win without it."],
+        ],
         narrate,
         stage,
         board,

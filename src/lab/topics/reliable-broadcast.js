@@ -75,7 +75,11 @@
 
     LAB_TOPICS["reliable-broadcast"] = {
         title: "Reliable broadcast",
-        bugs: [["eager-no-relay", "Never forward"], ["eager-sender-is-the-last-hop", "Credit the forwarder"], ["eager-name-without-sender", "IDs without a sender"]],
+        bugs: [
+            ["eager-no-relay", "Never forward", "Nodes no longer forward messages: watch c1 reach B but never A, because its sender crashes."],
+            ["eager-sender-is-the-last-hop", "Credit the forwarder", "A forwarded copy now counts as the forwarder's own message: watch A deliver a1 twice."],
+            ["eager-name-without-sender", "IDs without a sender", "Messages are now identified by their number alone: watch b1 be discarded as a duplicate of another message."],
+        ],
         narrate: (run) => [...run.events.flatMap((event) => explainCrash(event, run)), ...new LabGroup(run, run.events, explain).remarks],
         stage: {
             ...LAB_GROUP_STAGE,

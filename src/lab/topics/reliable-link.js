@@ -71,7 +71,11 @@
 
     LAB_TOPICS["reliable-link"] = {
         title: "Reliable link",
-        bugs: [["retransmit-no-dedup", "Deliver every copy"], ["retransmit-once", "Retry only once"], ["retransmit-same-incarnation", "Reuse old numbers"]],
+        bugs: [
+            ["retransmit-no-dedup", "Deliver every copy", "The receiver no longer checks for duplicates: watch B deliver alfa twice after an acknowledgement is lost."],
+            ["retransmit-once", "Retry only once", "The sender now retransmits only once: watch A give up after both copies of alfa are lost."],
+            ["retransmit-same-incarnation", "Reuse old numbers", "A restarted sender now reuses its old numbers: watch B discard bravo as a duplicate."],
+        ],
         narrate: (run) => [...new LabPost(run, run.events, explain).remarks, ...run.events.flatMap(explainLoss)],
         stage: { ...LAB_POST_STAGE, hasTimers: true },
         board,

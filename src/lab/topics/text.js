@@ -190,7 +190,11 @@
 
     LAB_TOPICS.text = {
         title: "Shared text",
-        bugs: [["text-as-in-the-lecture", "Midpoints only"], ["text-not-causal", "No causal order"], ["text-character-lost", "One per position"]],
+        bugs: [
+            ["text-as-in-the-lecture", "Midpoints only", "A new position is now just the midpoint of its neighbours: watch where “h” lands when their positions are equal."],
+            ["text-not-causal", "No causal order", "Edits may now arrive in any order: watch a deletion overtake its insertion, so that “e” survives at A."],
+            ["text-character-lost", "One per position", "A character now replaces any other at its position: watch two concurrent insertions erase each other."],
+        ],
         stage: false,
         opensAtEnd: true,
         // B turns "hi" into "chair".

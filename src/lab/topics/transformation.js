@@ -154,9 +154,9 @@
     LAB_TOPICS.transformation = {
         title: "Operational transformation",
         bugs: [
-            ["transformation-not-rewritten", "Index not shifted"],
-            ["transformation-no-total-order", "No total order"],
-            ["transformation-own-edit-twice", "Own edit applied twice"],
+            ["transformation-not-rewritten", "Index not shifted", "Remote edits are now applied at their original index: watch the two texts end in different orders."],
+            ["transformation-no-total-order", "No total order", "Nodes may now deliver edits in different orders: watch C apply “b” before the “a” that its author had seen."],
+            ["transformation-own-edit-twice", "Own edit applied twice", "A node now applies its own edit again on delivery: watch one “a” become two at A."],
         ],
         stage: false,
         opensAtEnd: true,

@@ -130,6 +130,8 @@
         bugs: [],
         stage: {
             places: () => CAMPS,
+            // The two banners, and the city with its flag.
+            reserved: [{ x: 66, y: 64, width: 36, height: 18 }, { x: 294, y: 64, width: 36, height: 18 }, { x: 180, y: 156, width: 80, height: 88 }],
             captions: () => [],
             backdrop,
             figure,

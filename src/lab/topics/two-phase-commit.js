@@ -1,5 +1,5 @@
 // Two-phase commit: a client, a coordinator that collects votes, and databases that stay locked until it decides.
-/* global LAB_TOPICS, draw, labEffects, labViolation, labRemark, labNote, labOutline, labComputer, labDatabase, labBox, labChip, labLine, labText, labList */
+/* global LAB_TOPICS, draw, labColour, labEffects, labViolation, labRemark, labNote, labOutline, labComputer, labDatabase, labArrow, labBox, labLine, labText, labList */
 {
     const [CLIENT, COORDINATOR, FIRST_PARTICIPANT] = [0, 1, 2];
 
@@ -7,6 +7,7 @@
      * @typedef {object} Ballot
      * @property {string} tx
      * @property {string[]} participants
+     * @property {string[]} written the participants that the writes have reached
      * @property {Record<string, boolean>} votes those that reached the coordinator before it decided
      * @property {Record<string, string>} states each participant's state on stable storage
      * @property {string} [log] the coordinator's state on stable storage
@@ -21,10 +22,11 @@
 
     /** Notes an event, and returns the transaction that it concerns. @param {LabEvent} event @param {Map<string, Ballot>} ballots */
     const note = ({ kind, node, name, value, details }, ballots) => {
-        if (value?.is === "Begin") ballots.set(value[0], { tx: value[0], participants: Object.keys(value[1]), votes: {}, states: {} });
+        if (value?.is === "Begin") ballots.set(value[0], { tx: value[0], participants: Object.keys(value[1]), written: [], votes: {}, states: {} });
         if (kind === "Crash" && node === COORDINATOR) return [...ballots.values()].findLast((it) => doubters(it).length > 0);
         const ballot = ballots.get(value?.[0]);
         if (kind === "Receive" && value.is === "Vote" && ballot?.log === "undecided") ballot.votes[details.id[0]] = value[1];
+        if (kind === "Receive" && node >= FIRST_PARTICIPANT && details.id[0] === "A") ballot?.written.push(name);
         if (kind !== "Store" || !ballot) return ballot;
         if (value.is === "Asked") ballot.log = "undecided";
         if (value.is === "Decided") ballot.log = value[1].toLowerCase();
@@ -44,7 +46,7 @@
         if (kind === "Crash" && log === "undecided" && withoutYes(ballot).length === 0) return say("The coordinator has every yes, but crashes before it has logged “commit”.", "harm");
         if (kind === "Crash") return say(`The coordinator crashes. Having voted yes, ${waiting} may neither commit nor abort until a decision arrives.`, "harm");
         switch (`${kind} ${value.is}`) {
-            case "Request Begin": return say(`The client begins ${tx} by sending writes to ${labList(participants)}. They must take effect everywhere or nowhere.`);
+            case "Request Begin": return say(`The client sends the writes of transaction ${tx} to ${labList(participants)}. They must take effect everywhere or nowhere.`);
             case "Request Commit": return say(`The client has sent all its writes, so it asks the coordinator to commit ${tx}.`);
             case "Store Asked": return say(`Phase 1: the coordinator asks ${labList(participants)} to prepare, because it needs a yes from every participant.`);
             case "Store Ready":
@@ -98,9 +100,9 @@
         return story;
     };
 
-    /** @param {number} x @param {number} y @param {string} colour @param {boolean} isShut */
-    const padlock = (x, y, colour, isShut, scale = 1) => draw("g", { transform: `translate(${x} ${y}) scale(${scale})` },
-        labLine(isShut ? "M-6 -6v-5a6 6 0 0 1 12 0v5" : "M6 -6v-6a6 6 0 0 1 12 0v2", colour, { "stroke-width": 2.5 }),
+    /** @param {number} x @param {number} y @param {string} colour */
+    const padlock = (x, y, colour) => draw("g", { transform: `translate(${x} ${y})` },
+        labLine("M-6 -6v-5a6 6 0 0 1 12 0v5", colour, { "stroke-width": 2.5 }),
         labBox(-10, -6, 20, 16, colour, { rx: 3, "fill-opacity": 1 }), labLine("M0 0v4", "paper", { "stroke-width": 2.5 }));
 
     /** @param {Ballot} ballot @param {string} name */
@@ -111,29 +113,51 @@
         return state === "committed" ? (ballot.votes[name] ? "good" : "bad") : "soft";
     };
 
-    /** Draws a participant's vote and state. @param {Ballot} ballot @param {string} name @param {number} x */
-    const column = (ballot, name, x) => {
-        const [vote, state, colour] = [ballot.votes[name], ballot.states[name], colourOf(ballot, name)];
-        const tint = vote ? "good" : isRash(ballot) ? "bad" : ballot.log === "undecided" ? "wait" : "line";
-        return [
-            labLine(`M180 48C180 66 ${x} 54 ${x} 74`, tint, vote === undefined ? { "stroke-dasharray": "3 4" } : {}),
-            labChip(x - 41, 74, 82, vote === undefined ? `${name}: ${isRash(ballot) ? "no vote" : "?"}` : `${name}: ${vote ? "yes" : "no"}`, tint),
-            state ? padlock(x, 136, colour, state === "in doubt", 1.4) : labText(x, 138, "…", { colour }),
-            labText(x, 170, state ?? "not prepared", { colour, bold: Boolean(state) }),
-        ];
+    /** The rows of the board, in the order of the protocol. */
+    const STEPS = [["Writes", "from the client"], ["Phase 1: votes", "at the coordinator"], ["Decision", "coordinator's log"], ["Phase 2: result", "at the participant"]];
+
+    /** Draws a cell of the board, which has no colour until its step is reached. @param {number} row @param {number[]} span @param {string} text @param {string} [colour] */
+    const cell = (row, [x, width], text, colour) => draw("g", {},
+        labBox(x, 22 + 40 * row, width, 33, colour ?? "line", colour ? {} : { fill: "none", "stroke-dasharray": "3 4", "stroke-width": 1 }),
+        labText(x + width / 2, 43 + 40 * row, text, colour ? { bold: true } : { size: 12, colour: "soft" }));
+
+    /** Draws a participant's writes, vote and state. @param {Ballot} ballot @param {string} name @param {number[]} span */
+    const column = (ballot, name, span) => {
+        const [{ tx, log }, vote, state] = [ballot, ballot.votes[name], ballot.states[name]];
+        const writes = ballot.written.includes(name) ? ["received", "soft"] : tx ? ["sent", "packet"] : ["not sent"];
+        const silence = log === "undecided" ? ["awaited", "wait"] : log ? ["no vote", isRash(ballot) ? "bad" : "soft"] : ["not asked"];
+        const answer = vote === undefined ? silence : vote ? ["yes", "good"] : ["no", "soft"];
+        return [labText(span[0] + span[1] / 2, 14, span[1] > 100 ? `participant ${name}` : name, { bold: true }),
+            cell(0, span, writes[0], writes[1]), cell(1, span, answer[0], answer[1]), cell(3, span, state ?? "none yet", state && colourOf(ballot, name))];
     };
 
     /** @param {LabMoment} moment */
     const board = ({ run, past }) => {
-        const ballot = follow(run, past).latest ?? { tx: "", participants: run.names.slice(FIRST_PARTICIPANT), votes: {}, states: {} };
+        const ballot = follow(run, past).latest ?? { tx: "", participants: run.names.slice(FIRST_PARTICIPANT), written: [], votes: {}, states: {} };
         const { tx, participants, states, log = "no entry" } = ballot;
+        const [left, pitch] = [112, 252 / participants.length];
+        const colour = isRash(ballot) || isSplit(ballot) ? "bad" : { commit: "good", undecided: "wait", abort: "soft" }[log];
         const entry = tx ? `${tx}: ${log}` : "empty";
         return {
             description: [`The coordinator's log: ${entry}.`, ...participants.map((name) => `${name} is ${states[name] ?? "not prepared"}.`)].join(" "),
-            parts: [labNote(180, 13, "the coordinator's log, and the votes that reached it", { anchor: "middle" }),
-                labBox(115, 20, 130, 28, isRash(ballot) || isSplit(ballot) ? "bad" : { commit: "good", undecided: "wait" }[log] ?? "line"), labText(180, 39, entry, { size: 14, bold: true }),
-                ...participants.flatMap((name, place) => column(ballot, name, (360 * (place + 0.5)) / participants.length))],
+            parts: [...STEPS.flatMap(([step, where], row) => [labNote(1, 36 + 40 * row, step, { size: 13, bold: true, colour: "ink" }), labNote(1, 51 + 40 * row, where)]),
+                cell(2, [left, 246], colour ? entry : "commit only if every vote is yes", colour),
+                ...participants.flatMap((name, place) => column(ballot, name, [left + pitch * place, pitch - 6]))],
         };
+    };
+
+    /** Draws the messages of the latest remark as arrows, because the remark outlasts their packets. @param {LabMoment} moment */
+    const backdrop = ({ run, past }) => {
+        const event = past[follow(run, past).remarks.at(-1)?.record ?? -1];
+        const handler = ["Store", "Send"].includes(event?.kind) ? event.cause : event;
+        if (!handler) return [];
+        const messages = handler.value?.is === "Decision" ? [handler] : labEffects(run, handler, "Send");
+        return messages.flatMap(({ trip }) => {
+            if (!trip || trip.lost || trip.from === trip.to) return [];
+            const [[x1, y1], [x2, y2]] = [trip.from, trip.to].map((node) => places(run)[node]);
+            const [x, y] = [x2 - x1, y2 - y1].map((side) => (27 * side) / Math.hypot(x2 - x1, y2 - y1));
+            return labArrow(x1 + x, y1 + y, x2 - x, y2 - y, "packet", { "stroke-width": 2 });
+        });
     };
 
     /** @param {number} node @param {LabMoment} moment */
@@ -148,7 +172,7 @@
         const { ballots, latest } = follow(run, past);
         const locking = [...ballots.values()].find((it) => doubters(it).includes(name));
         const colour = latest ? colourOf(locking ?? latest, name) : "soft";
-        return [...labDatabase(name, scene, colour), ...(locking ? [padlock(22, 13, colour, true)] : [])];
+        return [...labDatabase(name, scene, colour), ...(locking ? [padlock(22, 13, colour)] : [])];
     };
 
     /** @param {number} node @param {LabMoment} moment */
@@ -164,11 +188,22 @@
         return [190 + 115 * across, 136 - (length > 2 ? 24 : 4) * across ** 2];
     })];
 
+    /** The engine counts the client's writes as routine, but the first remark is about them. @param {Trip} trip */
+    const isWrite = ({ from, to }) => from === CLIENT && to >= FIRST_PARTICIPANT;
+
     LAB_TOPICS["two-phase-commit"] = {
         title: "Two-phase commit",
-        bugs: [["two-phase-tells-before-it-writes", "Tell first, log later"], ["two-phase-majority", "A majority is enough"], ["two-phase-not-told-again", "Silent after a restart"]],
+        bugs: [
+            ["two-phase-tells-before-it-writes", "Tell first, log later", "The coordinator now sends its decision before logging it: watch it crash, forget, and abort what C has committed."],
+            ["two-phase-majority", "A majority is enough", "The coordinator now settles for a majority of the votes: watch it commit without a yes from E."],
+            ["two-phase-not-told-again", "Silent after a restart", "A restarted coordinator no longer resends its decision: watch C stay locked forever."],
+        ],
         narrate: (run) => follow(run, run.events).remarks,
-        stage: { height: 180, radius: 22, places, figure, captions },
+        stage: {
+            height: 180, radius: 22, places, backdrop, figure, captions,
+            label: (trip) => (isWrite(trip) ? "writes" : trip.quiet ? "" : trip.says),
+            packet: (trip) => [draw("circle", trip.quiet && !isWrite(trip) ? { r: 3, fill: labColour("soft") } : { r: 6, fill: labColour("packet") })],
+        },
         board,
     };
 }

@@ -71,6 +71,8 @@ export const CHECKS = {
         await it.sees(".stage", /city taken/);
         await it.rewind();
         await it.stepTo(/sends "got message 2/);
+        const [label, general] = await Promise.all([".stage-packet text", ".stage-node"].map((part) => it.box.locator(part).first().boundingBox()));
+        assert.ok(label && general && label.x > general.x + general.width, "the label leaves the banner free");
         await it.actAndPause("Packet got message 2", "Drop");
         await it.toEnd();
         await it.sees(".stage [fill='var(--run-bad)']", /attacks alone/);

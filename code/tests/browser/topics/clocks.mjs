@@ -29,6 +29,12 @@ async function breaks(it, sentences) {
     }
 }
 
+/** Asserts that the second of these shapes is below the first. */
+async function runsDown(shapes) {
+    const [first, second] = await shapes.evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().y));
+    assert.ok(second > first + 20, "time runs down");
+}
+
 async function relays(it) {
     await acts(it, ["B", "Send a message to C"]);
     await it.solves(/C receives/);
@@ -73,6 +79,9 @@ export const CHECKS = {
         await selects([1, 9], /A's event 1 happened before B's event 4/)(it);
         await selects([1, 10], /A's event 1 and C's event 4 are concurrent/)(it);
         await it.sees(".lab-board", /max\(2, 3\) \+ 1 = 4/);
+        await runsDown(it.box.getByLabel(/^Event \d+ at A/));
+        await acts(it, ...Array(5).fill(["B", "Take a local step"]));
+        await it.sees(".lab-board", /(earlier.*){3}/);
         await breaks(it, { "Skip the maximum": /ignores the message's/, "Skip the increment": /does not add 1/, "The sender always wins": /ignores its own/ });
     },
     async "vector-clock"(it) {
@@ -84,7 +93,8 @@ export const CHECKS = {
         await breaks(it, { "Merge only one entry": /⟨2,0,1⟩ is not greater than ⟨2,1,0⟩/, "Overwrite the vector": /overwrites/, "Skip the increment": /does not add 1/ });
     },
     async "commit-wait"(it) {
-        await it.sees(".lab-says", /T3 commits; it began after T2 .* 112.1 > 68/);
+        await it.sees(".lab-says", /T3 commits .* T2 before T3 began.* 112.1 > 68/);
+        await runsDown(it.box.locator(".lab-board text", { hasText: /^T1 (begins|commits)/ }));
         await breaksOrder(it);
         await it.seesOnBoard(/T5 at B: timestamp [\d.]+, not after T4's/);
         await breaks(it, { "Wait half as long": /order is broken/, "Take the earliest time": /before it began/, "Read too far back": /reads x as empty.*set it to 5.*3.5 is not after 3.7/ });

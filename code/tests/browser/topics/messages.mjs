@@ -22,6 +22,7 @@ async function drop(it, event, packet) {
 export const CHECKS = {
     async "lamport-total-order"(it) {
         await endsWith(it, /^(. has delivered a1 and b1\. ?){3}$/, /the same sequence/);
+        await it.sees(".lab-board", /a1 @1/);
         await it.actAndPause("Node B", "Crash it");
         await it.actAndPause("Node A", "Broadcast a message");
         await endsWith(it, /^A has delivered a1 and b1; m1 waits for B \(crashed\)\./, /cannot deliver it .* from B \(crashed\)/);
@@ -72,6 +73,9 @@ export const CHECKS = {
         await endsWith(it, /B suspects A, which is alive/, /A is only paused/);
     },
     async quorum(it) {
+        await it.sees(".lab-board", /^writequorumreadquorum/);
+        const [a, b, c] = await it.box.locator(".stage-node").evaluateAll((all) => all.map((node) => node.getBoundingClientRect().x));
+        assert.ok(a < b && b < c, "the replicas stand in the order of the board's columns");
         await it.rewind();
         await it.stepTo(/B receives "1 /);
         await it.seesOnBoard(/A answered nothing\. B answered 1\. B is in both quorums\.$/);
@@ -86,6 +90,9 @@ export const CHECKS = {
     },
     async "two-phase-commit"(it) {
         await it.rewind();
+        assert.doesNotMatch(await it.box.locator(".lab-board").textContent(), /[?…]/);
+        await it.stepTo(/client sends/);
+        await it.sees(".stage", /writes/);
         await it.stepTo(/D sends "yes/);
         await it.actAndPause("Node coordinator", "Crash it");
         await endsWith(it, /undecided\. C is in doubt\. D is in doubt/, /must keep its lock/);

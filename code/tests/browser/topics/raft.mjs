@@ -97,6 +97,9 @@ async function checkRemarks(it) {
     await it.sees(".lab-says", /B rejects C’s append, because it is from term 1 and B is already in term 2/);
     await it.sees(".stage", /reject, term 2/);
     await it.seesOnBoard(/index 1: m1\/1, conflicting/);
+    const fills = (/** @type {string} */ boxes) => it.box.page().locator(boxes).evaluateAll((all) => all.map((box) => getComputedStyle(box)).map((look) => `${look.fill} ${look.fillOpacity}`));
+    const [inLab, inFigure] = [await fills("#lab-raft .lab-board rect"), await fills("#raft-logs rect[style*='#']")];
+    assert.ok(inFigure.length > 0 && inFigure.every((fill) => inLab.includes(fill)), "the lab colours entries as the figure does");
     await it.stepTo(/B sends "no/);
     await it.sees(".lab-says", /B refuses to vote for C, because C’s log is less up to date/);
     await it.sees(".stage", /1 of 3 votes/);
@@ -130,6 +133,10 @@ export const CHECKS = {
         await it.sees(".lab-outcome", /The story has already done this/);
         await it.press("Try it yourself");
         await it.sees(".lab-count", /· Challenge 1 of/);
+        await it.stepTo(/C sends .*a1.* to B/);
+        await it.actAndPause("Node C", "Crash it");
+        await it.stepTo(/B receives .*a1/);
+        await it.sees(".lab-says", /C has crashed, but a message that it sent earlier still arrives/);
     },
 };
 
@@ -184,7 +191,7 @@ export async function testCounterexample({ open, test }) {
         await page.reload();
         const box = page.locator("#counterexample.lab-live");
         assert.match(await box.innerText(), new RegExp(`^${name}[^]*voted_for:\\sNone[^]*voted for A and C[^]*${violation.source}`));
-        assert.equal(await page.evaluate("LAB_TOPICS.raft.bugs[0].join()"), `${await page.evaluate("labCounterexample.bug.name")},${name}`);
+        assert.equal(await page.evaluate("LAB_TOPICS.raft.bugs[0].slice(0, 2).join()"), `${await page.evaluate("labCounterexample.bug.name")},${name}`);
         assert.ok(await box.evaluate((root) => root.getBoundingClientRect().height <= 660));
         assert.deepEqual(await box.evaluate(layoutFaults), []);
         await box.getByRole("link").click();
