@@ -1,107 +1,110 @@
-//! Tables for the page on performance, made from `results.json`.
-
-mod plot;
+//! The tables of measurements, made from `results.json`.
 
 use std::fmt::Write as _;
 use std::fs;
 
-use anyhow::{Context as _, Error, Result, anyhow};
-use benches::{Figure, Machine, Report, Section, Target};
+use anyhow::{Context as _, Error, Result, ensure};
+use benches::{Curve, Figure, Machine, Report, Section, Target};
 use front::project::Project;
 
-/// The page.
-const PAGE: &str = "src/engine/performance.md";
+/// The page for readers, and the file with the other measurements.
+const FILES: [&str; 2] = ["src/engine/performance.md", "code/benches/RESULTS.md"];
 
 /// The marker that opens the generated part of a section; the section's name follows.
 const BEGIN: &str = "<!-- measured: ";
 const END: &str = "<!-- end -->";
 
-/// Returns the page's name, its current text and its expected text.
-pub(crate) fn page(project: &Project) -> Result<(&'static str, String, String)> {
-    let found = fs::read_to_string(project.root().join(PAGE));
-    let found = found.context(PAGE)?.replace("\r\n", "\n");
+/// Returns each file's name, its current text and its expected text.
+pub(crate) fn files(project: &Project) -> Result<Vec<(&'static str, String, String)>> {
     let report = Report::read(&project.code().join("benches/results.json")).map_err(Error::msg)?;
-    let wanted = with_measured(&found, &report)?;
-    Ok((PAGE, found, wanted))
+    let (mut files, mut all) = (Vec::new(), String::new());
+    for name in FILES {
+        let found = fs::read_to_string(project.root().join(name));
+        let found = found.context(name)?.replace("\r\n", "\n");
+        let wanted = with_measured(&found, &report).context(name)?;
+        all += &found;
+        files.push((name, found, wanted));
+    }
+    shows_each_once(&all, &report).map(|()| files)
 }
 
-/// Replaces the tables between the markers in `text`. Fails unless each section of the report has its markers, and each
-/// pair of markers its section.
+/// Fails unless `text` has exactly one marker for each section of the report.
+fn shows_each_once(text: &str, report: &Report) -> Result<()> {
+    for name in report.0.keys() {
+        let marker = format!("{BEGIN}{name} -->");
+        let count = text.matches(&marker).count();
+        ensure!(count == 1, "{} need `{marker}` once, not {count} times", FILES.join(" and "));
+    }
+    Ok(())
+}
+
+/// Replaces the tables between the markers in `text`. Fails unless each pair of markers has its section in the report.
 fn with_measured(text: &str, report: &Report) -> Result<String> {
     let mut pieces = text.split(BEGIN);
     let mut page = pieces.next().unwrap_or_default().to_owned();
-    let mut shown = Vec::new();
     for piece in pieces {
-        let (name, rest) =
-            piece.split_once(" -->").with_context(|| format!("{PAGE}: a broken marker"))?;
-        let (_, after) = rest
-            .split_once(END)
-            .with_context(|| format!("{PAGE}: the end marker of {name} is missing"))?;
+        let (name, rest) = piece.split_once(" -->").context("a broken marker")?;
+        let (_, after) =
+            rest.split_once(END).with_context(|| format!("the end marker of {name} is missing"))?;
         let section = report.0.get(name).with_context(|| {
-            format!("{PAGE}: there is no measurement of {name}: see code/benches/README.md")
+            format!("there is no measurement of {name}: see code/benches/README.md")
         })?;
-        let _ = write!(page, "{BEGIN}{name} -->\n\n{}\n{END}{after}", measured(name, section));
-        shown.push(name);
+        let _ = write!(page, "{BEGIN}{name} -->\n\n{}\n{END}{after}", measured(section));
     }
-    match report.0.keys().find(|name| !shown.contains(&name.as_str())) {
-        Some(name) => Err(anyhow!("{PAGE}: {name} was measured, and is not on the page")),
-        None => Ok(page),
-    }
+    Ok(page)
 }
 
-/// Returns all tables and pictures from one run of a program.
-fn measured(name: &str, section: &Section) -> String {
+/// Returns all tables from one run of a program.
+fn measured(section: &Section) -> String {
     let Section { about, command, date, machine, figures, targets, curves } = section;
     let Machine { cpu, cores, os, rust } = machine;
-    let mut text = format!("{about}\n\n");
-    let tables: Vec<_> = figures.chunk_by(|a, b| a.runs.len() == b.runs.len()).map(table).collect();
-    text += &tables.join("\n");
-    text += &ratios(targets);
-    for (curve, index) in curves.iter().zip(1..) {
-        let _ = writeln!(text, "\n{}", plot::plot(&format!("{name}-{index}"), curve));
-    }
+    let tables = figures.chunk_by(|a, b| a.runs.len() == b.runs.len()).map(|it| table(it, targets));
+    let tables = tables.chain(curves.iter().map(growth)).collect::<Vec<_>>().join("\n");
     let cores = if *cores == 1 { "1 core".to_owned() } else { format!("{cores} cores") };
-    let _ =
-        writeln!(text, "\nMeasured on {date}: {cpu}, {cores}, {os}, {rust}. To measure it again:");
-    let _ = writeln!(text, "\n```console\n{command}\n```");
-    text
-}
-
-/// Returns a table of the ratios that the benchmark has computed, if any. Their limits are for maintainers, and are left out.
-fn ratios(targets: &[Target]) -> String {
-    let row = |Target { of, to, ratio, .. }: &Target| {
-        Some(format!("| {of} | {} | {} |\n", to.as_ref()?, number(*ratio)))
-    };
-    let rows: String = targets.iter().filter_map(row).collect();
-    let head =
-        "\n| this figure | divided by | ratio, taken round by round |\n| --- | --- | --: |\n";
-    if rows.is_empty() { rows } else { format!("{head}{rows}") }
+    format!(
+        "{about}\n\n{tables}\n<small>Measured on {date} ({cpu}, {cores}, {os}, {rust}) with `{command}`.</small>\n"
+    )
 }
 
 /// Returns a table of figures that have the same number of rounds. A single round has no median and no range.
-fn table(figures: &[Figure]) -> String {
-    let rounds = figures.first().map_or(0, |figure| figure.runs.len());
+fn table(figures: &[Figure], targets: &[Target]) -> String {
+    let Some(first) = figures.first() else { return String::new() };
+    let rounds = first.runs.len();
     // A unit that all figures share is named only once.
-    let (corner, column, rule) = match figures {
-        [first, ..] if figures.iter().all(|it| it.unit == first.unit) => {
-            (format!(" {}", first.unit), "", "")
-        }
-        _ => (String::new(), " |", " --- |"),
+    let shared = figures.iter().all(|it| it.unit == first.unit).then_some(&*first.unit);
+    let has_ratios = figures.iter().any(|it| !ratios(&it.name, targets).is_empty());
+    let row =
+        |cells: [&str; 3]| format!("| {} |\n", cells[..2 + usize::from(has_ratios)].join(" | "));
+    let head = match rounds {
+        1 => "measured once".to_owned(),
+        _ => format!("median of {rounds} (range)"),
     };
-    let mut text = match rounds {
-        1 => format!("|{corner} | measured once |{column}\n| --- | --: |{rule}\n"),
-        _ => format!(
-            "|{corner} | median of {rounds} rounds | lowest to highest |{column}\n| --- | --: | --: |{rule}\n"
-        ),
-    };
+    let mut text = row([shared.unwrap_or("figure"), &head, "ratio"]) + &row(["---"; 3]);
     for Figure { name, unit, median, runs } in figures {
         let lowest = number(runs.iter().copied().fold(f64::INFINITY, f64::min));
         let highest = number(runs.iter().copied().fold(0.0, f64::max));
-        let range = if rounds == 1 { String::new() } else { format!(" {lowest} to {highest} |") };
-        let unit = if column.is_empty() { String::new() } else { format!(" {unit} |") };
-        let _ = writeln!(text, "| {name} | {} |{range}{unit}", number(*median));
+        let range = if rounds == 1 { String::new() } else { format!(" ({lowest}–{highest})") };
+        let unit = if shared.is_some() { String::new() } else { format!(" {unit}") };
+        text += &row([name, &format!("{}{unit}{range}", number(*median)), &ratios(name, targets)]);
     }
     text
+}
+
+/// Returns the ratios of a figure to others. Their names lose the workload after the comma if it is the figure's own.
+fn ratios(name: &str, targets: &[Target]) -> String {
+    let workload = name.find(", ").map_or("", |at| &name[at..]);
+    let ratio = |Target { of, to, ratio, .. }: &Target| {
+        let to = to.as_deref().filter(|_| of == name)?;
+        Some(format!("{} × {}", number(*ratio), to.strip_suffix(workload).unwrap_or(to)))
+    };
+    targets.iter().filter_map(ratio).collect::<Vec<_>>().join("; ")
+}
+
+/// Returns a table of the points of a curve, below its fitted exponent.
+fn growth(Curve { name, x, y, points, exponent }: &Curve) -> String {
+    let (xs, ys): (Vec<_>, Vec<_>) = points.iter().map(|it| (number(it.0), number(it.1))).unzip();
+    let (xs, ys, rule) = (xs.join(" | "), ys.join(" | "), " --: |".repeat(points.len()));
+    format!("{name} (exponent {exponent}):\n\n| {x} | {xs} |\n| --- |{rule}\n| {y} | {ys} |\n")
 }
 
 /// Formats a number with its digits in groups of three.
@@ -121,8 +124,8 @@ fn number(value: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use benches::Wanted;
     use benches::machine::date;
-    use benches::{Curve, Wanted};
 
     fn report() -> Report {
         let figures = vec![
@@ -141,26 +144,21 @@ mod tests {
         let page = with_measured(text, &report()).unwrap();
         assert!(page.starts_with("a\n<!-- measured: work -->\n\nWork.\n"), "{page}");
         assert!(page.ends_with("\n<!-- end -->\nb\n") && !page.contains("old"));
-        assert!(
-            page.contains("| ours | 2,000 | 1,000 to 3,000 |\n") && page.contains("| ns | median"),
-            "{page}"
-        );
-        assert!(page.contains("| ours | theirs | 2 |") && !page.contains("1.5"), "{page}");
+        assert!(page.contains("| ours | 2,000 (1,000–3,000) | 2 × theirs |\n"), "{page}");
+        assert!(page.contains("| ns | median") && !page.contains("1.5"), "{page}");
+        assert!(page.contains("(exponent 1):\n\n| n | 1 | 100 |\n"), "{page}");
         assert_eq!(with_measured(&page, &report()).unwrap(), page, "writing again");
     }
 
     #[test]
     fn each_table_states_its_rounds_and_one_round_has_no_median_or_range() {
         let figures = [vec![3.0, 1.0, 2.0], vec![18.9]].map(|runs| Figure::new("wait", "s", runs));
-        let text = measured("work", &Section::new("Work.", "cargo bench", figures.into()));
+        let text = measured(&Section::new("Work.", "cargo bench", figures.into()));
         let (several, once) = text.split_once("\n\n| s | measured once |\n").unwrap();
-        assert!(
-            several.contains("median of 3 rounds") && several.contains("| 2 | 1 to 3 |"),
-            "{text}"
-        );
-        assert!(once.starts_with("| --- | --: |\n| wait | 18.9 |\n"), "{text}");
-        let mixed = table(&["s", "MB"].map(|unit| Figure::new("wait", unit, vec![1.0])));
-        assert!(mixed.ends_with("| wait | 1 | s |\n| wait | 1 | MB |\n"), "{mixed}");
+        assert!(several.contains("median of 3") && several.contains("| 2 (1–3) |"), "{text}");
+        assert!(once.starts_with("| --- | --- |\n| wait | 18.9 |\n"), "{text}");
+        let mixed = table(&["s", "MB"].map(|unit| Figure::new("wait", unit, vec![1.0])), &[]);
+        assert!(mixed.ends_with("| wait | 1 s |\n| wait | 1 MB |\n"), "{mixed}");
     }
 
     #[test]
@@ -176,12 +174,25 @@ mod tests {
     #[test]
     fn what_nobody_measured_and_what_nobody_shows_is_refused() {
         let refused = |text: &str| with_measured(text, &report()).unwrap_err().to_string();
-        assert!(refused("").contains("work was measured, and is not on the page"));
+        let shown = |times| shows_each_once(&"<!-- measured: work -->".repeat(times), &report());
+        assert_eq!([0, 1, 2].map(|times| shown(times).is_ok()), [false, true, false]);
         assert!(
             refused("<!-- measured: play --><!-- end -->")
                 .contains("there is no measurement of play")
         );
         assert!(refused("<!-- measured: work -->").contains("the end marker of work is missing"));
+    }
+
+    #[test]
+    fn the_page_keeps_the_anchors_of_its_released_headings() {
+        let released = "how-fast-and-compared-with-what a-message-in-the-simulator whole-runs a-history-judged \
+            long-histories how-costs-grow the-model-checker raft a-text-replayed search how-long-a-reader-waits \
+            how-long-it-takes-to-be-graded grading-python";
+        let project = Project::find().unwrap();
+        let ids = notes::page::Page::read(&project, &project.root().join(FILES[0])).unwrap().ids();
+        for id in released.split(' ') {
+            assert!(ids.iter().any(|it| it == id), "{id}");
+        }
     }
 
     #[test]

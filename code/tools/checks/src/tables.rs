@@ -1,5 +1,5 @@
 //! The committed files with generated text: the tables in README.md, CONTRIBUTING.md, the introduction, the glossary and
-//! the page on performance, the names of the cards, and the steps of the builders' projects.
+//! the files of measurements, the names of the cards, and the steps of the builders' projects.
 //!
 //! The built notebook gets its tables from the preprocessor. So in a notebook with an owner's work, the course's files
 //! are neither rewritten nor checked, and only the names of the owner's cards are stored.
@@ -111,7 +111,7 @@ pub(crate) fn has_own_rows(project: &Project) -> Result<bool> {
 /// Reads the course's files with generated text, and generates that text again.
 fn compare(project: &Project) -> Result<Vec<File>> {
     let mut files = course_tables(project)?;
-    files.push(measurements(project)?);
+    files.extend(performance::files(project)?.into_iter().map(measurements));
     let (name, wanted, is_outdated) = cards::compare(project)?;
     files.push(File::whole(project, name, wanted, is_outdated)?);
     for (name, wanted) in templates::for_pages() {
@@ -132,11 +132,10 @@ fn course_tables(project: &Project) -> Result<Vec<File>> {
     FILES.into_iter().map(file).collect()
 }
 
-/// Returns the page on performance.
-fn measurements(project: &Project) -> Result<File> {
-    let (name, found, measured) = performance::page(project)?;
+/// Compares a file of measurements with its expected text.
+fn measurements((name, found, measured): (&str, String, String)) -> File {
     let measured = generated::blocks(&measured);
-    Ok(File::with_blocks(name, found, |block| {
+    File::with_blocks(name, found, |block| {
         measured.iter().find(|new| new.name == block.name).map(|new| new.text.to_owned())
-    }))
+    })
 }
