@@ -1,29 +1,85 @@
 // @ts-check
-// Puts lessons before the pages for builders, which repeat the names of algorithms in their short headings. A section whose
-// title has the words comes first of all. Words in -ise and -ize are found in either spelling.
+// Ranks the results of mdBook's search, and takes their excerpts from the prose that `pages/src/prose.rs` has collected. Words in -ise
+// and -ize are found in either spelling.
 
 (() => {
+    /** @typedef {{ paragraphs: string[], terms: [name: string, meaning: string][] }} Prose */
+    /** @typedef {{ ref: string, score: number, doc: { title: string, body: string } }} Result */
     const { elasticlunr, search } = /** @type {any} */ (window);
-    if (!elasticlunr) return;
+    const bar = document.getElementById("mdbook-searchbar");
+    if (!elasticlunr || !(bar instanceof HTMLInputElement)) return;
     const index = elasticlunr.Index.prototype;
     const find = index.search;
-    /** The factor by which results in lessons are boosted. */
+    /** The factor by which results in lessons are boosted, because the manuals repeat the names of algorithms in short headings. */
     const LESSON = 1.7;
     /** Returns a text with -ise or with -ize throughout. @param {string} text @param {"s" | "z"} letter */
     const spelled = (text, letter) => text.toLowerCase().replace(/(\w{3}i)[sz](?=[aei]|\b)/g, `$1${letter}`);
+    /** Returns the stems of the words that the index does not ignore. @param {string} text @returns {string[]} */
+    const stems = (text) => spelled(text, "z").split(/[^\p{L}\d_]+/u).filter(elasticlunr.stopWordFilter).map(elasticlunr.stemmer);
+
+    /** The sections of the course's pages, by address and id. @type {Record<string, Record<string, Prose>>} */
+    let pages = {};
+    const script = Object.assign(document.createElement("script"), { src: `${path_to_root}bundles/prose.js` });
+    script.addEventListener("load", () => {
+        pages = /** @type {any} */ (window).notebookProse;
+        if (!bar.value) return;
+        // The index may have arrived first, and mdBook searches again only if the query has changed.
+        for (const value of [`${bar.value} .`, bar.value]) {
+            bar.value = value;
+            bar.dispatchEvent(new KeyboardEvent("keyup"));
+        }
+    });
+    const load = () => script.isConnected || document.head.append(script);
+    bar.addEventListener("focus", load);
+
+    /** Returns a text from the start of its best sentence, as long as mdBook shows it. @param {string[]} paragraphs @param {(text: string) => number} fit */
+    const excerpt = (paragraphs, fit) => {
+        const sentences = paragraphs.flatMap((text) => text.split(/(?<=[.?!]) /));
+        const fits = sentences.map(fit);
+        const words = sentences.slice(fits.indexOf(Math.max(...fits))).join(" ").split(" ");
+        const length = search.results_options.teaser_word_count;
+        const start = Math.max(0, words.findIndex(fit) + 5 - length);
+        return `${start > 0 ? "…" : ""}${words.slice(start, start + length).join(" ")}${words.length > start + length ? "…" : ""}`;
+    };
+
+    /** Returns a result with its rank, which counts before its score, and with its excerpt. @param {Result} result @param {string[]} words */
+    const judged = ({ ref, score, doc }, words) => {
+        const [page, id] = search.doc_urls[ref].split("#");
+        const prose = pages[page]?.[id];
+        // A stem may end in an i where the word has a y.
+        const patterns = words.map((word) => new RegExp(`(?<!\\p{L})${word.replace(/i$/, "[iy]").replaceAll("iz", "i[sz]")}`, "iu"));
+        const fit = (/** @type {string} */ text) => patterns.filter((pattern) => pattern.test(text)).length;
+        const hasAll = (/** @type {string} */ text) => fit(text) === words.length;
+        const exact = prose?.terms.find(([name]) => stems(name).join() === words.join());
+        const term = exact ?? prose?.terms.find(([name]) => hasAll(name));
+        const isLesson = /^ch\d/.test(page);
+        const rank = [
+            exact && isLesson,
+            /^\d+\.\d+ /.test(doc.title) && hasAll(doc.title),
+            /^\d+\.\d/.test(doc.title) && hasAll(doc.title),
+            term,
+            !prose || prose.paragraphs.some((text) => hasAll(text) || hasAll(doc.title)),
+            // The words are far apart, or occur only in code or pictures.
+            true,
+        ].findIndex(Boolean);
+        // A section whose title matches is quoted from its opening.
+        const paragraphs = term ? [term.join(": ")] : prose?.paragraphs.slice(0, hasAll(doc.title) ? 1 : undefined);
+        return {
+            ref,
+            rank,
+            score: isLesson ? LESSON * score : score,
+            // mdBook reads this only for the results that it shows.
+            get doc() { return paragraphs ? { ...doc, body: excerpt(paragraphs, fit) } : doc; },
+        };
+    };
+
     index.search = function (/** @type {string} */ query, /** @type {unknown} */ options) {
-        const words = spelled(query, "s").split(/\s+/);
-        /** @type {{ ref: string, score: number }[]} */
+        load();
+        const words = stems(query);
+        /** @type {Result[]} */
         const found = [...new Set([query, spelled(query, "s"), spelled(query, "z")])].flatMap((text) => find.call(this, text, options));
         // Of the scores that a place gets for different spellings, the best one counts.
         const results = [...new Map(found.sort((a, b) => a.score - b.score).map((result) => [result.ref, result])).values()];
-        const weight = (/** @type {{ ref: string, score: number }} */ { ref, score }) => (/^ch\d/.test(search.doc_urls[ref]) ? LESSON * score : score);
-        /** Returns 2 for the title of a section that has all the words, and 1 for that of a further page of a section. */
-        const rank = (/** @type {{ ref: string }} */ { ref }) => {
-            const title = spelled(this.documentStore.getDoc(ref).title, "s");
-            if (!words.every((word) => title.includes(word))) return 0;
-            return /^\d+\.\d+ /.test(title) ? 2 : Number(/^\d+\.\d/.test(title));
-        };
-        return results.sort((a, b) => rank(b) - rank(a) || weight(b) - weight(a));
+        return results.map((result) => judged(result, words)).sort((a, b) => a.rank - b.rank || b.score - a.score);
     };
 })();

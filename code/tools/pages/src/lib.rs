@@ -22,6 +22,7 @@ pub mod outline;
 pub mod page_test;
 pub mod preprocess;
 pub mod previews;
+mod prose;
 pub mod python;
 pub mod runs;
 pub mod settings;

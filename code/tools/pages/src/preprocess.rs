@@ -19,7 +19,7 @@ use crate::beside::{self, Files};
 use crate::outline::{self, Outline};
 use crate::settings::Settings;
 use crate::steps::Steps;
-use crate::{cards, chapters, dialects, previews, python, runs, solutions};
+use crate::{cards, chapters, dialects, previews, prose, python, runs, solutions};
 pub use partial::ONLY;
 use partial::is_wanted;
 
@@ -125,6 +125,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let all = keys[ONLY].is_null();
     if all {
         files.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
+        files.insert(prose::FILE.into(), prose::script(&outline)?.into_bytes());
     } else {
         partial::leave_out_the_rest(book, config)?;
     }
