@@ -21,7 +21,10 @@ class Review {
         /** The state of the current question when it was asked, as JSON. @type {string | undefined} */
         this.before = undefined;
         this.keeping = make("div", { class: "review-keeping" });
-        fill(root, this.box, this.message, this.keeping, this.footer());
+        /** The chapter that the reader has picked, until its questions are answered. @type {string | null} */
+        this.chapter = null;
+        this.chapters = make("div", { class: "review-chapters" });
+        fill(root, this.box, this.message, this.chapters, this.keeping, this.footer());
         addEventListener("notebook-progress", () => this.showKeeping());
         this.showKeeping();
         // A reader comes back to a page that was left open.
@@ -45,9 +48,13 @@ class Review {
         this.timer = 0;
         const progress = notebookProgress.get();
         const now = Date.now();
-        const due = this.schedule.due(this.items, progress, now);
+        const picked = this.chapter ? this.openIn(this.chapter, progress) : [];
+        if (picked.length === 0) this.chapter = null;
+        const due = this.chapter ? picked : this.schedule.due(this.items, progress, now);
         const next = this.schedule.next(this.items, progress, now);
         if (progress.next !== next) notebookProgress.set((progress) => { progress.next = next; });
+        this.box.hidden = due.length === 0 && next === null;
+        this.showChapters(progress);
         if (due.length === 0) return this.rest(next);
         const [item] = due;
         this.before = JSON.stringify(progress.cards[item.id]);
@@ -58,12 +65,33 @@ class Review {
         if (this.box.getBoundingClientRect().top < 0) this.box.scrollIntoView();
     }
 
+    /** Returns the questions of a chapter that are new or due, even on unread pages. @param {string} chapter @param {Progress} progress */
+    openIn(chapter, { cards }) {
+        const pages = notebookCards.sections.filter((section) => section.chapter === chapter).flatMap(({ pages }) => pages);
+        return this.items.filter(({ id, page }) => pages.includes(`${page}.html`) && (!(id in cards) || this.schedule.when(cards[id]) <= Date.now()));
+    }
+
+    /** Offers the chapters that have questions to ask. @param {Progress} progress */
+    showChapters(progress) {
+        const pick = async (/** @type {string} */ chapter) => {
+            this.chapter = chapter === this.chapter ? null : chapter;
+            await this.go();
+            (this.box.querySelector("button") ?? this.chapters.querySelector("button"))?.focus();
+        };
+        const buttons = [...new Set(notebookCards.sections.flatMap(({ chapter }) => chapter ?? []))].flatMap((chapter) => {
+            const count = this.openIn(chapter, progress).length;
+            return count === 0 ? [] : make("button", { type: "button", class: "lab-button", "aria-pressed": chapter === this.chapter, click: () => pick(chapter) },
+                chapter, make("small", {}, `${count} ${count === 1 ? "question" : "questions"}`));
+        });
+        this.chapters.hidden = buttons.length === 0;
+        fill(this.chapters, make("p", {}, make("strong", {}, this.box.hidden ? "Pick a chapter to begin." : "Pick a chapter."), " Answering a question marks its section as read."),
+            make("div", { role: "group", "aria-label": "Chapters" }, ...buttons));
+    }
+
     /** Shows that no question is due, and schedules the next check. @param {number | null} next */
     rest(next) {
         const done = this.asked > 0 ? `That is all for now: ${this.asked} ${this.asked === 1 ? "answer" : "answers"}. ` : "";
-        const text = next === null
-            ? "There is nothing to ask yet. When you have read a section to its end, its questions come here. Have you read it on paper? Then tick the box below its questions."
-            : `${done}The next question comes in ${reviewSpan(next - Date.now())}.`;
+        const text = next === null ? "" : `${done}The next question comes in ${reviewSpan(next - Date.now())}.`;
         const { cards, read } = notebookProgress.get();
         const unasked = this.items.filter(({ id, page }) => page in read && !(id in cards)).length;
         const more = () => {
@@ -114,7 +142,8 @@ class Review {
         fill(this.box, left, make("p", { role: "status" }, "Generating a new run …"));
         try {
             const task = await freshTask(fresh);
-            this.choose(left, item, fresh, task);
+            // The reader may have picked another chapter meanwhile.
+            if (left.isConnected) this.choose(left, item, fresh, task);
         } catch (error) {
             const why = error instanceof Error ? error.message : String(error);
             fill(this.box, left, make("p", {}, `The run for this question could not be generated: ${why}.`), button("Ask me another time", () => this.answer(item, 3)));
@@ -157,22 +186,27 @@ class Review {
     }
 
     /** Creates the grading buttons, each labelled with the time until the question returns. @param {Item} item @param {number} [from] @param {number} [to] */
-    grades({ id }, from = 1, to = 4) {
+    grades({ id, page }, from = 1, to = 4) {
         const now = Date.now();
         const after = this.schedule.after(notebookProgress.get().cards[id], now);
         const grades = REVIEW_GRADES.filter(([grade]) => grade >= from && grade <= to);
         return make("div", { class: "review-row", role: "group", "aria-label": "How well did you know it?" }, ...grades.map(([grade, name]) =>
-            make("button", { type: "button", class: "lab-button", "data-grade": grade, click: () => this.answer({ id }, grade) },
+            make("button", { type: "button", class: "lab-button", "data-grade": grade, click: () => this.answer({ id, page }, grade) },
                 from === to ? "Continue" : name, make("small", {}, `again in ${reviewSpan(this.schedule.when(after[grade]) - now)}`))));
     }
 
-    /** @param {{ id: string }} item @param {number} grade */
-    answer({ id }, grade) {
+    /** @param {Item} item @param {number} grade */
+    answer({ id, page }, grade) {
         const now = Date.now();
         const isOpen = JSON.stringify(notebookProgress.get().cards[id]) === this.before;
         if (isOpen) {
             this.asked += 1;
-            notebookProgress.set(({ cards }) => { cards[id] = this.schedule.after(cards[id], now)[grade]; });
+            notebookProgress.set(({ cards, read, begun }) => {
+                cards[id] = this.schedule.after(cards[id], now)[grade];
+                // Only the questions of pages that were read are repeated.
+                read[page] ??= now;
+                delete begun[page];
+            });
             notebookProgress.protect();
         }
         fill(this.message, isOpen ? "" : "You have already answered that question in another tab, so only the first answer counts.");
@@ -187,6 +221,7 @@ class Review {
             if (!confirm("Delete the record of the sections you have read, the exercises you have solved and your answers in the review?")) return;
             notebookProgress.set((progress) => Object.assign(progress, notebookProgress.nothing()));
             this.asked = 0;
+            this.chapter = null;
             say("Your progress has been deleted, except for the challenges that you have solved in the live labs, and your drafts in Python.");
             void this.go();
         };

@@ -29,7 +29,7 @@ interface Known {
 
 declare const notebookCards: {
     version: number;
-    sections: { id: string; title: string; pages: string[] }[];
+    sections: { id: string; title: string; pages: string[]; chapter: string | null }[];
     cards: Card[];
 };
 

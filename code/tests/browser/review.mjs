@@ -140,7 +140,7 @@ async function answerAll(page, grade) {
     const box = page.locator(".review-box");
     const asked = new Set();
     const show = box.getByRole("button", { name: "Show the answer" });
-    const rest = box.getByText(/The next question comes in|There is nothing to ask yet/);
+    const rest = page.getByText(/The next question comes in|Pick a chapter to begin/);
     for (let i = 0; i < 50; i += 1) {
         await show.or(rest).waitFor();
         if (await rest.isVisible()) return [...asked];
@@ -198,6 +198,22 @@ export async function testReview({ open, test, each, barriers }) {
                 assert.ok(gaps.every((gap, i) => i === 0 || gap > gaps[i - 1]), `${question}: ${own}`);
             }
         }
+        assert.deepEqual(troubles, []);
+    });
+
+    await test("review: a newcomer picks a chapter, and its questions return", async () => {
+        const { page, troubles } = await open("review");
+        await page.clock.setFixedTime(START);
+        await page.getByRole("button", { name: "6. Consensus" }).click();
+        assert.match(await page.locator(".review-left").innerText(), /^6\.1 /);
+        assert.deepEqual((await remembered(page))?.read ?? {}, {}, "looking marks nothing as read");
+        await page.getByRole("button", { name: "1. Introduction" }).press("Enter");
+        assert.equal(await page.locator(":focus").innerText(), "Show the answer");
+        const asked = await answerAll(page, () => "Good");
+        assert.deepEqual(Object.keys((await remembered(page)).read).map((path) => path.split(/[/-]/)[2]), ["1.1", "1.2", "1.3"]);
+        await page.clock.setFixedTime(START + 30 * DAY);
+        await page.reload();
+        await page.getByText(`${asked.length} questions left`).waitFor();
         assert.deepEqual(troubles, []);
     });
 
@@ -306,7 +322,7 @@ export async function testReview({ open, test, each, barriers }) {
     await each(["fresh-fifo-delivered", "fresh-lamport", "fresh-vectors", "fresh-vector-timestamp", "fresh-dependencies"], (id) =>
         test(`review: ${id} circles the event that it asks about, and its answer is for that event`, async () => {
             const { page } = await open("review");
-            await page.locator(".review-box").waitFor();
+            await page.locator(".review-chapters").waitFor();
             const tasks = await page.evaluate(circled, id);
             assert.ok(tasks.length >= 5, `${tasks.length} questions`);
             const solve = FRESH.find(([other]) => other === id)?.[2];
@@ -408,7 +424,7 @@ export async function testReview({ open, test, each, barriers }) {
         await page.locator("#mdbook-sidebar a.active .progress-mark").waitFor();
         await page.getByText("This browser does not store your progress").waitFor();
         await visit(page, "review");
-        await page.getByText("There is nothing to ask yet").waitFor();
+        await page.getByText("Pick a chapter to begin").waitFor();
         await page.getByText("This browser does not store your progress").waitFor();
         assert.deepEqual(troubles.filter((trouble) => !/blocked/.test(trouble)), []);
     });

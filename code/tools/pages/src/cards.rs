@@ -168,7 +168,9 @@ pub(crate) fn script(outline: &Outline<'_>) -> Result<String> {
     let sections = chapters.iter().flat_map(|chapter| &chapter.sections);
     let sections = sections.chain(others.iter().filter(has_cards)).map(|section| {
         let pages = section.pages().into_iter().map(address).collect::<Vec<_>>();
-        json!({ "id": section.id, "title": section.title, "pages": pages })
+        let chapter = chapters.iter().find(|it| it.sections.iter().any(|s| s.page == section.page));
+        let chapter = chapter.map(|it| format!("{}. {}", it.number, it.title));
+        json!({ "id": section.id, "title": section.title, "pages": pages, "chapter": chapter })
     });
     let (sections, cards) =
         (Value::from_iter(sections), Value::from_iter(cards.iter().map(to_json)));
