@@ -1,6 +1,6 @@
 // @ts-check
-// Folds the chapters below the second heading of the sidebar, which come after the course. The chapter of the current page stays
-// open. mdBook's own folding treats all chapters alike, and cannot be reached by keyboard.
+// Arranges the sidebar so that the whole course is in view: all chapters but the current one are folded, and Review and Glossary follow
+// the course. mdBook's own folding cannot be reached by keyboard, and SUMMARY.md allows pages without numbers only at its ends.
 
 (() => {
     const box = document.querySelector(".sidebar-scrollbox");
@@ -9,14 +9,25 @@
     const place = () => current?.getBoundingClientRect().top ?? 0;
     const before = place();
 
-    for (const title of box.querySelectorAll(".part-title ~ .part-title ~ li:has(> .section) > .chapter-link-wrapper > span")) {
+    /** The entries of each part, beginning with its title. @type {Element[][]} */
+    const parts = [];
+    for (const entry of box.querySelectorAll(".chapter > li")) {
+        if (entry.matches(".part-title")) parts.push([]);
+        parts.at(-1)?.push(entry);
+    }
+    const [course, study] = ["The course", "Study and reference"].map((name) => parts.find(([title]) => title.textContent === name));
+    course?.at(-1)?.after(...study ?? []);
+
+    for (const title of box.querySelectorAll(".chapter > li:has(> .section) > .chapter-link-wrapper > :first-child")) {
         const chapter = title.closest("li");
         if (!chapter) continue;
         const button = document.createElement("button");
         button.type = "button";
         button.className = "fold";
-        title.replaceWith(button);
-        button.append(title);
+        title.after(button);
+        // A chapter with a page of its own keeps its link.
+        if (title.matches("a")) button.setAttribute("aria-label", `Sections of ${title.textContent}`);
+        else button.append(title);
         const show = (/** @type {boolean} */ isOpen) => {
             chapter.classList.toggle("expanded", isOpen);
             button.setAttribute("aria-expanded", String(isOpen));
