@@ -11,10 +11,10 @@ const PREVIEW = `
     .gallery a > :not(svg), .gallery li:is(:nth-child(-n + 9):nth-child(even), :nth-child(n + 18), :nth-child(15)) { display: none !important; }
     .page-wrapper { margin: 0 !important; transition: none !important; }
     .content main { max-width: 1080px !important; }
-    .content main > h1 { margin-top: 64px !important; font-size: 70px !important; }
-    .content .lede > p { font-size: 28px !important; }
+    .content main > h1 { max-width: none !important; margin-top: 64px !important; font-size: 70px !important; }
+    .content .lede > p { max-width: none !important; font-size: 28px !important; }
     .content ul.gallery { grid-template-columns: repeat(6, 1fr) !important; margin-top: 40px !important; }
-    .gallery svg { margin: 0 !important; padding: 16px 8px !important; }`;
+    .gallery svg { max-height: none !important; margin: 0 !important; padding: 16px 8px !important; }`;
 
 const folder = process.argv[2];
 if (!folder) {
@@ -24,7 +24,7 @@ if (!folder) {
 const inRepository = (/** @type {string} */ path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 const browser = await launch("screenshots");
-const page = await browser.newPage({ viewport: { width: 1280, height: 1310 }, colorScheme: "light" });
+const page = await browser.newPage({ viewport: { width: 1280, height: 1400 }, colorScheme: "light" });
 await page.goto(pathToFileURL(resolve(folder, "index.html")).href);
 // The shop plays by itself, until it shows its result.
 await page.locator("#start output", { hasText: "paid twice" }).waitFor({ timeout: 120_000 });

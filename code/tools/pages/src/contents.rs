@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use front::course::{ALGORITHMS, Algorithm, Chapter, Course, Exercise, RUNS, Section, lessons_of};
+use front::course::{ALGORITHMS, Algorithm, Chapter, Course, Exercise, Section};
 
 use crate::glossary::Terms;
 use crate::{cards, editions, glossary};
@@ -40,28 +40,15 @@ pub fn link(text: &str, base: &str, page: &str, id: &str) -> String {
     format!("[{}]({base}{page}{}{id})", cell(text), if id.is_empty() { "" } else { "#" })
 }
 
-/// Returns the table of the chapters, with counts of their contents.
+/// Returns the table of the chapters, with their sections and topics.
 fn chapters(course: &Course, base: &str) -> String {
-    let mut table = String::from(
-        "| No. | Chapter | Sections | Topics | Algorithms | Runs | Exercises |\n\
-         | --: | --- | --- | --- | --- | --- | --- |\n",
-    );
-    let of_algorithms: Vec<_> = ALGORITHMS.iter().map(Algorithm::page).collect();
-    let of_runs: Vec<_> = RUNS.iter().map(|run| lessons_of(run.section).first().copied()).collect();
-    for chapter in &course.chapters {
-        let Chapter { number, title, topics, sections, .. } = chapter;
-        let pages = chapter.pages();
-        let has = |page: Option<&str>| page.is_some_and(|page| pages.contains(&page));
+    let mut table =
+        String::from("| No. | Chapter | Sections | Topics |\n| --: | --- | --- | --- |\n");
+    for Chapter { number, title, topics, sections, .. } in &course.chapters {
         let links: Vec<_> =
             sections.iter().map(|it| link(it.label(), base, &it.page, "")).collect();
-        let [algorithms, runs] =
-            [&of_algorithms, &of_runs].map(|all| all.iter().filter(|it| has(**it)).count());
-        let exercises = course.exercises.all.iter().filter(|it| has(Some(&it.page))).count();
         let (title, topics, links) = (cell(title), cell(topics), links.join(", "));
-        let _ = writeln!(
-            table,
-            "| {number} | {title} | {links} | {topics} | {algorithms} | {runs} | {exercises} |",
-        );
+        let _ = writeln!(table, "| {number} | {title} | {links} | {topics} |");
     }
     table
 }
