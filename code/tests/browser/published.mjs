@@ -8,6 +8,7 @@ import { createServer } from "node:http";
 import { basename, dirname, extname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { startPlayground } from "./playground.mjs";
+import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
 import { testReviewFromDisk } from "./review.mjs";
 
@@ -118,6 +119,7 @@ export async function testPublished({ root, all, browser, test }) {
             if ((await editor.count()) === 0) continue;
             await test(`published: ${path}, snippet ${i + 1} runs after an edit`, async () => {
                 playground.used.length = 0;
+                await editorIn(snippet);
                 await editor.evaluate((element) => {
                     const editor = /** @type {any} */ (window).ace.edit(element);
                     editor.setValue(`${editor.getValue()}\n// edited`, -1);
@@ -145,6 +147,7 @@ export async function testPublished({ root, all, browser, test }) {
             snippet.locator("code.editable").evaluate((element, code) => {
                 /** @type {any} */ (window).ace.edit(element).setValue(code, -1);
             }, code);
+        await editorIn(snippet);
         await edit("fn main() { loop { std::hint::spin_loop(); } }");
         assert.match((await press(snippet)).text, /^The Rust Playground gave up: it has 10 s/);
         await edit(`fn main() {}\n// ${"x".repeat(1 << 20)}`);
