@@ -95,7 +95,7 @@
                 void open(/** @type {HTMLElement} */ (target));
             }
         },
-        { rootMargin: "300px" },
+        { rootMargin: "800px 0px 300px" },
     );
     if (first) void open(first);
     boxes.forEach((box) => box !== first && near.observe(box));

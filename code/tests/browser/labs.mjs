@@ -421,10 +421,10 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.ok(Math.abs(names - top) < 3, `the names are ${names - top} pixels from the top`);
         assert.ok(last <= bottom + 2 && last > top, `the last event is at ${last}, and the box ends at ${bottom}`);
     };
-    special["a lab moves when the reader arrives, and offers only Play and More"] = async () => {
+    special["a lab moves when the reader arrives, and offers only Break it, Play and More"] = async () => {
         const visitor = await Visitor.arrive((await open(LINKS)).page, "fifo-link");
         await visitor.sees(".lab-told", /delivers/);
-        assert.match((await visitor.box.locator("button:visible, select:visible").allInnerTexts()).join(), /^\S+ (Pause|Replay),More$/);
+        assert.match((await visitor.box.locator("button:visible, select:visible").allInnerTexts()).join(), /^Break it,\S+ (Pause|Replay),More$/);
     };
     special["with reduced motion, a lab opens at the end of its run"] = async () => {
         const { box } = await Visitor.arrive((await open(LINKS, { reducedMotion: "reduce" })).page, "fifo-link");

@@ -174,7 +174,7 @@ class LabLifelines {
         if (isOver && !receipt) return [labLine(path, "bad", { "stroke-dasharray": "3 4" }), labLine(`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, "bad", { "stroke-width": 2.5 })];
         const line = labLine(path, "packet");
         if (isOver) {
-            const tag = isStamped && (time.length === 1 || receipt === focus) && this.tag([0.3, 0.5, 0.7].map(point), time);
+            const tag = isStamped && (time.length === 1 || receipt === focus) && this.tag([0.55, 0.3, 0.7].map(point), time);
             return [draw("g", {}, line, labArrow(nearX, nearY, x, y, "packet")), ...(tag ? [tag] : [])];
         }
         const dot = draw("circle", { cx: x, cy: y, r: 7, fill: labColour("packet"), stroke: "transparent", "stroke-width": 18 });

@@ -26,7 +26,7 @@ function labRaftStory() {
     const steps = [
         [0, 601, "Three nodes need a leader. Each ring is a timer: C’s random timer expires first, so C starts term 1 and asks for votes."],
         [601, 618, "Each node has one vote per term. A and B vote for C, which leads as soon as it has a majority: two votes of three."],
-        [618, 646, "A forwards the message a1 to the leader C, which appends it and copies it to both followers. Pale entries are uncommitted."],
+        [618, 646, "A forwards the message a1 to the leader C, which appends it and copies it to both followers. Faint entries are uncommitted."],
         [646, 830, "A majority has stored a1, so C commits it: the entry is now final. C’s next heartbeat tells the followers, which deliver a1 too."],
         [895, 917, "A partition cuts C off: it still appends m1, a new message, but cannot commit it without a majority."],
         [1420, 1470, "A hears no more heartbeats and wins term 2 with B’s vote, while C still believes that it leads."],
