@@ -232,7 +232,7 @@
             box.replaceChildren(svg, this.sheet);
             box.removeAttribute("tabindex");
             box.before(help);
-            figure.append(element("p", { class: "stamps-bar" }, button, this.status));
+            (figure.querySelector("figcaption") ?? box).after(element("p", { class: "stamps-bar" }, button, this.status));
             figure.classList.add("stamps");
             // On the button, mdBook would take an arrow key to mean that the page should be turned.
             button.addEventListener("keydown", (event) => event.stopPropagation());

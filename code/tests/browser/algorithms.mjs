@@ -53,7 +53,7 @@ export async function testAlgorithms({ open, test, barriers }) {
             assert.ok(await page.locator("code.pseudocode").evaluate((it) => it.scrollWidth <= it.clientWidth), "long lines wrap");
             assert.equal(await page.locator(".pseudo-handler").first().innerText(), "initially");
             await page.goto(new URL("ch02-models/2.2-byzantine-generals.html", page.url()).href);
-            const marks = await page.locator(".beyond").evaluateAll((all) =>
+            const marks = await page.locator(".beyond:not(details), details.beyond > summary").evaluateAll((all) =>
                 all.map((it) => ["::before", "::after"].map((part) => getComputedStyle(it, part).content).join()));
             assert.ok(marks.length > 0 && marks.every((mark) => mark.includes("beyond the course")), String(marks));
         });

@@ -114,6 +114,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
         assert.deepEqual(tops.slice(1, 3), [tops[0], tops[0]]);
         const colours = await page.locator("main :not(a, a *, .run *)").evaluateAll((all) => all.map((one) => getComputedStyle(one).color));
         assert.ok(!colours.includes(await style(page, "main p > a", "color")));
+        await page.goto(new URL(`../${LESSON}.html`, page.url()).href);
         assert.notEqual(await style(page, "td > strong", "color"), await style(page, "td:text-is('timing')", "color"));
     });
 

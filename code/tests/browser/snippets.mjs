@@ -15,7 +15,7 @@ export async function editorIn(snippet) {
 async function texts(page) {
     await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
     await editorIn(page.locator(".playground:has(code.editable)").first());
-    return page.evaluate(() => window.editors.map((editor) => editor.getValue()));
+    return page.evaluate("editors.map((editor) => editor.getValue())");
 }
 
 /**
@@ -36,6 +36,7 @@ export async function testSnippets({ open, test, run }) {
         assert.equal(await height(), before);
         await page.locator("#mdbook-theme-light").dispatchEvent("click");
         await snippet.locator(".ace-dawn").waitFor();
+        await page.route("**/evaluate.json", (route) => route.fulfill({ json: { result: "ran" } }));
         await snippet.getByRole("textbox", { name: "Code, to edit and run" }).press("Control+Enter");
         await snippet.locator(".result").waitFor({ state: "attached" });
         assert.deepEqual(troubles, []);
@@ -75,7 +76,7 @@ export async function testSnippets({ open, test, run }) {
         await page.route("https://play.rust-lang.org/**", (route) =>
             route.fulfill({ json: { result: route.request().postDataJSON().edition, error: null } }),
         );
-        await page.evaluate(() => delete window.notebook.token);
+        await page.evaluate("delete window.notebook.token");
         assert.equal(await run(page, code), "2015");
     });
 

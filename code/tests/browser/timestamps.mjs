@@ -21,7 +21,7 @@ class Student {
     constructor(page, number) {
         this.page = page;
         this.answers = solution(number);
-        this.figure = page.locator(`#exercise-${number} ~ figure`).first();
+        this.figure = page.locator(`#exercise-${number} + .task > figure`).first();
         this.note = this.figure.locator(".stamps-note");
         this.status = this.figure.getByRole("status");
         this.solved = page.getByLabel(`I have solved exercise ${number}.`);
