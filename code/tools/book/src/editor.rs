@@ -6,8 +6,8 @@ use std::path::Path;
 use anyhow::{Context as _, Result};
 use notes::page::files_below;
 
-/// The prefixes of the editor's file names.
-const FILES: [&str; 5] = ["ace-", "mode-rust-", "editor-", "theme-dawn-", "theme-tomorrow_night-"];
+/// The names of the editor's files. A hash follows each, except under `cargo book serve`.
+const FILES: [&str; 5] = ["ace", "mode-rust", "editor", "theme-dawn", "theme-tomorrow_night"];
 
 const LOADER: &str = include_str!("editor.js");
 
@@ -25,21 +25,24 @@ pub(crate) fn defer(book: &Path) -> Result<()> {
 
 /// Returns the page without the editor's scripts, if it has them.
 fn deferred(html: &str) -> Option<String> {
-    let files: Vec<_> = html.lines().filter_map(file_of_editor).collect();
+    // A script in the text is an owner's, whatever its name.
+    let (text, foot) = html.split_at(html.rfind("</main>").unwrap_or(0));
+    let files: Vec<_> = foot.lines().filter_map(file_of_editor).collect();
     if files.is_empty() {
         return None;
     }
     let loader = format!("<script data-files=\"{}\">\n{LOADER}</script>\n", files.join(" "));
     let mut loader = html.contains(" editable").then_some(loader.as_str());
     let kept = |line| if file_of_editor(line).is_some() { loader.take() } else { Some(line) };
-    Some(html.split_inclusive('\n').filter_map(kept).collect())
+    Some([text].into_iter().chain(foot.split_inclusive('\n').filter_map(kept)).collect())
 }
 
 /// Returns the address of the script in a line, if it is part of the editor.
 fn file_of_editor(line: &str) -> Option<&str> {
     let (address, _) = line.trim_start().strip_prefix("<script src=\"")?.split_once('"')?;
     let file = address.trim_start_matches("../");
-    FILES.iter().any(|name| file.starts_with(name)).then_some(address)
+    let mut ends = FILES.iter().filter_map(|name| file.strip_prefix(name));
+    ends.any(|end| end.starts_with(['-', '.'])).then_some(address)
 }
 
 #[cfg(test)]
