@@ -199,7 +199,7 @@ fn replicas_that_agree_on_a_map_show_the_same_on_the_stage() {
     let last = |node| view.stages[0].scenes.iter().rfind(|scene| scene.node == node);
     let [a, b] = [0, 1].map(|node| last(node).expect("it is on the stage").has.clone());
     assert_eq!(a, b);
-    assert_eq!(a, ["time: b1", "title: a2"]);
+    assert_eq!(a, ["time: 11:00", "title: Lunch"]);
 }
 
 #[test]

@@ -73,6 +73,14 @@ pub(super) fn indications(played: &Played) -> impl Iterator<Item = (usize, NodeI
     })
 }
 
+/// Returns the requests, each with its record and its node.
+pub(super) fn requests(played: &Played) -> impl Iterator<Item = (usize, NodeId, Printed<'_>)> {
+    records(played).filter_map(|(index, record)| match &record.what {
+        What::Request { request, .. } => Some((index, record.node, Printed::parse(request).ok()?)),
+        _ => None,
+    })
+}
+
 /// Returns the changes of the nodes' states.
 pub(super) fn node_states(played: &Played) -> Vec<NodeState> {
     crate::views::stage::node_states(

@@ -1,6 +1,6 @@
 //! Chapter 5: quorums and registers.
 
-use super::observe::{down, down_since, indications, records};
+use super::observe::{down, down_since, indications, records, requests};
 use super::{Chapter, Goal, Lab, Zoo, all, asks, boards};
 use crate::catalogue::explore::QUORUMS;
 use crate::model::challenge::Progress;
@@ -77,9 +77,10 @@ fn results(played: &Played) -> impl Iterator<Item = (usize, NodeId, &str, bool)>
 
 fn one_down(_: &State, played: &Played) -> Progress {
     // A write that began before the crash may have an acknowledgement from the crashed replica.
+    let began: Vec<_> = requests(played).collect();
     let began_after = |crash: usize, op: &Printed| {
-        records(played).skip(crash).any(|(_, it)| {
-            matches!(&it.what, What::Request { request, .. } if request.contains(op.text()))
+        began.iter().any(|(record, _, request)| {
+            *record > crash && request.field("op").is_some_and(|it| it.text() == op.text())
         })
     };
     let met = indications(played).find(|(record, _, result)| {

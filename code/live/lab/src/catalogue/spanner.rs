@@ -1,6 +1,6 @@
 //! Section 8.2: Spanner's commit wait.
 
-use super::observe::{records, violation};
+use super::observe::{records, requests, violation};
 use super::{Chapter, Goal, Lab, Zoo, all, asks};
 use crate::model::challenge::Progress;
 use crate::model::played::Played;
@@ -54,9 +54,8 @@ fn out_of_order(_: &State, played: &Played) -> Progress {
     });
     let is_any_wrong = wrong.clone().next().is_some();
     let is_used = wrong.any(|(since, clock)| {
-        records(played).skip(since).any(|(_, it)| {
-            it.node == clock.node
-                && matches!(&it.what, What::Request { request, .. } if request.contains("Update"))
+        requests(played).any(|(record, node, request)| {
+            record > since && node == clock.node && request.find("Update").is_some()
         })
     });
     Progress::of(
