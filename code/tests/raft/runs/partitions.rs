@@ -94,7 +94,7 @@ fn draw(name: &str, node: Raft<Word>, faults: &[Fault], says: [&str; 2], caption
 fn a_leader_that_hears_nothing_must_step_down() {
     let says = [
         "In basic Raft, D is still the leader. B's message b has reached no log.",
-        "With CheckQuorum and pre-vote, D has stepped down, and its successor has committed b.",
+        "With the quorum check and pre-vote, D has stepped down, and its successor has committed b.",
     ];
     let caption =
         "The logs of two runs are shown 20 seconds after every link towards D has failed.";
@@ -105,7 +105,7 @@ fn a_leader_that_hears_nothing_must_step_down() {
 fn pre_vote_protects_a_leader_without_a_quorum() {
     let says = [
         "With pre-vote alone, no election starts, and b is stuck on two of the five nodes.",
-        "With CheckQuorum as well, D has stepped down, and its successor has committed b.",
+        "With the quorum check as well, D has stepped down, and its successor has committed b.",
     ];
     let caption = "The logs of two runs are shown 20 seconds after E has crashed and D has lost its links to A and C.";
     draw("raft-one-follower", pre_vote(), &one_follower(), says, caption);
