@@ -8,12 +8,14 @@ class LabChallenges {
         this.lab = lab;
         /** The challenges that this browser has met. */
         this.known = new Set(labReached(lab.about.name));
-        /** Those that a run from an address meets. They may be someone else's work, so they earn nothing. */
-        this.borrowed = new Set(isShared ? lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name) : []);
+        const met = isShared ? lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name) : [];
+        /** The others that a run from an address meets. They may be someone else's work, so they earn nothing. */
+        this.borrowed = new Set(history.state?.isOwnRun ? [] : met.filter((name) => !this.known.has(name)));
+        const solved = lab.about.goals.findLast(({ name }) => met.includes(name) && this.known.has(name));
         /** The challenge that is shown. @type {Goal | undefined} */
-        this.goal = lab.about.goals.find(({ name }) => this.borrowed.has(name)) ?? this.open();
+        this.goal = solved ?? lab.about.goals.find(({ name }) => this.borrowed.has(name)) ?? this.open();
         /** Whether the reader has seen it met. It stays on the screen until they ask for the next one. */
-        this.isMet = false;
+        this.isMet = solved !== undefined;
         /** The reader's last action before the lab prepared a run; null if it has prepared none. @type {unknown} */
         this.inherited = null;
         this.label = make("small", { class: "lab-count" });
@@ -94,7 +96,7 @@ class LabChallenges {
         this.isMet = true;
         this.known.add(name);
         labRemember(this.lab.about.name, [...new Set([...labReached(this.lab.about.name), name])]);
-        this.lab.time.pause();
+        if (!this.lab.topic?.playsOn) this.lab.time.pause();
     }
 
     onward() {

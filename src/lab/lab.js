@@ -168,7 +168,7 @@ class Lab {
         const { isMet } = this.challenges;
         time.unread = 0;
         time.reach(cursor === "start" ? 0 : typeof cursor === "number" ? cursor : time.now);
-        if (cursor !== "keep" && !time.isOver() && this.challenges.isMet === isMet) time.play(typeof cursor === "number" ? LAB_HOLD : 0);
+        if (cursor !== "keep" && !time.isOver() && (this.challenges.isMet === isMet || this.topic?.playsOn)) time.play(typeof cursor === "number" ? LAB_HOLD : 0);
     }
 
     /** Stands at what a run is shown for: its first violation, the moment at which it was shared, or its end. */
@@ -196,8 +196,10 @@ class Lab {
         const { mode, view } = this;
         const broken = mode === "break" || mode === "compare" ? view.verdicts.filter(({ verdict }) => verdict === "broken") : [];
         const times = broken.map(({ at }) => at ?? Infinity);
+        const first = Math.min(...times);
+        if (first === Infinity) return first;
         // One violation may lead straight to a worse one.
-        return times.length > 0 ? Math.max(...times.filter((at) => at < Math.min(...times) + 2e6)) : Infinity;
+        return Math.max(...times.filter((at) => at < first + 2e6), this.exhibits[0].remarks.find(({ isOutcome }) => isOutcome)?.at ?? 0);
     }
 
     /** Plays a counterexample. It has been shrunk, so its cause begins with the first event that is worth a remark. */
@@ -260,7 +262,8 @@ class Lab {
     /** Puts the state into the page's address. Browsers refuse more than a few new addresses a second. */
     link() {
         clearTimeout(this.linked);
-        this.linked = setTimeout(() => history.replaceState(history.state, "", this.address()), 200);
+        // The mark survives a reload, but does not travel with the address.
+        this.linked = setTimeout(() => history.replaceState({ ...history.state, isOwnRun: this.challenges.borrowed.size === 0 }, "", this.address()), 200);
     }
 
     /** Returns the page's address with the lab's current state. */

@@ -35,7 +35,8 @@ class LabModes {
     show() {
         refill(this.breaker, this.isBroken(), () => [this.isBroken() ? "Fix it" : "Break it"]);
         const { about, topic, mode: current } = this.lab;
-        const has = { story: topic?.story, play: true, hand: true, break: !topic || this.bugs.length > 0, compare: about.can_compare, predict: about.asks };
+        const canBreak = !topic || this.bugs.length > 0;
+        const has = { story: topic?.story, play: true, hand: true, break: canBreak, compare: about.can_compare && (canBreak || about.rivals.length > 0), predict: about.asks };
         refill(this.row, current, () => LAB_MODES.map(([mode, name]) =>
             Boolean(has[mode]) && button(name, () => this.enter(mode), { "aria-pressed": mode === current, "data-key": mode })));
     }

@@ -184,7 +184,8 @@ class LabStage {
         // Packets that leave together travel side by side.
         const lane = this.stage.trips.filter((it) => it.from === trip.from && it.to === trip.to && it.leaves === trip.leaves).indexOf(trip) % 3;
         const side = [0, this.places[trip.from][0] < this.places[trip.to][0] ? -1 : 1];
-        return { element, label, lane, side, letters: [...body.querySelectorAll("text")], width: labWidth(says, 13, true), place: [0, 0] };
+        const isDropped = trip.lost && this.run?.events.some((it) => it.details.id === trip.id && it.details.why === "Dropped");
+        return { element, label, isDropped, lane, side, letters: [...body.querySelectorAll("text")], width: labWidth(says, 13, true), place: [0, 0] };
     }
 
     /** Moves a packet to its place. @param {Trip} trip @param {number} time @param {boolean} still */
@@ -194,11 +195,13 @@ class LabStage {
         this.flying.set(trip, packet);
         // A packet for a crashed node is lost only when it arrives, because the node may recover before that.
         const isLostLater = trip.lost && trip.ends !== null && trip.ends > trip.leaves;
-        const { lost, stops = isLostLater ? 0.9 : 0.5 } = trip;
+        // One that the reader drops is crossed out at once, about where it was.
+        const flown = Math.min(0.9, Math.max(0.15, ((trip.ends ?? 0) - trip.leaves) / LAB_WAY));
+        const { lost, stops = packet.isDropped ? flown : isLostLater ? 0.9 : 0.5 } = trip;
         const past = (time - trip.leaves) / Math.max(1, lost && !isLostLater ? LAB_WAY : (trip.ends ?? Infinity) - trip.leaves);
-        const gone = isLostLater ? past >= 1 : lost && (still || past >= stops);
-        element.classList.toggle("stage-lost", gone);
-        const whole = gone || trip.ends === null ? stops : still ? Math.floor(10 * past + 0.5) / 10 : past;
+        const gone = isLostLater ? past >= 1 : lost && (still || packet.isDropped || past >= stops);
+        element.classList.toggle("stage-lost", Boolean(gone));
+        const whole = gone || trip.ends === null ? stops : packet.isDropped ? past * stops : still ? Math.floor(10 * past + 0.5) / 10 : past;
         // The two directions run side by side.
         packet.place = this.between([trip.from, trip.to], whole, 7 + 13 * packet.lane);
         element.setAttribute("transform", `translate(${packet.place})`);

@@ -466,6 +466,11 @@ export async function testLabs({ open, test, each, barriers }) {
         assert.equal(await stored(page), '["fifo-held-back"]');
         await click(box, "Next challenge");
         await visitor.sees(".lab-head", /· Challenge 2 of 2/);
+        await page.reload();
+        await visitor.sees(".lab-head", /✓ Challenge 1 of 2/);
+        await visitor.sees(".lab-outcome", /^✓ Solved/);
+        await click(box, "Next challenge");
+        await visitor.sees(".lab-head", /✓ Challenge 2 of 2/);
         const friend = (await open("glossary")).page;
         await friend.goto(page.url());
         const theirs = new Visitor(friend.locator("#lab-fifo-link"));

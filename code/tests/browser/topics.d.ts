@@ -49,6 +49,8 @@ interface Remark {
     record: number;
     says: string;
     tone?: "harm" | "wait" | "good";
+    /** Whether a bug's run plays on to this remark, because the harm shows only after the violation. */
+    isOutcome?: boolean;
 }
 
 /** The room for a board, in SVG units, and the ways in which it can respond. */
@@ -113,6 +115,8 @@ interface LabTopic {
     isAnimated?: boolean;
     /** Whether the lab opens at the end of its run, which then shows its point, instead of playing it. */
     opensAtEnd?: boolean;
+    /** Whether the run plays on when a challenge is met, because its point is what follows. */
+    playsOn?: boolean;
     /** Actions of the engine that lead to the state with which the lab opens. */
     opening?: unknown[];
     story?: TopicStory;
