@@ -110,7 +110,7 @@ export async function testPlaying({ open, test, each }) {
         const { page, troubles } = await open(FIRST_CLICKS[name][0], { ...screen, reducedMotion: "reduce" });
         const visitor = await Visitor.arrive(page, name);
         await visitor.canRead();
-        assert.equal(await visitor.box.getByRole("button", { name: "Break it" }).count(), name === "two-generals" ? 0 : 1);
+        assert.equal(await visitor.box.getByRole("button", { name: "Break it" }).count(), ["two-generals", "happens-before"].includes(name) ? 0 : 1);
         await CHECKS[name](visitor);
         await page.evaluate(() => localStorage.clear());
         await page.goto(page.url().replace(/(#.*)?$/, "?again"));

@@ -1,6 +1,6 @@
 // The labs on causality: events on lifelines, how each got its timestamp, and what two timestamps reveal.
 /* global draw, labColour, labWidth, labText, labBox, labLine, labArrow */
-/* exported LAB_CLOCK, LAB_VECTOR_BUGS */
+/* exported LAB_CLOCK */
 
 /**
  * @typedef {object} ClockEvent a local step, a send or a receipt
@@ -13,13 +13,6 @@
  * @property {ClockEvent} [send] the send of the message that it receives
  * @property {bigint} past has a bit for each event that happened before it
  */
-
-/** @type {LabTopic["bugs"]} */
-const LAB_VECTOR_BUGS = [
-    ["vector-only-sender-entry", "Merge only one entry", "A receiver now merges only the sender's entry: watch C miss what A knew about B."],
-    ["vector-overwritten", "Overwrite the vector", "A receiver now replaces its vector with the message's: watch A's own entry go backwards."],
-    ["vector-forgets-own-entry", "Skip the increment", "A receiver no longer adds 1 to its own entry: watch both ends of an arrow get the same vector."],
-];
 
 /** The events of a run, ordered by the messages between them and not by their timestamps, which a bug may falsify. */
 class LabCausality {
@@ -224,7 +217,7 @@ const LAB_CLOCK = (() => {
         const { source: { name, value }, time } = event;
         const [carried, cause, now, own] = [LabCausality.of(run).carried(event), misorderedCause(event), written(time), before(event)];
         const mistake = MISTAKES[run.subject] ?? "miscounts";
-        if (cause) return { tone: "harm", says: `${name} ${mistake}, so ${now} is not greater than ${written(cause.time)}, which happened before it.` };
+        if (cause) return { tone: "harm", says: `${name} ${mistake}, so the receipt gets timestamp ${now}. It should exceed the ${written(cause.time)} of ${cause === event.send ? "the send" : `${name}'s previous event`}, which happened before.` };
         if (!followsRule(event, carried)) return { says: `${name} ${mistake}, so its clock goes from ${written(own)} to ${now}.` };
         const counter = time.length > 1 ? "its own entry" : "its counter";
         if (value.to) return { says: `Sending is an event, so ${name} adds 1 to ${counter}, and its message to ${value.to} carries ${now}.` };

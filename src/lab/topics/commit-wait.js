@@ -51,6 +51,9 @@
 
     const error = (/** @type {number} */ offset) => (offset === 0 ? "exact" : `${ms(Math.abs(offset))} ms ${offset > 0 ? "fast" : "slow"}`);
 
+    /** Returns what a snapshot has read. @param {LabEvent} end */
+    const valuesRead = ({ value }) => Object.entries(value.result.read).map(([key, it]) => `${key.replaceAll("'", "")} ${it === "None" ? "empty" : `= ${it[0]}`}`);
+
     /** Returns the writes that ended before a transaction began. @param {TimedTransaction} it @param {TimedTransaction[]} all */
     const forerunners = (it, all) => all.filter(({ isWrite, end }) => isWrite && end && end.record < it.request.record);
 
@@ -87,7 +90,7 @@
             const why = Math.abs(offset) > uncertainty ? `${end.name}'s clock is ${error(offset)}` : stamp >= end.at ? "the wait was too short" : "it is not the latest possible time";
             return remark("harm", `${name} commits at ${ms(end.at)} ms, but its timestamp ${ms(stamp)} ${wrong}, because ${why}.`);
         }
-        if (!it.isWrite) return remark("good", `Snapshot ${name} has its answers, so it returns the values as of its timestamp ${ms(stamp)}.`);
+        if (!it.isWrite) return remark("good", `Snapshot ${name} returns the values as of its timestamp ${ms(stamp)}: ${valuesRead(end).join(", ")}.`);
         if (interval(run.events, end)[0] <= stamp) return remark("wait", `${name} commits before ${end.name}'s interval has passed ${ms(stamp)}, so its timestamp is in the past only by luck.`);
         return remark("good", earlier ? `${name} commits once its timestamp has certainly passed. So did ${earlier.name} before ${name} began, which keeps them in order: ${ms(stamp)} > ${ms(earlier.stamp ?? 0)}.`
             : `After ${ms(end.at - start.at)} ms, ${end.name}'s whole interval has passed ${ms(stamp)}, so that timestamp is in the past and ${name} commits.`);
@@ -109,6 +112,12 @@
 
     /** The width of the axis with its numbers. */
     const AXIS = 36;
+
+    /** The colour and the opacity of each kind of bar. Intervals are amber, as in the lesson's figure. @type {Record<string, [string, number]>} */
+    const BARS = { start: ["wait", 0.12], later: ["wait", 0.7], write: ["one", 1], read: ["line", 1], crash: ["bad", 1] };
+
+    /** @param {number} x @param {number} top @param {number} bottom @param {string} kind */
+    const bar = (x, top, bottom, kind) => labBox(x - 3, top, 6, Math.max(2, bottom - top), BARS[kind][0], { rx: 1, "fill-opacity": BARS[kind][1] });
 
     /** Draws a timestamp's mark. @param {number} x @param {number} y @param {string} colour */
     const diamond = (x, y, colour) => labLine(`M${x} ${y - 6}l6 6l-6 6l-6 -6z`, "paper", { fill: labColour(colour), "stroke-width": 1 });
@@ -144,7 +153,7 @@
 
         /** @param {number} node */
         x(node) {
-            return AXIS + this.pitch * node + (this.isWide ? this.pitch / 2 + 4 : 25);
+            return AXIS + this.pitch * node + (this.isWide ? this.pitch / 2 + 6 : 27);
         }
 
         /** @param {number} time */
@@ -178,13 +187,13 @@
         clock(node) {
             const { run, now, past, scenes } = this.moment;
             const [x, it] = [this.x(node), this.shown.find(({ request }) => request.node === node)];
-            const bands = it?.start ? [{ ends: interval(run.events, it.start), says: "clock at start", colour: "one" }] : [];
+            const bands = it?.start ? [{ ends: interval(run.events, it.start), says: "clock at start", kind: "start" }] : [];
             if (it ? it.isWrite && !it.crash : scenes[node].is !== "down") {
-                bands.push({ ends: interval(run.events, it?.end ?? { node, at: now, record: past.length - 1 }), says: it?.end ? "clock at commit" : "clock now", colour: "two" });
+                bands.push({ ends: interval(run.events, it?.end ?? { node, at: now, record: past.length - 1 }), says: it?.end ? "clock at commit" : "clock now", kind: "later" });
             }
             return draw("g", {}, labLine(`M${x} ${this.top - 8}V${this.bottom}`, "line", { "stroke-width": 1 }),
-                ...bands.map(({ ends: [from, to], colour }) => labBox(x - 20, this.y(from), 12, Math.max(2, this.y(to) - this.y(from)), colour, { rx: 2 })),
-                this.isWide ? this.notes(x - 25, "end", bands.map(({ ends: [from, to], says, colour }) => [(from + to) / 2, says, colour])) : "");
+                ...bands.map(({ ends: [from, to], kind }) => bar(x - (kind === "start" ? 21 : 11), this.y(from), this.y(to), kind)),
+                this.isWide ? this.notes(x - 28, "end", bands.map(({ ends: [from, to], says }) => [(from + to) / 2, says, "var(--run-wait-text)"])) : "");
         }
 
         /** Describes a transaction. @param {TimedTransaction} it */
@@ -193,35 +202,36 @@
             const rival = overtaken(it, this.all);
             const title = `${name} at ${request.name}${start && stamp !== undefined ? `: timestamp ${ms(stamp)}` : ""}${rival ? `, not after ${rival.name}'s` : ""}`;
             if (crash || !start) return [title, crash ? "lost in crash" : "queued"];
-            return [title, it.isWrite ? `${end ? "waited" : "waits:"} ${Math.round((this.last(it).at - start.at) / 1e6)} ms` : `${end ? "read" : "reading"} a snapshot`];
+            if (!it.isWrite) return [title, `${end ? "read" : "reading"} a snapshot`];
+            return [title, end ? `waited ${Math.round((end.at - start.at) / 1e6)} ms` : "waiting …"];
         }
 
         /** Draws a transaction from its start to its end, with its timestamp. @param {TimedTransaction} it */
         lifetime(it) {
             const { name, isWrite, request, start, end, crash, stamp } = it;
             const [x, from, to, rival] = [this.x(request.node), (start ?? request).at, this.last(it).at, overtaken(it, this.all)];
-            const parts = [labBox(x - 4, this.y(from), 8, Math.max(2, this.y(to) - this.y(from)), crash ? "bad" : isWrite ? "wait" : "line", { rx: 2, "fill-opacity": 1 })];
+            const parts = [bar(x, this.y(from), this.y(to), crash ? "crash" : isWrite ? "write" : "read")];
             /** @type {Parameters<Timeline["notes"]>[2]} */
             const labels = [[from, `${name} ${isWrite ? "begins" : "reads"}`, "ink"]];
             if (end) labels.push([to, `${name} ${isWrite ? "commits" : "returns"}`, "ink"]);
-            if (isWrite || crash) labels.push([to, this.words(it)[1].replace("waited", "after"), crash ? "bad" : "var(--run-wait-text)"]);
+            if (isWrite || crash) labels.push([to, this.words(it)[1].replace("waited", "after"), crash ? "bad" : "one"]);
+            for (const value of end && !isWrite ? valuesRead(end) : []) labels.push([to, value, "ink"]);
             if (start && stamp !== undefined) {
                 const [y, colour] = [this.y(stamp), rival || misdated(it) ? "bad" : "ink"];
-                parts.push(labLine(`M${x - 20} ${y}H${x}`, colour), diamond(x, y, colour), diamond(AXIS + 1, y, colour));
+                parts.push(labLine(`M${x - 24} ${y}H${x}`, colour), diamond(x, y, colour), diamond(AXIS + 1, y, colour));
                 labels.push([stamp, `${this.isWide ? "timestamp" : "t ="} ${ms(stamp)}`, colour, true]);
                 if (rival) labels.push([stamp, `not after ${rival.name}`, colour, true]);
             }
-            return [...parts, this.notes(x + 9, "start", labels)];
+            return [...parts, this.notes(x + 7, "start", labels)];
         }
     }
 
     /** Explains the bars, in rows from the baseline `y` on. @param {number} y @param {boolean} isWide */
     const legend = (y, isWide) => {
-        const keys = [["one", "clock's interval at the start"], ["two", "now, or at the commit"], ["wait", "commit wait"], ["ink", isWide ? "timestamp" : "timestamp t"]];
-        return keys.flatMap(([colour, says], place) => {
-            const [x, line] = isWide ? [[70, 270, 445, 565][place], y] : [14 + 185 * (place % 2), y + 16 * Math.floor(place / 2)];
-            return [colour === "ink" ? diamond(x + 5, line - 4, colour) : labBox(x, line - 10, 10, 11, colour, { rx: 2, "fill-opacity": colour === "wait" ? 1 : 0.16 }),
-                labText(x + 16, line, says, { size: 12, anchor: "start" })];
+        const keys = [["start", "clock's interval at the start"], ["later", "now, or at the commit"], ["write", "commit wait"], ["read", "snapshot read"], ["", isWide ? "timestamp" : "timestamp t"]];
+        return keys.flatMap(([kind, says], place) => {
+            const [x, line] = isWide ? [[50, 235, 395, 500, 618][place], y] : [[18, 203, 18, 128, 248][place], place < 2 ? y : y + 16];
+            return [kind ? bar(x, line - 10, line + 1, kind) : diamond(x, line - 4, "ink"), labText(x + 10, line, says, { size: 12, anchor: "start" })];
         });
     };
 

@@ -1,13 +1,10 @@
 // Happens-before: the cones of an event's past and future.
-/* global LAB_TOPICS, LAB_CLOCK, LAB_VECTOR_BUGS, LabCausality, LabLifelines, labColour, labText, labBox, labLine, labList */
+/* global LAB_TOPICS, LAB_CLOCK, LabCausality, LabLifelines, labColour, labText, labBox, labLine, labList */
 
 {
     const { isBefore } = LabCausality;
     const named = (/** @type {ClockEvent} */ { index }) => `e${index + 1}`;
     const REGIONS = [["past", "one"], ["concurrent", "soft"], ["future", "two"]];
-
-    /** A bug changes only the vectors that track the relation, so its runs show them. @param {LabRun} run */
-    const showsVectors = ({ subject, view }) => subject !== "vector-clock" || Boolean(view.state.beside);
 
     /** Sorts the other events into `REGIONS`. @param {ClockEvent} focus @param {ClockEvent[]} events */
     const regions = (focus, events) => [
@@ -63,11 +60,11 @@
     LAB_TOPICS["happens-before"] = {
         ...LAB_CLOCK,
         title: "Happens-before",
-        bugs: LAB_VECTOR_BUGS,
+        // The relation is a definition, so it has no code to break.
+        bugs: [],
         opensAtEnd: true,
-        narrate: (run) => (showsVectors(run) ? LAB_CLOCK.narrate(run) : LabCausality.of(run).events.map(remark)),
+        narrate: (run) => LabCausality.of(run).events.map(remark),
         board(moment, room) {
-            if (showsVectors(moment.run)) return LAB_CLOCK.board(moment, room);
             const lines = new LabLifelines(moment, { ...room, height: room.height - 52 }, named);
             const { interventions = [], hand } = moment.run.view.state;
             const isAtRest = !hand && interventions.length === 0 && lines.events.length === lines.causality.events.length;

@@ -7,33 +7,43 @@
      * @property {boolean} isWrite
      * @property {any} [pair] the value and timestamp that a write sends
      * @property {Map<string, any>} replies the replicas that replied before it ended; for a read, with their pairs
+     * @property {Map<string, any>} kept the pairs with greater timestamps that replicas had when a write reached them
      * @property {LabEvent} [end] its result, or the crash of its client
      * @property {boolean} [isHarm] whether it violates a guarantee
      */
 
     const shown = (/** @type {any} */ option) => String(option?.is === "Some" ? option[0] : "nothing");
-    /** Like the labels of packets, it names every writer but A. */
-    const timestamp = (/** @type {number[]} */ stamp) => `t${stamp[0]}${"BCDEFGHI"[stamp[1] - 1] ?? ""}`;
+    /** A counter, and the writer whose name breaks ties. */
+    const timestamp = (/** @type {number[]} */ stamp) => `t${stamp[0]}${stamp[0] > 0 ? "ABCDEFGHI"[stamp[1]] : ""}`;
+    const stamped = (/** @type {any} */ { value, stamp }) => (value.is === "Some" ? `${shown(value)} (${timestamp(stamp)})` : "nothing");
     const compare = (/** @type {any} */ { stamp: a }, /** @type {any} */ { stamp: b }) => a[0] - b[0] || a[1] - b[1];
     const title = (/** @type {QuorumOperation} */ { request, isWrite }) => `${request.name}'s ${isWrite ? `write of ${request.value.call[1]}` : "read"}`;
     const members = (/** @type {QuorumOperation} */ { replies }) => labList([...replies.keys()].sort());
 
-    /** Notes an event, and returns the operation that it advances. @param {LabEvent} event @param {Map<string, QuorumOperation>} open */
-    const note = (event, open) => {
+    /** Returns the pair that a replica has after these events. @param {number} node @param {LabEvent[]} events */
+    const stored = (node, events) => events.filter((it) => it.node === node && it.kind === "Store").flatMap((it) => it.values).findLast((it) => it.is === "Has")?.[1];
+
+    /** Returns the replicas in both quorums, except those that answered before the write reached them. @param {QuorumOperation} [write] @param {QuorumOperation} [read] */
+    const inBoth = (write, read) => [...(read?.replies ?? [])].flatMap(([name, pair]) => (write?.replies.has(name) && compare(pair, write.pair) >= 0 ? name : [])).sort();
+
+    /** Notes an event, and returns the operation that it advances. @param {LabEvent} event @param {Map<string, QuorumOperation>} open @param {LabEvent[]} events */
+    const note = (event, open, events) => {
         const { kind, value } = event;
         const id = JSON.stringify(labFind(value, "OpId"));
-        if (kind === "Request") open.set(id, { request: event, isWrite: value.call.is === "Set", replies: new Map() });
+        if (kind === "Request") open.set(id, { request: event, isWrite: value.call.is === "Set", replies: new Map(), kept: new Map() });
         for (const it of kind === "Crash" ? open.values() : []) if (it.request.node === event.node) it.end ??= event;
         const operation = open.get(id);
         if (!operation || operation.end) return undefined;
         if (kind === "Send" && value.is === "Set") operation.pair = value[2];
+        const held = kind === "Receive" && value.is === "Set" && stored(event.node, events.slice(0, event.record));
+        if (held && compare(held, value[2]) > 0) operation.kept.set(event.name, held);
         if (kind === "Receive" && ["Ok", "Answer"].includes(value.is)) operation.replies.set(event.details.id[0], value[1]);
         if (kind === "Deliver") operation.end = event;
         return operation;
     };
 
-    /** @param {LabEvent} event @param {QuorumOperation} operation @param {LabRun} run */
-    const explain = (event, operation, run) => {
+    /** @param {LabEvent} event @param {QuorumOperation} operation @param {LabRun} run @param {QuorumOperation} [write] the one on the board */
+    const explain = (event, operation, run, write) => {
         const [{ kind, name, value }, { isWrite, replies, isHarm }, say] = [event, operation, labRemark.bind(null, event)];
         const count = `${replies.size} of ${run.names.length} replicas`;
         if (isHarm && !operation.end) return say(`${title(operation)} never completes: ${count} have replied, but it waits for all of them.`, "harm");
@@ -42,8 +52,11 @@
         if (kind === "Receive" && value.is === "Answer" && labEffects(run, event, "Deliver").length === 0) {
             return say(`Replica ${event.details.id[0]} answers “${shown(value[1].value)}”, but ${name}'s read waits, because a minority could have missed a write.`, "wait");
         }
+        if (kind === "Send" && value.is === "Answer" && write?.pair && compare(value[1], write.pair) < 0) {
+            return say(`${title(write)} has not reached replica ${name}, so it answers ${title(operation)} with “${shown(value[1].value)}”.`, "wait");
+        }
         if (kind !== "Deliver") return undefined;
-        if (!isWrite) return explainResult(event, operation, run);
+        if (!isWrite) return explainResult(event, operation, run, write);
         const newer = run.events.findLast((it) => it.record < event.record && it.value?.is === "Has" && compare(it.value[1], operation.pair) > 0)?.value[1];
         if (newer) return say(`${title(operation)} completes, but loses to ${shown(newer.value)}, whose timestamp ${timestamp(newer.stamp)} is greater than ${timestamp(operation.pair.stamp)}.`);
         const crashed = run.names.filter((it, node) => replies.has(it) && run.stage.scenes.findLast((scene) => scene.node === node && scene.record <= event.record)?.is === "down");
@@ -52,9 +65,9 @@
             : say(`${title(operation)} completes with only ${members(operation)}'s acknowledgement, so a read quorum can miss it.`, "harm");
     };
 
-    /** @param {LabEvent} event @param {QuorumOperation} read @param {LabRun} run */
-    const explainResult = (event, read, run) => {
-        const answers = [...read.replies].sort((a, b) => compare(b[1], a[1])).map(([name, pair]) => ({ name, value: shown(pair.value) }));
+    /** @param {LabEvent} event @param {QuorumOperation} read @param {LabRun} run @param {QuorumOperation} [write] */
+    const explainResult = (event, read, run, write) => {
+        const answers = [...read.replies].sort((a, b) => compare(b[1], a[1])).map(([name, pair]) => ({ name, pair, value: shown(pair.value) }));
         const [[newest], result] = [answers, shown(event.value.result[0])];
         const [returns, stale] = [`${title(read)} returns ${result}`, answers.find(({ value }) => value !== newest.value)];
         if (result !== newest.value) return labRemark(event, `${returns}, although ${newest.name} answered ${newest.value}, because it does not compare the timestamps.`, "harm");
@@ -63,7 +76,12 @@
         if (result === "nothing" && isEarly) {
             return labRemark(event, `${returns}, which is allowed, because no write had completed when it began.`, "good");
         }
-        const overlap = run.subject === "quorum" ? " It cannot miss a completed write: any two majorities overlap." : "";
+        if (write?.pair && compare(newest.pair, write.pair) > 0) {
+            return labRemark(event, `${title(read)} returns ${stamped(newest.pair)}, not ${stamped(write.pair)}: the greater timestamp wins, whichever write came last.`);
+        }
+        const [shared] = inBoth(write, read);
+        if (stale && shared && write?.end?.kind === "Deliver") return labRemark(event, `${returns}: ${stale.name} had missed the write, but ${shared} is in both quorums, and its answer has the greater timestamp.`, "good");
+        const overlap = run.subject === "quorum" ? " Majorities overlap, so no earlier completed write has a greater timestamp." : "";
         return labRemark(event, stale ? `${returns}: ${stale.name} answered “${stale.value}”, but ${newest.name}'s answer has the greater timestamp.`
             : `${returns} once ${members(read)} have answered.${overlap}`, "good");
     };
@@ -76,12 +94,12 @@
         /** @type {{ remarks: Remark[], write?: QuorumOperation, read?: QuorumOperation }} */
         const story = { remarks: [] };
         for (const event of events) {
-            const noted = note(event, all);
+            const noted = note(event, all, events);
             const blocked = event === stuck ? [...all.values()].find((it) => !it.end) : undefined;
             const operation = blocked ?? noted;
             if (!operation) continue;
             if (blocked || (!operation.isWrite && event.kind === "Deliver" && event.at === stale?.at)) operation.isHarm = true;
-            const remark = explain(event, operation, run);
+            const remark = explain(event, operation, run, story.write);
             if (!remark) continue;
             story.remarks.push(remark);
             if (event.kind === "Request" && story.read?.end) story.read = undefined;
@@ -95,6 +113,7 @@
         const { end, isWrite, isHarm } = operation;
         if (end?.kind === "Crash") return `${title(operation)} was abandoned in a crash`;
         if (!end) return `${title(operation)} ${isHarm ? "waits forever" : "waits for a quorum"}`;
+        if (operation.kept.size > 0) return `${title(operation)} completes, but loses`;
         return `${title(operation)} ${isWrite ? "is complete" : `returns ${shown(end.value.result[0])}`}`;
     };
 
@@ -106,18 +125,18 @@
             const says = operation?.end?.kind === "Deliver" ? (isWide ? "not counted" : "–") : colour === "soft" ? "" : "waiting";
             return [labBox(x - width / 2, y, width, 40, colour, { fill: "none", "stroke-dasharray": "3 4", "stroke-width": 1 }), labText(x, y + 24, says, { size: 12, colour })];
         }
-        const { stamp, value } = operation.replies.get(name) ?? operation.pair;
-        const [did, pair] = [operation.isWrite ? "confirmed" : "answered", value.is === "Some" ? `x = ${shown(value)} (${timestamp(stamp)})` : shown(value)];
+        const kept = operation.kept.get(name);
+        const pair = kept ?? operation.replies.get(name) ?? operation.pair;
+        const did = kept ? "ok, but kept" : operation.isWrite ? "stored" : "answered";
         return [labBox(x - width / 2, y, width, 40, operation.isWrite ? "one" : "two"),
-            labText(x, y + 17, isWide ? did : shown(value), { size: 12, bold: true }), labText(x, y + 33, isWide ? pair : timestamp(stamp), { size: 12 })];
+            labText(x, y + 17, isWide ? did : shown(pair.value), { size: 12, bold: true }), labText(x, y + 33, isWide ? stamped(pair) : timestamp(pair.stamp), { size: 12 })];
     };
 
     /** @param {LabMoment} moment */
     const board = ({ run, past, scenes }) => {
         const { write, read } = follow(run, past);
         const pitch = 304 / run.names.length;
-        // A replica that answered before it stored the write does not connect the two.
-        const shared = run.names.filter((name) => write?.replies.has(name) && read?.replies.has(name) && compare(read.replies.get(name), write.pair) >= 0);
+        const shared = inBoth(write, read);
         const columns = run.names.flatMap((name, node) => {
             const [x, width, isShared, isDown] = [55 + pitch * (node + 0.5), pitch - 10, shared.includes(name), scenes[node].is === "down"];
             return [...(isShared ? [labBox(x - width / 2 - 4, 20, width + 8, 112, "good", { rx: 8, "fill-opacity": 0.06 })] : []),
@@ -145,15 +164,22 @@
             ["quorum-waits-for-all", "Wait for all", "An operation now waits for every replica: watch a single crash block A's write forever."],
         ],
         opensAtEnd: true,
+        // A's write misses C, and completes before C reads.
+        opening: [{ Arrive: [34, 17e6] }, { Lose: 9 }, { Arrive: [5, 3e6] }],
         narrate: (run) => follow(run, run.events).remarks,
         stage: {
             radius: 22,
             // From left to right, like the columns of the board.
             places: (run) => labCorners(run).toSorted(([a], [b]) => a - b),
             figure: (node, { run, scenes }) => labDatabase(run.names[node], scenes[node]),
+            label({ record, from, quiet, says }, { events, names }) {
+                const { value } = events[record];
+                if (value?.is === "Answer") return `${names[from]} had ${stamped(value[1])}`;
+                return value?.is === "Set" ? `set x to ${stamped(value[2])}` : quiet ? "" : says;
+            },
             captions(node, { past }) {
-                const pair = past.filter((it) => it.node === node && it.kind === "Store").flatMap((it) => it.values).findLast((it) => it.is === "Has")?.[1];
-                return [pair ? `x = ${shown(pair.value)} (${timestamp(pair.stamp)})` : "empty"];
+                const pair = stored(node, past);
+                return [pair ? `x = ${stamped(pair)}` : "empty"];
             },
         },
         board,

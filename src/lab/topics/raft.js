@@ -186,36 +186,49 @@
         return [`${name}’s log matches the leader’s so far, so ${name} stores and acknowledges ${added}.`];
     };
 
-    /** Explains the effect of a message whose leader has crashed since. @type {(cluster: Cluster, old: Member, event: LabEvent) => Sentence} */
-    const onLateAppend = (cluster, old, { node, name, cause }) => {
+    /** Explains the effect of a message whose leader has crashed or been cut off since. @type {(cluster: Cluster, old: Member, event: LabEvent, run: LabRun) => Sentence} */
+    const onLateAppend = (cluster, old, { node, name, cause, record }, run) => {
         const [member, sender] = [cluster.members[node], cluster.members[cause?.trip?.from ?? node]];
-        if (sender.role !== "crashed" || member.role !== "follower" || cluster.lacks(member)) return undefined;
+        const isCut = run.stage.cuts.findLast((it) => it.from === cause?.trip?.from && it.to === node && it.record < record)?.cut;
+        const fate = sender.role === "crashed" ? "has crashed" : isCut && "is cut off";
+        if (!fate || member.role !== "follower" || cluster.lacks(member)) return undefined;
         const [added, delivered] = [member.log.slice(old.log.length), member.log.slice(old.commit, member.commit)].map(listed);
         const does = delivered ? `delivers ${delivered}` : added && `stores ${added}`;
-        return does ? [`${sender.name} has crashed, but a message that it sent earlier still arrives, so ${name} ${does}.`, "wait"] : undefined;
+        return does ? [`${sender.name} ${fate}, but a message that it sent earlier still arrives, so ${name} ${does}.`, "wait"] : undefined;
     };
 
-    /** Reads an event, and explains it if it matters. @type {(cluster: Cluster, event: LabEvent, subject: string) => Sentence} */
-    const explain = (cluster, event, subject) => {
+    /** Explains why the latest leader's entries stay uncommitted. @type {(cluster: Cluster, event: LabEvent) => Sentence} */
+    const onLoss = ({ members }, { trip, details }) => {
+        if (!trip || details.why !== "Cut") return undefined;
+        const { name, role, term, log, commit } = members[trip.from];
+        const copies = members.filter((it) => it.log[commit] === log[commit]).length;
+        if (role !== "leader" || commit === log.length || 2 * copies > members.length || members.some((it) => it.term > term)) return undefined;
+        return [`${name} keeps sending ${listed(log.slice(commit))}, but nothing crosses a cut link, and without a majority ${name} cannot commit.`, "wait"];
+    };
+
+    /** Reads an event, and explains it if it matters. @type {(cluster: Cluster, event: LabEvent, run: LabRun) => Sentence} */
+    const explain = (cluster, event, run) => {
         const old = cluster.members[event.node];
         cluster.read(event);
         const member = cluster.members[event.node];
         if (event.kind === "Send") return onSend(cluster, event);
+        if (event.kind === "Lose") return onLoss(cluster, event);
         if (event.kind === "Receive") return onReceive(cluster, event);
         if (event.kind === "Request" && member.role !== "leader") return [`${event.name} is asked to broadcast ${event.value.msg}, which must first reach a leader.`, "wait"];
         if (event.kind === "Crash" && old.role === "leader") return [`The leader ${event.name} crashes. No node is told: the only sign is that its heartbeats stop.`, "harm"];
         if (!event.facts) return undefined;
-        if (old.role !== "crashed") return onTruncation(cluster, old, member) ?? onRole(cluster, old, member) ?? onLateAppend(cluster, old, event) ?? onCommit(cluster, old, member) ?? onAppend(old, member);
-        if (subject === "raft-vote-in-memory") return [`${event.name} recovers and reloads its term and its log, but the changed line discards its vote.`, "harm"];
+        if (old.role !== "crashed") return onTruncation(cluster, old, member) ?? onRole(cluster, old, member) ?? onLateAppend(cluster, old, event, run) ?? onCommit(cluster, old, member) ?? onAppend(old, member);
+        if (run.subject === "raft-vote-in-memory") return [`${event.name} recovers and reloads its term and its log, but the changed line discards its vote.`, "harm"];
         return [`${event.name} recovers as a follower, and reloads its term, its vote and its log from stable storage.`];
     };
 
-    const narrate = (/** @type {LabRun} */ { names, events, subject }) => {
+    const narrate = (/** @type {LabRun} */ run) => {
+        const { names, events } = run;
         const cluster = new Cluster(names);
         /** @type {Remark[]} */
         const remarks = [];
         for (const event of events) {
-            const [says, tone] = explain(cluster, event, subject) ?? [];
+            const [says, tone] = explain(cluster, event, run) ?? [];
             const last = remarks.at(-1);
             if (!says || says === last?.says) continue;
             const earlier = last && events[last.record];

@@ -110,20 +110,20 @@
         return [labText(x, y - 2, `${near} ${isBelow ? "−" : "+"}`, { size: 12, colour }), power(x, y + 19, "2", `−${bits}`, colour)];
     };
 
-    /** Returns the smallest half, quarter, … of the line that contains the numbers. @param {Dyadic[]} numbers @returns {Dyadic} */
-    const zoomFor = (numbers) => {
-        let bits = Math.min(...numbers.map((it) => it.bits));
-        while (numbers.some((it) => scaled(it, bits) !== scaled(numbers[0], bits))) bits -= 1;
-        return { top: scaled(numbers[0], bits), bits };
+    /** Returns the half, quarter, … of the line in which a number lies well apart from its neighbours. @param {Dyadic} number @returns {Dyadic} */
+    const zoomFor = (number) => {
+        const bits = Math.max(0, number.bits - 4);
+        return { top: scaled(number, bits), bits };
     };
 
     /**
-     * Draws the number line, magnified if the characters are close together, and a thread from each column to its point.
+     * Draws the number line, magnified around the latest character, and a thread to each point in the magnified part.
      * @param {{ x: number, position: TextPosition, colour: string, isNew: boolean }[]} pins @param {number} top @param {number} bottom @param {number} width
      */
     const numberLine = (pins, top, bottom, width) => {
         const whole = { top: 0n, bits: 0 };
-        const zoom = pins.length > 0 && pins.every(({ position }) => position.bits > 2) ? zoomFor(pins.map(({ position }) => position)) : whole;
+        const zoom = pins.map(({ position }) => zoomFor(position)).sort((a, b) => b.bits - a.bits)
+            .find((part) => pins.every(({ position, isNew }) => !isNew || scaled(position, part.bits) === part.top)) ?? whole;
         const along = (/** @type {number} */ part) => 14 + part * (width - 28);
         const place = (/** @type {Dyadic} */ number, range = whole) => along(Number(scaled(number, range.bits + 12) - (range.top << 12n)) / 4096);
         const axis = (/** @type {number} */ y) => labLine(`M14 ${y}H${width - 14}${[0, 1, 2, 3, 4].map((it) => `M${along(it / 4)} ${y - 4}v8`).join("")}`, "soft");
@@ -134,7 +134,8 @@
             zoom.bits > SHORT ? power(width / 2, y + 22, "zoom × 2", `${zoom.bits}`, "ink") : labText(width / 2, y + 20, `zoom × ${2 ** zoom.bits}`),
         ];
         return [...lens, axis(base), ...["0", "1/4", "1/2", "3/4", "1"].map((text, tick) => labText(along(tick / 4), base + 19, text, { colour: "soft" })),
-            ...pins.flatMap(({ x, position, colour, isNew }) => [
+            ...pins.map(({ position, colour }) => labLine(`M${place(position)} ${base - 4}v8`, colour)),
+            ...pins.filter(({ position }) => scaled(position, zoom.bits) === zoom.top).flatMap(({ x, position, colour, isNew }) => [
                 labLine(`M${x} ${top}C${x} ${(top + y) / 2} ${place(position, zoom)} ${(top + y) / 2} ${place(position, zoom)} ${y}`, colour, { "stroke-width": isNew ? 2.5 : 1 }),
                 draw("circle", { cx: place(position, zoom), cy: y, r: isNew ? 6 : 4, fill: labColour(colour) }),
             ])];

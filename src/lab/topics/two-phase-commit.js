@@ -8,9 +8,11 @@
      * @property {string} tx
      * @property {string[]} participants
      * @property {string[]} written the participants that the writes have reached
+     * @property {string[]} promised the participants that have voted yes
      * @property {Record<string, boolean>} votes those that reached the coordinator before it decided
      * @property {Record<string, string>} states each participant's state on stable storage
      * @property {string} [log] the coordinator's state on stable storage
+     * @property {string} [why] what the coordinator did or saw that made it abort
      * @property {boolean} [isStuck] whether the run violates a guarantee by leaving a participant in doubt
      */
 
@@ -20,16 +22,21 @@
     const isSplit = (/** @type {Ballot} */ ballot) => having(ballot, "committed") && ballot.log === "abort";
     const isRash = (/** @type {Ballot} */ ballot) => ballot.log === "commit" && withoutYes(ballot).length > 0;
 
+    /** Returns whether the coordinator is down at an event. @param {LabRun} run @param {LabEvent} event */
+    const isDown = ({ stage }, { record }) => stage.scenes.findLast((it) => it.node === COORDINATOR && it.record <= record)?.is === "down";
+
     /** Notes an event, and returns the transaction that it concerns. @param {LabEvent} event @param {Map<string, Ballot>} ballots */
-    const note = ({ kind, node, name, value, details }, ballots) => {
-        if (value?.is === "Begin") ballots.set(value[0], { tx: value[0], participants: Object.keys(value[1]), written: [], votes: {}, states: {} });
+    const note = ({ kind, node, name, value, details, cause }, ballots) => {
+        if (value?.is === "Begin") ballots.set(value[0], { tx: value[0], participants: Object.keys(value[1]), written: [], promised: [], votes: {}, states: {} });
         if (kind === "Crash" && node === COORDINATOR) return [...ballots.values()].findLast((it) => doubters(it).length > 0);
-        const ballot = ballots.get(value?.[0]);
+        const ballot = ballots.get((kind === "Lose" ? cause?.value : value)?.[0]);
         if (kind === "Receive" && value.is === "Vote" && ballot?.log === "undecided") ballot.votes[details.id[0]] = value[1];
         if (kind === "Receive" && node >= FIRST_PARTICIPANT && details.id[0] === "A") ballot?.written.push(name);
         if (kind !== "Store" || !ballot) return ballot;
         if (value.is === "Asked") ballot.log = "undecided";
         if (value.is === "Decided") ballot.log = value[1].toLowerCase();
+        if (value.is === "Decided") ballot.why = { Timeout: `timed out without a vote from ${labList(withoutYes(ballot))}`, Receive: "received a no, which is a veto" }[cause?.kind ?? ""] ?? "restarted and found no decision in its log";
+        if (value.is === "Ready") ballot.promised.push(name);
         if (value.is === "Ready") ballot.states[name] = "in doubt";
         if (value.is === "Ended") ballot.states[name] = value[1] === "Commit" ? "committed" : "aborted";
         return ballot;
@@ -41,16 +48,20 @@
         const waiting = labList(doubters(ballot));
         if (ballot.isStuck) return say(`The coordinator has restarted but does not resend its decision, which leaves ${waiting} locked forever.`, "harm");
         if (isSplit(ballot) && having(ballot, "aborted") && kind === "Store") {
-            return say(`${tx} is committed at ${having(ballot, "committed")} but aborted at ${having(ballot, "aborted")}, because the coordinator announced a decision that it had not logged.`, "harm");
+            return { ...say(`${tx} is committed at ${having(ballot, "committed")} but aborted at ${having(ballot, "aborted")}, because the coordinator announced a decision that it had not logged.`, "harm"), isOutcome: true };
         }
         if (kind === "Crash" && log === "undecided" && withoutYes(ballot).length === 0) return say("The coordinator has every yes, but crashes before it has logged “commit”.", "harm");
         if (kind === "Crash") return say(`The coordinator crashes. Having voted yes, ${waiting} may neither commit nor abort until a decision arrives.`, "harm");
+        if (kind === "Lose") {
+            const isUnheard = waiting && cause?.value.is === "Vote" && isDown(run, event);
+            return isUnheard ? say(`The coordinator has crashed, so no decision comes. Whoever voted yes must keep its lock and wait: ${waiting}.`, "harm") : undefined;
+        }
         switch (`${kind} ${value.is}`) {
             case "Request Begin": return say(`The client sends the writes of transaction ${tx} to ${labList(participants)}. They must take effect everywhere or nowhere.`);
             case "Request Commit": return say(`The client has sent all its writes, so it asks the coordinator to commit ${tx}.`);
             case "Store Asked": return say(`Phase 1: the coordinator asks ${labList(participants)} to prepare, because it needs a yes from every participant.`);
             case "Store Ready":
-                return run.stage.scenes.findLast((it) => it.node === COORDINATOR && it.record <= event.record)?.is === "down"
+                return isDown(run, event)
                     ? say(`${name} votes yes, but the coordinator has crashed, so ${name} is in doubt and must keep its lock.`, "harm")
                     : say(`${name} votes yes. That is a promise to commit if told to, so it keeps its lock until it learns the decision.`, "wait");
             case "Store Decided": return explainDecision(event, ballot, run);
@@ -59,7 +70,7 @@
                 if (isRash(ballot)) return say(`${name} commits ${tx} as told, although the coordinator never had a yes from ${labList(withoutYes(ballot))}.`, "harm");
                 if (value[1] === "Commit" && log !== "commit") return say(`${name} commits ${tx} as told, but the coordinator sent that decision without logging it first.`, "harm");
                 return log === "commit" ? say(`${name} learns the decision, so it commits ${tx} and releases its lock.`, "good")
-                    : say(`${name} learns the decision, so it aborts ${tx} and releases any lock that it held for it.`);
+                    : say(`${name} aborts ${tx} as told${ballot.promised.includes(name) ? ", despite its own yes" : ""}, because the coordinator ${ballot.why ?? "has decided so"}.`);
             case "Send Decision":
                 return cause?.kind === "Recover" && log === "commit" ? say(`The coordinator restarts, finds “commit” for ${tx} in its log, and sends that decision again.`, "wait") : undefined;
             case "Timeout Acks":
@@ -78,8 +89,7 @@
             return say(`The coordinator commits ${tx} without a yes from ${absent}, because ${why}.`, "harm");
         }
         if (log === "commit") return say(`Phase 2: every vote is yes, so the coordinator logs “commit” for ${tx} ${run.subject === "two-phase-tells-before-it-writes" ? "after it tells the participants" : "before it tells any participant"}.`, "good");
-        const why = { Timeout: `its timeout expired without a vote from ${absent}`, Receive: "a single no is a veto" }[event.cause?.kind ?? ""];
-        return say(`The coordinator aborts ${tx}, because ${why ?? "it has restarted and finds no decision in its log"}.`);
+        return say(`The coordinator aborts ${tx}, because it ${ballot.why}.`);
     };
 
     /** Returns the transactions, the remarks, and the subject of the latest. @param {LabRun} run @param {LabEvent[]} events */
@@ -125,7 +135,8 @@
     const column = (ballot, name, span) => {
         const [{ tx, log }, vote, state] = [ballot, ballot.votes[name], ballot.states[name]];
         const writes = ballot.written.includes(name) ? ["received", "soft"] : tx ? ["sent", "packet"] : ["not sent"];
-        const silence = log === "undecided" ? ["awaited", "wait"] : log ? ["no vote", isRash(ballot) ? "bad" : "soft"] : ["not asked"];
+        const missing = ballot.promised.includes(name) && span[1] > 100 ? "yes, not received" : "missing";
+        const silence = log === "undecided" ? ["awaited", "wait"] : log ? [missing, isRash(ballot) ? "bad" : "soft"] : ["not asked"];
         const answer = vote === undefined ? silence : vote ? ["yes", "good"] : ["no", "soft"];
         return [labText(span[0] + span[1] / 2, 14, span[1] > 100 ? `participant ${name}` : name, { bold: true }),
             cell(0, span, writes[0], writes[1]), cell(1, span, answer[0], answer[1]), cell(3, span, state ?? "none yet", state && colourOf(ballot, name))];
@@ -133,7 +144,7 @@
 
     /** @param {LabMoment} moment */
     const board = ({ run, past }) => {
-        const ballot = follow(run, past).latest ?? { tx: "", participants: run.names.slice(FIRST_PARTICIPANT), written: [], votes: {}, states: {} };
+        const ballot = follow(run, past).latest ?? { tx: "", participants: run.names.slice(FIRST_PARTICIPANT), written: [], promised: [], votes: {}, states: {} };
         const { tx, participants, states, log = "no entry" } = ballot;
         const [left, pitch] = [112, 252 / participants.length];
         const colour = isRash(ballot) || isSplit(ballot) ? "bad" : { commit: "good", undecided: "wait", abort: "soft" }[log];
@@ -198,6 +209,7 @@
             ["two-phase-majority", "A majority is enough", "The coordinator now settles for a majority of the votes: watch it commit without a yes from E."],
             ["two-phase-not-told-again", "Silent after a restart", "A restarted coordinator no longer resends its decision: watch C stay locked forever."],
         ],
+        playsOn: true,
         narrate: (run) => follow(run, run.events).remarks,
         stage: {
             height: 180, radius: 22, places, backdrop, figure, captions,

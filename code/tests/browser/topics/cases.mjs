@@ -54,6 +54,7 @@ export const CHECKS = {
         await editApart(it);
         await it.seesOnBoard(/63\/64, 63\/64/);
         await it.sees(".lab-says", /interleaved: a known flaw/);
+        await it.sees(".lab-board", /zoom × 32/);
         await append(it, "A", `${" and so on".repeat(6)} 🦊`);
         await it.sees(".lab-board", /␣🦊.*1 −2−71by A.*zoom/);
         await it.canRead();

@@ -90,11 +90,17 @@ export const CHECKS = {
         await selects([1], /⟨3,4,1⟩ happened after ⟨1,0,0⟩/)(it);
         await relays(it);
         await it.seesOnBoard(/C has ⟨3,6,4⟩/);
-        await breaks(it, { "Merge only one entry": /⟨2,0,1⟩ is not greater than ⟨2,1,0⟩/, "Overwrite the vector": /overwrites/, "Skip the increment": /does not add 1/ });
+        await breaks(it, { "Merge only one entry": /timestamp ⟨2,0,1⟩\. It should exceed the ⟨2,1,0⟩ of the send/, "Overwrite the vector": /overwrites/, "Skip the increment": /does not add 1/ });
     },
     async "commit-wait"(it) {
         await it.sees(".lab-says", /T3 commits .* T2 before T3 began.* 112.1 > 68/);
         await runsDown(it.box.locator(".lab-board text", { hasText: /^T1 (begins|commits)/ }));
+        const lanes = await it.box.locator(".lab-board rect[fill*=wait]").evaluateAll((all) => all.map((bar) => bar.getBoundingClientRect()));
+        assert.ok(lanes[0].right < lanes[1].left && lanes[1].left < lanes[0].right + 20, "a node's two amber intervals lie side by side");
+        await acts(it, ["A", "Read a snapshot"]);
+        await it.sees(".lab-board", /T4 returns.*x = 1.*snapshot read/);
+        await it.canRead();
+        await it.press("Undo");
         await breaksOrder(it);
         await it.seesOnBoard(/T5 at B: timestamp [\d.]+, not after T4's/);
         await breaks(it, { "Wait half as long": /order is broken/, "Take the earliest time": /before it began/, "Read too far back": /reads x as empty.*set it to 5.*3.5 is not after 3.7/ });

@@ -76,7 +76,19 @@ export const CHECKS = {
         await it.sees(".lab-board", /^writequorumreadquorum/);
         const [a, b, c] = await it.box.locator(".stage-node").evaluateAll((all) => all.map((node) => node.getBoundingClientRect().x));
         assert.ok(a < b && b < c, "the replicas stand in the order of the board's columns");
+        await endsWith(it, /C answered nothing/, /C had missed the write, but . is in both quorums/);
+        await it.press("Start again");
+        for (const [node, action] of [["A", "Write a value"], ["A", "Write a value"], ["B", "Write a value"], ["B", "Read"]]) {
+            await it.toEnd();
+            await it.actAndPause(`Node ${node}`, action);
+        }
+        await it.more(false);
+        await endsWith(it, /write of 23 completes, but loses/, /returns 22 \(t3A\), not 23 \(t2B\)/);
+        await it.sees(".lab-board", /ok, but kept22/);
+        await it.press("Start again");
         await it.rewind();
+        await it.stepTo(/A sends "nothing/);
+        await it.sees(".stage", /A had nothing/);
         await it.stepTo(/B receives "1 /);
         await it.seesOnBoard(/A answered nothing\. B answered 1\. B is in both quorums\.$/);
         await it.rewind();
@@ -96,8 +108,11 @@ export const CHECKS = {
         await it.stepTo(/D sends "yes/);
         await it.actAndPause("Node coordinator", "Crash it");
         await endsWith(it, /undecided\. C is in doubt\. D is in doubt/, /must keep its lock/);
+        await it.actAndPause("Node coordinator", "Recover it");
+        await endsWith(it, /C is aborted/, /despite its own yes, because the coordinator restarted/);
+        await it.sees(".lab-board", /yes, not received/);
         await it.enter("Break it");
-        await endsWith(it, /T1: abort\. C is committed/, /C has committed T1, .* tells the rest to abort/);
+        await endsWith(it, /T1: abort\. C is committed\. D is aborted/, /committed at C but aborted at D/);
     },
 };
 
@@ -167,7 +182,9 @@ export const ORACLES = {
 export const FIRST_CLICKS = {
     "reliable-link": ["ch02-models/2.3-nodes-and-networks", plays(/alfa[^]*bravo[^]*charlie/), async (it) => {
         await it.stepTo(/A sends .*alfa/);
-        await it.act("Packet alfa", "Drop");
+        await it.actAndPause("Packet alfa", "Drop");
+        await it.sees(".stage-lost", /alfa/);
+        await it.press("▶ Play");
         await it.misses(/No message has arrived twice/);
         await it.seesOnBoard(/B has delivered bravo, charlie and alfa/);
     }, async (it) => {
@@ -250,6 +267,7 @@ export const FIRST_CLICKS = {
         await it.stepTo(/D sends "yes/);
         await it.act("Node coordinator", "Crash it");
         await it.solves(/coordinator (crashes|has crashed)/);
+        await it.sees(".lab-says", /keep its lock and wait: C and D/);
         await it.seesOnBoard(/D is in doubt/);
         await it.sees(".lab-status", /only once coordinator is up again/);
     }, async (it) => {

@@ -137,6 +137,13 @@ export const CHECKS = {
         await it.actAndPause("Node C", "Crash it");
         await it.stepTo(/B receives .*a1/);
         await it.sees(".lab-says", /C has crashed, but a message that it sent earlier still arrives/);
+        await it.press("Start again");
+        await it.rewind();
+        await it.stepTo(/C delivers a1/);
+        await it.actAndPause("Node C", "Cut it off");
+        await it.actAndPause("Node C", "Broadcast a message");
+        for (let step = 0; step < 30 && !/keeps sending/.test(await it.box.locator(".lab-says").innerText()); step++) await it.stepTo(/./);
+        await it.sees(".lab-says", /C keeps sending m1, but nothing crosses a cut link/);
     },
 };
 
