@@ -38,4 +38,6 @@
 
     // mdBook has already scrolled to the current page.
     box.scrollTop += place() - before;
+    // An entry from the end of the list would stay at the lower edge, where a late font can push it out of view.
+    if (place() > box.clientHeight - 60) box.scrollTop += 60;
 })();
