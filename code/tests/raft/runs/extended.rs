@@ -141,6 +141,23 @@ fn members_come_and_go_one_at_a_time() {
     assert_ne!(log(&world, A).role.as_deref(), Some("leader"));
 }
 
+/// The limit that section 6.2.2 states: only A has the entry that removes it, and B cannot win without A's vote.
+#[test]
+fn a_leader_that_restarts_while_it_removes_itself_blocks_the_other_member() {
+    for restarts in [false, true] {
+        let mut world = world(vec![Node::new(2).with_members([A, B]); 2]);
+        world.fault_at(SECONDS, Fault::Cut(vec![A], vec![B]));
+        world.request_at(SECONDS, A, LogCall::Change(MemberChange::Remove(A)));
+        if restarts {
+            world.fault_at(1_100 * MILLIS, Fault::Crash(A));
+            world.fault_at(1_200 * MILLIS, Fault::Recover(A));
+        }
+        world.fault_at(1_200 * MILLIS, Fault::Heal(vec![A], vec![B]));
+        world.run_until(20 * SECONDS).unwrap();
+        assert_eq!(indications(&world, B).is_empty(), restarts);
+    }
+}
+
 #[test]
 fn small_logs_keep_every_guarantee_whatever_is_lost_doubled_or_crashes() {
     type Small = Extended<char, ()>;

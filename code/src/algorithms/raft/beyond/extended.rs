@@ -19,6 +19,8 @@
 //! **Departures**:
 //! - A node that reads asks all nodes itself, not only the leader: two steps, not four.
 //! - New members are not made to catch up before they count.
+//! - A node stops standing for election once its removal is in its log. Termination fails if no
+//!   other node has that entry, and the others need its vote.
 
 use super::reads::Read;
 use super::snapshots::{Snapshot, Stored, Write};
