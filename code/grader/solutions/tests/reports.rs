@@ -64,7 +64,8 @@ impl Report {
         let correct = run.report(&self.correct).unwrap().trace.records;
         let first = records.iter().zip(&correct).take_while(|(a, b)| a == b).count();
         let event = |it: &[Record<Text>]| it.get(first).filter(|it| it.event().is_none())?.cause;
-        event(records).or(event(&correct)).expect("the mistake shows") as usize
+        // If one run omits an effect, its next record may be the loss of a packet that was sent earlier.
+        event(records).max(event(&correct)).expect("the mistake shows") as usize
     }
 
     fn check(&self) -> Checked {
