@@ -62,7 +62,10 @@
     /** Draws the last deliveries and the head of the queue. @param {GroupMember} member @param {number} y @param {number} slots @param {LabGroup} group */
     const sequence = (member, y, slots, group) => {
         const [all, done] = [[...member.delivered, ...queue(member)], member.delivered.length];
-        const first = Math.max(0, Math.min(done - 1, all.length - slots));
+        // All rows begin at the same place, so that equal orders look equal.
+        const running = group.members.filter((it) => !it.isDown);
+        const starts = (running.length > 0 ? running : group.members).map((it) => it.delivered.length + Math.min(-1, it.held.size - slots));
+        const first = Math.max(0, Math.min(...starts));
         return Array.from({ length: slots }, (_, slot) => {
             const [place, x] = [first + slot, 32 + 75 * slot];
             if (!all[place]) return [labBox(x, y, 71, 24, "line", { stroke: "none", "fill-opacity": 0.1 })];

@@ -26,6 +26,10 @@ export const CHECKS = {
         await it.actAndPause("Node B", "Crash it");
         await it.actAndPause("Node A", "Broadcast a message");
         await endsWith(it, /^A has delivered a1 and b1; m1 waits for B \(crashed\)\./, /cannot deliver it .* from B \(crashed\)/);
+        await it.actAndPause("Node A", "Broadcast a message");
+        await it.toEnd();
+        await it.sees(".lab-board", /m2 @/);
+        assert.doesNotMatch(await it.box.locator(".lab-board").textContent(), /a1 @1/, "the rows scroll together");
     },
     async "causal-broadcast"(it) {
         await it.rewind();
