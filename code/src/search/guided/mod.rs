@@ -2,7 +2,7 @@
 //!
 //! It knows no algorithm. `observer.rs` classifies each event, `attack.rs` decides when to strike, `injection.rs` and `probe.rs`
 //! how, and `live.rs` writes each decision into an ordinary run. `knowledge.rs` remembers the path to each new state, and most
-//! runs continue from one of these.
+//! runs continue from one of these. `paced.rs` makes the few runs whose requests wait for the nodes.
 //!
 //! Source: few kinds of faults in each run are from swarm testing (Groce and others 2012), and feedback from abstract
 //! states is from Mallory (Meng and others 2023) and ModelFuzz (Gulcan and others 2025).
@@ -12,6 +12,7 @@ mod injection;
 mod knowledge;
 mod live;
 mod observer;
+mod paced;
 mod plan;
 mod probe;
 mod tactics;
@@ -19,6 +20,7 @@ mod tried;
 
 use crate::rng::Rng;
 use attack::Attack;
+use contract::model::Timing;
 use contract::node::{SECONDS, Time};
 use contract::random::{Purpose, draws};
 use knowledge::Knowledge;
@@ -41,6 +43,8 @@ pub struct Guided<'a> {
     deadline: Time,
     wanted: Option<Vec<&'a str>>,
     rng: Rng,
+    /// The choices for paced runs, if nodes may restart and requests may wait.
+    pacing: Option<Rng>,
     knowledge: Knowledge,
     spent: Spent,
     /// The number of events in the longest new run, so that no fault waits until a short run is over.
@@ -52,6 +56,8 @@ pub struct Guided<'a> {
 /// The number of events that were played for each purpose.
 #[derive(Default)]
 struct Spent {
+    /// For paced runs, and for all others.
+    paced: u64,
     all: u64,
     /// For runs with random faults, which include those that are never aimed, such as forgeries.
     random: u64,
@@ -75,6 +81,10 @@ impl<'a> Guided<'a> {
         let bases: Vec<_> = runs.map(|run| (run, 0)).collect();
         let menu =
             bases.iter().fold(FaultMenu::default(), |all, it| plan::widest(all, &it.0.faults));
+        let mut timings =
+            bases.iter().map(|it| it.0.faults.synchrony.timing()).chain([scenario.model.timing]);
+        let is_paced =
+            menu.recovery && menu.crashes > 0 && timings.all(|it| it != Timing::Synchronous);
         Guided {
             scenario,
             bases,
@@ -84,16 +94,17 @@ impl<'a> Guided<'a> {
             deadline: 10 * 3_600 * SECONDS,
             wanted: None,
             rng: Rng(draws(seed, Purpose::Swarm, 0, 0)),
+            pacing: is_paced.then(|| Rng(draws(seed, Purpose::Swarm, 2, 0))),
             knowledge: Knowledge::default(),
             spent: Spent::default(),
             longest: 0,
         }
     }
 
-    /// Ends all aimed faults by this time. Otherwise they may outlast the `until` of the menus.
+    /// Ends all aimed faults by this time, and moves no request. Otherwise the faults may outlast the `until` of the menus.
     #[must_use]
     pub fn until(self, deadline: Time) -> Self {
-        Guided { deadline: deadline.min(self.deadline), ..self }
+        Guided { deadline: deadline.min(self.deadline), pacing: None, ..self }
     }
 
     /// Looks only for violations of the guarantees with these names.
@@ -114,11 +125,20 @@ impl<'a> Guided<'a> {
         events: u64,
         on_run: &mut dyn FnMut(&Run),
     ) -> Result<Option<Run>, String> {
-        let budget = self.spent.all.saturating_add(events);
-        while self.spent.all < budget && !self.bases.is_empty() {
+        let budget = (self.spent.all + self.spent.paced).saturating_add(events);
+        while self.spent.all + self.spent.paced < budget && !self.bases.is_empty() {
             // One event in twenty goes to random runs, because some fault kinds are never aimed.
             let is_random = self.spent.random * 20 <= self.spent.all;
-            let found = if is_random { self.random(on_run)? } else { self.aimed(on_run)? };
+            let found = if let Some(run) = self.next_paced()? {
+                let before = self.spent.all;
+                let found = self.play(run, on_run)?;
+                self.spent.paced += std::mem::replace(&mut self.spent.all, before) - before;
+                found
+            } else if is_random {
+                self.random(on_run)?
+            } else {
+                self.aimed(on_run)?
+            };
             if found.is_some() {
                 return Ok(found);
             }
@@ -128,12 +148,26 @@ impl<'a> Guided<'a> {
 
     fn random(&mut self, on_run: &mut dyn FnMut(&Run)) -> Result<Option<Run>, String> {
         let run = self.bases[self.rng.index(self.bases.len())].0.with_seed(self.rng.seed());
-        on_run(&run);
-        let mut world = self.scenario.open(&run)?;
         let before = self.spent.all;
-        let found = self.judge(run, &mut *world, true);
+        let found = self.play(run, on_run);
         self.spent.random += self.spent.all - before;
         found
+    }
+
+    /// Returns a paced run if one is due. They get an eighth as many events as the others, once the timers are known.
+    fn next_paced(&mut self) -> Result<Option<Run>, String> {
+        let is_due = self.spent.paced * 8 + 2_000 < self.spent.all;
+        let Some(rng) = self.pacing.as_mut().filter(|_| is_due) else { return Ok(None) };
+        let run = self.bases[rng.index(self.bases.len())].0.with_seed(rng.seed());
+        let nodes = self.scenario.parameters(&run.parameters)?.nodes();
+        let plan = Plan::new(run, nodes, &self.menu, self.deadline, false);
+        paced::paced(self.scenario, plan, self.knowledge.few_timeouts(), rng).map(Some)
+    }
+
+    fn play(&mut self, run: Run, on_run: &mut dyn FnMut(&Run)) -> Result<Option<Run>, String> {
+        on_run(&run);
+        let mut world = self.scenario.open(&run)?;
+        self.judge(run, &mut *world, true)
     }
 
     fn aimed(&mut self, on_run: &mut dyn FnMut(&Run)) -> Result<Option<Run>, String> {
