@@ -20,7 +20,7 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
                 once,
                 situations: SITUATIONS,
                 events: 120_000,
-                reordered: 30_000,
+                reordered: 50_000,
                 ..Trials::USUAL
             })
         }

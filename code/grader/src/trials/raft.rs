@@ -18,7 +18,7 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
         once,
         situations: SITUATIONS,
         events: 300_000,
-        reordered: 140_000,
+        reordered: 170_000,
         ..Trials::USUAL
     };
     (template == "raft").then_some(trials)

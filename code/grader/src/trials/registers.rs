@@ -17,7 +17,7 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
         "compare-and-swap" => &[],
         _ => return None,
     };
-    let (events, reordered) = if template == "abd" { (30_000, 120_000) } else { (120_000, 0) };
+    let (events, reordered) = if template == "abd" { (30_000, 145_000) } else { (120_000, 0) };
     let graded = |scenario| extremes::added(from_one_node(scenario), extremes::of_registers);
     Some(Trials { graded, once, situations, events, reordered, ..Trials::USUAL })
 }

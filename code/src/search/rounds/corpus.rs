@@ -1,6 +1,7 @@
 //! The states from which the search continues: a few for each abstract state that it has seen.
 
 use super::execution::Execution;
+use super::promises::Promises;
 use crate::fingerprint::mix;
 use crate::rng::Rng;
 use contract::node::NodeId;
@@ -71,6 +72,7 @@ pub(super) struct Corpus {
     levels: BTreeMap<(u32, u64), Vec<(Branch, u64)>>,
     /// The greatest depth of a state that is kept.
     pub(super) deepest: u64,
+    pub(super) promises: Promises,
 }
 
 impl Corpus {

@@ -18,7 +18,7 @@ pub(super) type Due = (Time, Pending<Erased>);
 #[derive(Clone)]
 pub(super) struct Packet {
     pub(super) id: PacketId,
-    content: AnyValue,
+    pub(super) content: AnyValue,
     cause: Option<u64>,
 }
 
@@ -38,6 +38,8 @@ pub(super) struct Outcome {
     /// Whether it has sent, stored or indicated something.
     pub(super) is_visible: bool,
     pub(super) has_stored: bool,
+    /// Whether it has set a timer.
+    pub(super) has_timer: bool,
     pub(super) is_recovery: bool,
     /// A fingerprint of the shapes of the event and of these effects.
     pub(super) kind: u64,
@@ -165,6 +167,7 @@ fn with_behaviour(earlier: u64, record: &Record<Erased>) -> u64 {
 fn outcome(records: &[Record<Erased>]) -> Outcome {
     let (mut outcome, mut last) = (Outcome::default(), 0);
     for Record { what, .. } in records {
+        outcome.has_timer |= matches!(what, What::SetTimer { .. });
         let kind = match what {
             What::Request { request: value, .. }
             | What::Receive { packet: value, .. }

@@ -1,13 +1,15 @@
 //! The search in rounds: it chooses the order of events, and their times follow from that.
 //!
 //! It knows no algorithm, and checks only safety. `execution.rs` holds back all events, `round.rs` chooses among them,
-//! `corpus.rs` keeps new states to continue from, and `script.rs` turns an execution into an ordinary run.
+//! `corpus.rs` keeps new states to continue from, `promises.rs` tests whether a node stands by what it has sent, and
+//! `script.rs` turns an execution into an ordinary run.
 //!
 //! Related: a partition for each round, as in Twins (Bano and others 2020), and testing by communication closure (Drăgoi
 //! and others 2020).
 
 mod corpus;
 mod execution;
+mod promises;
 mod round;
 mod script;
 
@@ -17,6 +19,7 @@ use contract::node::NodeId;
 use contract::random::{Purpose, draws};
 use corpus::{Branch, Corpus, SHALLOW, Summary};
 use execution::{Execution, STEP};
+use promises::Promise;
 use round::{Odds, Round};
 use scenarios::{AnyWorld, Heal, Run, Scenario};
 use simulator::erased::Erased;
@@ -43,6 +46,8 @@ pub struct Rounds<'a> {
     /// Any world of the scenario, for its guarantees, and the behaviours that it has judged.
     world: Option<Box<dyn AnyWorld>>,
     judged: BTreeSet<u64>,
+    /// The number of events that went to tests of promises.
+    on_promises: u64,
     /// The number of events that it has played.
     pub events: u64,
     /// The number of runs that it has tried. Most of them share their beginning with others.
@@ -89,7 +94,9 @@ impl<'a> Rounds<'a> {
                 ));
             }
         }
-        bases.sort_by_key(|(nodes, run)| (*nodes, run.parameters.len()));
+        // A cluster that is smaller than usual may lack a role.
+        let usual = scenario.parameters(&Default::default())?.nodes();
+        bases.sort_by_key(|(nodes, run)| (usual.max(*nodes), run.parameters.len()));
         let (rng, corpus) = (Rng(draws(seed, Purpose::Swarm, 1, 0)), Corpus::default());
         Ok(Rounds {
             scenario,
@@ -101,6 +108,7 @@ impl<'a> Rounds<'a> {
             corpus,
             world: None,
             judged: BTreeSet::new(),
+            on_promises: 0,
             events: 0,
             runs: 0,
         })
@@ -124,18 +132,14 @@ impl<'a> Rounds<'a> {
         let budget = self.events.saturating_add(events);
         while self.events < budget && !self.bases.is_empty() {
             self.corpus.deepest = (5 + self.events / EVENTS_A_DEPTH).min(16);
-            // In a larger cluster or with more keys, more events have to coincide.
-            let base = if self.rng.one_in(8) { self.rng.index(self.bases.len()) } else { 0 };
-            let (nodes, base) = &self.bases[base];
-            let mut branch = match self.corpus.pick(*nodes, &mut self.rng) {
-                Some(branch) => branch,
-                None => {
-                    let base = base.with_seed(self.rng.seed());
-                    let world = self.world.insert(self.scenario.open(&base)?);
-                    begin(Rc::new(base), simulator(&mut **world)?.clone())
-                }
+            // Tests of promises get a quarter of the events.
+            let is_test = self.on_promises * 4 < self.events;
+            let (promise, mut branch) = match is_test.then(|| self.corpus.promises.pick()).flatten()
+            {
+                Some((promise, branch)) => (Some(promise), branch),
+                None => (None, self.next_branch()?),
             };
-            self.extend(&mut branch);
+            self.extend(&mut branch, promise);
             // Judging costs more than playing. Few guarantees read anything but the behaviour, so they get only a sample.
             let is_new = self.judged.insert(branch.execution.behaviour) || self.rng.one_in(16);
             if (is_new || branch.execution.has_failed)
@@ -147,8 +151,21 @@ impl<'a> Rounds<'a> {
         Ok(None)
     }
 
-    /// Adds a probe or a few rounds to a branch.
-    fn extend(&mut self, branch: &mut Branch) {
+    /// Returns a known state to continue from, or the beginning of a run.
+    fn next_branch(&mut self) -> Result<Branch, String> {
+        // In a larger cluster or with more keys, more events have to coincide.
+        let base = if self.rng.one_in(8) { self.rng.index(self.bases.len()) } else { 0 };
+        let (nodes, base) = &self.bases[base];
+        if let Some(branch) = self.corpus.pick(*nodes, &mut self.rng) {
+            return Ok(branch);
+        }
+        let base = base.with_seed(self.rng.seed());
+        let world = self.world.insert(self.scenario.open(&base)?);
+        Ok(begin(Rc::new(base), simulator(&mut **world)?.clone()))
+    }
+
+    /// Adds the test of a promise, a probe or a few rounds to a branch.
+    fn extend(&mut self, branch: &mut Branch, promise: Option<Promise>) {
         let (base, allowed, before) =
             (Rc::clone(&branch.base), self.allowed, branch.execution.log.len());
         let Rounds { rng, corpus, on_run, .. } = self;
@@ -161,9 +178,14 @@ impl<'a> Rounds<'a> {
         let wants_probe =
             branch.depth >= SHALLOW && rng.below(10) < if branch.depth == SHALLOW { 8 } else { 3 };
         let odds = &Odds::draw(rng);
+        // What follows a test is no simple way to a state.
+        let corpus = promise.is_none().then_some(corpus);
         let mut round = Round { branch, corpus, rng, odds, allowed, before_event };
         round.branch.depth += 1;
-        if wants_probe {
+        if let Some(promise) = promise {
+            round.test(promise);
+            self.on_promises += 1 + (branch.execution.log.len() - before) as u64;
+        } else if wants_probe {
             round.probe();
         } else {
             for _ in 0..rounds {

@@ -3,6 +3,7 @@
 use super::Allowed;
 use super::corpus::{Branch, Corpus, SHALLOW};
 use super::execution::{Due, Execution, Outcome};
+use super::promises::Promise;
 use crate::rng::Rng;
 use contract::node::NodeId;
 use simulator::Fault;
@@ -44,7 +45,7 @@ impl Odds {
 
 pub(super) struct Round<'a> {
     pub(super) branch: &'a mut Branch,
-    pub(super) corpus: &'a mut Corpus,
+    pub(super) corpus: Option<&'a mut Corpus>,
     pub(super) rng: &'a mut Rng,
     pub(super) odds: &'a Odds,
     pub(super) allowed: Allowed,
@@ -77,7 +78,13 @@ impl Round<'_> {
             && let Some(request) = self.branch.execution.request(node)
         {
             let first = self.sent();
-            self.happen(node, request);
+            let outcome = self.happen(node, request);
+            // A request may only prepare the next one.
+            if !outcome.is_visible && !self.finish_deferred(node, outcome) {
+                while let Some(next) = self.branch.execution.request(node)
+                    && !self.happen(node, next).is_visible
+                {}
+            }
             self.talk(first, &group, stores);
         } else {
             // A first attempt may only teach the node that it is out of date.
@@ -131,11 +138,12 @@ impl Round<'_> {
     }
 
     /// Returns the number of packets so far, which is the index of the next one.
-    fn sent(&self) -> usize {
+    pub(super) fn sent(&self) -> usize {
         self.branch.execution.packets.len()
     }
 
     fn happen(&mut self, node: NodeId, event: Due) -> Outcome {
+        let first = self.sent();
         let branch = &mut *self.branch;
         let outcome = branch.execution.play(event, self.before_event);
         let is_change = outcome.is_change && outcome.is_visible;
@@ -146,6 +154,10 @@ impl Round<'_> {
         if outcome.has_stored || outcome.is_recovery || is_change && self.allowed.restarts == 0 {
             branch.summaries[node.0 as usize].add(outcome.kind, branch.depth);
         }
+        let sent = first..branch.execution.packets.len();
+        if let Some(corpus) = self.corpus.as_mut().filter(|_| !sent.is_empty()) {
+            corpus.promises.offer(Promise { kind: outcome.kind, node, sent }, branch);
+        }
         outcome
     }
 
@@ -154,7 +166,7 @@ impl Round<'_> {
         self.happen(node, event);
     }
 
-    fn restart(&mut self, node: NodeId) {
+    pub(super) fn restart(&mut self, node: NodeId) {
         if self.branch.restarts < self.allowed.restarts {
             self.branch.restarts += 1;
             self.fault(node, Fault::Crash(node));
@@ -163,7 +175,7 @@ impl Round<'_> {
     }
 
     /// Lets only this node's timers expire, until it does something. Returns the index of the first packet of that event.
-    fn wait(&mut self, node: NodeId) -> usize {
+    pub(super) fn wait(&mut self, node: NodeId) -> usize {
         let mut first = self.sent();
         // Half of the time, the node waits beyond some heartbeats or retransmissions.
         let mut repetitions = self.rng.pick(&[0, 0, 0, 2, 2, 12]).unwrap_or(0);
@@ -184,8 +196,18 @@ impl Round<'_> {
         first
     }
 
+    /// A node that only sets a timer has put its work off, as for a batch. Mostly waits for it, and returns whether it did.
+    fn finish_deferred(&mut self, node: NodeId, outcome: Outcome) -> bool {
+        let is_deferred = outcome.is_change && outcome.has_timer && !outcome.is_visible;
+        let waits = is_deferred && !self.rng.one_in(3);
+        if waits {
+            self.wait(node);
+        }
+        waits
+    }
+
     /// Returns the indexes of the packets for a node that have never arrived, or of those that have.
-    fn old_packets(&self, node: NodeId, have_arrived: bool) -> Vec<usize> {
+    pub(super) fn old_packets(&self, node: NodeId, have_arrived: bool) -> Vec<usize> {
         let packets = self.branch.execution.packets.iter().enumerate();
         packets
             .filter(|(_, it)| it.id.to == node && (it.id.copy > 0) == have_arrived)
@@ -206,11 +228,13 @@ impl Round<'_> {
 
     /// Delivers the packets from index `first` on within a group, then the replies to these, and so on, until this many
     /// events have stored something.
-    fn talk(&mut self, mut first: usize, group: &[NodeId], mut stores: u64) {
+    pub(super) fn talk(&mut self, mut first: usize, group: &[NodeId], mut stores: u64) {
         let mut hop = Vec::new();
         for _ in 0..MOST_PACKETS {
             // A later visit to this state is the same as a round that is cut short here.
-            self.corpus.offer(self.branch);
+            if let Some(corpus) = &mut self.corpus {
+                corpus.offer(self.branch);
+            }
             if hop.is_empty() {
                 let packets = &self.branch.execution.packets;
                 hop.extend((first..packets.len()).filter(|&it| group.contains(&packets[it].id.to)));
@@ -227,7 +251,7 @@ impl Round<'_> {
         }
     }
 
-    fn deliver(&mut self, index: usize) -> Outcome {
+    pub(super) fn deliver(&mut self, index: usize) -> Outcome {
         let node = self.branch.execution.packets[index].id.to;
         let may_crash =
             self.odds.crashes_within_events && self.branch.restarts < self.allowed.restarts;
@@ -241,6 +265,8 @@ impl Round<'_> {
         let outcome = self.happen(node, arrival);
         if crashes {
             self.fault(node, Fault::Recover(node));
+        } else {
+            self.finish_deferred(node, outcome);
         }
         outcome
     }

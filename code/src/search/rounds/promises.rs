@@ -1,0 +1,113 @@
+//! The steps in which a node has told others something, and the test of whether it stands by that.
+//!
+//! One node, the witness, acts on what it was told, and then falls silent. The others go on without it, so they reach another
+//! result if the first node has forgotten its word.
+
+use super::corpus::Branch;
+use super::round::Round;
+use crate::fingerprint::{mix, shape};
+use contract::node::NodeId;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The number of tests after which an example gives way to the next one of its kind.
+const USES: u64 = 3;
+/// The greatest number of old packets that a node gets in one test.
+const MOST_OLD_PACKETS: usize = 8;
+
+/// A step in which a node has sent packets.
+#[derive(Clone)]
+pub(super) struct Promise {
+    pub(super) kind: u64,
+    pub(super) node: NodeId,
+    /// The indexes of these packets.
+    pub(super) sent: Range<usize>,
+}
+
+/// A promise, with the state just after it.
+struct Example {
+    promise: Promise,
+    branch: Branch,
+    uses: u64,
+    /// The least number of events that have led to a promise of this kind.
+    nearest: usize,
+    /// The kind with the lowest rank is tested next.
+    rank: u64,
+}
+
+/// A recent example of each kind of promise.
+#[derive(Default)]
+pub(super) struct Promises(BTreeMap<u64, Example>);
+
+impl Promises {
+    pub(super) fn offer(&mut self, promise: Promise, branch: &Branch) {
+        // A promise counts anew with each kind of packet of a third node that could still make its node break it.
+        let (earlier, sent) = branch.execution.packets.split_at(promise.sent.start);
+        let missed = earlier
+            .iter()
+            .rfind(|it| it.id.to == promise.node && it.id.copy == 0 && it.id.from != sent[0].id.to);
+        let kind = mix(promise.kind, missed.map_or(0, |it| shape(&it.content)));
+        let events = branch.execution.log.len();
+        let (nearest, rank) = match self.0.get(&kind) {
+            Some(old) if old.uses < USES || events > 2 * old.nearest + 10 => return,
+            Some(old) => (old.nearest.min(events), old.rank),
+            None => (events, self.0.values().map(|it| it.rank).min().unwrap_or(0)),
+        };
+        let branch = branch.clone();
+        self.0.insert(kind, Example { promise, branch, uses: 0, nearest, rank });
+    }
+
+    pub(super) fn pick(&mut self) -> Option<(Promise, Branch)> {
+        let example = self.0.values_mut().min_by_key(|it| it.rank)?;
+        example.uses += 1;
+        // An example that is not replaced has less and less to show.
+        example.rank += 1 + example.uses / 16;
+        Some((example.promise.clone(), example.branch.clone()))
+    }
+}
+
+impl Round<'_> {
+    /// Lets the node of a promise restart, time out or neither, and gives it old packets. If they change it, the run goes on.
+    pub(super) fn test(&mut self, Promise { node, sent, .. }: Promise) {
+        let told = sent.start + self.rng.index(sent.len());
+        let witness = self.branch.execution.packets[told].id.to;
+        self.deliver(told);
+        let first = self.sent();
+        let mut old = self.old_packets(node, false);
+        if self.rng.one_in(2) {
+            self.restart(node);
+            if self.allowed.duplicates {
+                old.extend(self.old_packets(node, true));
+            }
+        } else if self.rng.one_in(2) {
+            self.wait(node);
+        }
+        // The witness's packets may only remind the node of its promise.
+        let (packets, hears_witness) = (&self.branch.execution.packets, !self.rng.one_in(3));
+        old.retain(|&it| it < sent.start && (hears_witness || packets[it].id.from != witness));
+        while old.len() > MOST_OLD_PACKETS {
+            old.swap_remove(self.rng.index(old.len()));
+        }
+        old.sort_unstable();
+        let mut has_changed = false;
+        for index in old {
+            has_changed |= self.deliver(index).is_change;
+        }
+        if has_changed {
+            let others = self.branch.execution.world.nodes().filter(|it| *it != witness);
+            let others: Vec<_> = others.collect();
+            self.catch_up(&others, sent.start);
+            self.talk(first, &others, u64::MAX);
+        }
+    }
+
+    /// Delivers most of the packets before this index that a group has missed, so that it can go on.
+    fn catch_up(&mut self, group: &[NodeId], end: usize) {
+        for index in end.saturating_sub(MOST_OLD_PACKETS)..end {
+            let id = self.branch.execution.packets[index].id;
+            if id.copy == 0 && group.contains(&id.to) && !self.rng.one_in(3) {
+                self.deliver(index);
+            }
+        }
+    }
+}
