@@ -17,6 +17,7 @@ mod links;
 mod raft;
 mod registers;
 mod shared_data;
+mod world;
 
 use director::{Director, Halt, Steered};
 use distsys::scenarios::{Run, Scenario};
