@@ -4,7 +4,7 @@ use crate::{ActiveMutant, Check, Guarantee, Property, Run, Scenario, Workload};
 use contract::facts::Fact;
 use contract::layer::{Service, Value};
 use contract::node::{NodeId, Time};
-use properties::{Kind, Violation};
+use properties::{Kind, Verdict, Violation};
 use simulator::erased::{AnyValue, Erased};
 use simulator::fault::in_order;
 use simulator::hand::{Hand, Move, PendingEvent};
@@ -97,6 +97,13 @@ impl Judge {
             }
             let trace = trace.of_service();
             judged.iter().map(|it| (it.promise, (it.check)(&trace).err())).collect()
+        }))
+    }
+
+    /// Creates a judge of one guarantee that reads no request or indication, and so needs no copy of the trace.
+    pub fn of_any_service(guarantee: Guarantee, check: fn(&Trace<Erased>) -> Verdict) -> Self {
+        Judge(Box::new(move |trace, is_judged| {
+            is_judged(&guarantee).then(|| (guarantee, check(trace).err())).into_iter().collect()
         }))
     }
 

@@ -2,6 +2,7 @@
 
 mod elections;
 mod logs;
+mod terms;
 
 use super::{Situation, Trials};
 use crate::trials::director::BOUND;
@@ -13,6 +14,7 @@ use templates::Runs;
 /// Returns the runs of the template with this name, if it is Raft.
 pub(super) fn trials(template: &str) -> Option<Trials> {
     let trials = Trials {
+        graded: terms::with_guarantee,
         scenes,
         hunts,
         once,

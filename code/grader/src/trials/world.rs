@@ -13,16 +13,19 @@ const LONGEST: Time = 120 * SECONDS;
 pub(super) struct World {
     pub(super) world: Box<dyn AnyWorld>,
     pub(super) added: Judge,
-    pub(super) doubtful: &'static [&'static str],
-    pub(super) confirmation: Judge,
+    /// The names of the added guarantees.
+    pub(super) names: Vec<&'static str>,
+    /// Guarantees of `world` whose violation counts only if this judge finds one, too.
+    pub(super) doubtful: Option<(&'static [&'static str], Judge)>,
 }
 
 impl World {
     /// Returns whether a violation of the guarantee with this name counts.
     fn counts(&self, name: &str) -> bool {
         let confirms = |(_, violation): &(_, Option<_>)| violation.is_some();
-        !self.doubtful.contains(&name)
-            || self.world.judged_by(&self.confirmation, true).iter().any(confirms)
+        self.doubtful.as_ref().is_none_or(|(names, judge)| {
+            !names.contains(&name) || self.world.judged_by(judge, true).iter().any(confirms)
+        })
     }
 }
 
@@ -38,7 +41,7 @@ impl AnyWorld for World {
         verdicts
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
-        if guarantee.starts_with("shared_") {
+        if !self.names.contains(&guarantee) {
             let violation = self.world.breaks(guarantee, over)?;
             return if self.counts(guarantee) { Some(violation) } else { None };
         }

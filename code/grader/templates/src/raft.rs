@@ -146,6 +146,7 @@ pub(crate) const RAFT: Template = Template {
             runs: Runs::Crashes,
             judged: Judged::These(&[
                 "raft::election_safety",
+                "raft::term_is_kept",
                 "raft::log_matching",
                 "raft::fifo",
                 "reliable_broadcast::no_duplication",

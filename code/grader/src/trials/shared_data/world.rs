@@ -77,8 +77,8 @@ pub(super) fn with_guarantees<S: Graded>(scenario: Scenario) -> Scenario {
         Ok(Box::new(World {
             world: open()?,
             added: Judge::of(S::guarantees()),
-            doubtful: S::DOUBTFUL,
-            confirmation: Judge::of(vec![S::confirmation()]),
+            names: S::guarantees().iter().map(|it| it.promise.name).collect(),
+            doubtful: Some((S::DOUBTFUL, Judge::of(vec![S::confirmation()]))),
         }))
     })
 }
