@@ -30,6 +30,8 @@ pub(super) fn is_blank(c: char) -> bool {
 pub(super) struct Reader<'a> {
     text: &'a str,
     notation: Notation,
+    /// Whether a string of JSON is a text even if it begins with a colon.
+    pub(super) is_literal: bool,
     at: usize,
     /// The line of the file that contains the byte `counted`.
     line: u64,
@@ -44,7 +46,7 @@ type Read<T> = Result<T, FormatError>;
 impl<'a> Reader<'a> {
     /// Creates a reader for `text`, whose first line is line `line` of its file.
     pub(super) fn new(text: &'a str, line: u64, notation: Notation) -> Self {
-        Reader { text, notation, at: 0, line, counted: 0, depth: 0, values: 0 }
+        Reader { text, notation, is_literal: false, at: 0, line, counted: 0, depth: 0, values: 0 }
     }
 
     /// Starts to count values from 0, because the reader no longer keeps the earlier ones.
@@ -166,8 +168,8 @@ impl<'a> Reader<'a> {
                 self.nested(Self::map)
             }
             Some(b'"') => match (self.string()?, self.notation) {
-                (text, Notation::Edn) => Ok(Datum::Text(text)),
-                (text, Notation::Json) => Ok(json::text_of(text)),
+                (text, Notation::Json) if !self.is_literal => Ok(json::text_of(text)),
+                (text, _) => Ok(Datum::Text(text)),
             },
             Some(b'\\') => self.character(),
             _ => self.atom(),

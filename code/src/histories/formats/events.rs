@@ -29,6 +29,8 @@ pub struct Rules {
     pub skips_lines: bool,
     /// The events whose times must agree with their order.
     pub timing: Timing,
+    /// Whether keys and values in JSON are read without the [notebook's escapes](super::json) for colons.
+    pub literal_strings: bool,
 }
 
 impl<'a> Text<'a> {

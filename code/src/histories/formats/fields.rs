@@ -93,7 +93,8 @@ impl Field {
     /// Returns what to write instead, if skipping the field may change the meaning of the event.
     pub(super) fn advice(&self, event: &Event, has: Present) -> Option<&'static str> {
         let parts = event.value.list().unwrap_or_default();
-        let is_success = self.value == Datum::Bool(true) || self.value.name() == Some("ok");
+        let is_success =
+            self.value == Datum::Bool(true) || matches!(self.value.name(), Some("ok" | ":ok"));
         let is_repeated = self.value == event.value
             || parts.contains(&self.value)
             || is_success && event.value != Datum::Nil;
@@ -127,7 +128,7 @@ pub(super) const INTERVAL: &str =
 
 fn is_failure(value: &Datum) -> bool {
     let starts = ["fail", "err", "time", "abort", "info", "unknown", "false"];
-    let name = value.name().unwrap_or_default().to_ascii_lowercase();
+    let name = value.name().unwrap_or_default().trim_start_matches(':').to_ascii_lowercase();
     *value == Datum::Bool(false) || starts.iter().any(|start| name.starts_with(start))
 }
 

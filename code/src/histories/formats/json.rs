@@ -17,7 +17,8 @@
 //! would turn it into a read of nothing.
 //!
 //! Values that exist only in EDN are written as `{"edn": "#{1 2}"}`. A keyword is a text with a colon, `":a"`; a text
-//! that itself begins with a colon gets one more, `"::a"`.
+//! that itself begins with a colon gets one more, `"::a"`. Other programs do not escape colons, so read their files with
+//! [`Rules::literal_strings`](super::Rules::literal_strings).
 
 use super::{Datum, Event, atoms, edn};
 use std::fmt::Write as _;

@@ -125,13 +125,18 @@ impl<'a> Maps<'a> {
     fn keys(&mut self) -> Result<Keys, FormatError> {
         let (reader, mut keys) = (&mut self.reader, Keys::default());
         let ignored = self.rules.map_or(&[][..], |rules| &rules.ignored_fields);
+        let is_literal = self.rules.is_some_and(|rules| rules.literal_strings);
         while !reader.closes(b'}')? {
+            // Converters from EDN leave a colon before a name, so only data can be literal.
+            reader.is_literal = false;
             let key = reader.passing()?;
             let name = match &key {
                 Datum::Other(symbol) => symbol,
                 key => key.name().unwrap_or_default(),
             };
-            match keys.slot(name) {
+            let slot = keys.slot(name);
+            reader.is_literal = is_literal && !matches!(slot, Some((_, false)));
+            match slot {
                 Some((Some(_), _)) => {
                     return reader.error(format!("the key {key} stands here twice"));
                 }
@@ -148,11 +153,8 @@ impl<'a> Maps<'a> {
                     (INDEX, index) => keys.index = Some(index),
                     ("final?" | "final", value) => keys.is_final = Some(value == Datum::Bool(true)),
                     (_, value) => {
-                        keys.others.push(Field {
-                            name: cut(name, 60),
-                            role: Role::of(name),
-                            value,
-                        });
+                        let (name, role) = (cut(name, 60), Role::of(name));
+                        keys.others.push(Field { name, role, value });
                     }
                 },
             }

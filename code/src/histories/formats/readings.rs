@@ -3,7 +3,7 @@
 use super::fields::{Field, Role};
 use super::maps::Found;
 use super::times::{self, Place, time_of};
-use super::{Clients, Datum, Event, Format, FormatError, Kind, Text, line_of, log};
+use super::{Clients, Datum, Event, Format, FormatError, Kind, Log, Text, line_of, log};
 use std::collections::BTreeMap;
 
 /// The field in which Jepsen numbers the events of a run.
@@ -99,6 +99,26 @@ impl Text<'_> {
         })?;
         let maps = self.maps().filter(|_| advances && goes_back)?;
         Some(self.view(&self.text, Some(times::sorted(maps, Some(field)).ok()?.0)))
+    }
+
+    /// Returns whether the history has invocations, and none of them has the field.
+    pub fn is_only_in_responses(&self, field: &str) -> bool {
+        let mut has_invocations = false;
+        let visited = self.visit(field, |event, _, value| {
+            has_invocations |= event.kind == Kind::Invoke;
+            event.kind != Kind::Invoke || value.is_none()
+        });
+        visited.is_some() && has_invocations
+    }
+
+    /// Returns whether a string begins with a colon, and every line is JSON exactly as [`Log::write`] writes it.
+    pub fn may_have_escapes(&self) -> bool {
+        let is_ours = |line: &str| {
+            Log::read(line.as_bytes(), Some(Format::Json))
+                .is_ok_and(|log| log.write(Format::Json).trim_end() == line)
+        };
+        [":\":", "[\":", ",\":"].iter().any(|start| self.text.contains(start))
+            && self.text.lines().map(str::trim).filter(|line| !line.is_empty()).all(is_ours)
     }
 
     /// Returns a log without its last line, and the number of that line, if the log may end within a value.

@@ -257,7 +257,7 @@ impl Reader {
             }
         };
         let (f, key) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-        let name = f.name().unwrap_or_default().to_ascii_lowercase();
+        let name = f.name().unwrap_or_default().trim_start_matches(':').to_ascii_lowercase();
         let is_read = matches!(name.as_str(), "r" | "read");
         let value = match parts.next() {
             Some(value) => value,
