@@ -8,8 +8,26 @@ use histories::formats::{FormatError, Kind, Rules, Text, Timing};
 use histories::history::linearizability::Budget;
 
 /// Checks the history in these bytes.
+///
+/// The notebook's own files escape colons, and have no mark that says so. Escapes keep different values different, so a
+/// literal reading fails such a file only if texts are appended or compared with `--initial`.
 pub(crate) fn judge(bytes: &[u8], options: &Options) -> Outcome {
+    let literal = judge_as(bytes, options, true);
+    let is_settled = |it: &Judgement| it.verdict == Some(true) || it.is_internal_error;
+    if !literal.as_ref().is_ok_and(|(judgement, _)| is_settled(judgement))
+        && Text::of(bytes, options.format)?.may_have_escapes()
+        && let Ok((mut judgement, skipped)) = judge_as(bytes, options, false)
+        && judgement.verdict != Some(false)
+    {
+        judgement.words += "The file has the layout of the notebook's own histories, so \"::a\" was read as the text \":a\", and \":a\" as a keyword. If another program wrote it, add a blank after the first comma, and check it again.\n";
+        return Ok((judgement, skipped));
+    }
+    literal
+}
+
+fn judge_as(bytes: &[u8], options: &Options, literal_strings: bool) -> Outcome {
     let mut rules = Rules::default();
+    rules.literal_strings = literal_strings;
     rules.ignored_fields.clone_from(&options.ignored_fields);
     // Like Jepsen's `node`, this names the server that a client used, not an object.
     rules.ignored_fields.push("host".into());
@@ -106,11 +124,13 @@ impl Others {
         Err(FormatError::new(line, reason))
     }
 
-    /// Returns the verdict if each value of the field names an object of its own, unless the field is a request id.
+    /// Returns the verdict if each value of the field names an object of its own, unless it describes a request.
     fn verdict_by_key(&mut self, text: &Text, field: &str) -> Option<bool> {
         let parts = text.split_by(field)?;
         let (shares, mut verdict) = (parts.len(), Some(true));
-        if (shares > HANDFUL || names_request(field, self.options.model))
+        if (shares > HANDFUL
+            || names_request(field, self.options.model)
+            || text.is_only_in_responses(field))
             && text.split_by(field)?.all(|part| is_one_operation(&part))
         {
             return None;

@@ -11,7 +11,7 @@ use crate::{NOTHING_SUCCEEDED, undecided_text};
 use histories::formats::words::{Numbered, Reader};
 use histories::formats::{Datum, Events, FormatError};
 use histories::txn::{
-    self, Action, Ambiguous, Anomaly, Guarantee, Outcome, Phenomenon, Proof, Report, Store,
+    self, Action, Ambiguous, Anomaly, Guarantee, Kind, Outcome, Phenomenon, Proof, Report, Store,
 };
 use shown::{Names, call};
 use std::collections::{BTreeMap, BTreeSet};
@@ -171,7 +171,7 @@ fn broken(
 ) -> Judgement {
     let mut judgement = Judgement::of(String::new(), false);
     for finding in findings {
-        let words = described(finding, names);
+        let words = described(finding, names, options);
         judgement.words += &match judgement.findings.is_empty() {
             true => format!("not {adjective}: {words}"),
             false => format!("\nAlso: {words}"),
@@ -202,10 +202,13 @@ fn levels(is_wanted: impl Fn(Guarantee) -> bool) -> Vec<String> {
 }
 
 /// Returns the name of a finding, its example, its count, and the levels that it rules out.
-fn described(finding: &txn::Finding<u32, u32>, names: &Names) -> String {
+fn described(finding: &txn::Finding<u32, u32>, names: &Names, options: &Options) -> String {
     let named = names.finding(finding);
     let mut words = named.title() + "\n";
-    for sentence in named.sentences(names.store, call) {
+    // At other levels, a read need not see the writes that were acknowledged before it.
+    let is_timed = options.consistency == Consistency::StrictSerializable;
+    let lost = is_timed.then(|| lost_append(finding, names)).flatten();
+    for sentence in lost.into_iter().chain(named.sentences(names.store, call)) {
         words += &format!("  {sentence}\n");
     }
     for index in finding.involved() {
@@ -227,4 +230,25 @@ fn described(finding: &txn::Finding<u32, u32>, names: &Names) -> String {
         _ => levels.concat(),
     };
     format!("{words}{count}This rules out {levels}.\n")
+}
+
+/// Describes an acknowledged append in a cycle, if its list was read afterwards and never had the value.
+fn lost_append(finding: &txn::Finding<u32, u32>, names: &Names) -> Option<String> {
+    let (Anomaly::Cycle(edges), Store::Lists) = (&finding.example, names.store) else {
+        return None;
+    };
+    let Numbered { transactions, lines, data, .. } = names.read;
+    let is_committed = |index: usize| transactions[index].outcome == Outcome::Committed;
+    edges.iter().filter(|edge| is_committed(edge.to)).find_map(|edge| {
+        let (Kind::ReadWrite(key, value) | Kind::WriteWrite(key, _, value)) = edge.kind else { return None };
+        let ended = transactions[edge.to].returned?;
+        let mut later = (0..transactions.len()).filter(|it| is_committed(*it) && transactions[*it].invoked > ended);
+        let last = later.clone().rfind(|it| names.read_at(*it, key, |_| true).is_some())?;
+        let is_lost = later.all(|it| names.read_at(it, key, |list| list.contains(&value)).is_none());
+        let [key, value] = [key, value].map(|number| data.get(number).shown());
+        let (writer, reader, line) = (call(edge.to), call(last), lines[last]);
+        is_lost.then(|| format!(
+            "{writer}'s append of {value} to key {key} was acknowledged, but no later read has it, not even the last ({reader}, line {line})."
+        ))
+    })
 }

@@ -271,3 +271,61 @@ fn a_file_that_is_too_large_is_refused_whatever_the_memory() {
         );
     }
 }
+
+/// Returns operations of one client, each with one value for both events, in the layout of the notebook's JSON.
+fn compact(operations: &[(&str, &str)]) -> String {
+    let events = |(f, value): &(&str, &str)| {
+        ["invoke", "ok"].map(|kind| {
+            format!("{{\"process\":0,\"type\":\"{kind}\",\"f\":\"{f}\",\"value\":{value}}}\n")
+        })
+    };
+    operations.iter().flat_map(events).collect()
+}
+
+fn appended(first: &str, second: &str, read: &str) -> String {
+    let [first, second, read] = [first, second, read].map(|it| format!("[7,{it:?}]"));
+    compact(&[("put", &first), ("append", &second), ("get", &read)])
+}
+
+#[test]
+fn strings_of_json_are_literal() {
+    let texts = [":", "::", "x", ":x", "::x"];
+    for (a, b) in texts.into_iter().flat_map(|a| texts.map(|b| (a, b))) {
+        for comma in [",", ", "] {
+            let register = compact(&[("write", &format!("{a:?}")), ("read", &format!("{b:?}"))]);
+            expect("register", &register.replace(',', comma), (a != b).into(), "");
+            expect("map", &appended(a, b, &format!("{a}{b}")).replace(',', comma), 0, "");
+        }
+    }
+    let names = compact(&[(":txn", r#"[[":w",1,2]]"#), (":txn", r#"[[":r",1,2]]"#)]);
+    expect("rw-register", &names.replace("\"ok", "\":ok").replace("type", ":type"), 0, "");
+}
+
+#[test]
+fn only_the_notebooks_own_files_have_escaped_colons() {
+    let own = appended("host", "::80", "host:80");
+    expect("map", &own, 0, "layout of the notebook");
+    expect("map", &own.replace('\n', "\r\n  \n  "), 0, "layout of the notebook");
+    expect("map", &own.replace(',', ", "), 1, "::80");
+    expect("map", &appended("host", "::80", "host"), 1, "");
+}
+
+#[test]
+fn diagnostics_of_a_response_are_no_key() {
+    let history = serial(&["0|txn|[[:w 1 3]]|[[:w 1 3]]", "1|txn|[[:r 1 nil]]|[[:r 1 3]]"])
+        .replace("0 :type :ok", "0 :stats {:retries 2} :type :ok")
+        .replace("1 :type :ok", "1 :stats {:retries 0} :type :ok");
+    expect("rw-register", &history, 0, "`stats` was ignored");
+}
+
+#[test]
+fn an_acknowledged_append_that_no_later_read_has_is_named() {
+    let append = |value| serial(&[&format!("0|txn|[[:append :x {value}]]|[[:append :x {value}]]")]);
+    let read = |list| serial(&[&format!("1|txn|[[:r :x nil]]|[[:r :x {list}]]")]);
+    let options = "list-append --consistency strict-serializable";
+    let lost = append(5) + &append(6) + &read("[6]");
+    let sentence = "T1's append of 5 to key :x was acknowledged, but no later read has it, not even the last (T3, line 5).";
+    expect(options, &lost, 1, sentence);
+    let (late, status) = crate::command::checked(options, (lost + &read("[6 5]")).as_bytes());
+    assert!(status == 1 && !late.contains("acknowledged"), "{late}");
+}
