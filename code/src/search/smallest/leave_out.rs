@@ -112,6 +112,18 @@ pub(super) fn decisions(trials: &mut Trials) {
     pairs(trials);
 }
 
+/// Leaves out requests, and then each fault with the next one of the same nodes, such as a crash with its recovery.
+pub(super) fn largest_parts(trials: &mut Trials) {
+    requests(trials);
+    outages(trials);
+    for first in (0..trials.best.script.faults.iter().flatten().count()).rev() {
+        let all = trials.best.script.faults.as_deref().unwrap_or_default();
+        let is_of_it = |other: &usize| is_one_outage(&all[first].1, &all[*other].1);
+        let pair = (first..all.len()).filter(is_of_it).take(2).map(|it| Decision::Fault(it as u32));
+        trials.smaller_script(without(&trials.best.script, &pair.collect()));
+    }
+}
+
 /// Leaves out two decisions at a time, once there are few. Of two lost packets, for example, the
 /// run may need either both or none.
 fn pairs(trials: &mut Trials) {

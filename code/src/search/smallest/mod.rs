@@ -11,7 +11,7 @@ mod renumber;
 mod simplify;
 mod trials;
 
-use scenarios::{Report, Run, Scenario};
+use scenarios::{AnyWorld, Report, Run, Scenario};
 use trials::Trials;
 
 /// Result of shrinking a run.
@@ -58,6 +58,25 @@ pub fn shrink_beside(
     shrunk(Trials::new(scenario, run, guarantee)?.beside(Some(correct)))
 }
 
+/// Plays a run. If it fails in the wanted way, returns the number of records that this takes, and the world.
+type Play<'a> = dyn FnMut(&Run) -> Option<(usize, Box<dyn AnyWorld>)> + 'a;
+
+impl Smallest {
+    /// Like [`shrink`], but `play` plays each run, so it can end a run early, or reject it. For a run that it accepts, it
+    /// returns the number of records that matter, and the world. Requests and faults are left out before the many decisions
+    /// about packets and timers, in case the search is cut off.
+    pub fn played_by<'a>(
+        scenario: &'a Scenario,
+        run: &Run,
+        guarantee: &'a str,
+        play: &'a mut Play<'a>,
+    ) -> Result<Smallest, String> {
+        let mut trials = Trials::new(scenario, run, guarantee)?;
+        trials.play = Some(play);
+        shrunk(trials)
+    }
+}
+
 fn shrunk(mut trials: Trials) -> Result<Smallest, String> {
     parameters::search(&mut trials);
     trials.record_draws();
@@ -66,6 +85,9 @@ fn shrunk(mut trials: Trials) -> Result<Smallest, String> {
         let before = trials.best.clone();
         leave_out::after_violation(&mut trials);
         leave_out::kinds(&mut trials);
+        if trials.play.is_some() {
+            leave_out::largest_parts(&mut trials);
+        }
         leave_out::all_but_the_last(&mut trials);
         leave_out::decisions(&mut trials);
         earlier::earlier(&mut trials);

@@ -1,6 +1,6 @@
 //! Trials: runs that may break the guarantee, and the cost of finding out.
 
-use super::Smallest;
+use super::{Play, Smallest};
 use properties::Violation;
 use scenarios::{AnyWorld, Heal, Run, Scenario};
 use simulator::menu::FaultMenu;
@@ -23,6 +23,8 @@ pub(super) struct Trials<'a> {
     pub(super) scenario: &'a Scenario,
     /// If given, this scenario must keep the guarantee in every run.
     correct: Option<&'a Scenario>,
+    /// If given, this function plays and judges the runs.
+    pub(super) play: Option<&'a mut Play<'a>>,
     /// The smallest run so far.
     pub(super) best: Run,
     guarantee: &'a str,
@@ -58,6 +60,7 @@ impl<'a> Trials<'a> {
         Ok(Trials {
             scenario,
             correct: None,
+            play: None,
             best: run.clone(),
             guarantee,
             promised: run.promised(scenario, nodes),
@@ -134,6 +137,11 @@ impl<'a> Trials<'a> {
         let nodes = self.scenario.parameters(&run.parameters).ok()?.nodes();
         if run.promised(self.scenario, nodes) != self.promised {
             return None;
+        }
+        if let Some(play) = &mut self.play {
+            self.tried += 1;
+            self.left = self.left.saturating_sub(self.length as u64);
+            return play(run).filter(|(length, _)| *length <= most);
         }
         let mut world = self.scenario.open(run).ok()?;
         world.limit(most);
