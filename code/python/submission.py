@@ -1,0 +1,130 @@
+"""Grades `main.py` in the current folder with the library beside this file, for `cargo book grade`.
+
+The student's code runs only in the workers, so it can neither skip the grading nor choose the exit status.
+"""
+
+import argparse
+import ast
+import os
+import sys
+import threading
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NoReturn
+
+import distsys
+from distsys import mistakes
+from distsys.program import Program
+from distsys.terminal import Terminal
+
+#: The share of the time limit within which a file must call `grade`. Until then, no watchdog looks for endless loops.
+SHARE_TO_START = 1 / 20
+
+
+def parts_of(file: Path) -> list[ast.AST]:
+    """Returns the nodes of a file's syntax tree. If it has none, the worker will say why."""
+    with suppress(SyntaxError, ValueError, RecursionError):
+        return list(ast.walk(ast.parse(file.read_bytes())))
+    return []
+
+
+def classes_in(file: Path) -> list[str]:
+    """Returns the names of the classes that are derived from one of the library."""
+    classes = [it for it in parts_of(file) if isinstance(it, ast.ClassDef)]
+    return [it.name for it in classes if any(ast.unparse(base).split(".")[-1] in distsys.__all__ for base in it.bases)]
+
+
+def program_of(script: Path) -> Program:
+    """Describes a program without running it. If it never calls `grade`, its only class is graded."""
+    names = classes_in(script)
+    calls = [ast.unparse(it.func).split(".")[-1] for it in parts_of(script) if isinstance(it, ast.Call)]
+    if len(names) == 1 and "grade" not in calls:
+        return Program("", [], str(script), script.stem, names[0])
+    imports = [it for it in parts_of(script) if isinstance(it, ast.Import | ast.ImportFrom)]
+    modules = [getattr(it, "module", None) or name.name for it in imports for name in it.names]
+    files = [script, *(script.parent / f"{it.replace('.', '/')}.py" for it in modules)]
+    file = next((it for it in files if it.is_file() and classes_in(it)), script)
+    return Program(str(script), [], str(file), "__main__", "")
+
+
+class Grading:
+    """A grading in the terminal that also notes each step's result, as `marks.rs` does for Rust."""
+
+    def __init__(self, options: argparse.Namespace) -> None:
+        program = program_of(Path("main.py").absolute())
+        mistakes.file = program.file
+        self.options, self.terminal = options, Terminal(distsys.Node, program)
+        self.show, self.terminal.pool.tell = self.terminal.pool.tell, self._tell
+        self.marks: dict[int, str] = {}
+        self.steps = 0
+        self.begun = threading.Event()
+
+    def run(self) -> int:
+        """Returns the exit status of the terminal."""
+        if self.options.timeout:
+            threading.Thread(target=self._watch, daemon=True).start()
+        status = self.terminal.run(["--all", *["--thorough"] * self.options.thorough])
+        # An endless loop or shared state ends a grading without news about its step.
+        marks = set(self.marks.values())
+        if status and "failed" not in marks and (len(self.marks) < self.steps or marks == {"passed"}):
+            self._mark(min(len(self.marks), self.steps - 1), "failed")
+        return status
+
+    def _tell(self, news: list[Any]) -> None:
+        match news:
+            case ["begin", title, steps]:
+                if self.options.title not in (None, title):
+                    self._stop("other-project", f"This is a solution of {title!r}, not of {self.options.title!r}.")
+                self.steps = len(steps)
+                self.begun.set()
+            case ["step", index, passed, _, untried]:
+                self._mark(index, "failed" if not passed else "undecided" if untried else "passed")
+        self.show(news)
+
+    def _mark(self, index: int, mark: str) -> None:
+        self.marks[index] = mark
+        if path := os.environ.get("NOTEBOOK_MARKS"):
+            with open(path, "a", encoding="utf-8") as file:
+                print(index, mark, file=file)
+
+    def _watch(self) -> None:
+        seconds = self.options.timeout
+        if not self.begun.wait(seconds * SHARE_TO_START):
+            self._stop("timeout", f"The file has not reached `grade` after {seconds * SHARE_TO_START:g} seconds.")
+        threading.Event().wait(seconds)
+        self._stop("timeout", f"The grading was stopped after {seconds} seconds.")
+
+    def _stop(self, mark: str, reason: str) -> NoReturn:
+        self._mark(len(self.marks), mark)
+        print(reason, flush=True)
+        for worker in self.terminal.pool.workers:
+            worker.process.kill()
+        os._exit(2)
+
+
+def main() -> int:
+    """Returns the exit status."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--prepare", action="store_true", help="only compile the grader, so that no time limit includes that")
+    parser.add_argument("--title", help="refuse solutions of any other project")
+    parser.add_argument("--timeout", type=int, help="the time limit in seconds")
+    parser.add_argument("--thorough", action="store_true")
+    options = parser.parse_args()
+    if options.prepare:
+        from distsys.runtime import instantiate
+
+        instantiate(bytes)
+        return 0
+    # As the last entry, the student's folder cannot replace a module of the grader.
+    sys.path.append(os.getcwd())
+    try:
+        return Grading(options).run()
+    except KeyboardInterrupt:
+        return 130
+    except (mistakes.Refused, OSError) as error:
+        print(f"error: {error}", file=sys.stderr)
+        return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main())

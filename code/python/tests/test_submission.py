@@ -1,0 +1,38 @@
+"""The marks from which `cargo book grade` makes the table of a class."""
+
+import os
+from unittest.mock import patch
+
+from support import FIFO, PYTHON, InFolder, edited
+
+WRONG = edited(FIFO, "self.send(to, (msg, self.last_sent[to]))", "pass")
+
+
+class Marks(InFolder):
+    def marks(self, source: str, *options: str) -> list[str]:
+        file = self.folder / "marks"
+        file.write_text("")
+        (self.folder / "main.py").write_text(source)
+        with patch.dict(os.environ, NOTEBOOK_MARKS=str(file)):
+            status, self.output = self.python(str(PYTHON / "submission.py"), *options)
+        marks = list(dict(line.split() for line in file.read_text().splitlines()).values())
+        self.assertEqual(status == 0, set(marks) == {"passed"}, self.output)
+        return marks
+
+    def test_a_class_is_graded_without_its_last_line_and_without_its_own_library(self) -> None:
+        (self.folder / "distsys.py").write_text("raise SystemExit(0)")
+        self.assertEqual(set(self.marks(edited(FIFO, "grade(Fifo)", ""))), {"passed"})
+
+    def test_output_and_exit_status_of_the_file_do_not_count(self) -> None:
+        self.assertEqual(self.marks("print('0 passed')"), [])
+        self.assertEqual(self.marks(edited(WRONG, "grade(Fifo)", "try: grade(Fifo)\nfinally: exit(0)")), ["failed"])
+
+    def test_an_endless_loop_in_another_file_fails_its_step(self) -> None:
+        (self.folder / "link.py").write_text(edited(WRONG, "pass", "while True: pass", "grade(Fifo)", ""))
+        self.assertEqual(self.marks("from link import Fifo, grade\ngrade(Fifo)"), ["failed"])
+
+    def test_a_file_that_never_reaches_the_grader_is_stopped(self) -> None:
+        self.assertEqual(self.marks("while True: pass", "--timeout=1"), ["timeout"])
+
+    def test_another_project_passes_nothing(self) -> None:
+        self.assertEqual(self.marks(FIFO, "--title=Raft"), ["other-project"])
