@@ -1,0 +1,19 @@
+//! The result of each step, for the table that `cargo book grade` makes of a class.
+
+use crate::verdict::judge::StepResult;
+use std::fs::File;
+use std::io::Write as _;
+
+/// Appends a line such as `0 passed` to the file that `NOTEBOOK_MARKS` names, if the variable is set.
+pub(crate) fn note(result: &StepResult) {
+    let Some(path) = std::env::var_os("NOTEBOOK_MARKS") else { return };
+    let mark = match (result.is_passed, result.untried.is_empty()) {
+        (false, _) => "failed",
+        (true, false) => "undecided",
+        (true, true) => "passed",
+    };
+    let file = File::options().create(true).append(true).open(&path);
+    if let Err(error) = file.and_then(|mut file| writeln!(file, "{} {mark}", result.step)) {
+        eprintln!("error: cannot write {}: {error}", path.display());
+    }
+}
