@@ -1,41 +1,82 @@
-//! `cargo book grade`: runs the tests of a project.
+//! `cargo book grade`: grades a project, or a class.
 
 use crate::folders::absolute;
-use crate::{moved, projects};
+use crate::python::Python;
+use crate::{class, moved, projects};
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::{File, Project, list_files};
-use lexopt::{Arg, Parser};
+use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command};
 use std::thread::sleep;
 use std::time::Duration;
-use templates::TEMPLATES;
+use templates::{TEMPLATES, Template};
 use toml_edit::DocumentMut;
 
 /// Interval between two checks of a watched project for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
-/// Grades a project. With `--watch`, grades it again after every change.
+/// Grades a project in either language, or a folder of submissions.
 pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let (mut folder, mut watch, mut tests, mut options) = (None, false, false, Vec::new());
+    let mut class = class::Options::default();
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Value(value) if folder.is_none() => folder = Some(PathBuf::from(value)),
             Arg::Long("watch") => watch = true,
             Arg::Long("tests") => tests = true,
             Arg::Long("thorough") => options.push("--thorough"),
+            Arg::Long("project") => {
+                let name = arguments.value()?.string()?;
+                class.template = Some(Template::named(&name).map_err(Error::msg)?);
+            }
+            Arg::Long("out") => class.out = Some(arguments.value()?.into()),
+            Arg::Long("timeout") => {
+                let seconds = arguments.value()?.parse().ok();
+                class.timeout =
+                    Some(seconds.context("--timeout takes a number of seconds, at least 1")?);
+            }
             other => bail!("{}; try `cargo book help`", other.unexpected()),
         }
     }
     let folder = folder.context("which project? As in `cargo book grade ../my-raft`")?;
     ensure!(folder.is_dir(), "there is no folder {}", folder.display());
-    if !folder.join("tests/grade.rs").is_file() {
-        bail!(
-            "{} is no project of `cargo book new`: there is no tests/grade.rs in it",
-            folder.display()
+    let has = |name: &str| folder.join(name).exists();
+    let is_rust = has("tests/grade.rs");
+    ensure!(
+        is_rust || !(has("Cargo.toml") || has("book.toml")),
+        "{} is no project of `cargo book new`: there is no tests/grade.rs in it",
+        folder.display()
+    );
+    let project = Project::find().map_err(Error::msg)?;
+    if !(is_rust || has("main.py") && has("distsys")) {
+        ensure!(
+            !watch && !tests,
+            "--watch and --tests are for a project of `cargo book new`, not for a folder of submissions"
         );
+        return class::run(&project, &folder, &class, !options.is_empty());
     }
+    ensure!(
+        class == class::Options::default(),
+        "{} is one project, but --project, --out and --timeout are for a folder of submissions",
+        folder.display()
+    );
+    if is_rust {
+        return in_rust(&project, &folder, watch, tests, &options);
+    }
+    ensure!(!tests, "--tests is for projects in Rust");
+    let python = Python::find(&project)?;
+    repeat(&folder, watch, || Ok(python.grader(&folder).args(&options).status()?))
+}
+
+fn in_rust(
+    project: &Project,
+    folder: &Path,
+    watch: bool,
+    tests: bool,
+    options: &[&str],
+) -> Result<()> {
     if tests && !folder.join("tests/own.rs").is_file() {
         let with: Vec<_> = TEMPLATES.iter().filter(|it| it.service.is_some()).collect();
         let with: Vec<_> = with.iter().map(|template| template.name).collect();
@@ -46,20 +87,27 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
         );
     }
     let target = if tests { &["own", "--features", "zoo"][..] } else { &["grade"] };
-    let project = Project::find().map_err(Error::msg)?;
-    moved::fix_notebook_path(&project, &folder)?;
-    projects::remember(&project, &absolute(&folder)?);
+    moved::fix_notebook_path(project, folder)?;
+    projects::remember(project, &absolute(folder)?);
+    repeat(folder, watch, || test(folder, target, options))
+}
+
+/// Grades once and exits with the grader's status. With `watch`, grades again after every change.
+fn repeat(
+    folder: &Path,
+    watch: bool,
+    grade: impl Fn() -> Result<process::ExitStatus>,
+) -> Result<()> {
     if !watch {
-        let status = test(&folder, target, &options)?;
-        process::exit(status.code().unwrap_or(1));
+        process::exit(grade()?.code().unwrap_or(1));
     }
     loop {
-        let seen = files(&folder);
-        if let Err(error) = test(&folder, target, &options) {
+        let seen = files(folder);
+        if let Err(error) = grade() {
             eprintln!("error: {error:#}");
         }
         println!("\nWaiting for a change in {} (Ctrl-C ends it) …", folder.display());
-        while files(&folder) == seen {
+        while files(folder) == seen {
             sleep(POLL_INTERVAL);
         }
     }
@@ -76,7 +124,7 @@ fn test(folder: &Path, target: &[&str], options: &[&str]) -> Result<process::Exi
 
 /// Makes cargo compile the project's own package again. Cargo misses a change if the new file is older than the last
 /// build, as the files of an archive often are.
-fn forget_earlier_code(folder: &Path) -> Result<()> {
+pub(crate) fn forget_earlier_code(folder: &Path) -> Result<()> {
     let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
     let manifest = manifest.parse::<DocumentMut>().unwrap_or_default();
     // If the manifest is wrong, `cargo test` says why.
@@ -91,7 +139,7 @@ fn forget_earlier_code(folder: &Path) -> Result<()> {
 }
 
 /// Returns a cargo command for the project in this folder, whose path is absolute.
-fn cargo_in(folder: &Path) -> Command {
+pub(crate) fn cargo_in(folder: &Path) -> Command {
     let mut cargo = running::cargo();
     templates::compile_in_own_target(&mut cargo, folder);
     // This variable refers to the notebook's own tool.
@@ -104,6 +152,10 @@ fn files(folder: &Path) -> Vec<File> {
     let mut files = Vec::new();
     for part in ["src", "tests", "Cargo.toml"] {
         list_files(&folder.join(part), &mut files);
+    }
+    let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    for path in paths.filter(|path| path.extension().is_some_and(|it| it == "py")) {
+        list_files(&path, &mut files);
     }
     files
 }

@@ -1,11 +1,13 @@
 //! `cargo book new` and `cargo book grade`, for readers who build their own algorithms.
 
+mod class;
 mod folders;
 mod grade;
 mod ladder;
 mod moved;
 mod new;
 mod projects;
+mod python;
 #[cfg(test)]
 mod readmes;
 mod reference;

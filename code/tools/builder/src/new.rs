@@ -67,7 +67,13 @@ fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
     }
 }
 
-fn write(project: &Project, template: &Template, folder: &Path, git: Option<String>) -> Result<()> {
+/// Writes a project in Rust into the folder.
+pub(crate) fn write(
+    project: &Project,
+    template: &Template,
+    folder: &Path,
+    git: Option<String>,
+) -> Result<()> {
     let code = project.code().display().to_string();
     let source = git.map_or(Source::Path(code), Source::Git);
     let library = Library::read(&project.code())?;

@@ -9,6 +9,8 @@ use std::path::Path;
 use anyhow::{Context as _, Error, Result, ensure};
 use templates::{Template, python_names};
 
+pub use reference::class_of;
+
 /// The path of the compiled grader, in a project and below `code/python`.
 pub const MODULE: &str = "distsys/grader.wasm.gz";
 

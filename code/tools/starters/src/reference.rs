@@ -1,7 +1,7 @@
 //! Reads the documented members of a class from the source of the Python library, which ruff has formatted.
 
 /// Returns the name of the class from which a project's nodes are derived.
-pub(crate) fn class_of<'a>(library: &'a str, project: &str) -> Option<&'a str> {
+pub fn class_of<'a>(library: &'a str, project: &str) -> Option<&'a str> {
     let (before, _) = library.split_once(&format!("\n    _project = {project:?}"))?;
     before.rsplit_once("\nclass ")?.1.split('(').next()
 }

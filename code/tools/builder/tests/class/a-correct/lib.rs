@@ -1,0 +1,3 @@
+//! A submission that passes, for `cargo book test --commands`.
+
+pub use distsys::link::fifo::Fifo;

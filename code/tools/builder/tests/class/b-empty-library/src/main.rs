@@ -1,0 +1,3 @@
+//! A program that succeeds without calling the grader.
+
+fn main() {}
