@@ -36,3 +36,10 @@ class Marks(InFolder):
 
     def test_another_project_passes_nothing(self) -> None:
         self.assertEqual(self.marks(FIFO, "--title=Raft"), ["other-project"])
+
+    def test_a_step_with_an_untried_situation_is_undecided(self) -> None:
+        # Only the long gradings have such situations, so the news is made up.
+        (self.folder / "main.py").touch()
+        tell = "it.terminal.pool.tell(['step', 0, True, '', ['a split vote']])"
+        _, output = self.python("-c", f"import submission; it = submission.Grading(None); {tell}; print(it.marks)")
+        self.assertEqual(output.strip(), "{0: 'undecided'}")

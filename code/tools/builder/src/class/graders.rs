@@ -81,3 +81,15 @@ fn run(command: &mut Command, report: &File, limit: Duration) -> Result<Option<E
     child.kill().and_then(|()| child.wait())?;
     Ok(None)
 }
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_program_is_stopped_at_the_limit() {
+        let report = tempfile::tempfile().unwrap();
+        assert!(run(Command::new("sleep").arg("600"), &report, Duration::ZERO).unwrap().is_none());
+        assert!(run(&mut Command::new("true"), &report, Duration::MAX).unwrap().is_some());
+    }
+}
