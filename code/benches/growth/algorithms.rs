@@ -62,7 +62,8 @@ fn elected() -> (World<Extended<Vec<u8>, ()>>, NodeId, NodeId) {
     (world, leader, if leader == A { B } else { A })
 }
 
-/// A follower is asked for all appends at once.
+/// A follower is asked for all appends at once. The time grows faster than the instructions, probably because only the small
+/// job fits into the processor's cache.
 fn burst(appends: u64) -> f64 {
     let (mut world, _, follower) = elected();
     for number in 0..appends {
