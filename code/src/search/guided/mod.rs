@@ -113,8 +113,9 @@ impl<'a> Guided<'a> {
         Guided { wanted: Some(guarantees.into_iter().collect()), ..self }
     }
 
-    /// Plays runs until they have had this many more events. Returns the first run that breaks a guarantee, or in which a
-    /// node panics or its layers loop. Fails if a run does not fit the scenario.
+    /// Plays runs until they have had this many more events, and an eighth as many in runs whose requests wait. Returns the
+    /// first run that breaks a guarantee, or in which a node panics or its layers loop. Fails if a run does not fit the
+    /// scenario.
     pub fn search(&mut self, events: u64) -> Result<Option<Run>, String> {
         self.search_aloud(events, &mut |_| {})
     }
@@ -125,8 +126,8 @@ impl<'a> Guided<'a> {
         events: u64,
         on_run: &mut dyn FnMut(&Run),
     ) -> Result<Option<Run>, String> {
-        let budget = (self.spent.all + self.spent.paced).saturating_add(events);
-        while self.spent.all + self.spent.paced < budget && !self.bases.is_empty() {
+        let budget = self.spent.all.saturating_add(events);
+        while self.spent.all < budget && !self.bases.is_empty() {
             // One event in twenty goes to random runs, because some fault kinds are never aimed.
             let is_random = self.spent.random * 20 <= self.spent.all;
             let found = if let Some(run) = self.next_paced()? {
