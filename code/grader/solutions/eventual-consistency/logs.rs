@@ -25,8 +25,8 @@ pub struct Write {
 pub enum Packet {
     /// The number of writes that the sender has from each node.
     Have(BTreeMap<NodeId, usize>),
-    /// A write, and the number of writes that come before it in its writer's log.
-    Next(usize, Write),
+    /// Writes, and the number of writes that come before them in their writer's log.
+    Next(usize, Vec<Write>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -92,7 +92,7 @@ impl Layer for StoreByLogs {
                 let place = self.log(ctx.me).len();
                 self.append(place, write.clone(), ctx);
                 for node in self.others(ctx.me) {
-                    ctx.send(node, Packet::Next(place, write.clone()));
+                    ctx.send(node, Packet::Next(place, vec![write.clone()]));
                 }
             }
         }
@@ -100,12 +100,16 @@ impl Layer for StoreByLogs {
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
         match msg {
-            Packet::Next(place, write) => self.append(place, write, ctx),
+            Packet::Next(first, writes) => {
+                for (place, write) in (first..).zip(writes) {
+                    self.append(place, write, ctx);
+                }
+            }
             Packet::Have(lengths) => {
                 for (writer, log) in &self.logs.0 {
                     let known = lengths.get(writer).copied().unwrap_or(0);
-                    for (place, write) in log.iter().enumerate().skip(known) {
-                        ctx.send(from, Packet::Next(place, write.clone()));
+                    if known < log.len() {
+                        ctx.send(from, Packet::Next(known, log[known..].to_vec()));
                     }
                 }
             }

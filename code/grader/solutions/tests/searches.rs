@@ -3,7 +3,7 @@
 use distsys::scenarios::{AnyWorld, OpenWorld, Run, Scenario, scenarios};
 use distsys::search::{Rounds, smallest};
 use distsys::sim::clock::LocalClock;
-use distsys::sim::{Fate, Fault, Script};
+use distsys::sim::{EventId, Fate, Fault, Script};
 use distsys::spec::Kind;
 use grader::{Answer, Effort, InProcess, Player, Task, excuse, grade, watched};
 use solutions::SOLUTIONS;
@@ -79,6 +79,12 @@ fn scaled<const PERCENT: i32>(open: &OpenWorld) -> Result<Box<dyn AnyWorld>, Str
     let drift_ppm = 100_000_000 / PERCENT - 1_000_000;
     for node in simulator.nodes() {
         simulator.set_clock(node, LocalClock { drift_ppm, ..LocalClock::default() });
+    }
+    // The searches write true durations into a script, but the simulator reads them on the node's clock.
+    for (event, span) in &mut simulator.script.timers {
+        if let EventId::Timer { .. } = event {
+            *span = (u128::from(*span) * (1_000_000 + drift_ppm) as u128 / 1_000_000) as u64;
+        }
     }
     Ok(world)
 }
