@@ -27,7 +27,7 @@ mod trials;
 mod verdict;
 mod workers;
 
-pub use cli::live::{last_failure, limit_this_process, parameters_in_grading};
+pub use cli::live::{last_failure, limit_this_process, marked_in, parameters_in_grading};
 pub use cli::own_tests::{Named, OwnTests};
 pub use report::explain::{Explained, explain};
 pub use solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
@@ -37,7 +37,7 @@ pub use trials::assumptions::excuse;
 pub use trials::plan::{Effort, Plan};
 pub use trials::watched::watched;
 pub use verdict::judge::{Failure, Grade, OnStep, Why, grade, judge, judged};
-pub use verdict::task::{Answer, Cause, Circumstance, Cost, Finding, Player, Shown, Task};
+pub use verdict::task::{Answer, Cause, Cost, Finding, Player, Shown, Task};
 #[doc(hidden)]
 pub use workers::player::InProcess as Here;
 pub use workers::player::{InProcess, Limited};

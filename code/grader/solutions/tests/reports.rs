@@ -1,16 +1,17 @@
 //! Every sentence of a report is true of its run, and the listed events are enough to break the guarantee.
 //!
 //! The checks use the simulator and its trace, but nothing of the grader's replay. `ONLY=part-of-name` selects mistakes,
-//! and `SHOW=1` prints their reports.
+//! and `SHOW=1` prints their screens, each with its length.
 
 mod headline;
 mod replay;
 mod rows;
+mod screen;
 
 use crate::verdicts::graded;
 use distsys::layer::SECONDS;
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::trace::{Record, Text, Undone, What};
+use distsys::sim::trace::{Record, Text, Trace, What};
 use distsys::spec::Kind;
 use grader::{Explained, Failure, InProcess, Why, explain, watched};
 use solutions::{SOLUTIONS, Solution};
@@ -77,39 +78,68 @@ impl Report {
         let is_liveness = promise.is_some_and(|it| it.kind == Kind::Liveness);
         require(!is_liveness || !run.script.calm, "its timers are fair")?;
 
+        let same = Run { subject: self.correct.name.to_string(), ..run.clone() };
+        require(
+            !same.permanently_broken(&self.correct)?.contains(&&**guarantee),
+            "the mistake is to blame",
+        )?;
+
         let report = run.report(scenario)?;
-        let last = report.breaks(guarantee).and_then(|it| it.records.iter().max().copied());
+        let cited = report.breaks(guarantee).map_or(Vec::new(), |it| it.records.clone());
+        let safety = report.verdicts.iter().filter(|it| it.0.kind == Kind::Safety);
+        let first = safety.filter_map(|it| it.1.as_ref()?.records.iter().max()).min();
+        let first = first.map(|&it| report.trace.records[it as usize].at);
+        require(shown.wrong_at <= first, "it is the earliest violation")?;
         let mut trace = report.trace;
         trace.records.retain(|record| shown.wrong_at.is_none_or(|at| record.at <= at));
         require(headline::is_true(&shown.explanation, &trace), &shown.explanation)?;
         let listed = rows::check((scenario, run), &trace, source, &shown.cause)?;
-        let title = &shown.cause.title;
-        let is_true = match title.as_str() {
+        require(
+            self.is_title_true(&trace, &listed, cited.iter().max().copied())?,
+            &shown.cause.title,
+        )?;
+        require(is_ending_true(scenario, run, guarantee, &shown.ending)?, &shown.ending)?;
+        require(fits(ask, &shown.explanation), ask)?;
+        screen::check(self, &trace.records, &cited)
+    }
+
+    /// `last` is the last record that the violation cites.
+    fn is_title_true(
+        &self,
+        trace: &Trace<Text>,
+        listed: &[usize],
+        last: Option<u64>,
+    ) -> Result<bool, String> {
+        let Report { scenario, guarantee, explained: Explained { run, shown, .. }, .. } = self;
+        let delays = |pause: &usize| {
+            let Record { what, node, .. } = &trace.records[*pause];
+            *what == What::Pause
+                && listed.iter().any(|it| it > pause && trace.records[*it].node == *node)
+        };
+        require(
+            (0..trace.records.len()).filter(delays).all(|it| listed.contains(&it)),
+            "no pause",
+        )?;
+        Ok(match shown.cause.title.as_str() {
             "The events on which this depends:" => {
                 replay::breaks(scenario, run, &shown.cause.records, guarantee)?
                     && rows::has_all(
                         (scenario, run),
-                        &trace,
-                        &listed,
+                        trace,
+                        listed,
                         shown.cause.records.iter().copied(),
                     )
             }
             "All events of your nodes:" => {
                 let end = shown.wrong_at.and(last).map_or(trace.records.len(), |it| it as usize);
-                rows::has_all((scenario, run), &trace, &listed, 0..end)
-            }
-            "All events of your nodes, except exact repetitions:" => {
-                listed.contains(&self.first_wrong_event(&trace.records))
+                rows::has_all((scenario, run), trace, listed, 0..end)
             }
             "A selection of the events:" => {
                 let wrong = kind(&trace.records, self.first_wrong_event(&trace.records));
                 listed.iter().any(|&event| kind(&trace.records, event) == wrong)
             }
             _ => false,
-        };
-        require(is_true, title)?;
-        require(is_ending_true(scenario, run, guarantee, &shown.ending)?, &shown.ending)?;
-        require(fits(ask, &shown.explanation, &trace.records, &listed), ask)
+        })
     }
 }
 
@@ -151,30 +181,10 @@ fn is_ending_true(
     Ok(waited >= promised && world.breaks(guarantee, true).is_some())
 }
 
-/// Returns whether the listed records have what a question says that they have.
-fn fits(ask: &str, explanation: &str, records: &[Record<Text>], listed: &[usize]) -> bool {
-    let what = listed.iter().map(|&index| &records[index].what);
-    let packets: Vec<_> = what
-        .clone()
-        .filter_map(|what| match what {
-            What::Receive { id, .. } => Some(((id.from, id.to), id.ordinal)),
-            _ => None,
-        })
-        .collect();
-    let mut pairs = (0..packets.len()).flat_map(|b| (0..b).map(move |a| (a, b)));
-    let is_late_store = |event: &usize| {
-        let mut results = records.iter().filter(|it| it.cause == Some(*event as u64));
-        results.any(|it| matches!(it.what, What::Send { .. } | What::Deliver { .. }))
-            && results.any(|it| matches!(&it.what, What::Crash { undone, .. } if undone.contains(&Undone::Store)))
-    };
+/// Returns whether a question fits the symptom.
+fn fits(ask: &str, explanation: &str) -> bool {
     match ask {
         "" => true,
-        _ if ask.contains("before it has stored") => listed.iter().any(is_late_store),
-        _ if ask.contains("recovers from a crash") => what.clone().any(|it| *it == What::Recover),
-        _ if ask.contains("same packet twice") => pairs.any(|(a, b)| packets[a] == packets[b]),
-        _ if ask.contains("was sent later") => {
-            pairs.any(|(a, b)| packets[a].0 == packets[b].0 && packets[a].1 > packets[b].1)
-        }
         _ if ask.contains("that line was reached") => explanation.contains("panics"),
         _ => ask.contains("different order") && explanation.contains("went differently"),
     }
@@ -188,9 +198,8 @@ fn check_all(reports: impl Iterator<Item = (&'static str, Report)>) {
     let mut failures = Vec::new();
     for (name, report) in reports {
         if std::env::var_os("SHOW").is_some() {
-            let Explained { shown, ask, .. } = &report.explained;
-            let grader::Cause { title, listing, .. } = &shown.cause;
-            println!("== {name}\n{}\n{title}\n{listing}{}\n{ask}", shown.explanation, shown.ending);
+            let text = report.explained.screen(&report.scenario, &report.guarantee);
+            println!("== {name}: {} lines\n{text}", screen::length(&report));
         }
         failures.extend(report.check().err().map(|error| format!("{name}: {error}")));
     }
@@ -258,11 +267,27 @@ fn a_false_report_is_noticed() {
         report.explained.shown.cause.listing = true_one.shown.cause.listing.replace(old, new);
         assert!(report.check().is_err(), "{old:?} as {new:?}");
     }
+    report.explained = true_one.clone();
+    let long = "\n".repeat(40) + "The main";
+    for (old, new) in
+        [(" → ", " → 77 "), (" from A", " from E"), ("^^^ the", "^^^ no"), ("The main", &long)]
+    {
+        report.explained.shown.cause.summary = true_one.shown.cause.summary.replace(old, new);
+        assert!(report.check().is_err(), "{old:?} as {new:?}");
+    }
     report.explained = Explained { ask: "… the same packet twice …", ..true_one.clone() };
     assert!(report.check().is_err());
     report.explained = true_one.clone();
     report.explained.shown.explanation = "node E returns nothing".to_string();
     assert!(report.check().is_err());
+}
+
+#[test]
+#[cfg(feature = "quorum")]
+fn a_missing_event_is_noticed() {
+    let solution = SOLUTIONS.iter().find(|it| it.name == "abd/rounds/ack-before-store").unwrap();
+    let mut report = Report::of(solution);
+    let true_one = report.explained.clone();
     let records = true_one.run.report(&report.scenario).unwrap().trace.records;
     for place in 0..true_one.shown.cause.records.len() {
         report.explained = true_one.clone();

@@ -2,8 +2,8 @@
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::sim::trace::{Text, What};
-use grader::foreign::{grade_steps, result};
-use grader::{Answer, Effort, Plan, Player, Task, watched};
+use grader::foreign::{grade_steps, passed, result};
+use grader::{Answer, Effort, Plan, Player, Task, Why, watched};
 use templates::{Runs, TEMPLATES, Template};
 
 type IsFault = fn(&What<Text>) -> bool;
@@ -74,10 +74,54 @@ fn a_step_gets_no_tick_if_its_situation_is_not_reached() {
     let grade = grade_steps(raft, &scenario, Effort::Quick, &mut player, &mut |step| {
         text += &result(raft, step, &mut 0);
     });
-    assert_eq!(grade.unwrap().failure, None);
+    let grade = grade.unwrap();
+    assert_eq!(grade.failure, None);
+    let verdict = passed(1, &grade, &scenario, |_| Answer::Cost(grader::Cost::default())).unwrap();
+    assert!(
+        verdict.contains("Undecided steps: 2, 4.") && !verdict.contains("kept every"),
+        "{verdict}"
+    );
     // Steps 2 and 4 share their runs.
     assert_eq!((text.matches('?').count(), text.matches('✓').count()), (2, 7), "{text}");
     assert!(text.contains("get it twice"), "{text}");
+}
+
+/// Stands for nodes that break these guarantees, in this order, in the runs of one situation.
+struct Breaking(usize, [&'static str; 2]);
+
+impl Player for Breaking {
+    fn play(&mut self, tasks: Vec<Task>, _: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
+        let answer = |task| match task {
+            Task::Steer { situation, .. } if situation == self.0 => {
+                Answer::Broken(self.1.map(String::from).into())
+            }
+            _ => Answer::Broken(vec![]),
+        };
+        tasks.into_iter().map(answer).collect()
+    }
+}
+
+#[test]
+fn a_run_fails_the_step_that_owns_its_earliest_violation() {
+    let raft = Template::named("raft").unwrap();
+    let situations = Plan::of(raft, &worked(raft), Effort::Quick).unwrap().situations;
+    let index = situations.iter().position(|it| it.0.class == Runs::Crashes).unwrap();
+    let [lost, order] = ["raft::leader_completeness", "raft::fifo"];
+    for (broken, step, undecided) in [([lost, order], 6, vec![5]), ([order, lost], 5, vec![])] {
+        let grade = grade_steps(
+            raft,
+            &worked(raft),
+            Effort::Quick,
+            &mut Breaking(index, broken),
+            &mut |_| {},
+        )
+        .unwrap();
+        let failure = grade.failure.unwrap();
+        assert_eq!(
+            (failure.step, failure.why, grade.undecided),
+            (step, Why::Broken(broken[0].into()), undecided)
+        );
+    }
 }
 
 #[test]

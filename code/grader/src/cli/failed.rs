@@ -2,8 +2,7 @@
 
 use super::stored::{self, FOLDER, StoredFailure};
 use crate::report::explain::{self, Explained};
-use crate::report::focus::SCREEN;
-use crate::report::text::{capitalised, is_coloured, paint, print_indented};
+use crate::report::text::is_coloured;
 use crate::verdict::judge::{Failure, Why};
 use crate::verdict::task::{Answer, Shown, Task};
 use crate::workers::pool::{self, Pool};
@@ -17,9 +16,7 @@ pub(crate) fn explain(
     pool: &mut Pool,
     failure: &Failure,
 ) -> Result<(), String> {
-    let step = &template.steps[failure.step];
-    println!("\n{}. {}: {}", failure.step + 1, step.name, step.wanted);
-    let Explained { run, shown, ask } = match &failure.why {
+    let explained = match &failure.why {
         Why::Broken(_) => explain::explain(template, pool, failure, is_coloured())?,
         Why::Died(how) => died(pool, &failure.run, how, false).0,
         Why::Unfit(error) => {
@@ -27,40 +24,15 @@ pub(crate) fn explain(
             return Ok(());
         }
     };
-    println!("\n  {}\n", paint("1", &capitalised(&shown.explanation)));
-    if let Why::Broken(guarantee) = &failure.why {
-        let says = scenario.promises.iter().find(|it| it.name == guarantee).map(|it| it.says);
-        println!(
-            "  The broken guarantee: {} ({guarantee})\n",
-            says.unwrap_or("the same run is the same again")
-        );
-    }
-    if shown.cause.listing.is_empty() {
-        print_indented(&shown.terminal);
-    } else {
-        println!("{}\n", shown.cause.title);
-        print_indented(&shown.cause.listing);
-    }
-    StoredFailure::of(failure, run).write()?;
-    stored::write("run.svg", &shown.svg)?;
-    let ask = if ask.is_empty() { String::new() } else { format!("Ask yourself: {ask}") };
-    // A long listing has pushed the explanation off the screen.
-    let is_long = shown.cause.listing.lines().count() > SCREEN;
-    let again = if is_long { paint("1", &capitalised(&shown.explanation)) } else { String::new() };
-    for paragraph in [again, shown.ending, ask].iter().filter(|it| !it.is_empty()) {
-        println!("\n{paragraph}");
-    }
-    println!();
-    println!("  The picture       {FOLDER}/run.svg");
-    println!("  The whole run     cargo run -- --replay {FOLDER}/run.json --all");
-    println!("  A hint            cargo run -- --hint");
-    println!("  The page          {}", page(template));
+    let kept = StoredFailure::of(failure, &explained);
+    println!("\n{}\n", explained.screen(scenario, &kept.guarantee));
+    kept.write()?;
+    stored::write("run.svg", &explained.shown.svg)?;
+    stored::write("report.txt", &explained.shown.whole)?;
+    let replay = format!("cargo run -- --replay {FOLDER}/run.json");
+    println!("All events: {FOLDER}/report.txt and run.svg, or {replay} --all");
+    println!("In the browser: {replay} --live     A hint: cargo run -- --hint");
     Ok(())
-}
-
-/// Returns the template's page in the notebook, with the command for its solution.
-pub(crate) fn page(template: &Template) -> String {
-    format!("{}.html (cargo book solution {})", template.page, template.name)
 }
 
 /// Explains a run that could not be completed: walks through it again, and shows the events before
@@ -90,6 +62,7 @@ pub(crate) fn died(
         shown = *beginning;
     }
     shown.explanation = how.to_string();
+    shown.whole.insert_str(0, how);
     if let Some(event) = fatal {
         shown.ending = format!("It goes wrong at this event:\n  {event}");
         ask = "What does your code repeat, or keep, in that event?";

@@ -1,6 +1,5 @@
 //! `cargo run -- --hint`: prints the next hint about the stored failure.
 
-use super::failed::page;
 use super::stored::{self, FOLDER, StoredFailure};
 use crate::report::hint::{Hint, Stuck};
 use crate::report::text::is_coloured;
@@ -40,7 +39,10 @@ pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
     if let Some(svg) = svg {
         stored::write("solution.svg", &svg)?;
         println!("  The picture       {FOLDER}/solution.svg");
-        println!("  How it is done    {}", page(template));
+        println!(
+            "  How it is done    {}.html (cargo book solution {})",
+            template.page, template.name
+        );
     }
     kept.hints = (kept.hints + 1).min(2);
     kept.write()

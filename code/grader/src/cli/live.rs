@@ -4,6 +4,7 @@
 use super::stored::StoredFailure;
 use crate::solution::{guard, limits};
 use crate::trials::Trials;
+use distsys::layer::Time;
 use distsys::scenarios::{Run, Scenario};
 use std::env;
 use std::io::{IsTerminal, stdout};
@@ -73,6 +74,11 @@ fn project_has_it() -> bool {
 pub fn last_failure() -> Option<(usize, Run)> {
     let kept = StoredFailure::read().ok()?;
     Some((kept.step, kept.run))
+}
+
+/// Returns the time of the first event that the last report marks, if that report is about this run.
+pub fn marked_in(run: &Run) -> Option<Time> {
+    StoredFailure::read().ok().filter(|kept| kept.run == *run).map(|kept| kept.marked)
 }
 
 /// Returns every value that a run of the grader gives to a parameter of this scenario, with the

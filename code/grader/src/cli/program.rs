@@ -90,7 +90,7 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
 fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Result<bool, String> {
     let Report { mut trace, verdicts, error, .. } = run.report(scenario)?;
     let broken = first_broken(scenario, run, verdicts)?;
-    let Some((Guarantee { name, says, kind }, Violation { explanation, records })) = broken else {
+    let Some((Guarantee { name, kind, .. }, Violation { explanation, records })) = broken else {
         output.print(&trace, &scenario.style, "")?;
         match &error {
             Some(error) => println!("\nThe run could not be finished: {error}."),
@@ -103,18 +103,14 @@ fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Res
     {
         trace.records.truncate(*last as usize + 1);
     }
-    let (run, guarantee, colour) = (run.clone(), name.to_string(), is_coloured());
-    let shown = match pool.ask(&Task::Show { run, guarantee, events: None, colour }) {
+    let (guarantee, colour) = (name.to_string(), is_coloured());
+    let shown = match pool.ask(&Task::Show { run: run.clone(), guarantee, events: None, colour }) {
         Answer::Shown(shown) if !shown.explanation.is_empty() => *shown,
         _ => Shown { explanation, ..Shown::default() },
     };
     output.print(&trace, &scenario.style, &shown.terminal)?;
-    if !output.all && !shown.cause.listing.is_empty() {
-        println!("\n{}\n", shown.cause.title);
-        print_indented(&shown.cause.listing);
-    }
-    println!("\n{}", format!("{}\n{}", capitalised(&shown.explanation), shown.ending).trim_end());
-    println!("The broken guarantee: {says} ({name})");
+    let shown = Shown { terminal: String::new(), ..shown };
+    println!("\n{}", Explained { run: run.clone(), shown, ask: "" }.screen(scenario, name));
     Ok(false)
 }
 

@@ -1,8 +1,10 @@
 //! The failure that a builder is working on. It is stored in the project's `target/grade`, for
 //! hints and replays.
 
+use crate::report::explain::Explained;
 use crate::solution::project;
 use crate::verdict::judge::{Failure, Why};
+use distsys::layer::Time;
 use distsys::scenarios::Run;
 use serde::{Deserialize, Serialize};
 use std::fs;
@@ -21,17 +23,20 @@ pub(crate) struct StoredFailure {
     /// The number of hints given, at most 2, because the third hint is repeated.
     #[serde(default)]
     pub(crate) hints: usize,
+    /// The time of the first event that the report marks.
+    #[serde(default)]
+    pub(crate) marked: Time,
 }
 
 impl StoredFailure {
-    /// Describes a failure for which no hints have been given. `run` shows it, too, and may be
-    /// smaller.
-    pub(crate) fn of(failure: &Failure, run: Run) -> Self {
+    /// Describes a failure for which no hints have been given.
+    pub(crate) fn of(failure: &Failure, Explained { run, shown, .. }: &Explained) -> Self {
         let guarantee = match &failure.why {
             Why::Broken(guarantee) => guarantee.clone(),
             Why::Died(_) | Why::Unfit(_) => String::new(),
         };
-        StoredFailure { step: failure.step, guarantee, run, hints: 0 }
+        let marked = shown.cause.marked.first().map_or(0, |(_, at)| *at);
+        StoredFailure { step: failure.step, guarantee, run: run.clone(), hints: 0, marked }
     }
 
     /// Writes the failure to `failure.json`, and its run to `run.json`.
@@ -52,7 +57,7 @@ impl StoredFailure {
 
 /// Deletes the stored failure, its run and its pictures.
 pub(crate) fn forget() {
-    for name in ["failure.json", "run.json", "run.svg", "solution.svg"] {
+    for name in ["failure.json", "report.txt", "run.json", "run.svg", "solution.svg"] {
         let _ = fs::remove_file(folder().join(name));
     }
 }

@@ -1,10 +1,11 @@
 //! Explains why a step fails: the smallest run that shows the failure, its cause, and a question that fits it.
 
 use super::shown::is_unwritten;
+use super::text::{capitalised, paint};
 use crate::solution::guard::{NO_PANIC, SAME_AGAIN};
 use crate::verdict::judge::{Failure, Why};
-use crate::verdict::task::{Answer, Circumstance, Player, Shown, Task};
-use distsys::scenarios::Run;
+use crate::verdict::task::{Answer, Player, Shown, Task};
+use distsys::scenarios::{Run, Scenario};
 use templates::{Step, Template};
 
 /// An explanation of a failure.
@@ -16,6 +17,26 @@ pub struct Explained {
     pub shown: Shown,
     /// A question that leads the builder to the mistake; empty if none fits the run.
     pub ask: &'static str,
+}
+
+impl Explained {
+    /// Returns the report for a terminal: the symptom, the guarantee, and the state and the events that show the cause.
+    pub fn screen(&self, scenario: &Scenario, guarantee: &str) -> String {
+        let Explained { shown, ask, .. } = self;
+        let mut text = paint("1", &capitalised(&shown.explanation));
+        if let Some(it) =
+            scenario.promises.iter().chain([&SAME_AGAIN]).find(|it| it.name == guarantee)
+        {
+            text += &format!("\nThe broken guarantee: {} ({guarantee})", it.says);
+        }
+        let ask = if ask.is_empty() { String::new() } else { format!("Ask yourself: {ask}") };
+        let events =
+            if shown.cause.summary.is_empty() { &shown.terminal } else { &shown.cause.summary };
+        let end = format!("{}\n{ask}", shown.ending);
+        let mut parts = vec![&*text, events.trim_end(), end.trim()];
+        parts.retain(|part| !part.is_empty());
+        parts.join("\n\n")
+    }
 }
 
 /// Explains a failure in which a guarantee is broken. Returns an error for any other failure.
@@ -53,7 +74,7 @@ fn ask(player: &mut dyn Player, task: Task) -> Option<Answer> {
     player.play(vec![task], &|_| false).pop()
 }
 
-/// Returns a question about something that the run shows. General questions are left to the hints.
+/// Returns a question if one is known to fit the failure.
 pub fn question(guarantee: &str, step: &Step, shown: &Shown) -> &'static str {
     if is_unwritten(&shown.explanation) {
         return step.ask;
@@ -64,19 +85,5 @@ pub fn question(guarantee: &str, step: &Step, shown: &Shown) -> &'static str {
     if guarantee == NO_PANIC.name {
         return "What did the node hold when that line was reached, and which of it did you not expect?";
     }
-    match shown.cause.circumstance {
-        Some(Circumstance::LateStore) => {
-            "A node crashes after it has sent or indicated something, and before it has stored. Which of the two must come first?"
-        }
-        Some(Circumstance::Recovery) => {
-            "A node recovers from a crash. What does it have afterwards, and what should it have?"
-        }
-        Some(Circumstance::Duplicate) => {
-            "A node receives the same packet twice. What may the second one change?"
-        }
-        Some(Circumstance::Overtaken) => {
-            "A packet arrives after one that was sent later. Does its receiver allow for that?"
-        }
-        None => "",
-    }
+    ""
 }

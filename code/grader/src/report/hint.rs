@@ -1,10 +1,9 @@
 //! Gives hints about a failure, one at a time: the state of the nodes, the tasks of their functions, and the worked
-//! solution with the same requests and faults. The report has none of these.
+//! solution with the same requests and faults.
 
 use super::cause;
-use super::explain;
 use super::focus::{SCREEN, focus};
-use super::shown::{event_of, for_terminal};
+use super::shown::{event_of, for_terminal, is_unwritten};
 use super::text::is_coloured;
 use crate::trials::assumptions::fair;
 use crate::verdict::task::Shown;
@@ -13,7 +12,7 @@ use distsys::node::NodeId;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::trace::{Text, Trace, What};
 use serde::Serialize;
-use templates::{Step, Template, question};
+use templates::{Step, Template};
 
 /// The greatest number of characters that are printed of a field.
 const WIDTH: usize = 300;
@@ -64,17 +63,14 @@ fn states(Stuck { scenario, guarantee, run, shown, .. }: Stuck) -> Result<String
         let node = records[record].node;
         let states = cause::states(scenario, run, record);
         let state = states.get(node.0 as usize).map_or(&[][..], Vec::as_slice);
-        return Ok(format!(
-            "{}\n\n{}Which of these values should have made {node} act differently, or is already wrong?",
-            shown.last_event,
-            listed(&format!("The state of {node} before this event:"), state),
-        ));
+        let state = listed(&format!("The state of {node} before this event:"), state);
+        return Ok(format!("{}\n\n{state}", shown.last_event));
     }
     let mut text = String::new();
     for (node, state) in (0..).map(NodeId).zip(cause::states(scenario, run, records.len())) {
         text += &listed(&format!("The state of {node} after its last event:"), &state);
     }
-    Ok(text + "Which of these values did you not expect, and which event should have changed it?")
+    Ok(text)
 }
 
 fn listed(title: &str, fields: &[String]) -> String {
@@ -86,24 +82,19 @@ fn listed(title: &str, fields: &[String]) -> String {
     text + "\n"
 }
 
-/// Describes the tasks of the step's functions, or else those of all functions, and adds general questions.
-fn wanted(Stuck { template, step, guarantee, shown, .. }: Stuck) -> String {
+/// Describes the tasks of all functions that can have a part in the run, or those of the step if one is still unwritten.
+fn wanted(Stuck { template, step, shown, .. }: Stuck) -> String {
+    let is_of_the_step = is_unwritten(&shown.explanation) && !step.write.is_empty();
+    let has_a_part = |name| name != "on_recovery" || shown.cause.listing.contains(" recovers, ");
     let mut text =
         "The template describes the work like this. You may have divided it in another way.\n"
             .to_string();
     for (name, wanted) in template.bodies {
-        if step.write.is_empty() || step.write.contains(name) {
+        if has_a_part(*name) && (!is_of_the_step || step.write.contains(name)) {
             text += &format!("\n  `{name}`: {wanted}");
         }
     }
-    let mut questions = Vec::from_iter(question(template.name, guarantee));
-    questions.push(step.ask);
-    questions.dedup();
-    questions.retain(|it| *it != explain::question(guarantee, step, shown));
-    if !questions.is_empty() {
-        text += "\n\nThese questions often help, although they may not fit your run:\n\n  ";
-    }
-    text + &questions.join("\n  ")
+    text
 }
 
 fn worked(Stuck { scenario, run, shown, .. }: Stuck, worked: Scenario) -> Result<Hint, String> {

@@ -2,16 +2,20 @@
 
 use super::cause;
 use super::focus::{PICTURE, SCREEN, focus};
+use super::text::capitalised;
 use crate::solution::guard::{LEADS, SAME_AGAIN};
-use crate::verdict::task::{Answer, Shown};
+use crate::verdict::task::{Answer, Cause, Shown};
 use distsys::draw::story::Story;
-use distsys::draw::{Layers, Style, svg, terminal_lines, transcript};
+use distsys::draw::{Layers, Style, svg, terminal, terminal_lines, transcript};
 use distsys::layer::SECONDS;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Move;
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
 use std::collections::BTreeSet;
+
+/// The greatest number of characters of an explanation on the screen.
+const LONGEST: usize = 440;
 
 /// The options for describing a run.
 pub(crate) struct Show<'a> {
@@ -58,6 +62,10 @@ impl Show<'_> {
         let decisive = [cited, shown.cause.records.clone()].concat();
         let part = |most| Style { only: focus(trace, style, &decisive, most), ..style.clone() };
         shown.terminal = for_terminal(trace, self.colour, &part(SCREEN));
+        let (Cause { title, listing, .. }, run) = (&shown.cause, terminal(trace, false, style));
+        let symptom = capitalised(&shown.explanation);
+        shown.whole = format!("{symptom}\n\n{title}\n\n{listing}\nThe whole run:\n\n{run}");
+        shown.explanation = cause::cut(&shown.explanation, LONGEST);
         shown.svg = svg(trace, &part(PICTURE));
         Ok(Answer::Shown(Box::new(shown)))
     }

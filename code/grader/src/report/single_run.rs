@@ -2,25 +2,26 @@
 
 use crate::solution::guard::{ANSWERS, LEADS, is_about_the_code};
 use crate::trials::assumptions::{excuse, is_faultless};
+use crate::verdict::earliest::broken;
 use crate::verdict::judge::judged;
 use distsys::scenarios::{Guarantee, Run, Scenario};
 use distsys::spec::{Kind, Violation};
 use templates::Template;
 
-/// Returns the first guarantee that applies to a run and stays broken if the nodes get more time.
+/// Returns the earliest guarantee that applies to a run and stays broken if the nodes get more time.
 pub fn first_broken(
     scenario: &Scenario,
     run: &Run,
-    verdicts: Vec<(Guarantee, Option<Violation>)>,
+    mut verdicts: Vec<(Guarantee, Option<Violation>)>,
 ) -> Result<Option<(Guarantee, Violation)>, String> {
-    let permanent = run.permanently_broken(scenario)?;
-    let mut broken = None;
-    for (guarantee, violation) in verdicts.into_iter().rev() {
-        if permanent.contains(&guarantee.name) && applies(scenario, run, &guarantee)? {
-            broken = violation.map(|violation| (guarantee, violation)).or(broken);
+    for name in broken(scenario, run)? {
+        if let Some((guarantee, violation)) = verdicts.iter_mut().find(|it| it.0.name == name)
+            && applies(scenario, run, guarantee)?
+        {
+            return Ok(Some(*guarantee).zip(violation.take()));
         }
     }
-    Ok(broken)
+    Ok(None)
 }
 
 /// Whether a run that belongs to no step must keep this guarantee.

@@ -1,156 +1,126 @@
 //! Makes a failing run small. The result stays within the assumptions of its guarantee, so a run in which something never
-//! happens has fair timers.
+//! happens has fair timers, and it breaks no other guarantee sooner.
 
+use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
 use crate::trials::assumptions::{excuse, fair};
-use distsys::scenarios::{Heal, Run, Scenario};
-use distsys::search;
-use distsys::sim::{EventId, Fault, Script};
+use crate::verdict::earliest::moments;
+use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::search::Smallest;
+use distsys::sim::{EventId, Move, Script, What};
 use distsys::spec::Kind;
+use std::collections::BTreeSet;
 
-/// The number of records that may be simulated to leave out faults and requests.
-const MOST_RECORDS: usize = 150_000;
-/// The greatest number of records of a run that is also shrunk with calm timers, if something never happens in it.
-const SHORT: usize = 3_000;
-/// The number of seeds with which such a run must fail when its timers are fair again.
-const SEEDS: u64 = 3;
+/// The number of records that may be simulated in all, and in one run.
+const BUDGET: usize = if IS_FOREIGN { 600_000 } else { 2_000_000 };
+const LONGEST: usize = 150_000;
 
 /// Returns the smallest run found that breaks the guarantee.
 pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Run, String> {
     let promise = scenario.promises.iter().find(|it| it.name == guarantee);
     let kind = promise.map_or(Kind::Safety, |it| it.kind);
-    let mut search = Search { scenario, guarantee, kind, best: run.clone(), left: MOST_RECORDS };
-    // The usual shrinker fixes all timers, with which even correct nodes may make no progress.
-    if kind == Kind::Safety {
-        let calm = search::shrink(scenario, run, guarantee)?.run;
-        if is_about_the_code(guarantee) || excuse(scenario, &calm, kind)?.is_none() {
-            return Ok(calm);
-        }
-    }
-    search.write_down()?;
-    search.leave_out();
-    if kind == Kind::Liveness && search.best.report(scenario)?.trace.records.len() <= SHORT {
-        let small = fair(search::shrink(scenario, &search.best, guarantee)?.run);
-        search.left = MOST_RECORDS;
-        if (0..SEEDS).all(|seed| search.fails(&small.with_seed(seed))) {
-            return Ok(small.with_seed(0));
-        }
-    }
-    Ok(search.best)
+    let mut world = scenario.open(run)?;
+    let _ = run.finish(&mut *world);
+    let (length, flaws) = examined(scenario, run, &mut *world, guarantee);
+    let failing = vec![run.clone()];
+    let mut trials = Trials { scenario, guarantee, kind, flaws, length, left: BUDGET, failing };
+    let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?.run;
+    trials.failing.push(trials.as_played(&best));
+    // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.
+    let stays_broken =
+        |run: &&Run| run.permanently_broken(scenario).ok().is_none_or(|it| it.contains(&guarantee));
+    Ok(trials.failing.iter().rfind(stays_broken).unwrap_or(run).clone())
 }
 
-/// A search that leaves the timers and choices of a run to its seed.
-struct Search<'a> {
+/// Something that can make a failing run misleading.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Flaw {
+    /// This other guarantee is broken sooner.
+    Sooner(&'static str),
+    /// The violation shows only after the records that it cites.
+    Hindsight,
+    /// A node gets these two requests in reverse order, which a client might never do.
+    Reversed(u32, u32),
+}
+
+/// Returns the number of records before the violation in a world that has played this run, and the run's flaws.
+fn examined(
+    scenario: &Scenario,
+    run: &Run,
+    world: &mut dyn AnyWorld,
+    guarantee: &str,
+) -> (usize, BTreeSet<Flaw>) {
+    let moments = moments(world);
+    let length = moments.get(guarantee).copied().unwrap_or(world.records());
+    let sooner = moments.iter().filter(|(_, moment)| **moment < length);
+    let mut flaws: BTreeSet<_> = sooner.map(|(name, _)| Flaw::Sooner(name)).collect();
+    if moments.contains_key(guarantee)
+        && let Ok(mut part) = scenario.open(run)
+    {
+        while part.records() <= length && part.play(Move::Next).is_ok() {}
+        flaws.extend(part.breaks(guarantee, false).is_none().then_some(Flaw::Hindsight));
+    }
+    let is_moved = |request: &u32| run.script.timers.contains_key(&EventId::Request(*request));
+    let (trace, mut asked) = (world.simulator().and_then(|it| it.trace.as_ref()), BTreeSet::new());
+    for record in trace.iter().flat_map(|it| &it.records) {
+        let What::Request { ordinal, .. } = record.what else { continue };
+        let later = asked.range((record.node, ordinal)..(record.node, u32::MAX)).map(|&(_, it)| it);
+        flaws.extend(
+            later
+                .filter(|it| is_moved(it) || is_moved(&ordinal))
+                .map(|it| Flaw::Reversed(ordinal, it)),
+        );
+        asked.insert((record.node, ordinal));
+    }
+    (length, flaws)
+}
+
+struct Trials<'a> {
     scenario: &'a Scenario,
     guarantee: &'a str,
     kind: Kind,
-    best: Run,
+    /// The flaws of the first run. A smaller one may have no others.
+    flaws: BTreeSet<Flaw>,
+    /// The smallest number of records before a violation so far.
+    length: usize,
     /// The number of records that may still be simulated.
     left: usize,
+    /// The runs that have failed, in order.
+    failing: Vec<Run>,
 }
 
-impl Search<'_> {
-    /// Whether the guarantee applies to a run and is broken in it.
-    fn fails(&mut self, run: &Run) -> bool {
-        if self.left == 0 || excuse(self.scenario, run, self.kind) != Ok(None) {
-            return false;
+impl Trials<'_> {
+    /// With calm timers, even correct nodes may make no progress. So the seed draws those that the script does not decide.
+    fn as_played(&self, run: &Run) -> Run {
+        if self.kind == Kind::Safety || !run.script.calm {
+            return run.clone();
         }
-        let Ok(mut world) = self.scenario.open(run) else { return false };
-        world.limit(MOST_RECORDS);
+        let Run { faults, script, .. } = fair(run.clone());
+        let script = Script { calm: false, faults: script.faults, ..run.script.clone() };
+        Run { faults, script, ..run.with_seed(self.failing.last().map_or(0, |it| it.seed)) }
+    }
+
+    fn play(&mut self, run: &Run) -> Option<(usize, Box<dyn AnyWorld>)> {
+        let run = self.as_played(run);
+        let is_excused = || excuse(self.scenario, &run, self.kind).is_ok_and(|it| it.is_some());
+        if self.left == 0 || !is_about_the_code(self.guarantee) && is_excused() {
+            return None;
+        }
+        let mut world = self.scenario.open(&run).ok()?;
+        // Most records of a run come after its violation of safety, and a much later violation would be no gain.
+        world.limit(if self.kind == Kind::Safety { self.length * 5 / 4 + 200 } else { LONGEST });
         let is_over = run.finish(&mut *world).is_ok();
         self.left = self.left.saturating_sub(world.records());
-        world.breaks(self.guarantee, is_over).is_some()
-    }
-
-    fn accept(&mut self, run: Run) -> bool {
-        let is_smaller = run != self.best && self.fails(&run);
-        if is_smaller {
-            self.best = run;
+        world.breaks(self.guarantee, is_over)?;
+        let (length, flaws) = examined(self.scenario, &run, &mut *world, self.guarantee);
+        if !flaws.is_subset(&self.flaws) {
+            return None;
         }
-        is_smaller
-    }
-
-    /// Writes the faults and the fates of packets into the script, so that each can be left out.
-    fn write_down(&mut self) -> Result<(), String> {
-        let (run, trace) = (self.best.clone(), self.best.report(self.scenario)?.trace);
-        let script = run.script.recorded(&trace, run.plan(trace.nodes));
-        let (crashes, torn) = (script.crashes.clone(), script.torn.clone());
-        let written = fair(Run { heal: Heal::All, script, ..run });
-        self.accept(Run { script: Script { crashes, torn, ..written.script }, ..written });
-        Ok(())
-    }
-
-    fn leave_out(&mut self) {
-        let first = self.best.clone();
-        let requests = 0..self.scenario.requests_of(&first).unwrap_or(0);
-        let mut before = None;
-        while self.left > 0 && before.as_ref() != Some(&self.best) {
-            before = Some(self.best.clone());
-            let script = self.best.script.clone();
-            let is_late = |fate: &_| matches!(fate, distsys::sim::Fate::After(it) if it.len() == 1);
-            for late in [true, false] {
-                let fates = script.fates.iter().filter(|(_, fate)| is_late(fate) == late);
-                let packets: Vec<_> = fates.map(|(packet, _)| *packet).collect();
-                self.in_chunks(&packets, |script, packet| drop(script.fates.remove(packet)));
-                if late {
-                    let asked: Vec<_> =
-                        requests.clone().filter(|it| !script.without.contains(it)).collect();
-                    self.in_chunks(&asked, |script, request| _ = script.without.insert(*request));
-                }
-            }
-            self.faults();
+        self.length = self.length.min(length);
+        if self.failing.last() != Some(&run) {
+            self.failing.push(run);
         }
-        // The trials did not give the nodes more time, as a grading does.
-        let is_permanent = |run: &Run| {
-            run.permanently_broken(self.scenario).is_ok_and(|it| it.contains(&self.guarantee))
-        };
-        if !is_permanent(&self.best) {
-            self.best = first;
-        }
-    }
-
-    /// Leaves out all of these parts, then each half, and so on, while the number of trials is reasonable.
-    fn in_chunks<T>(&mut self, parts: &[T], leave_out: impl Fn(&mut Script, &T)) {
-        let (mut open, floor) = (std::collections::VecDeque::from([parts]), self.left / 2);
-        // Half of the budget is kept for the other kinds of parts.
-        while self.left > floor
-            && let Some(chunk) = open.pop_front()
-        {
-            let mut run = self.best.clone();
-            for part in chunk {
-                leave_out(&mut run.script, part);
-            }
-            if !self.accept(run) && chunk.len() > 1 {
-                let (early, late) = chunk.split_at(chunk.len() / 2);
-                open.extend([late, early]);
-            }
-        }
-    }
-
-    /// Leaves out crashes and the faults that begin an outage. Those that end one stay, because progress needs them.
-    fn faults(&mut self) {
-        let script = self.best.script.clone();
-        let events: Vec<EventId> =
-            script.crashes.keys().chain(script.torn.keys()).cloned().collect();
-        self.in_chunks(&events, |script, event| {
-            script.crashes.remove(event);
-            script.torn.remove(event);
-        });
-        let ends = |fault: &Fault| {
-            matches!(
-                fault,
-                Fault::Heal(..) | Fault::Recover(_) | Fault::Resume(_) | Fault::Slow(_, 0)
-            )
-        };
-        let faults = script.faults.iter().flatten().enumerate();
-        let begin: Vec<_> =
-            faults.filter(|(_, (_, fault))| !ends(fault)).map(|(at, _)| at).collect();
-        self.in_chunks(&begin, |script, at| {
-            if let Some((_, fault)) = script.faults.as_mut().and_then(|faults| faults.get_mut(*at))
-            {
-                // This has no effect, and the other faults keep their numbers.
-                *fault = Fault::Heal(Vec::new(), Vec::new());
-            }
-        });
+        // A run with fewer faults may have more packets, so any length counts as the smallest.
+        Some((self.length, world))
     }
 }

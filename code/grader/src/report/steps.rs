@@ -3,7 +3,7 @@
 use super::budget;
 use super::text::paint;
 use crate::trials::Situation;
-use crate::verdict::judge::{Grade, StepResult};
+use crate::verdict::judge::{Grade, LEFT_TO_LATER, StepResult};
 use crate::verdict::task::{Answer, Task};
 use distsys::scenarios::Scenario;
 use templates::{Step, Template};
@@ -15,21 +15,36 @@ pub fn passed(
     worked: &Scenario,
     ask: impl FnOnce(&Task) -> Answer,
 ) -> Result<String, String> {
-    let mut text = format!(
-        "Your solution kept every guarantee in {runs} runs. That is no proof: some mistakes show only in rare runs.\n"
-    );
+    let undecided =
+        Vec::from_iter(grade.undecided.iter().map(|step| (step + 1).to_string())).join(", ");
+    let mut text = match &*undecided {
+        "" => format!(
+            "Your solution kept every guarantee in {runs} runs. That is no proof: some mistakes show only in rare runs.\n"
+        ),
+        steps => format!(
+            "No guarantee was broken in {runs} runs, but these steps are undecided: {steps}.\n"
+        ),
+    };
     if let Some(tried) = &grade.tried {
-        text += &format!(
-            "\nThe last step tried small changes to short runs, and then a search aimed faults at your nodes.\n{tried}"
+        text += "\nThe last step tried small changes to short runs, and then a search aimed faults at your nodes.\n";
+        // The grader's menus allow torn writes, but a solution need not declare any.
+        text.extend(
+            tried.to_string().split_inclusive('\n').filter(|it| !it.contains("torn writes")),
         );
     }
     if grade.reordered > 0 {
         text += &format!(
-            "Another search tried {} short runs in which packets and timers were late by any amount, and checked their safety.\n",
+            "Another search checked safety in {} short runs with late packets and timers. It did not try every order of events.\n",
             grade.reordered
         );
     }
-    Ok(format!("{text}{}\n{}", reach(&grade.situations), budget::compared(worked, ask)?))
+    text += &format!("{}\n{}", reach(&grade.situations), budget::compared(worked, ask)?);
+    if !undecided.is_empty() {
+        text += &format!(
+            "\n\nUndecided steps: {undecided}. Your nodes never got into a situation that every design should reach,\nso the grader cannot tell whether they handle it."
+        );
+    }
+    Ok(text)
 }
 
 /// Describes the result of a step. Adds the number of its runs to `all`, unless an earlier step has judged the same runs.
@@ -42,12 +57,14 @@ pub fn result(template: &Template, result: &StepResult, all: &mut usize) -> Stri
     let mark = if untried.is_empty() { paint("32", "✓") } else { paint("33", "?") };
     let head = format!("{mark} {}. {name:<28}", step + 1);
     if let Some(earlier) = template.steps[..step].iter().position(|it| it.runs == class) {
-        return format!("{head}   the runs of step {}", earlier + 1);
+        let undecided = if untried.is_empty() { "" } else { ", undecided" };
+        return format!("{head}   the runs of step {}{undecided}", earlier + 1);
     }
     *all += runs;
     let mut text = format!("{head} {runs:>5} runs");
     for situation in untried {
-        text += &format!("\n     not tried, because no run got there: {situation}");
+        let reason = if *situation == LEFT_TO_LATER { "" } else { "no run got there: " };
+        text += &format!("\n     undecided, because {reason}{situation}");
     }
     text
 }

@@ -1,7 +1,7 @@
 //! Judges the steps one after the other, until one fails.
 
 use super::task::{Answer, Player, Task};
-use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, is_about_the_code};
+use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
 use crate::trials::plan::{Effort, Plan};
 use crate::trials::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
@@ -21,6 +21,8 @@ pub struct Grade {
     pub tried: Option<Tried>,
     /// The number of runs that the search in rounds has tried in vain.
     pub reordered: usize,
+    /// The indexes of the steps that have not failed, but get no tick.
+    pub undecided: Vec<usize>,
 }
 
 /// A failed step.
@@ -63,6 +65,9 @@ pub struct StepResult {
     pub untried: Vec<&'static str>,
 }
 
+/// Stands among the untried situations of a step if one of its runs is left to a later step.
+pub(crate) const LEFT_TO_LATER: &str = "a run breaks a guarantee of a later step first";
+
 /// Judges the nodes that `player` runs, step by step, and returns the first failure. `scenario`
 /// only determines the runs.
 pub fn judge(
@@ -100,6 +105,7 @@ pub fn grade_steps(
     let mut grade = Grade::default();
     for (number, step) in template.steps.iter().enumerate() {
         let judged = judged(step, scenario);
+        let fails = |answer: &Answer| why_step_fails(&template.steps[number..], scenario, answer);
         let (runs, failure) = match step.runs {
             Runs::Changes(most) => {
                 let (runs, mut failure) =
@@ -112,14 +118,10 @@ pub fn grade_steps(
                     failure,
                 )
             }
-            class => known.judge(class, &judged, player),
+            class => known.judge(class, &fails, player),
         };
-        let mut untried = Vec::new();
-        for (situation, is_reached) in known.situations(&plan) {
-            if situation.class == step.runs && !is_reached && situation.unless.is_empty() {
-                untried.push(situation.name);
-            }
-        }
+        let untried = known.untried(&plan, step.runs, &judged);
+        grade.undecided.extend((failure.is_none() && !untried.is_empty()).then_some(number));
         on_step(&StepResult { step: number, runs, is_passed: failure.is_none(), untried });
         if let Some((run, why)) = failure {
             let failure = Some(Failure { step: number, run, why });
@@ -174,19 +176,19 @@ impl Known {
     fn judge(
         &mut self,
         class: Runs,
-        judged: &[String],
+        fails: &(dyn Fn(&Answer) -> Option<Why> + Sync),
         player: &mut dyn Player,
     ) -> (usize, Option<(Run, Why)>) {
         let mut chosen: Vec<_> = self.tasks.iter_mut().filter(|(of, ..)| *of == class).collect();
         let new: Vec<_> = chosen.iter_mut().filter(|(.., answer)| answer.is_none()).collect();
         let tasks = new.iter().map(|(_, task, _)| task.clone()).collect();
-        let answers = player.play(tasks, &|answer| why(answer, judged).is_some());
+        let answers = player.play(tasks, &|answer| fails(answer).is_some());
         for ((.., known), answer) in new.into_iter().zip(answers) {
             *known = Some(answer);
         }
         for (_, task, answer) in &chosen {
             if let Some(answer) = answer
-                && let Some(why) = why(answer, judged)
+                && let Some(why) = fails(answer)
             {
                 let run = match (answer, task) {
                     (Answer::Steered { run, .. } | Answer::Died(_, Some(run)), _)
@@ -197,6 +199,16 @@ impl Known {
             }
         }
         (chosen.len(), None)
+    }
+
+    /// Returns the reasons why a step that has not failed gets no tick.
+    fn untried(&self, plan: &Plan, class: Runs, judged: &[String]) -> Vec<&'static str> {
+        let mut answers = self.tasks.iter().filter(|it| it.0 == class).flat_map(|it| &it.2);
+        let left = answers.any(|it| why(it, judged).is_some()).then_some(LEFT_TO_LATER);
+        let missed = self.situations(plan).into_iter().filter(|(situation, is_reached)| {
+            situation.class == class && !is_reached && situation.unless.is_empty()
+        });
+        missed.map(|(situation, _)| situation.name).chain(left).collect()
     }
 
     /// Returns the situations that have been tried, each with whether a run reached it.
@@ -216,16 +228,23 @@ impl Known {
 /// The number of runs of each class that are repeated.
 const REPEATED_RUNS: usize = 2;
 
-/// Returns the reason why an answer fails a step. If the run breaks several guarantees, one about
-/// the code itself comes first.
+/// Returns the reason why an answer fails the first of these steps. A violation of safety does not count if the run has an
+/// earlier one, for which a later step will fail.
+pub fn why_step_fails(steps: &[Step], scenario: &Scenario, answer: &Answer) -> Option<Why> {
+    let own = why(answer, &judged(steps.first()?, scenario))?;
+    let alike = steps.iter().filter(|step| step.runs == steps[0].runs);
+    let earliest = why(answer, &Vec::from_iter(alike.flat_map(|step| judged(step, scenario))))?;
+    let mut liveness = scenario.promises.iter().filter(|it| it.kind == Kind::Liveness);
+    (own == earliest || liveness.any(|it| own == Why::Broken(it.name.into()))).then_some(own)
+}
+
+/// Returns the reason why an answer fails these guarantees. If the run breaks several, that is the earliest.
 pub fn why(answer: &Answer, judged: &[String]) -> Option<Why> {
     match answer {
         Answer::Broken(broken)
         | Answer::Steered { broken, .. }
         | Answer::Found(Some((_, broken)), _) => {
-            let code = broken.iter().find(|name| is_about_the_code(name));
-            let first = code.or_else(|| broken.iter().find(|name| judged.contains(name)));
-            first.cloned().map(Why::Broken)
+            broken.iter().find(|name| judged.contains(name)).cloned().map(Why::Broken)
         }
         Answer::Died(how, _) => Some(Why::Died(how.clone())),
         Answer::Unfit(error) => Some(Why::Unfit(error.clone())),

@@ -1,4 +1,5 @@
 //! Judges a solution by its trials. A [`Player`](task::Player) runs the nodes, so nothing here depends on where they run.
 
+pub(crate) mod earliest;
 pub(crate) mod judge;
 pub(crate) mod task;

@@ -93,7 +93,7 @@ pub enum Task {
 /// A player's result or progress report.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Answer {
-    /// The run breaks these guarantees.
+    /// The run breaks these guarantees, the earliest first.
     Broken(Vec<String>),
     /// The result of a script.
     Steered {
@@ -156,6 +156,9 @@ pub struct Shown {
     pub wrong_at: Option<Time>,
     /// The run for a terminal; of a long run, only the decisive part.
     pub terminal: String,
+    /// The report for a file: the violation, the whole listing of its cause, and the whole run.
+    #[serde(default)]
+    pub whole: String,
     /// The run as a standalone SVG picture; of a long run, only the decisive part.
     pub svg: String,
 }
@@ -169,21 +172,12 @@ pub struct Cause {
     pub listing: String,
     /// The records of these events and faults, and of the events of lower layers that connect them.
     pub records: Vec<usize>,
-    /// The most telling circumstance among them.
-    pub circumstance: Option<Circumstance>,
-}
-
-/// Something in a run that many mistakes need. The most telling one comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Circumstance {
-    /// A node crashes after it has sent or indicated something, and before a store of the same event.
-    LateStore,
-    /// A node recovers from a crash.
-    Recovery,
-    /// A node receives the same packet twice.
-    Duplicate,
-    /// A packet arrives after one that was sent later on the same link.
-    Overtaken,
+    /// The part for the screen: the state of the nodes, and the events that lead most directly to the violation.
+    pub summary: String,
+    /// The records of the events and faults in the summary.
+    pub summarised: Vec<usize>,
+    /// The records and times of the events that the summary marks.
+    pub marked: Vec<(usize, Time)>,
 }
 
 /// A suspected line. The grader suspects none; the type exists for programs that name it.

@@ -6,6 +6,7 @@ use crate::report::smallest::smallest;
 use crate::solution::guard::SAME_AGAIN;
 use crate::solution::limits;
 use crate::trials::Trials;
+use crate::verdict::earliest::broken;
 use crate::verdict::task::{Answer, Task};
 use distsys::node::ms;
 use distsys::scenarios::{Run, Scenario};
@@ -66,7 +67,7 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
 }
 
 fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
-    let mut broken = run.permanently_broken(scenario)?;
+    let mut broken = broken(scenario, run)?;
     let trace = || {
         let mut world = scenario.open(run)?;
         // A run that cannot be finished must be the same again, too.
@@ -74,9 +75,9 @@ fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
         Ok::<_, String>(world.trace())
     };
     if twice && trace()? != trace()? {
-        broken.push(SAME_AGAIN.name);
+        broken.insert(0, SAME_AGAIN.name.to_string());
     }
-    Ok(Answer::Broken(broken.into_iter().map(str::to_string).collect()))
+    Ok(Answer::Broken(broken))
 }
 
 fn steer(
@@ -91,7 +92,7 @@ fn steer(
     let (run, is_reached) =
         situation.steer(scenario, number, &mut |run| on_progress(Answer::Trying(run.clone())))?;
     on_progress(Answer::Trying(run.clone()));
-    let broken = run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
+    let broken = broken(scenario, &run)?;
     Ok(Answer::Steered { run, is_reached, broken })
 }
 
@@ -107,8 +108,7 @@ fn vary(
         let run = next?.run;
         on_progress(Answer::Trying(run.clone()));
         tried += 1;
-        let broken: Vec<_> =
-            run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
+        let broken = broken(scenario, &run)?;
         if broken.iter().any(|name| judged.contains(name)) {
             return Ok(Answer::Found(Some((run, broken)), tried));
         }
@@ -125,7 +125,7 @@ fn aim(
     let Some(run) = search.search_aloud(events, on_progress)? else {
         return Ok(Answer::Withstood(search.tried));
     };
-    let broken = run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
+    let broken = broken(scenario, &run)?;
     Ok(Answer::Found(Some((run, broken)), search.tried.runs as usize))
 }
 
@@ -133,7 +133,7 @@ fn reorder(scenario: &Scenario, mut search: Rounds, events: u64) -> Result<Answe
     let Some(run) = search.search(events)? else {
         return Ok(Answer::Found(None, search.runs as usize));
     };
-    let broken = run.permanently_broken(scenario)?.into_iter().map(str::to_string).collect();
+    let broken = broken(scenario, &run)?;
     Ok(Answer::Found(Some((run, broken)), search.runs as usize))
 }
 

@@ -16,7 +16,6 @@ mod parts;
 mod progress;
 mod project;
 mod python;
-mod questions;
 mod raft;
 mod registers;
 mod shared_data;
@@ -29,7 +28,6 @@ pub use ladder::LADDER;
 pub use progress::{note_steps, steps_passed};
 pub use project::{Source, Texts};
 pub use python::{IN_PYTHON, python_names, python_project_of};
-pub use questions::question;
 pub use target::{compile_in_own_target, own_target};
 
 /// An algorithm for builders to write.

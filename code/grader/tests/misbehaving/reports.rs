@@ -1,6 +1,6 @@
 //! Tests that a report says what has happened, and blames nothing else.
 
-use crate::{Test, WHICH, again, says};
+use crate::{Test, WHICH, again, project, says};
 use distsys::layer::*;
 use distsys::scenarios::{Run, Scenario, stores};
 use distsys::service::*;
@@ -126,8 +126,12 @@ fn endless(test: &str) -> bool {
 
 fn differ(test: &str) -> bool {
     let expected =
-        ["All events of your nodes:", " is asked to ", ": indicate Holds", "values: {} → {'"];
+        [" is asked to ", ": indicate Holds", "values: {} → {'", "^^^ ", "In the browser: "];
+    let whole = || std::fs::read_to_string(project(test).join("target/grade/report.txt"));
     says(again("store that is mute", test).arg("--grade"), &expected, 1)
+        && whole().is_ok_and(|it| {
+            it.contains("All events of your nodes:") && it.contains("The whole run:")
+        })
 }
 
 fn removed(_: &str) -> bool {
@@ -142,6 +146,7 @@ fn quiet_timer(test: &str) -> bool {
     let report = output("store that forgets", test, "--grade");
     let has_timer = report.lines().any(|it| it.contains("5050 ms") && it.contains("timer Forget"));
     has_timer
+        && report.lines().count() <= 60
         && report.contains("} → {}\n")
         && !report.contains("more events\n\n")
         && !report.contains("never happens")

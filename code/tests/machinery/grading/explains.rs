@@ -3,7 +3,7 @@
 use distsys::scenarios::{Run, scenarios};
 use distsys::search::shrink_beside;
 use grader::{Effort, InProcess, explain, judge, watched};
-use templates::{TEMPLATES, Template, question};
+use templates::Template;
 use zoo::UNSEEN;
 
 /// The zoo is compiled without line tables, which only the call stacks need.
@@ -33,16 +33,4 @@ fn a_run_only_gets_smaller_while_a_correct_solution_keeps_the_guarantee() {
     let records = |run: &Run| run.report(&broken).unwrap().trace.records.len();
     assert!(records(&smaller(&correct)) < records(&run));
     assert_eq!(smaller(&broken), run, "the other one fails in all of them");
-}
-
-/// The question depends on the broken guarantee, not on the step that fails.
-#[test]
-fn every_guarantee_has_a_question() {
-    for template in TEMPLATES {
-        let scenario = scenarios().into_iter().find(|it| it.name == template.scenario).unwrap();
-        for guarantee in scenario.promises {
-            let question = question(template.name, guarantee.name);
-            assert!(question.is_some(), "{}: {}", template.name, guarantee.name);
-        }
-    }
 }

@@ -5,7 +5,8 @@ use crate::grading::sources;
 use crate::grading::start::{for_correct_solutions, graded};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
-use grader::{Answer, Effort, Failure, InProcess, Plan, Player, Task, Why, judged, watched};
+use grader::foreign::{carry_out, why_step_fails};
+use grader::{Answer, Effort, Failure, InProcess, Plan, Player, Task, Why, watched};
 use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -227,10 +228,10 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
         }
         class => plan.runs.contains(&(class, found.run.clone())) || is_steered(),
     };
-    let broken = found.run.permanently_broken(&scenario).expect("it can be run");
-    is_tried
-        && judged(step, &scenario).contains(&found.guarantee)
-        && broken.contains(&&*found.guarantee)
+    let answer =
+        carry_out(&scenario, Task::Play { run: found.run.clone(), twice: false }, &mut |_| {});
+    let why = why_step_fails(&template.steps[found.step - 1..], &scenario, &answer);
+    is_tried && why == Some(Why::Broken(found.guarantee.clone()))
 }
 
 /// The grader plays every solution in the smallest run of every mutant, except for Raft: these runs

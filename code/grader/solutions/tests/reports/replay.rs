@@ -23,7 +23,10 @@ pub(super) fn breaks(
     let plan = run.plan(world.nodes().count() as u32);
     for &index in listed {
         let Record { at, node, .. } = records[index];
-        if matches!(records[index].what, What::Start) {
+        if matches!(
+            records[index].what,
+            What::Start | What::Pause | What::Resume | What::Slow { .. }
+        ) {
             continue;
         }
         let Some(pending) = pending(world, &records[index]) else { return Ok(false) };

@@ -1,16 +1,17 @@
 //! Chooses the events to list, and a title that is true of them.
 
 use super::history::History;
-use super::sample::sample;
 use super::slice::{Slice, slice};
 use super::survey::Survey;
+use distsys::layer::Time;
 use distsys::scenarios::AnyWorld;
 use distsys::sim::trace::{Loss, What};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The greatest number of events in a slice or a selection, and in a run that is listed whole.
-const MOST_EVENTS: usize = 300;
-const SHORT: usize = 60;
+/// The greatest number of events in a slice.
+const MOST_EVENTS: usize = 1_000;
+/// Of the events of one kind at one node, this many of the first and of the last are listed.
+const ALIKE: usize = 6;
 
 pub(super) struct Choice {
     /// The indexes of the events.
@@ -18,6 +19,8 @@ pub(super) struct Choice {
     pub(super) title: &'static str,
     /// Whether the violation depends on each of them.
     pub(super) is_slice: bool,
+    /// Those of them that stand for events which go on until the end of the run.
+    pub(super) endless: BTreeSet<usize>,
 }
 
 /// Returns the events on which a violation of safety depends, if they break the guarantee without the others. They do not
@@ -29,7 +32,7 @@ pub(super) fn confirmed_slice(
     world: &mut dyn AnyWorld,
     guarantee: &str,
 ) -> Option<Choice> {
-    let whole = violation(history, &(0..history.events.len()).collect(), world, guarantee);
+    let whole = violation(history, &(0..history.events.len()).collect(), world, guarantee)?;
     // A stale read cites only itself, and depends on no packet of the write that it misses.
     let is_visible =
         |it: &usize| matches!(history.what(*it), What::Request { .. } | What::Deliver { .. });
@@ -38,12 +41,13 @@ pub(super) fn confirmed_slice(
         let Slice { events, is_whole } = slice(history, records, survey.size);
         if survey.noticed(&events).len() <= MOST_EVENTS
             && is_whole
-            && violation(history, &events, world, guarantee) == whole
+            && violation(history, &events, world, guarantee).as_ref() == Some(&whole)
         {
             return Some(Choice {
                 events,
                 title: "The events on which this depends:",
                 is_slice: true,
+                endless: BTreeSet::new(),
             });
         }
     }
@@ -73,17 +77,35 @@ fn violation(
     Some(world.breaks(guarantee, false)?.explanation)
 }
 
-/// Returns as much of the run as a reader can go through, because the mistake may be something that an event omits.
-pub(super) fn overview(history: &History, survey: &Survey, cited: &BTreeSet<usize>) -> Choice {
+/// Returns examples of each kind of event at each node, because the mistake may be something that an event omits. Events
+/// after the time `late` are taken to go on for ever.
+pub(super) fn overview(
+    history: &History,
+    survey: &Survey,
+    cited: &BTreeSet<usize>,
+    late: Time,
+) -> Choice {
     let all = survey.noticed(&(0..history.events.len()).collect());
-    let new = &all - &survey.repetitions;
-    let (events, title) = if new.len() > SHORT {
-        let events = survey.noticed(&sample(history, survey, cited));
-        (events.into_iter().rev().take(MOST_EVENTS).collect(), "A selection of the events:")
-    } else if new == all {
-        (all, "All events of your nodes:")
-    } else {
-        (new, "All events of your nodes, except exact repetitions:")
-    };
-    Choice { events, title, is_slice: false }
+    let (mut events, mut endless, mut alike) =
+        (BTreeSet::new(), BTreeSet::new(), BTreeMap::<_, Vec<_>>::new());
+    for &index in &all {
+        let event = &history.events[index];
+        alike.entry((event.node, &survey.kinds[index])).or_default().push(index);
+        let is_cited = event.results.iter().chain([&event.record]).any(|it| cited.contains(it));
+        events.extend(is_cited.then_some(index));
+    }
+    let is_early = |index: &usize| history.trace.records[history.events[*index].record].at <= late;
+    for mut series in alike.into_values() {
+        let early = series.partition_point(is_early);
+        if series.len() >= early + 2 {
+            endless.insert(series[early]);
+            series.truncate(early.min(2 * ALIKE));
+        }
+        series.retain(|index| !survey.repetitions.contains(index));
+        events.extend(series.iter().take(ALIKE).chain(series.iter().rev().take(ALIKE)));
+    }
+    events.extend(&endless);
+    let title =
+        if events == all { "All events of your nodes:" } else { "A selection of the events:" };
+    Choice { events, title, is_slice: false, endless }
 }

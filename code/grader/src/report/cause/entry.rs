@@ -1,30 +1,59 @@
 //! Puts one event into words: what the builder's layer gets, the effects that it asks for, and the state that it changes.
 
 use super::history::{Event, History, Host};
+use super::listing::few;
+use super::short::cut;
 use super::state::{self, Change};
 use super::survey::{Survey, is_indication, is_of_a_lower_layer};
 use crate::solution::IS_FOREIGN;
 use crate::solution::lines::{Origin, with_origins};
 use distsys::draw::story::Times;
 use distsys::lines::Noted;
-use distsys::node::ms;
+use distsys::node::{MILLIS, NodeId, ms};
 use distsys::sim::printed::{Printed, satisfies};
-use distsys::sim::trace::{Undone, What};
+use distsys::sim::trace::{Loss, Record, Undone, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of characters that are shown of a value.
-const WIDTH: usize = 200;
+pub(super) const WIDTH: usize = 1_000;
 
 /// An event or a fault, in words.
-#[derive(Default)]
 pub(super) struct Entry {
     pub(super) record: usize,
+    /// The index of the event; `None` for a fault.
+    pub(super) event: Option<usize>,
+    pub(super) node: NodeId,
+    pub(super) time: String,
     /// What happens, without its time.
     pub(super) head: String,
     pub(super) effects: Vec<String>,
     pub(super) changes: Vec<Change>,
     /// A sentence about a crash within the event.
     pub(super) crash: Option<String>,
+    pub(super) is_recovery: bool,
+    /// Whether it receives a duplicate or an overtaken packet.
+    pub(super) is_out_of_order: bool,
+    /// Whether it sends a packet that is lost, unless the receiver is down for good.
+    pub(super) loses: bool,
+    /// Whether events like it go on until the end of the run.
+    pub(super) is_endless: bool,
+    /// The reason why the report points at it.
+    pub(super) mark: Option<&'static str>,
+}
+
+impl Entry {
+    /// Returns its changes, except those from one reading of a clock to another, which most events of some nodes have.
+    pub(super) fn news(&self) -> impl Iterator<Item = &Change> {
+        let is_time = |value: &str| value.parse::<u64>().is_ok_and(|it| it >= 100 * MILLIS);
+        self.changes.iter().filter(move |it| !is_time(&it.old) || !is_time(&it.new))
+    }
+
+    /// Returns a row for each effect and change, and for a crash.
+    pub(super) fn rows(&self) -> Vec<String> {
+        let changes = few(self.changes.iter().map(ToString::to_string).collect(), 100, "changes");
+        [few(self.effects.clone(), 100, "effects"), changes, Vec::from_iter(self.crash.clone())]
+            .concat()
+    }
 }
 
 /// Describes the events of one run.
@@ -36,8 +65,12 @@ pub(super) struct Narrator<'a> {
     pub(super) times: Times,
     /// The records in which packets are sent that are lost, and of which no copy arrives.
     lost: BTreeSet<usize>,
+    /// Those of them whose receiver is up, or will recover.
+    dropped: BTreeSet<usize>,
     /// The records in which a packet arrives that has arrived before.
     repeats: BTreeSet<usize>,
+    /// The records in which a packet arrives after one that was sent later.
+    overtaken: BTreeSet<usize>,
 }
 
 impl<'a> Narrator<'a> {
@@ -49,33 +82,72 @@ impl<'a> Narrator<'a> {
     ) -> Self {
         let (mut lost, mut arrived, mut repeats) =
             (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let (mut missed, mut newest, mut overtaken) =
+            (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         for (index, record) in history.trace.records.iter().enumerate() {
             match (&record.what, history.sending(index)) {
-                (What::Lose { .. }, Some(sent)) => _ = lost.insert(sent),
+                (What::Lose { id, why }, Some(sent)) => {
+                    lost.insert(sent);
+                    missed.extend((*why == Loss::Down).then_some((sent, id.to)));
+                }
+                (What::Recover, _) => missed.retain(|_, to| *to != record.node),
                 (What::Receive { .. }, Some(sent)) if !arrived.insert(sent) => {
                     repeats.insert(index);
+                }
+                (What::Receive { id, .. }, Some(sent)) => {
+                    let newest = newest.entry((id.from, id.to)).or_insert(sent);
+                    overtaken.extend((sent < *newest).then_some(index));
+                    *newest = sent.max(*newest);
                 }
                 _ => {}
             }
         }
-        Narrator { history, survey, sentences, times, lost: &lost - &arrived, repeats }
+        let lost = &lost - &arrived;
+        let dropped = &lost - &missed.into_keys().collect();
+        Narrator { history, survey, sentences, times, lost, dropped, repeats, overtaken }
     }
 
-    /// Replays an event at its host, and describes it.
-    pub(super) fn entry(&self, event: &Event, host: &mut Host) -> Entry {
-        let before = self.survey.state(host);
-        let notes = with_origins(self.survey.own, || _ = self.history.replay(event, host));
+    /// Returns an entry that has only a head.
+    pub(super) fn plain(&self, record: usize, head: String) -> Entry {
+        let Record { node, at, .. } = self.history.trace.records[record];
+        Entry {
+            record,
+            event: None,
+            node,
+            time: self.times.ms(at),
+            head,
+            effects: Vec::new(),
+            changes: Vec::new(),
+            crash: None,
+            is_recovery: matches!(self.history.what(record), What::Recover),
+            is_out_of_order: self.repeats.contains(&record) || self.overtaken.contains(&record),
+            loses: false,
+            is_endless: false,
+            mark: None,
+        }
+    }
+
+    /// Replays the event with this index at its host, and describes it.
+    pub(super) fn entry(&self, index: usize, host: &mut Host) -> Entry {
+        let (event, before, mut returns) =
+            (&self.history.events[index], self.survey.state(host), true);
+        let notes =
+            with_origins(self.survey.own, || returns = self.history.replay(event, host).is_ok());
+        let recovers = matches!(self.history.what(event.record), What::Recover);
+        // A recovery that fails leaves no node.
+        let after = if recovers && !returns { before.clone() } else { self.survey.state(host) };
         let heard = notes.iter().map(|(note, _)| note);
         let heard = heard.filter(|it| Some(it.layer) == self.survey.below && is_indication(it));
         Entry {
-            record: event.record,
-            head: self.head(event, &heard.map(receipt).collect::<Vec<_>>()),
+            event: Some(index),
             effects: self.effects(event, &notes),
-            changes: state::changes(&before, &self.survey.state(host)),
+            changes: state::changes(&before, &after),
             crash: self.history.results(event).find_map(|what| match what {
                 What::Crash { undone, .. } => Some(format!("{} {}", event.node, crash(undone))),
                 _ => None,
             }),
+            loses: event.results.iter().any(|it| self.dropped.contains(it)),
+            ..self.plain(event.record, self.head(event, &heard.map(receipt).collect::<Vec<_>>()))
         }
     }
 
@@ -192,21 +264,22 @@ fn crash(undone: &[Undone]) -> String {
 }
 
 /// Shortens a printed value, and removes what the library has wrapped around it.
-fn value(text: &str) -> String {
+pub(super) fn value(text: &str) -> String {
     let Ok(printed) = Printed::parse(text) else { return cut(text, WIDTH) };
     match (printed.layer(), printed.string()) {
         (Some((_, inner)), _) => value(inner.text()),
         // The values of other languages are printed as strings.
         (_, Some(string)) if IS_FOREIGN => cut(&string, WIDTH),
-        _ => cut(text, WIDTH),
+        // A variant that holds a struct of the same name.
+        _ => match printed.parts() {
+            [inner]
+                if !inner.name().is_empty()
+                    && inner.name() == printed.name()
+                    && inner.form() != printed.form() =>
+            {
+                value(inner.text())
+            }
+            _ => cut(text, WIDTH),
+        },
     }
-}
-
-/// Leaves out the middle of a long text.
-pub(super) fn cut(text: &str, width: usize) -> String {
-    let mut letters: Vec<char> = text.replace('\n', " ").chars().collect();
-    if letters.len() > width {
-        letters.splice(width * 2 / 3..letters.len() - width / 3, " … ".chars());
-    }
-    letters.into_iter().collect()
 }

@@ -32,7 +32,7 @@ pub(super) struct Event {
 pub(super) struct Host {
     pub(super) node: Erased,
     pub(super) stable: AnyStable,
-    timers: HashSet<AnyValue>,
+    pub(super) timers: HashSet<AnyValue>,
 }
 
 /// The effects that a handler asks for, or the reason why it does not start or does not return.

@@ -1,15 +1,10 @@
 //! Lists chosen events and faults in the order of the run.
 
-use super::entry::{Entry, Narrator, cut};
+use super::entry::{Entry, Narrator};
 use super::history::History;
-use super::state::Change;
 use super::survey::Survey;
 use distsys::sim::trace::What;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The greatest numbers of effects and of changes that are shown of one event, and of characters of a changed value.
-const MOST_ROWS: usize = 16;
-const WIDTH: usize = 160;
 
 /// Describes those of these events that the builder's layer notices, and these records of faults.
 pub(super) fn entries(
@@ -24,7 +19,7 @@ pub(super) fn entries(
     for (index, event) in history.events[..end].iter().enumerate() {
         let host = &mut hosts[event.node.0 as usize];
         if events.contains(&index) && survey.kinds[index].is_some() {
-            entries.push(narrator.entry(event, host));
+            entries.push(narrator.entry(index, host));
         } else {
             let _ = history.replay(event, host);
         }
@@ -92,34 +87,26 @@ fn add_fault(history: &History, narrator: &Narrator, record: usize, entries: &mu
     {
         (last.record, last.head) = (record, format!("{}, {link}", last.head));
     } else {
-        entries.push(Entry { record, head: head + &link, ..Entry::default() });
+        entries.push(narrator.plain(record, head + &link));
     }
 }
 
 /// Lays out the entries, each with its time.
-pub(super) fn text(history: &History, narrator: &Narrator, entries: &[Entry]) -> String {
-    let time = |entry: &Entry| narrator.times.ms(history.trace.records[entry.record].at);
-    let width = entries.iter().map(|entry| time(entry).len()).max().unwrap_or(0);
+pub(super) fn text(entries: &[Entry]) -> String {
+    let width = entries.iter().map(|entry| entry.time.len()).max().unwrap_or(0);
     let mut text = String::new();
     for entry in entries {
-        text += &format!("{:>width$}  {}\n", time(entry), entry.head);
-        let changes = entry.changes.iter().map(|Change { path, old, new }| {
-            let path = if path.is_empty() { "the state" } else { path };
-            format!("{path}: {} → {}", cut(old, WIDTH), cut(new, WIDTH))
-        });
-        let rows = [few(entry.effects.clone(), "effects"), few(changes.collect(), "changes")];
-        for row in rows.iter().flatten().chain(&entry.crash) {
-            text += &format!("{:width$}    {row}\n", "");
-        }
+        text += &format!("{:>width$}  {}\n", entry.time, entry.head);
+        text.extend(entry.rows().iter().map(|row| format!("{:width$}    {row}\n", "")));
     }
     text
 }
 
 /// Leaves out the middle of many rows.
-fn few(mut rows: Vec<String>, name: &str) -> Vec<String> {
-    if rows.len() > MOST_ROWS + 1 {
-        let gap = format!("… {} more {name}", rows.len() - MOST_ROWS);
-        rows.splice(MOST_ROWS / 2..rows.len() - MOST_ROWS / 2, [gap]);
+pub(super) fn few(mut rows: Vec<String>, most: usize, name: &str) -> Vec<String> {
+    if rows.len() > most + 1 {
+        let gap = format!("… {} more {name}", rows.len() - most);
+        rows.splice(most / 2..rows.len() - most / 2, [gap]);
     }
     rows
 }

@@ -5,19 +5,24 @@ mod choice;
 mod entry;
 mod history;
 mod listing;
-mod sample;
+mod nearest;
+mod nodes;
+mod screen;
+mod short;
 mod slice;
 mod state;
 mod survey;
 
-use crate::verdict::task::{Cause, Circumstance};
+pub(crate) use short::cut;
+
+use crate::verdict::task::Cause;
 use choice::Choice;
 use distsys::draw::story::Times;
 use distsys::draw::transcript;
-use distsys::layer::NodeId;
+use distsys::layer::{NodeId, Time};
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::trace::{Text, Trace, Undone, What};
-use entry::Narrator;
+use distsys::sim::trace::{Text, Trace, What};
+use entry::{Entry, Narrator};
 use history::History;
 use std::collections::{BTreeMap, BTreeSet};
 use survey::Survey;
@@ -43,29 +48,71 @@ pub(crate) fn find(
     let survey = &Survey::of(history);
     let cited =
         broken.cited.iter().copied().filter(|&it| it < history.trace.records.len()).collect();
-    let mut slice = None;
+    let (mut slice, mut late) = (None, Time::MAX);
     if !broken.is_liveness {
         slice = choice::confirmed_slice(history, survey, &cited, world, broken.guarantee);
+    } else if !world.pending().is_empty() {
+        late = world.planned().midpoint(world.now());
     }
-    let Choice { events, title, is_slice } =
-        slice.unwrap_or_else(|| choice::overview(history, survey, &cited));
-    let faults = faults(history, &events, &cited, is_slice);
+    let Choice { events, title, is_slice, endless } =
+        slice.unwrap_or_else(|| choice::overview(history, survey, &cited, late));
+    let mut faults = faults(history, &events, &cited, is_slice);
+    // In such a run, the ending says that nodes are slow.
+    faults.retain(|&it| !run.has_late_timers() || !matches!(history.what(it), What::Slow { .. }));
 
     let sentences = transcript(trace, &scenario.style).into_iter();
     let sentences = sentences.filter_map(|it| Some((it.index, it.text.split_once(": ")?.1.into())));
     let narrator = &Narrator::new(history, survey, sentences.collect(), Times::of(trace));
-    let entries = listing::entries(history, survey, narrator, &events, &faults);
+    let mut entries = listing::entries(history, survey, narrator, &events, &faults);
+    for entry in &mut entries {
+        entry.is_endless = entry.event.is_some_and(|it| endless.contains(&it));
+    }
     let records = events.iter().map(|&index| history.events[index].record);
     Some(Cause {
         title: title.to_string(),
-        listing: listing::text(history, narrator, &entries),
+        listing: listing::text(&entries),
         records: records.chain(faults).collect::<BTreeSet<_>>().into_iter().collect(),
-        circumstance: circumstance(history, survey, &events, is_slice),
+        ..summary(history, survey, entries, &cited, broken.is_liveness)
     })
 }
 
-/// Returns the records of the faults to list. Any of them can keep something from happening, but only crashes and clocks
-/// change what a node does.
+/// Returns the part of a cause that is for the screen.
+fn summary(
+    history: &History,
+    survey: &Survey,
+    mut entries: Vec<Entry>,
+    cited: &BTreeSet<usize>,
+    is_liveness: bool,
+) -> Cause {
+    if is_liveness {
+        nearest::mark_standstill(&mut entries);
+    } else {
+        nearest::mark_conflict(history, cited, &mut entries);
+    }
+    let ranked = nearest::ranked(history, survey, cited, &entries);
+    let records = &history.trace.records;
+    let marked = entries.iter().filter(|it| it.mark.is_some());
+    let involved = ranked.iter().filter(|it| is_liveness || it.mark.is_some());
+    let state =
+        nodes::rows(history, survey, &Vec::from_iter(involved.map(|it| it.node)), is_liveness);
+    let (shown, events) = screen::fitting(&ranked, state.len());
+    let mut summary = String::new();
+    for (title, rows) in [("The state in the end:", state), ("The main events, in brief:", events)]
+    {
+        if !rows.is_empty() {
+            summary += &format!("{title}\n  {}\n\n", rows.join("\n  "));
+        }
+    }
+    Cause {
+        summary: summary.trim_end().to_string(),
+        summarised: shown.iter().map(|it| it.record).collect(),
+        marked: marked.map(|it| (it.record, records[it.record].at)).collect(),
+        ..Cause::default()
+    }
+}
+
+/// Returns the records of the faults to list. Any of them can keep something from happening, but a cut link does not
+/// change what a node does, or when.
 fn faults(
     history: &History,
     events: &BTreeSet<usize>,
@@ -77,14 +124,14 @@ fn faults(
     let mut faults = BTreeSet::new();
     for (index, record) in history.trace.records.iter().enumerate() {
         let is_shown = match record.what {
-            What::Crash { .. } | What::Clock { .. } => {
-                !is_slice || cited.contains(&index) || last.get(&record.node) > Some(&index)
-            }
-            What::Cut { .. }
-            | What::Heal { .. }
+            What::Crash { .. }
+            | What::Clock { .. }
             | What::Pause
             | What::Resume
-            | What::Slow { .. } => !is_slice,
+            | What::Slow { .. } => {
+                !is_slice || cited.contains(&index) || last.get(&record.node) > Some(&index)
+            }
+            What::Cut { .. } | What::Heal { .. } => !is_slice,
             _ => false,
         };
         if is_shown {
@@ -92,44 +139,6 @@ fn faults(
         }
     }
     faults
-}
-
-/// Returns the most telling circumstance among the listed events.
-fn circumstance(
-    history: &History,
-    survey: &Survey,
-    events: &BTreeSet<usize>,
-    is_slice: bool,
-) -> Option<Circumstance> {
-    let (mut found, mut received) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
-    for event in events.iter().map(|&index| &history.events[index]) {
-        let is_visible = |what: &_| matches!(what, &What::Send { .. } | What::Deliver { .. });
-        let is_unstored = |what: &_| match what {
-            What::Crash { undone, .. } => undone.contains(&Undone::Store),
-            _ => false,
-        };
-        let is_own = survey.below.is_none();
-        if is_own
-            && history.results(event).any(is_visible)
-            && history.results(event).any(is_unstored)
-        {
-            found.insert(Circumstance::LateStore);
-        }
-        match history.what(event.record) {
-            What::Recover => _ = found.insert(Circumstance::Recovery),
-            // Outside a slice, the order of the packets may be beside the point.
-            What::Receive { id, .. } if is_own && is_slice => {
-                let earlier = received.entry((id.from, id.to)).or_default();
-                if !earlier.insert(id.ordinal) {
-                    found.insert(Circumstance::Duplicate);
-                } else if earlier.last() > Some(&id.ordinal) {
-                    found.insert(Circumstance::Overtaken);
-                }
-            }
-            _ => {}
-        }
-    }
-    found.pop_first()
 }
 
 /// Returns a line for each field of the builder's layer at each node, once the run has this many records.

@@ -1,7 +1,10 @@
 //! Reads the state of the builder's layer from the `{:?}` text of a node, and compares two states.
 
+use super::entry::WIDTH;
+use super::short::cut;
 use distsys::sim::printed::{Form, Printed};
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// The greatest length of two values that are shown whole, although only parts of them differ.
 const SHORT: usize = 70;
@@ -13,6 +16,13 @@ pub(super) struct Change {
     pub(super) path: String,
     pub(super) old: String,
     pub(super) new: String,
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let path = if self.path.is_empty() { "the state" } else { &self.path };
+        write!(f, "{path}: {} → {}", cut(&self.old, WIDTH), cut(&self.new, WIDTH))
+    }
 }
 
 /// Returns the part of a node's text that describes the layer with this type name, or else the topmost layer.

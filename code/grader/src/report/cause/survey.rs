@@ -27,6 +27,8 @@ pub(super) struct Survey {
     pub(super) repetitions: BTreeSet<usize>,
     /// The length of the largest final state, as text.
     pub(super) size: usize,
+    /// The hosts after their last events.
+    pub(super) hosts: Vec<Host>,
 }
 
 /// What events have in common if they probably take the same path through the builder's code.
@@ -78,11 +80,7 @@ impl Survey {
                 is_at_leader: before.facts().iter().any(Fact::is_leader),
             });
         }
-        let mut own = outermost.or(layers.iter().copied().find(|layer| is_own(layer)));
-        if own.is_none() && !layers.iter().any(|layer| layer.starts_with(STACK)) {
-            // The builder has written only a part of a layer of the library, such as its register.
-            own = layers.iter().copied().find(|layer| layer.starts_with("algorithms::"));
-        }
+        let own = outermost.or_else(|| own(&layers));
         let below = below(own, &layers);
         let events = history.events.iter().zip(reactions);
         Survey {
@@ -92,6 +90,7 @@ impl Survey {
             repetitions,
             kinds: events.map(|(event, reaction)| kind(history, event, reaction, below)).collect(),
             size: hosts.iter().map(|host| format!("{:?}", host.node).len()).max().unwrap_or(0),
+            hosts,
         }
     }
 
@@ -128,6 +127,15 @@ fn fingerprint(
 
 pub(super) fn is_indication(note: &Noted) -> bool {
     satisfies(&note.effect, |effect| effect.name() == "Indicate")
+}
+
+fn own(layers: &BTreeSet<&'static str>) -> Option<&'static str> {
+    let own = layers.iter().copied().find(|layer| is_own(layer));
+    if own.is_none() && !layers.iter().any(|layer| layer.starts_with(STACK)) {
+        // The builder has written only a part of a layer of the library, such as its register.
+        return layers.iter().copied().find(|layer| layer.starts_with("algorithms::"));
+    }
+    own
 }
 
 /// Returns the layer that follows the builder's in the name of the whole stack.

@@ -1,0 +1,46 @@
+//! Orders the violations of a run, because the later ones are often consequences of the first.
+
+use crate::solution::guard::NO_PANIC;
+use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::sim::trace::What;
+use distsys::spec::Kind;
+use std::collections::BTreeMap;
+use templates::{Judged, TEMPLATES};
+
+/// Returns the safety guarantees that a world has broken, each with the record of the event that breaks it.
+pub(crate) fn moments(world: &mut dyn AnyWorld) -> BTreeMap<&'static str, usize> {
+    let (verdicts, end) = (world.verdicts(false), world.records());
+    let trace = world.simulator().and_then(|it| it.trace.as_ref());
+    let event = |last: usize| {
+        let record = trace?.records.get(last)?;
+        let is_result = matches!(record.what, What::Deliver { .. } | What::Facts { .. });
+        record.cause.filter(|_| is_result).map(|cause| cause as usize)
+    };
+    let safety = verdicts.into_iter().filter(|(guarantee, _)| guarantee.kind == Kind::Safety);
+    let moments = safety.filter_map(|(guarantee, violation)| {
+        let last = violation?.records.iter().max().map_or(end, |&last| last as usize);
+        Some((guarantee.name, event(last).unwrap_or(last)))
+    });
+    moments.collect()
+}
+
+/// Returns the guarantees that stay broken if the nodes get more time: the earliest first, and liveness last. Within one
+/// event, a panic comes first, and then the guarantees that have a step of their own.
+pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, String> {
+    let mut broken = run.permanently_broken(scenario)?;
+    if broken.len() > 1 {
+        let mut world = scenario.open(run)?;
+        let _ = run.finish(&mut *world);
+        let moments = moments(&mut *world);
+        broken.sort_by_key(|name| match moments.get(name) {
+            Some(&moment) => (moment, *name != NO_PANIC.name, !has_a_step(name)),
+            None => (usize::MAX, true, true),
+        });
+    }
+    Ok(broken.into_iter().map(str::to_string).collect())
+}
+
+fn has_a_step(guarantee: &str) -> bool {
+    let mut steps = TEMPLATES.iter().flat_map(|template| template.steps);
+    steps.any(|step| matches!(step.judged, Judged::These(names) if names.contains(&guarantee)))
+}
