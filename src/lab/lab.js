@@ -114,6 +114,8 @@ class Lab {
         if (!isShared && topic?.opening) this.challenges.inherit();
         // An owner's page is about the diagram, and a builder needs all the tools.
         if (!topic) this.unfold(true);
+        // A builder's run opens at the event that the report marks.
+        if (isShared && "program" in this.root.dataset && this.view.state.now) return time.reach(this.view.state.now);
         const stands = !topic || time.still.matches || this.view.state.typed || (isShared ? this.stop() === Infinity : topic.opensAtEnd);
         if (stands) return this.showPoint();
         time.reach(0);

@@ -156,8 +156,9 @@ fn values(&Parameter { least, most, .. }: &Parameter, usual: u64) -> Vec<u64> {
     values
 }
 
-/// Returns the address of a run on the page.
+/// Returns the address of a run on the page, at the event that the last report marks in it.
 pub(crate) fn address(chapter: &Chapter, run: Run) -> Option<String> {
-    let state = State { run, typed: None, ..State::of(chapter.labs.first()?) };
+    let now = grader::marked_in(&run).unwrap_or(0);
+    let state = State { run, now, typed: None, ..State::of(chapter.labs.first()?) };
     Some(format!("#lab={}", state.address()))
 }
