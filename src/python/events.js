@@ -4,11 +4,11 @@
 
 class PythonEvents {
     /** @param {PythonResult} result @param {PythonReport} report */
-    constructor(result, { events, listed, decisive }) {
+    constructor(result, { events, listed, marked }) {
         this.result = result;
         this.events = events;
         this.listed = listed;
-        this.index = decisive;
+        this.index = marked[0];
         this.slider = make("input", { type: "range", min: "0", max: String(events.length - 1), "aria-label": "Event" });
         this.slider.oninput = () => void this.show(Number(this.slider.value));
         this.title = make("b");
@@ -16,7 +16,7 @@ class PythonEvents {
         const step = (/** @type {string} */ name, /** @type {number} */ by) => button(name, () => void this.show(this.index + by));
         this.element = make("div", { class: "python-events" },
             make("div", { class: "python-stepper" }, step("Previous event", -1), step("Next event", 1), this.slider, this.title), this.lines);
-        void this.show(decisive);
+        void this.show(this.index);
     }
 
     /** @param {number} index */

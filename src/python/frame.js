@@ -18,9 +18,10 @@ function pythonFrame(parts) {
 
     /** @type {PythonLab | undefined} */
     let lab;
-    const show = async (/** @type {PythonReport} */ { address, node }) => {
+    const show = async (/** @type {PythonReport} */ { address, node, records }) => {
         try {
             lab = await PythonLab.start(content, new PythonEngine(askLab), address);
+            lab.time.stand(lab.view.state.now ?? 0, records || undefined);
             lab.fields.select(node);
         } catch (error) {
             fill(content, make("p", {}, `This run cannot be shown as a lab: ${error instanceof Error ? error.message : error}.`));

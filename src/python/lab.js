@@ -88,10 +88,6 @@ class PythonLab extends Lab {
         const { state } = panels;
         panels.state = (lines) => state.call(panels, lines.map((it) => ({ ...it, text: it.text.replace(/^Python \{/, "self {") })));
         super.open(isShared);
-        // Other guarantees may break earlier than the reported one, and other events may have the same time.
-        const { now } = this.view.state;
-        const broken = this.view.verdicts.find(({ at, records }) => at === now && this.view.times[Math.max(...records)] === now);
-        if (now) time.stand(now, broken && Math.max(...broken.records) + 1);
     }
 
     /** Redraws the lab for another width, and stays at the same event. @override */

@@ -50,8 +50,9 @@ class PythonProject {
         this.mark(this.steps.findIndex((it) => it.dataset.is === "running"), report ? "failed" : "not graded");
         if (document.activeElement === this.stopper) this.grader.focus();
         [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = [null, true, true];
-        const passed = this.steps.filter((it) => it.dataset.is === "passed" || it.dataset.is === "not fully tried").length;
-        const outcome = this.isRetry ? "The run that failed last time still fails" : `${passed} of ${this.steps.length} steps passed`;
+        const [passed, undecided] = ["passed", "not fully tried"].map((is) => this.steps.filter((it) => it.dataset.is === is).length);
+        const count = `${passed} of ${this.steps.length} steps passed${undecided ? `, ${undecided} undecided` : ""}`;
+        const outcome = this.isRetry ? "The run that failed last time still fails" : count;
         this.whole.hidden = !this.isRetry;
         this.progress(report ? outcome : "");
         if (document.activeElement === this.grader) this.result.above.scrollIntoView({ block: "nearest" });

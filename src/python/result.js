@@ -4,8 +4,8 @@
 
 /**
  * `Report` in `report.py`.
- * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached" | "listed", number[]> & Record<"events" | "remarks", string[]> & Record<"node" | "step" | "decisive", number>
- *     & Record<"guarantee" | "run" | "verdict" | "says" | "table" | "ending" | "title" | "cause" | "output" | "ask" | "address", string>} PythonReport
+ * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached" | "listed" | "marked", number[]> & Record<"events" | "remarks", string[]> & Record<"node" | "step" | "records", number>
+ *     & Record<"guarantee" | "run" | "verdict" | "says" | "table" | "ending" | "whole" | "cause" | "output" | "ask" | "address", string>} PythonReport
  */
 
 class PythonResult {
@@ -24,9 +24,9 @@ class PythonResult {
         return make("p", { class: name }, ...String(text).split("`").map((part, place) => (place % 2 ? make("code", {}, part) : part)));
     }
 
-    /** Creates a listing in which "line 7" at the start of a row leads to that line. @param {unknown} text */
+    /** Creates a listing in which "line 7" at the start of a row or an item leads to that line. @param {unknown} text */
     listing(text) {
-        const parts = String(text).trimEnd().split(/(?<=^ *)(line \d+)(?=:)/m);
+        const parts = String(text).trimEnd().split(/(?<=^ *|; )(line \d+)(?=:)/m);
         return make("pre", { tabIndex: 0 }, ...parts.map((part, place) => (place % 2 ? button(part, () => this.editor.goTo(Number(part.slice(5))), { class: "python-line" }) : part)));
     }
 
@@ -44,7 +44,7 @@ class PythonResult {
 
     /** @param {PythonReport} report @param {string} code the text that was graded */
     show(report, code) {
-        const { passed, verdict, lines, says, table, ending, title, cause, output, ask, address, step, guarantee, run } = report;
+        const { passed, verdict, lines, says, table, ending, whole, cause, output, ask, address, step, guarantee, run } = report;
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
         const events = run ? new PythonEvents(this, report) : undefined;
         const quote = (/** @type {number[]} */ numbers) => numbers.length > 0
@@ -56,7 +56,7 @@ class PythonResult {
             this.prose(headline, "python-headline"),
             quote(lines),
             says && this.prose(`The broken guarantee: ${says}.`), ending && this.prose(ending),
-            cause && this.prose(title), cause && (events?.link(this.listing(cause)) ?? this.listing(cause)),
+            cause && (events?.link(this.listing(cause)) ?? this.listing(cause)),
             ...report.remarks.map((it) => this.prose(it)), quote(report.unreached),
             report.has_breakpoint && this.prose("The page passes over `breakpoint()`. Step through the lines below, or press Download and use a terminal."),
             ask && this.prose(`Ask yourself: ${ask}`),
@@ -64,7 +64,7 @@ class PythonResult {
         fill(this.below,
             events && this.fold("The lines that each event runs", events.element, !passed),
             output && this.fold("What your code prints in this run", this.listing(output), true),
-            table && this.fold("The run as text", this.listing(table)),
+            table && this.fold("The run as text", this.listing(passed ? table : whole)),
             passed ? this.fold("What was tried", this.prose(rest.join("\n").trim())) : address && this.hinter(0));
     }
 

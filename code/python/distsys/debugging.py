@@ -30,14 +30,14 @@ def is_attached() -> bool:
 
 
 def stops(report: Report, when: str) -> list[int]:
-    """Returns the indexes of the events that a text such as "B at 152 ms", "152 B" or "B" names."""
-    # The decisive event may share its time with earlier ones.
-    if when in ("", report.events[report.decisive]):
-        return [report.decisive]
+    """Returns the indexes of the events that a text such as "B at 152 ms", "152 B" or "B" names, or else the marked ones."""
+    # A marked event may share its time with others.
+    if marked := [index for index in report.marked if when in ("", report.events[index])]:
+        return marked
     words = re.sub(r"\bAT\b|MS\b|,", " ", when.upper()).split()
     if found := [index for index, event in enumerate(report.events) if set(words) <= set(event.split())]:
         return sorted(set(found) & set(report.listed)) or found
-    raise Refused(f"no handler runs at `{when}`. Name an event other than a fault, as in: {report.events[report.decisive]}")
+    raise Refused(f"no handler runs at `{when}`. Name an event other than a fault, as in: {report.events[report.marked[0]]}")
 
 
 class _Debugger(pdb.Pdb):

@@ -27,8 +27,9 @@ class Entry:
 
     call: Call
     time: str
-    #: Whether the report lists it among the causes of the failure.
+    #: Whether the report lists it among the causes of the failure, and whether it marks it.
     is_listed: bool = True
+    is_marked: bool = False
     #: The effects, and the snapshot of the node afterwards. It is empty if the handler does not return.
     effects: list[str] = field(default_factory=list)
     after: bytes = b""
@@ -55,8 +56,8 @@ class Handlers:
         #: The message and the lines of the last exception.
         self.raised: tuple[str, list[int]] | None = None
         self.last_sending_line: int | None = None
-        #: The time of the current event and whether it is listed, while calls are written to the journal.
-        self.moment: tuple[str, bool] | None = None
+        #: The time of the current event and whether it is listed and marked, while calls are written to the journal.
+        self.moment: tuple[str, bool, bool] | None = None
         self.journal: list[Entry] = []
 
     def handle(self, head: list[Any], body: bytes) -> bytes:

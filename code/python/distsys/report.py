@@ -21,18 +21,17 @@ class Report:
     verdict: str
     #: The lines of a mistake in the use of Python or of the library, the innermost first.
     lines: list[int] = field(default_factory=list)
-    #: The index of the failed step, and what it requires.
+    #: The index of the failed step.
     step: int = 0
-    wanted: str = ""
     #: The name of the broken guarantee, and its sentence.
     guarantee: str = ""
     says: str = ""
     #: The run as a table, and remarks about its end.
     table: str = ""
     ending: str = ""
-    #: The events that lead to the failure, and the sentence that introduces them.
+    #: The state and the main events that show the cause of the failure, and the report with all events.
     cause: str = ""
-    title: str = ""
+    whole: str = ""
     #: What the reader's code has printed in this run.
     output: str = ""
     #: A question that leads to the mistake.
@@ -41,12 +40,13 @@ class Report:
     run: str = ""
     svg: str = ""
     address: str = ""
-    #: The number of the node whose state the lab shows first.
+    #: The number of the node whose state the lab shows first, and the number of records that it has played then.
     node: int = 0
-    #: The node and time of each call of a handler in the run, and the indexes of those that `cause` lists, and the last of these.
+    records: int = 0
+    #: The node and time of each call of a handler in the run, and the indexes of those that `cause` lists, and that it marks.
     events: list[str] = field(default_factory=list)
     listed: list[int] = field(default_factory=list)
-    decisive: int = 0
+    marked: list[int] = field(default_factory=list)
     #: Remarks about suspect lines, or about lines that never ran.
     remarks: list[str] = field(default_factory=list)
     #: The lines that no run has reached.
@@ -57,34 +57,36 @@ class Report:
 
 def of_mistake(error: BaseException, call: str = "") -> Report:
     """Reports a mistake that has no run, and that was found in this call."""
-    title = "It shows in this event, although its cause may be earlier:"
-    return Report(False, mistakes.message_of(error), mistakes.lines_of(error), cause=_cut(call), title=title)
+    cause = call and f"It shows in this event, although its cause may be earlier:\n  {_cut(call)}"
+    return Report(False, mistakes.message_of(error), mistakes.lines_of(error), cause=cause)
 
 
 def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | None) -> Report:
     """Reports a result of `grading.rs`, given the calls in its run."""
     run, shown = result["run"], result["run"]["shown"]
     listed = [index for index, entry in enumerate(journal) if entry.is_listed or not entry.after]
+    # Without a mark, the page and the debugger begin at the start of the run.
+    marked = [index for index, entry in enumerate(journal) if entry.is_marked] or [0]
     report = Report(
         result["passed"],
         result["verdict"],
         step=result.get("step", 0),
-        wanted=result.get("wanted", ""),
         guarantee=run["guarantee"],
         says=run["says"] or "",
         table=shown["terminal"],
         ending=shown["ending"],
-        cause=shown["cause"]["listing"],
-        title=shown["cause"]["title"],
+        cause=shown["cause"]["summary"],
+        whole=shown["whole"],
         output=_output(journal),
         ask=_NOT_THE_SAME if run["guarantee"] == "node::deterministic" else result.get("ask", ""),
         run=run["json"],
         svg=shown["svg"],
         address=run["address"],
-        node=ord(journal[-1].call.me) - ord("A") if journal else 0,
+        node=ord(journal[marked[0]].call.me) - ord("A") if journal else 0,
+        records=run["records"],
         events=[str(entry) for entry in journal],
         listed=listed,
-        decisive=max(listed, default=len(journal) - 1),
+        marked=marked,
     )
     if report.guarantee == "node::no_panic" and raised:
         (report.verdict, report.lines), report.says = raised, ""

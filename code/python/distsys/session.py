@@ -74,8 +74,8 @@ class Session:
                 self.answer = answer
             case ["busy", is_new, requests]:
                 self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
-            case ["moment", time, is_listed]:
-                self.handlers.moment = time, is_listed
+            case ["moment", time, is_listed, is_marked]:
+                self.handlers.moment = time, is_listed, is_marked
                 logging.disable(self.unlogged)
             case _:
                 self.tell(head)

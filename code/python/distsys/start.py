@@ -14,7 +14,7 @@ submit: Callable[[type[Node]], None] | None = None
 
 
 def grade(node: type[Node]) -> None:
-    """Grades a class, and ends the program: with status 0 only if it passes all steps.
+    """Grades a class, and ends the program: with status 0 only if no step fails.
 
     Under `python3 -i`, it returns. Under pytest, it fails the test that calls it, or adds a test to the file that does.
     """
@@ -24,7 +24,10 @@ def grade(node: type[Node]) -> None:
     from .terminal import main
 
     def test_grade() -> None:
-        assert main(node, ["--all"]) == 0, "the nodes do not pass; the report is in the output"
+        __tracebackhide__ = True
+        verdicts = ["the nodes cannot be graded; the reason is in the output"]
+        if main(node, ["--all"], verdicts.append) != 0:
+            raise AssertionError(verdicts[-1])
 
     caller = sys._getframe(1)
     if "pytest" not in sys.modules or caller.f_globals["__name__"] == "__main__":

@@ -7,6 +7,7 @@ import os
 import signal
 import subprocess
 import sys
+from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 from textwrap import indent
@@ -20,13 +21,16 @@ from .pool import MOST_WORKERS, Pool, Stopped, cores
 from .program import Program
 from .report import Report
 
+#: The greatest number of lines of a report. The line of its step and its footer fill a screen of 60.
+_LINES = 51
 
-def main(node: type[Node], arguments: list[str]) -> int:
+
+def main(node: type[Node], arguments: list[str], on_verdict: Callable[[str], None] = lambda _: None) -> int:
     """Returns the exit status: 0 if all is well, 1 if the nodes fail, and 2 if they cannot be graded."""
     try:
         program = Program.of(node)
         mistakes.file = program.file
-        return Terminal(node, program).run(arguments)
+        return Terminal(node, program, on_verdict).run(arguments)
     except KeyboardInterrupt:
         return 130
     except BrokenPipeError:
@@ -41,7 +45,8 @@ def main(node: type[Node], arguments: list[str]) -> int:
 class Terminal:
     """One run of the reader's program."""
 
-    def __init__(self, node: type[Node], program: Program) -> None:
+    def __init__(self, node: type[Node], program: Program, on_verdict: Callable[[str], None] = lambda _: None) -> None:
+        self.on_verdict = on_verdict
         self.node, self.script = node, Path(program.script or program.file)
         self.folder = self.script.with_name("grade")
         self.command = f"{commands.python()} {typed(self.script)}"
@@ -92,7 +97,7 @@ class Terminal:
 
     def _options(self, arguments: list[str]) -> argparse.Namespace:
         parser = argparse.ArgumentParser(
-            self.command, description="Grades your nodes. The exit status is 0 only if all steps pass."
+            self.command, description="Grades your nodes. The exit status is 0 only if no step fails."
         )
         add = parser.add_mutually_exclusive_group().add_argument
         add("--hint", action="store_true", help="the next of three hints about the step that failed")
@@ -100,7 +105,7 @@ class Terminal:
         add("--replay", nargs="?", const=last, type=Path, metavar="FILE", help="print all of the run that failed, or of this one")
         add("--thorough", action="store_true", help="twenty times as many runs")
         add = parser.add_argument
-        add("--debug", nargs="*", metavar="WHEN", help="stop in pdb before the report's last event, or before another: B 152.5")
+        add("--debug", nargs="*", metavar="WHEN", help="stop in pdb before the marked events, or before another: B 152.5")
         add("--all", action="store_true", help="begin with step 1, even if the run that failed still fails")
         jobs = range(1, MOST_WORKERS + 1)
         add("--jobs", type=int, choices=jobs, default=cores(), metavar="N", help="the number of cores to use")
@@ -127,9 +132,10 @@ class Terminal:
         if not report.passed:
             failure = {"index": 0, "step": report.step, "guarantee": report.guarantee, "run": report.run}
             self._write("failure.json", json.dumps({**failure, "script": self.script.name}))
-            self._print(f"\n  The picture       {self._write('run.svg', report.svg)}")
+            whole = self._write("report.txt", report.whole + (report.output and f"\nYour code prints:\n\n{report.output}\n"))
+            self._print(f"\n  All events        {whole}, and for a browser {self._write('run.svg', report.svg)}")
             self._print(f"  The whole run     {self.command} --replay {self._write('run.json', report.run)}")
-            self._print(f"  The debugger      {self.command} --debug {report.events[report.decisive]}")
+            self._print(f"  The debugger      {self.command} --debug")
             self._print(f"  A hint            {self.command} --hint")
         elif not options.thorough:
             self._print(f"\nTo try twenty times as many runs: {self.command} --thorough")
@@ -169,7 +175,7 @@ class Terminal:
         debugging.repeat(self.node, journal, stops)
 
     def _forget(self) -> None:
-        for name in ["failure.json", "run.json", "run.svg", "replay.svg", "solution.svg"]:
+        for name in ["failure.json", "report.txt", "run.json", "run.svg", "replay.svg", "solution.svg"]:
             (self.folder / name).unlink(missing_ok=True)
 
     def _failure(self) -> Any:
@@ -217,24 +223,26 @@ class Terminal:
                 self._print(f"The run that failed last time still fails, so no other run was tried.\n\n{line}")
 
     def _print_report(self, report: Report, is_replay: bool = False) -> None:
-        run = "one calm" if report.passed and not is_replay else "this"
+        self.on_verdict(report.verdict)
         parts = [
-            report.wanted and f"The step requires: {report.wanted}",
-            report.verdict,
-            "  " + "\n  called from ".join(map(mistakes.quoted, report.lines)),
-            report.says and f"The broken guarantee: {report.says} ({report.guarantee})",
             indent(report.table, "  ") if is_replay else "",
-            report.cause and f"{report.title}\n\n{indent(report.cause, '  ')}",
-            # A long listing has pushed the verdict off the screen.
-            report.verdict if (report.cause + report.table * is_replay).count("\n") > 32 else "",
+            report.verdict + (report.says and f"\nThe broken guarantee: {report.says} ({report.guarantee})"),
+            "  " + "\n  called from ".join(map(mistakes.quoted, report.lines)),
+            report.cause,
             report.ending,
-            report.output and f"Your code prints in {run} run:\n{indent(report.output, '  ')}",
             "" if Path(mistakes.file) == self.script else f"Line numbers are those of {typed(Path(mistakes.file))}.",
             *report.remarks,
             "\n".join(f"  {mistakes.quoted(line)}" for line in report.unreached),
             report.ask and f"Ask yourself: {report.ask}",
         ]
-        self._print("\n".join(f"\n{part.rstrip()}" for part in parts if part.strip()))
+        text = "\n".join(f"\n{part.rstrip()}" for part in parts if part.strip())
+        printed = indent(report.output, "  ").splitlines()
+        room = len(printed) if is_replay or report.passed else _LINES - len(text.splitlines()) - 2
+        if printed and room > 0:
+            run = "one calm" if report.passed and not is_replay else "this"
+            part = f" (the last {room} lines)" if room < len(printed) else ""
+            text += "\n".join([f"\n\nYour code prints in {run} run{part}:", *printed[-room:]])
+        self._print(text)
 
     def _show_status(self, status: str) -> None:
         """Replaces the last line of a terminal."""

@@ -9,7 +9,7 @@ LINE = STALLS[: STALLS.index("= packet")].count("\n") + 1
 
 
 class Debuggers(InFolder):
-    def test_the_printed_command_stops_before_the_decisive_event(self):
+    def test_the_printed_command_stops_before_the_marked_event(self):
         command = re.search("The debugger +(.*)", self.main(STALLS)[1])[1]
         # This keeps the processor busy for longer than the watchdog would allow.
         busy = "while __import__('time').process_time() < 2: pass"
@@ -44,7 +44,7 @@ class Debuggers(InFolder):
 
     def test_a_set_has_the_order_of_the_run_or_else_there_is_a_warning(self):
         source = edited(STALLS, "= packet", "= packet; self.order = ''.join(set('abcdefghijklmnop'))")
-        order = re.search("order: absent → (.*)", self.main(source)[1])[1]
+        order = re.search("order: absent → ('[a-p]+')", self.main(source)[1])[1]
         self.assertIn(order, self.main(source, "--debug", typed="n\np self.order\nq\n")[1])
         self.assertIn("acted otherwise", self.python("-i", "main.py", "--debug", typed="c\n")[1])
 

@@ -38,8 +38,9 @@ class Places(InFolder):
     def test_pytest_grades_a_file_or_an_imported_class(self):
         (self.folder / "good.py").write_text(FIFO)
         (self.folder / "test_it.py").write_text("from good import Fifo, grade\ndef test_it(): grade(Fifo)")
-        output = self.python("-m", "pytest", "-v", "main.py", "test_it.py")[1]
-        self.assertRegex(output, r"test_grade FAILED(.|\n)*test_it PASSED(.|\n)*✗ 2")
+        output = self.python("-m", "pytest", "-vv", "main.py", "test_it.py")[1]
+        self.assertRegex(output, r"test_grade .*FAILED(.|\n)*test_it PASSED(.|\n)*✗ 2")
+        self.assertRegex(output, r'FAILED main.py::test_grade - .*delivered "bravo"')
 
     def test_each_printed_command_works_in_a_shell(self):
         (self.folder / "Ann's (2)").mkdir()

@@ -108,6 +108,10 @@ class Projects(InFolder):
         self.assertEqual(step, 4)
         self.assertIn("registers::linearizable", output)
 
+    def test_a_recovery_that_raises_an_exception_removes_no_attributes(self):
+        output = self.failed_step(edited(source("abd", "solution.py"), 'stored.get("last_set", 0)', 'stored["last_set"]'))[1]
+        self.assertRegex(output, r"recovers, and loses its timers\n +\^\^\^ ")
+
     def test_mistakes_fail_at_the_same_step_as_in_rust(self):
         for project, mistakes in MISTAKES.items():
             for name, edits in mistakes.items():
@@ -116,7 +120,10 @@ class Projects(InFolder):
                     step, output = self.failed_step(code)
                     self.assertEqual(step, STEP_IN_RUST[name], output)
                     self.assertIn("The broken guarantee", output)
-                    effects = re.findall(r"^ +line (\d+): (?:\(lost\) )?(\w+)", output, re.MULTILINE)
+                    self.assertLessEqual(output[output.index("✗") :].count("\n"), 60, output)
+                    self.assertIn("^^^ ", output)
+                    whole = (self.folder / "grade/report.txt").read_text(encoding="utf-8")
+                    effects = re.findall(r"^ +line (\d+): (?:\(lost\) )?(\w+)", whole, re.MULTILINE)
                     self.assertTrue(effects, output)
                     for line, method in effects:
                         self.assertIn(f"self.{method}", code.splitlines()[int(line) - 1])

@@ -85,6 +85,11 @@ class Terminal(InFolder):
         (self.folder / "grade/failure.json").write_text("{")
         self.assertEqual(self.main(unordered), first)
 
+    def test_printed_lines_do_not_push_the_report_off_the_screen(self):
+        output = self.main(edited(STALLS, "print('got', number)", "print('got\\n' * 50, end='')"))[1]
+        self.assertLessEqual(output[output.index("✗") :].count("\n"), 60, output)
+        self.assertEqual((self.folder / "grade/report.txt").read_text(encoding="utf-8").count("B: got"), 100)
+
     def test_logging_is_treated_as_print_is(self):
         logs = edited(STALLS, "print('got', number)", "logging.info('got %d', number)")
         output = self.main(f"import logging\nlogging.basicConfig(level='INFO')\n{logs}")[1]

@@ -50,7 +50,13 @@ impl Nodes {
                 LIMIT.set(work() + WORK_TO_SHRINK);
                 let answer = node::with_same_exception(answer);
                 LIMIT.set(u64::MAX);
-                answer
+                let fails = |run: &Run| {
+                    run.permanently_broken(&self.0).is_ok_and(|it| it.contains(&&**guarantee))
+                };
+                match answer {
+                    Answer::Smallest(small) if !fails(&small) => Answer::Smallest(run.clone()),
+                    answer => answer,
+                }
             }
             _ => answer(),
         }
@@ -78,11 +84,9 @@ pub(crate) fn conclude(project: Project, grade: &Grade, runs: usize) -> Result<V
     let nodes = Nodes::of(project);
     let Some(failure) = &grade.failure else {
         let verdict = passed(runs, grade, &project.worked(), |task| nodes.ask(task))?;
-        // In Python, stores are never torn.
-        let verdict = Vec::from_iter(verdict.lines().filter(|it| !it.contains("torn writes")));
         let run = Run::new(&nodes.0, 1);
         let run = described(project, &run, "", &nodes.show(&run, "")?)?;
-        return Ok(json!({ "passed": true, "verdict": verdict.join("\n"), "run": run }));
+        return Ok(json!({ "passed": true, "verdict": verdict, "run": run }));
     };
     let guarantee = match &failure.why {
         Why::Broken(guarantee) => guarantee,
@@ -102,9 +106,8 @@ pub(crate) fn retry(
     let nodes = Nodes::of(project);
     let wanted = project.template.steps.get(step).ok_or("the step that failed is gone")?;
     let mut verdicts = run.report(&nodes.0)?.verdicts;
-    let raises = verdicts.iter().any(|(it, broken)| *it == grader::NO_PANIC && broken.is_some());
-    verdicts.retain(|(it, _)| it.name == guarantee && raises == (*it == grader::NO_PANIC));
-    if first_broken(&nodes.0, &run, verdicts)?.is_none() {
+    verdicts.retain(|(it, _)| it.name == guarantee || *it == grader::NO_PANIC);
+    if first_broken(&nodes.0, &run, verdicts)?.is_none_or(|(it, _)| it.name != guarantee) {
         return Ok(Value::Null);
     }
     let line = result(project.template, &StepResult { step, ..StepResult::default() }, &mut 0);
@@ -125,7 +128,6 @@ fn failed(
         "passed": false,
         "verdict": capitalised(&shown.explanation),
         "step": step,
-        "wanted": project.template.steps[step].wanted,
         "ask": ask,
         "run": described(project, run, guarantee, shown)?,
     }))
@@ -177,13 +179,18 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         report.trace.records.truncate(last as usize + 1);
     }
     let (records, times) = (&report.trace.records, Times::of(&report.trace));
+    // The time and the number of records after the first marked event, at which the lab opens.
+    let mut first = None;
     uncached(|| {
-        host::tell(&("moment", times.ms(0), false));
+        host::tell(&("moment", times.ms(0), false, false));
         let mut world = scenario.open(run)?;
         while let Some(next) = records.get(world.records()) {
-            let is_listed = shown.cause.records.binary_search(&world.records()).is_ok();
-            host::tell(&("moment", times.ms(next.at), is_listed));
-            if world.play(Move::Next).is_err() {
+            let is_listed = shown.cause.summarised.contains(&world.records());
+            let is_marked = shown.cause.marked.iter().any(|it| it.0 == world.records());
+            host::tell(&("moment", times.ms(next.at), is_listed, is_marked));
+            let played = world.play(Move::Next);
+            first = first.or(is_marked.then(|| (next.at, world.records())));
+            if played.is_err() {
                 break;
             }
         }
@@ -194,6 +201,7 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         "guarantee": guarantee,
         "says": scenario.promises.iter().find(|it| it.name == guarantee).map(|it| it.says),
         "shown": shown,
-        "address": stage::show(project, run, shown.wrong_at.unwrap_or(0)),
+        "address": stage::show(project, run, first.map_or(0, |it| it.0)),
+        "records": first.map_or(0, |it| it.1),
     }))
 }
