@@ -61,6 +61,7 @@ fn steps(
     let (mut all, running) = (0, Cell::new(0));
     let mut on_step = |done: &StepResult| {
         println!("{}", result(template, done, &mut all));
+        super::marks::note(done);
         running.set(done.step + 1);
     };
     let mut player = WithProgress { pool, template, step: &running };

@@ -4,6 +4,7 @@ mod failed;
 pub(crate) mod grade;
 mod hints;
 pub(crate) mod live;
+mod marks;
 pub(crate) mod own_build;
 pub(crate) mod own_tests;
 pub(crate) mod program;
