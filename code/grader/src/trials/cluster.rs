@@ -1,7 +1,7 @@
 //! What scripts for Raft observe of a cluster, and the moves that they share.
 
 use crate::trials::director::{Director, Halt, Steered};
-use distsys::facts::{COMMIT_LENGTH, Fact, FactValue, LOG};
+use distsys::facts::{COMMIT_LENGTH, Fact, FactValue, LOG, ROLE};
 use distsys::layer::{MILLIS, NodeId, Time};
 
 /// Time for a few round trips.
@@ -20,6 +20,11 @@ impl Director<'_> {
     /// Whether a node considers itself the leader.
     pub(super) fn leads(&self, node: NodeId) -> bool {
         self.facts(node).iter().any(Fact::is_leader)
+    }
+
+    /// Whether a node is a candidate.
+    pub(super) fn stands(&self, node: NodeId) -> bool {
+        self.facts(node).contains(&Fact::text(ROLE, "candidate"))
     }
 
     /// Returns the entries of a node's log.

@@ -117,7 +117,11 @@ pub(super) fn old_vote(d: &mut Director) -> Steered {
     d.wait(MILLIS)?;
     require(d.hold(|packet| packet.to == loser) > 0)?;
     // A candidate that asks again must not win its first term after all, but a pre-vote needs an answer.
-    let needs_answers = d.seed().is_multiple_of(2);
+    let mut needs_answers = d.seed().is_multiple_of(2);
+    if !needs_answers {
+        d.until(|d| !d.stands(loser) || all.iter().any(|node| d.term(*node) > 1))?;
+        needs_answers = !d.stands(loser) && d.term(loser) == 1;
+    }
     d.connect(|from, _| needs_answers || from != loser);
     let first = d.until_some(|d| all.iter().copied().find(|node| d.term(*node) > 1))?;
     d.hold(|packet| packet.from == first);
