@@ -36,7 +36,9 @@ pub(super) fn mark_standstill(entries: &mut [Entry]) {
         |is_it: fn(&Entry) -> bool| entries.iter().rposition(|it| !it.is_endless && is_it(it));
     let late = Some("the guarantee fails after this late or repeated packet");
     let recovery = last(|it| it.is_recovery).zip(Some("the guarantee fails after this recovery"));
-    let losses = entries.iter().enumerate().filter(|(_, it)| it.loses && !it.is_endless);
+    // The packets of a lower layer are not listed.
+    let shows_loss = |it: &Entry| it.loses && it.effects.iter().any(|it| it.contains("(lost)"));
+    let losses = entries.iter().enumerate().filter(|(_, it)| shows_loss(it) && !it.is_endless);
     let loss = losses.max_by_key(|(_, it)| it.news().count());
     let candidates = [
         recovery.max(last(|it| it.is_out_of_order && it.news().next().is_some()).zip(late)),
