@@ -61,7 +61,7 @@ fn fits(mark: &str, event: usize, records: &[Record<Text>], cited: &[u64]) -> bo
         |it: &u64| *it == event as u64 || records[*it as usize].cause == Some(event as u64);
     match (mark.trim_start_matches("the guarantee fails after this "), &records[event].what) {
         ("the guarantee is broken here", _) => cited.iter().max().is_some_and(is_of_it),
-        ("this conflicts with the last event", _) => cited.iter().any(is_of_it),
+        ("this conflicts with the final event", _) => cited.iter().any(is_of_it),
         ("recovery", What::Recover) | ("event" | "the last event before the violation", _) => true,
         ("late or repeated packet", What::Receive { id, .. }) => records[..event].iter().any(|it| {
             matches!(it.what, What::Receive { id: it, .. } if (it.from, it.to) == (id.from, id.to) && it.ordinal >= id.ordinal)

@@ -1,5 +1,6 @@
 //! Puts one event into words: what the builder's layer gets, the effects that it asks for, and the state that it changes.
 
+use super::effect::Effect;
 use super::history::{Event, History, Host};
 use super::listing::few;
 use super::short::cut;
@@ -9,7 +10,7 @@ use crate::solution::IS_FOREIGN;
 use crate::solution::lines::{Origin, with_origins};
 use distsys::draw::story::Times;
 use distsys::lines::Noted;
-use distsys::node::{MILLIS, NodeId, ms};
+use distsys::node::{MILLIS, NodeId};
 use distsys::sim::printed::{Printed, satisfies};
 use distsys::sim::trace::{Loss, Record, Undone, What};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +27,7 @@ pub(super) struct Entry {
     pub(super) time: String,
     /// What happens, without its time.
     pub(super) head: String,
-    pub(super) effects: Vec<String>,
+    pub(super) effects: Vec<Effect>,
     pub(super) changes: Vec<Change>,
     /// A sentence about a crash within the event.
     pub(super) crash: Option<String>,
@@ -51,8 +52,12 @@ impl Entry {
     /// Returns a row for each effect and change, and for a crash.
     pub(super) fn rows(&self) -> Vec<String> {
         let changes = few(self.changes.iter().map(ToString::to_string).collect(), 100, "changes");
-        [few(self.effects.clone(), 100, "effects"), changes, Vec::from_iter(self.crash.clone())]
-            .concat()
+        [
+            few(self.effects.iter().map(ToString::to_string).collect(), 100, "effects"),
+            changes,
+            Vec::from_iter(self.crash.clone()),
+        ]
+        .concat()
     }
 }
 
@@ -180,60 +185,25 @@ impl<'a> Narrator<'a> {
     }
 
     /// Describes the effects of the builder's layer. Copies of a packet with the same fate share a row.
-    fn effects(&self, event: &Event, notes: &[(Noted, Option<Origin>)]) -> Vec<String> {
+    fn effects(&self, event: &Event, notes: &[(Noted, Option<Origin>)]) -> Vec<Effect> {
         let is_send = |record: &&usize| matches!(self.history.what(**record), What::Send { .. });
         // Above another layer, the packets on the network are not the builder's.
         let mut sends =
             event.results.iter().filter(|it| self.survey.below.is_none() && is_send(it));
-        // The words before and after the receivers, and the receivers.
-        let mut rows: Vec<([String; 2], Vec<String>)> = Vec::new();
+        let mut rows: Vec<Effect> = Vec::new();
         for (note, origin) in notes {
             let Some(origin) = origin else { continue };
-            let (mut text, to) = effect(note, origin);
-            if self.survey.own != Some(note.layer) {
-                text = format!("(inner layer) {text}");
-            } else if to.is_some() && sends.next().is_some_and(|record| self.lost.contains(record))
-            {
-                text = format!("(lost) {text}");
+            let mut effect = Effect::of(note, origin, self.survey.own != Some(note.layer));
+            if !effect.is_inner && !effect.receivers.is_empty() {
+                effect.is_lost = sends.next().is_some_and(|record| self.lost.contains(record));
             }
-            let caller = origin.caller.as_ref().map(|line| format!("  (called from {line})"));
-            let words = [format!("{}: {text}", origin.line), caller.unwrap_or_default()];
             match rows.last_mut() {
-                Some((last, receivers)) if to.is_some() && *last == words => receivers.extend(to),
-                _ => rows.push((words, Vec::from_iter(to))),
+                Some(last) if effect.is_copy_of(last) => last.receivers.extend(effect.receivers),
+                _ => rows.push(effect),
             }
         }
-        rows.iter().map(|(words, receivers)| words.join(&receivers.join(", "))).collect()
+        rows
     }
-}
-
-/// Describes an effect. If it sends a packet, the receiver is returned separately.
-fn effect(note: &Noted, origin: &Origin) -> (String, Option<String>) {
-    let printed = Printed::parse(&note.effect).ok();
-    let Some((effect, content)) = printed.as_ref().and_then(|it| Some((it, it.part(0)?))) else {
-        return (cut(&note.effect, WIDTH), None);
-    };
-    let field = |name| content.field(name).map_or_else(String::new, |it| value(it.text()));
-    let text = match (effect.name(), content.name()) {
-        ("Request", "SendTo") => return (format!("send {} to ", field("msg")), Some(field("to"))),
-        ("Request", "Broadcast") => format!("broadcast {}", field("msg")),
-        ("Request", _) => format!("request {}", value(content.text())),
-        ("Store", _) => format!("store {}", value(content.text())),
-        ("CancelTimer", _) => format!("cancel timer {}", value(content.text())),
-        ("SetTimer", _) => {
-            let duration = effect.part(1).and_then(|range| duration(range.text()));
-            format!("set timer {}{}", value(content.text()), duration.unwrap_or_default())
-        }
-        _ => origin.call.clone().unwrap_or_else(|| format!("indicate {}", value(content.text()))),
-    };
-    (text, None)
-}
-
-/// Describes a printed range of nanoseconds.
-fn duration(range: &str) -> Option<String> {
-    let (least, most) = range.split_once("..")?;
-    let (least, most) = (ms(least.parse().ok()?), ms(most.parse().ok()?));
-    Some(if least == most { format!(" to {least}") } else { format!(" to {least}..{most}") })
 }
 
 /// Describes an indication of the layer below.

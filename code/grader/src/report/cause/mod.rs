@@ -2,6 +2,7 @@
 //! it changes. Nothing here knows an algorithm or reads source code.
 
 mod choice;
+mod effect;
 mod entry;
 mod history;
 mod listing;

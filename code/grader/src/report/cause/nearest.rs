@@ -1,5 +1,6 @@
 //! Marks the events that make a run wrong, and ranks the others by how directly they lead to these.
 
+use super::effect::Action;
 use super::entry::Entry;
 use super::history::History;
 use super::state::Change;
@@ -25,7 +26,7 @@ pub(super) fn mark_conflict(history: &History, cited: &BTreeSet<usize>, entries:
     }
     last.mark = Some("the guarantee is broken here");
     if let Some(earlier) = events.find(|entry| cited.iter().any(|it| has(entry, it))) {
-        earlier.mark = Some("this conflicts with the last event");
+        earlier.mark = Some("this conflicts with the final event");
     }
 }
 
@@ -37,7 +38,7 @@ pub(super) fn mark_standstill(entries: &mut [Entry]) {
     let late = Some("the guarantee fails after this late or repeated packet");
     let recovery = last(|it| it.is_recovery).zip(Some("the guarantee fails after this recovery"));
     // The packets of a lower layer are not listed.
-    let shows_loss = |it: &Entry| it.loses && it.effects.iter().any(|it| it.contains("(lost)"));
+    let shows_loss = |it: &Entry| it.loses && it.effects.iter().any(|it| it.is_lost);
     let losses = entries.iter().enumerate().filter(|(_, it)| shows_loss(it) && !it.is_endless);
     let loss = losses.max_by_key(|(_, it)| it.news().count());
     let candidates = [
@@ -64,7 +65,7 @@ pub(super) fn ranked<'a>(
     let mut ranks =
         Vec::from_iter(distances(history, cited, entries).into_iter().zip(entries).rev());
     for (rank, entry) in &mut ranks {
-        let is_quiet = entry.effects.iter().all(|it| it.contains(": set timer "));
+        let is_quiet = entry.effects.iter().all(|it| matches!(it.action, Action::SetTimer(_)));
         *rank = match history.what(entry.record) {
             What::Start if entries.len() > history.trace.nodes as usize + 1 => 2 * FAR,
             What::Timeout { .. } if entry.is_endless && is_quiet => FAR,

@@ -1,5 +1,6 @@
 //! Lays out as many of the ranked entries as fit on a screen.
 
+use super::effect::Action;
 use super::entry::Entry;
 use super::short::{COLUMNS, flowed, shortened, width};
 
@@ -66,24 +67,24 @@ fn effects(entry: &Entry, later: &[&Entry]) -> Vec<String> {
     let will_recover = later.iter().any(|it| it.node == entry.node && it.is_recovery);
     let has_timers = entry.mark.is_some() && (entry.is_recovery || entry.effects.len() == 1);
     let mut effects = Vec::new();
-    for (line, effect) in entry.effects.iter().filter_map(|row| row.split_once(": ")) {
-        let mut effect = effect.split("  (called from").next().unwrap_or(effect).to_string();
-        if effect.starts_with("store") && !will_recover
-            || effect.starts_with("set timer") && !has_timers
-        {
-            continue;
+    for mut effect in entry.effects.iter().cloned() {
+        match &mut effect.action {
+            Action::Store(_) if !will_recover => continue,
+            Action::SetTimer(_) if !has_timers => continue,
+            Action::Send(packet) => {
+                let receipt = format!("{packet} from {}", entry.node);
+                let mut words = packet.split(|it: char| !it.is_alphanumeric() && it != '_');
+                if later.iter().any(|it| it.head.contains(&receipt))
+                    && let Some(name) = words.find(|it| !it.is_empty())
+                    && width(packet) > width(name) + 8
+                {
+                    *packet = format!("{name}…");
+                }
+            }
+            _ => {}
         }
-        if let Some((packet, _)) =
-            effect.split_once("send ").and_then(|it| it.1.rsplit_once(" to "))
-            && later.iter().any(|it| it.head.contains(&format!("{packet} from {}", entry.node)))
-            && let Some(name) = packet
-                .split(|it: char| !it.is_alphanumeric() && it != '_')
-                .find(|it| !it.is_empty())
-            && width(packet) > width(name) + 8
-        {
-            effect = effect.replacen(packet, &format!("{name}…"), 1);
-        }
-        effects.push(if entry.mark.is_some() { format!("{line}: {effect}") } else { effect });
+        let text = effect.text();
+        effects.push(if entry.mark.is_some() { format!("{}: {text}", effect.line) } else { text });
     }
     effects.extend(entry.crash.clone());
     effects

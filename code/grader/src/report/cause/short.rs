@@ -42,13 +42,17 @@ pub(super) fn shortened(text: &str, most: usize) -> String {
 /// Turns `[Entry { term: 1, msg: Some("a") }]` into `[{1, ("a")}]`. The outer `levels` of brackets keep their names.
 fn without_inner_names(text: &str, levels: i32) -> String {
     let (mut short, mut depth, mut quote) = (String::new(), 0, None);
-    for letter in text.replace(" { ", "{").replace(" }", "}").chars() {
+    let letters = Vec::from_iter(text.chars());
+    for (at, &letter) in letters.iter().enumerate() {
+        if quote.is_none() && matches!(letters[at..], [' ', '{', ' ', ..] | [' ', '}', ..]) {
+            continue;
+        }
         let start = short.trim_end_matches(|it: char| it.is_alphanumeric() || it == '_').len();
         let word = &short[start..];
         let is_name = match letter {
             _ if quote.is_some() => false,
             ':' | '=' => depth > levels && word.starts_with(char::is_lowercase),
-            '{' => depth >= levels && !short[..start].ends_with(": "),
+            '{' => depth >= levels && !short[..start].trim_end().ends_with(':'),
             '(' => depth >= 2 && word == "Some",
             _ => false,
         };
@@ -108,6 +112,7 @@ mod tests {
     fn nested_values_lose_their_names_before_anything_else_is_lost() {
         let rust = r#"Add { term: 2, log: [Entry { term: 1, msg: Some("a: {") }], commit: 0 }"#;
         assert_eq!(shortened(rust, 60), r#"Add{term: 2, log: [{1, ("a: {")}], commit: 0}"#);
+        assert_eq!(without_inner_names(r#"Say { text: " { }" }"#, 1), r#"Say{text: " { }"}"#);
         let python = "A's Add(term=2, log=[E(term=1, msg='x=é')], acked={'B': 1})";
         assert_eq!(shortened(python, 55), "A's Add(term=2, log=[E(1, 'x=é')], acked={'B': 1})");
         assert_eq!(cut("1000,2000,3000,4000", 17), "1000, … ,4000");
