@@ -74,6 +74,7 @@ pub mod view;
 
 pub use contract::node::ms;
 use serde::{Deserialize, Serialize};
+use std::fmt;
 
 /// Result of checking a property: it holds, or it is violated here.
 pub type Verdict = Result<(), Violation>;
@@ -86,6 +87,14 @@ pub struct Violation {
     /// Indices of the records of the trace that show the violation.
     pub records: Vec<u64>,
 }
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(&self.explanation)
+    }
+}
+
+impl std::error::Error for Violation {}
 
 /// Kind of a property, which decides when it can be checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
