@@ -18,6 +18,8 @@ pub use histories::{consistency, history};
 #[doc(inline)]
 pub use histories::txn;
 
+#[cfg(feature = "harness")]
+pub use harness;
 #[cfg(feature = "lectures")]
 pub use lectures;
 #[cfg(feature = "check")]

@@ -120,6 +120,34 @@ impl<S: Service> Translation<Erased, ServiceTerms<S>> for ServiceTerms<S> {
     }
 }
 
+impl<N: Node> Trace<N> {
+    /// Returns the trace with only the types of the nodes' service, as the guarantees of scenarios read it.
+    pub fn erased_below(&self) -> Trace<ServiceTerms<N::Implements>> {
+        self.translated::<_, Erasure>()
+    }
+}
+
+/// Erases the types of packets, timers and changes.
+struct Erasure;
+
+impl<N: Node> Translation<N, ServiceTerms<N::Implements>> for Erasure {
+    fn request(request: &RequestOf<N>) -> RequestOf<N> {
+        request.clone()
+    }
+    fn indication(indication: &IndicationOf<N>) -> IndicationOf<N> {
+        indication.clone()
+    }
+    fn packet(packet: &N::Packet) -> AnyValue {
+        AnyValue::new(packet.clone())
+    }
+    fn timer(timer: &N::Timer) -> AnyValue {
+        AnyValue::new(timer.clone())
+    }
+    fn change(change: &Change<N>) -> AnyChange {
+        AnyChange(Rc::new(ChangeOf::<N::Stable>(change.clone())))
+    }
+}
+
 /// Operations on values of any type.
 trait Erase: Any + fmt::Debug {
     fn any(&self) -> &dyn Any;

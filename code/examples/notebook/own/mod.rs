@@ -3,19 +3,17 @@
 mod below;
 mod command;
 mod course;
-mod events;
 mod lab;
 mod labels;
 mod names;
 mod picture;
 mod search;
 
-use distsys::layer::{Links, MILLIS, Model, NodeId, Service, Time, Timing, Value};
+use distsys::layer::{Links, MILLIS, Model, Service, Timing, Value};
 use distsys::scenarios::{Check, Guarantee, Parameter, Parameters, Run, Scenario};
 use distsys::sim::{FaultMenu, Node, Synchrony};
 use distsys::spec::Kind;
 use std::any::type_name_of_val;
-use std::marker::PhantomData;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -24,20 +22,8 @@ pub use below::{
     reliable_links, total_order_broadcast,
 };
 pub use course::show_scenario;
-pub use events::{Event, Events};
+pub use distsys::harness::{Event, Events, Interface, Workload};
 use search::{Budget, Subject, Whole};
-
-/// A service that is given by the types of its requests and of its indications.
-#[derive(Clone, Copy, Debug)]
-pub struct Interface<R, I>(PhantomData<(R, I)>);
-
-impl<R: Value, I: Value> Service for Interface<R, I> {
-    type Request = R;
-    type Indication = I;
-}
-
-/// The requests of a run, each with its time and its node.
-pub type Workload<R> = Vec<(Time, NodeId, R)>;
 
 /// A function that returns `Err` with an explanation if the events break a guarantee.
 type Holds<R, I> = Arc<dyn Fn(&Events<R, I>) -> Result<(), String> + Send + Sync>;

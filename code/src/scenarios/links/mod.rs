@@ -196,7 +196,8 @@ fn reliable_guarantees<S: Link>() -> Vec<Property<S>> {
     ]
 }
 
-fn fifo_guarantees<S: Link>() -> Vec<Property<S>> {
+/// Returns the guarantees of a FIFO link.
+pub fn fifo_guarantees() -> Vec<Property<FifoLink<Word>>> {
     let mut guarantees = reliable_guarantees();
     let order = property!(
         Safety,

@@ -1,9 +1,19 @@
 //! What the guarantees of an algorithm read: the requests, indications and crashes of a run, as typed values.
 
-use distsys::layer::{NodeId, Service, Time, Value};
-use distsys::sim::erased::ServiceTerms;
-use distsys::sim::{Trace, What};
-use distsys::spec::{Kind, Verdict, Violation};
+use contract::layer::{NodeId, Service, Time, Value};
+use properties::{Kind, Verdict, Violation};
+use simulator::erased::ServiceTerms;
+use simulator::{Trace, What};
+use std::marker::PhantomData;
+
+/// A service that is given by the types of its requests and of its indications.
+#[derive(Clone, Copy, Debug)]
+pub struct Interface<R, I>(PhantomData<(R, I)>);
+
+impl<R: Value, I: Value> Service for Interface<R, I> {
+    type Request = R;
+    type Indication = I;
+}
 
 /// An event at a node, as the application sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,9 +48,8 @@ pub struct Events<R, I> {
 }
 
 impl<R: Value, I: Value> Events<R, I> {
-    pub(super) fn of<S: Service<Request = R, Indication = I>>(
-        trace: &Trace<ServiceTerms<S>>,
-    ) -> Self {
+    /// Collects the events of a trace.
+    pub fn of<S: Service<Request = R, Indication = I>>(trace: &Trace<ServiceTerms<S>>) -> Self {
         let entries = (0..).zip(&trace.records).filter_map(|(index, record)| {
             let event = match &record.what {
                 What::Request { request, .. } => Event::Request(request.clone()),
@@ -93,11 +102,7 @@ impl<R: Value, I: Value> Events<R, I> {
     }
 
     /// Checks a guarantee. A violation of safety names the event that completes it, which a binary search finds.
-    pub(super) fn verdict(
-        mut self,
-        kind: Kind,
-        holds: &dyn Fn(&Self) -> Result<(), String>,
-    ) -> Verdict {
+    pub fn verdict(mut self, kind: Kind, holds: &dyn Fn(&Self) -> Result<(), String>) -> Verdict {
         let Err(mut explanation) = holds(&self) else { return Ok(()) };
         if kind == Kind::Liveness || self.length == 0 {
             return Err(Violation { explanation, records: Vec::new() });

@@ -1,0 +1,54 @@
+// Tries the FIFO link on a reliable link that reorders messages.
+
+#[path = "../../src/algorithms/link/fifo.rs"]
+mod fifo;
+
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::service::SendTo;
+use distsys::sim::Fault;
+use distsys::*;
+
+const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
+const ALL_LINKS: [(NodeId, NodeId); 7] = [(A, B), (A, C), (B, A), (B, C), (C, A), (C, B), (A, A)];
+
+/// Sends the words over each of the links, `apart` milliseconds after one another.
+fn send(words: &[&str], links: &[(NodeId, NodeId)], apart: u64) -> Workload<SendTo<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for &word in words {
+        for &(from, to) in links {
+            requests.push((at, from, SendTo { to, msg: word.into() }));
+        }
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes =
+        |n, seed| Setup::over(ideal::reliable_link(), seed, vec![fifo::Fifo::new(n); n as usize]);
+    Harness::new("FIFO link")
+        .guarantees(scenarios::links::fifo_guarantees())
+        .runs(10, "A sends two words to B", move |seed| {
+            nodes(2, seed).with_requests(send(&WORDS[..2], &[(A, B)], 1))
+        })
+        .runs(20, "A sends six words to B, quickly or slowly", move |seed| {
+            nodes(2, seed).with_requests(send(&WORDS, &[(A, B)], seed))
+        })
+        .runs(10, "three nodes send to each other, and A to itself", move |seed| {
+            nodes(3, seed).with_requests(send(&WORDS[..3], &ALL_LINKS, 2))
+        })
+        .runs(10, "the same, but C crashes and B pauses for a second", move |seed| {
+            let faults = vec![
+                (3 * seed * MILLIS, Fault::Crash(C)),
+                (8 * MILLIS, Fault::Pause(B)),
+                (1_008 * MILLIS, Fault::Resume(B)),
+            ];
+            nodes(3, seed).with_requests(send(&WORDS, &ALL_LINKS, 5)).with_faults(faults)
+        })
+        .runs(2, "A sends 300 words at once, many of them equal", move |seed| {
+            nodes(2, seed).with_requests(send(&WORDS, &[(A, B); 50], 0))
+        })
+        .check();
+}

@@ -1,0 +1,203 @@
+//! The few events of a run that show a violation.
+
+use contract::facts::{Fact, FactValue};
+use contract::node::MILLIS;
+use simulator::trace::{Record, Terms, Trace, What};
+use std::fmt::Write as _;
+
+/// The greatest number of events in an excerpt.
+const MOST_EVENTS: usize = 8;
+
+/// The greatest number of effects that are listed for an event, besides those that the violation names.
+const MOST_EFFECTS: usize = 3;
+
+/// A line is cut off after this many characters.
+const LONGEST_LINE: usize = 150;
+
+/// Returns the events around the `named` records, each with its effects. Without such records, they are the last ones.
+pub(crate) fn events<V: Terms>(trace: &Trace<V>, named: &[u64]) -> String {
+    let mut excerpt = Excerpt { records: &trace.records, named, chosen: Vec::new() };
+    excerpt.choose_all();
+    excerpt.text()
+}
+
+struct Excerpt<'a, V: Terms> {
+    records: &'a [Record<V>],
+    named: &'a [u64],
+    /// The indices of the events to show, the most telling ones first.
+    chosen: Vec<usize>,
+}
+
+impl<V: Terms> Excerpt<'_, V> {
+    /// Chooses the named events, then the crashes before them, their direct causes and their consequences, and fills up
+    /// with the events that precede the last of these.
+    fn choose_all(&mut self) {
+        let mut last = if self.named.is_empty() { self.records.len() } else { 0 };
+        for &record in self.named.iter().rev() {
+            self.choose(self.event_of(record as usize));
+            last = last.max(record as usize);
+        }
+        let named = self.chosen.len();
+        for index in (0..last).rev() {
+            let is_fault = matches!(self.records[index].what, What::Crash { .. } | What::Recover);
+            if is_fault && self.chosen.len() < named + 2 {
+                self.choose(index);
+            }
+        }
+        for place in 0..named {
+            if let Some(cause) = self.cause_of(self.chosen[place]) {
+                self.choose(cause);
+            }
+        }
+        if matches!(self.records.get(last), Some(Record { what: What::Request { .. }, .. })) {
+            // Nothing is wrong with a request, so the fault lies in what became of it.
+            for index in last..self.records.len() {
+                if matches!(self.cause_of(index), Some(cause) if cause >= last && self.has(cause)) {
+                    self.choose(index);
+                }
+            }
+            for index in last..self.records.len() {
+                self.choose(index);
+            }
+        }
+        for index in (0..last).rev() {
+            self.choose(index);
+        }
+    }
+
+    fn choose(&mut self, index: usize) {
+        if self.chosen.len() < MOST_EVENTS && self.is_event(index) && !self.has(index) {
+            self.chosen.push(index);
+        }
+    }
+
+    fn has(&self, index: usize) -> bool {
+        self.chosen.contains(&index)
+    }
+
+    /// Returns whether a record is an event. A start counts only if the node does something in it.
+    fn is_event(&self, index: usize) -> bool {
+        match self.records[index].what {
+            What::Request { .. } | What::Receive { .. } | What::Timeout { .. } => true,
+            What::Crash { .. } | What::Recover | What::Pause | What::Resume => true,
+            What::Start => self.records.get(index + 1).is_none_or(Record::is_effect),
+            _ => false,
+        }
+    }
+
+    /// Returns the event to which a record belongs.
+    fn event_of(&self, mut index: usize) -> usize {
+        while let (false, Some(cause)) = (self.is_event(index), self.records[index].cause) {
+            index = cause as usize;
+        }
+        index
+    }
+
+    /// Returns the event that sent the packet or set the timer of this one.
+    fn cause_of(&self, event: usize) -> Option<usize> {
+        Some(self.event_of(self.records[event].cause? as usize))
+    }
+
+    fn text(&self) -> String {
+        let (mut text, mut left_out) = (String::new(), 0);
+        for index in 0..self.records.len() {
+            if !self.has(index) {
+                left_out += usize::from(self.is_event(index));
+                continue;
+            }
+            write_gap(&mut text, std::mem::take(&mut left_out));
+            let Record { at, node, .. } = &self.records[index];
+            let head = format!("{:>6}.{} ms  {node}", at / MILLIS, at % MILLIS * 10 / MILLIS);
+            self.write_record(&mut text, &head, index);
+            self.write_effects(&mut text, index);
+        }
+        write_gap(&mut text, left_out);
+        text
+    }
+
+    fn write_effects(&self, text: &mut String, event: usize) {
+        let mut effects = 0;
+        for index in event + 1..self.records.len() {
+            let Record { cause, what, .. } = &self.records[index];
+            if *cause != Some(event as u64) || self.is_event(index) {
+                continue;
+            }
+            let is_listed =
+                matches!(what, What::Send { .. } | What::Deliver { .. } | What::Store { .. });
+            let is_named = self.named.contains(&(index as u64));
+            effects += usize::from(is_listed && !is_named);
+            if is_named || is_listed && effects <= MOST_EFFECTS {
+                self.write_record(text, "", index);
+            }
+        }
+        if effects > MOST_EFFECTS {
+            let _ = writeln!(text, "{:17} and {} more", "", effects - MOST_EFFECTS);
+        }
+    }
+
+    /// Writes a line, with a mark if the violation names its record.
+    fn write_record(&self, text: &mut String, head: &str, index: usize) {
+        let mark = if self.named.contains(&(index as u64)) { '>' } else { ' ' };
+        let mut words = in_words(&self.records[index].what);
+        if let Some((end, _)) = words.char_indices().nth(LONGEST_LINE) {
+            words.truncate(end);
+            words.push('…');
+        }
+        let _ = write!(text, "  {mark}{head:14} {words}");
+        let next = self.records.get(index + 1).filter(|next| next.cause == Some(index as u64));
+        let is_lost = matches!(next, Some(Record { what: What::Lose { .. }, .. }));
+        text.push_str(if is_lost { ", which is lost\n" } else { "\n" });
+    }
+}
+
+fn write_gap(text: &mut String, events: usize) {
+    if events > 0 {
+        let _ = writeln!(
+            text,
+            "{:16}({events} event{} not shown)",
+            "",
+            if events > 1 { "s" } else { "" }
+        );
+    }
+}
+
+/// Returns what a node does in a record.
+fn in_words<V: Terms>(what: &What<V>) -> String {
+    match what {
+        What::Start => "starts".into(),
+        What::Request { request, .. } => format!("gets the request {request:?}"),
+        What::Receive { id, packet } => format!("receives {packet:?} from {}", id.from),
+        What::Timeout { timer, .. } => format!("handles the timer {timer:?}"),
+        What::Send { id, packet } => format!("sends {packet:?} to {}", id.to),
+        What::Deliver { indication } => format!("indicates {indication:?}"),
+        What::Store { changes } => format!("stores {changes:?}"),
+        What::SetTimer { timer, .. } => format!("sets the timer {timer:?}"),
+        What::CancelTimer { timer } => format!("cancels the timer {timer:?}"),
+        What::Crash { undone, .. } if undone.is_empty() => "crashes".into(),
+        What::Crash { undone, .. } => format!("crashes before the effects {undone:?} of its event"),
+        What::Recover => "recovers".into(),
+        What::Pause => "pauses".into(),
+        What::Resume => "resumes".into(),
+        What::Facts { facts } => facts_in_words(facts),
+        _ => "goes on".into(),
+    }
+}
+
+fn facts_in_words(facts: &[Fact]) -> String {
+    let mut text = String::new();
+    for Fact { name, value } in facts {
+        text.push_str(if text.is_empty() { "now has" } else { "," });
+        let _ = match value {
+            FactValue::Number(number) => write!(text, " {name} {number}"),
+            FactValue::Text(word) => write!(text, " {name} {word}"),
+            FactValue::List(entries) => {
+                let _ = write!(text, " {name} [");
+                for entry in entries {
+                    let _ = write!(text, " {entry}");
+                }
+                write!(text, " ]")
+            }
+        };
+    }
+    text
+}

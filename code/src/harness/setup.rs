@@ -1,0 +1,169 @@
+//! One run of a harness: its nodes, requests and faults.
+
+use crate::ideal::{Ideal, Order};
+use contract::layer::{Layer, Links, NodeId, RequestOf, SECONDS, Time};
+use contract::service::AtLeast;
+use contract::stack::Stack;
+use simulator::{Delay, Fault, FaultMenu, Network, Node, Trace, World};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// The requests of a run, each with its time and its node.
+pub type Workload<R> = Vec<(Time, NodeId, R)>;
+
+/// A run with more records is given up, so that nodes that send more and more get a verdict within a second.
+const MOST_RECORDS: usize = 100_000;
+
+/// A run before its first event.
+#[must_use]
+pub struct Setup<N: Node> {
+    /// The simulator, for anything that the methods here do not set, such as a script.
+    pub world: World<N>,
+    seed: u64,
+    /// The time of the last request or fault.
+    planned: Time,
+    /// How long the run goes on after that.
+    settling: Time,
+    /// Whether an ideal service relies on the network to lose and duplicate nothing.
+    is_reliable: bool,
+    /// Returns the state of the algorithm in a node.
+    describe: fn(&N) -> String,
+}
+
+impl<U: Layer, S> Setup<Stack<U, Ideal<S>>>
+where
+    Ideal<S>: Layer<Implements: AtLeast<U::Uses>>,
+    Stack<U, Ideal<S>>: Node,
+{
+    /// Creates a run in which each of the `layers` is a node on top of an ideal service.
+    pub fn over(service: Ideal<S>, seed: u64, layers: Vec<U>) -> Self {
+        let (below, mut nodes) = (service.among(layers.len() as u32), Vec::new());
+        for layer in layers {
+            nodes.push(layer.over(below));
+        }
+        let setup = Setup::described(seed, nodes, |node| format!("{:?}", node.upper));
+        setup.with_order(service.order())
+    }
+}
+
+impl<N: Node> Setup<N> {
+    /// Creates a run of nodes on a network that delivers each packet once, after 1 to 20 ms.
+    pub fn new(seed: u64, nodes: Vec<N>) -> Self {
+        Setup::described(seed, nodes, |node| format!("{node:?}"))
+    }
+
+    /// Like [`Setup::new`], but a report shows of each node only what `describe` returns.
+    pub fn described(seed: u64, nodes: Vec<N>, describe: fn(&N) -> String) -> Self {
+        let world = World::new(seed, nodes);
+        Setup { world, seed, planned: 0, settling: 2 * SECONDS, is_reliable: false, describe }
+    }
+
+    /// Chooses delays that make packets arrive in this order, for nodes with [ideal](crate::ideal) services in them.
+    pub fn with_order(mut self, order: Order) -> Self {
+        let nodes = self.trace().nodes;
+        for link in 0..nodes * nodes {
+            let (from, to) = (NodeId(link / nodes), NodeId(link % nodes));
+            if let Some(delay) = order.delay(self.seed, from, to) {
+                let network = Network { delay: Delay::Fixed(delay), ..Network::reliable() };
+                self.world.links_apart.insert((from, to), network);
+            }
+        }
+        self.is_reliable = true;
+        self
+    }
+
+    /// Adds requests.
+    pub fn with_requests(mut self, requests: Workload<RequestOf<N>>) -> Self {
+        for (at, node, request) in requests {
+            self.planned = self.planned.max(at);
+            self.world.request_at(at, node, request);
+        }
+        self
+    }
+
+    /// Sets the network. The links of an ideal service that promises an order keep their delays.
+    ///
+    /// # Panics
+    ///
+    /// If it would lose or duplicate the packets of an ideal service.
+    #[track_caller]
+    pub fn with_network(mut self, network: Network) -> Self {
+        assert!(
+            !self.is_reliable || network.model() == Links::Reliable,
+            "an ideal service needs a network that neither loses nor duplicates packets"
+        );
+        self.world.network = network;
+        self
+    }
+
+    /// Adds faults, each with its time.
+    ///
+    /// # Panics
+    ///
+    /// If one of them would cut the links of an ideal service.
+    #[track_caller]
+    pub fn with_faults(mut self, faults: Vec<(Time, Fault)>) -> Self {
+        for (at, fault) in faults {
+            assert!(
+                !self.is_reliable || !matches!(fault, Fault::Cut(..)),
+                "the links of an ideal service cannot be cut: pause a node instead"
+            );
+            self.planned = self.planned.max(at);
+            self.world.fault_at(at, fault);
+        }
+        self
+    }
+
+    /// Sets the network and the timing of a menu, and adds the faults that the seed draws from it.
+    #[track_caller]
+    pub fn with_menu(mut self, menu: &FaultMenu) -> Self {
+        let faults = menu.plan(self.seed, self.trace().nodes);
+        (self.world.forging, self.world.synchrony) = (menu.forging, menu.synchrony);
+        self.planned = self.planned.max(menu.until);
+        self.with_network(menu.network).with_faults(faults)
+    }
+
+    /// Sets how long the run goes on after its last request or fault, which is 2 s otherwise.
+    pub fn with_settling(mut self, time: Time) -> Self {
+        self.settling = time;
+        self
+    }
+
+    pub(crate) fn trace(&self) -> &Trace<N> {
+        self.world.trace.as_ref().expect("a harness needs the trace of its runs")
+    }
+
+    /// Plays the run to its end, and for this much `longer`. The error says why that was impossible.
+    pub(crate) fn play(&mut self, longer: Time) -> Result<(), String> {
+        let end = self.planned + self.settling + longer;
+        match catch_unwind(AssertUnwindSafe(|| self.play_until(end))) {
+            Ok(result) => result,
+            Err(_) => Err(String::from("the code panicked in the last of the events below")),
+        }
+    }
+
+    fn play_until(&mut self, end: Time) -> Result<(), String> {
+        while matches!(self.world.agenda.peek(), Some((due, _)) if due <= end) {
+            if let Err(error) = self.world.step() {
+                return Err(format!("{error}"));
+            }
+            if self.trace().records.len() > MOST_RECORDS {
+                return Err(format!(
+                    "the nodes are still busy after {MOST_RECORDS} steps: does a message or a timer always lead to another?"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the state of each node.
+    pub(crate) fn states(&self) -> Vec<String> {
+        let mut states = Vec::new();
+        for number in 0..self.trace().nodes {
+            states.push(match self.world.node(NodeId(number)) {
+                Some(node) => format!("{}  {}", NodeId(number), (self.describe)(node)),
+                None => format!("{}  is down", NodeId(number)),
+            });
+        }
+        states
+    }
+}
