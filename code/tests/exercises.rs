@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod answers;
+
 use std::path::Path;
 use std::process::Output;
 use tests::programs::{run, text};

@@ -1,0 +1,51 @@
+// Exercise 12: the vector timestamp of every event in the run of exercise 10.
+
+use distsys::clock::Vector;
+use distsys::clock::happens_before::Event;
+use distsys::clock::logical::stamp;
+use distsys::layer::NodeId;
+
+/// The events at A, B, C and D, in order.
+const RUN: &[&[&str]] = &[
+    &["send m1", "send m2", "send m3", "receive m7", "send m8"],
+    &["receive m1", "send m4", "send m5", "receive m8", "receive m9"],
+    &["receive m2", "receive m5", "send m6", "send m7", "send m9"],
+    &["receive m3", "receive m4", "receive m6"],
+];
+
+/// The timestamps in the solution's diagram.
+const SOLUTION: &[&[&str]] = &[
+    &["⟨1,0,0,0⟩", "⟨2,0,0,0⟩", "⟨3,0,0,0⟩", "⟨4,3,4,0⟩", "⟨5,3,4,0⟩"],
+    &["⟨1,1,0,0⟩", "⟨1,2,0,0⟩", "⟨1,3,0,0⟩", "⟨5,4,4,0⟩", "⟨5,5,5,0⟩"],
+    &["⟨2,0,1,0⟩", "⟨2,3,2,0⟩", "⟨2,3,3,0⟩", "⟨2,3,4,0⟩", "⟨2,3,5,0⟩"],
+    &["⟨3,0,0,1⟩", "⟨3,2,0,2⟩", "⟨3,3,3,3⟩"],
+];
+
+fn main() {
+    let (names, events) = (RUN.concat(), events(RUN));
+    let clocks = vec![Vector::new(RUN.len() as u32); RUN.len()];
+    let times = stamp(clocks, &events).expect("no message may arrive before it is sent");
+    for (i, event) in events.iter().enumerate() {
+        println!("{}  {:10}  {}", event.node, names[i], times[i]);
+    }
+
+    for (i, expected) in SOLUTION.concat().into_iter().enumerate() {
+        assert_eq!(times[i].to_string(), expected, "{} should match the solution", names[i]);
+    }
+}
+
+/// Lists the events node by node, and links each receive event to its send event.
+fn events(run: &[&[&str]]) -> Vec<Event> {
+    let names = run.concat();
+    let send_of = |message| {
+        let send = format!("send {message}");
+        names.iter().position(|name| *name == send).expect("a received message must be sent")
+    };
+    let mut events = Vec::new();
+    for (node, steps) in (0..).map(NodeId).zip(run) {
+        for step in *steps {
+            events.push(Event { node, received: step.strip_prefix("receive ").map(send_of) });
+        }
+    }
+    events
+}

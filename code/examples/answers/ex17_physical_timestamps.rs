@@ -1,0 +1,41 @@
+// Exercise 17: with physical timestamps, clock skew loses acknowledged writes.
+
+use distsys::layer::names::{A, B};
+use distsys::replication::register::Register;
+use distsys::replication::timestamped::{ByTimeOfDay, LastWriterWins};
+
+const WRITES: u64 = 100;
+/// The time between two writes, in ms.
+const INTERVAL: u64 = 10;
+/// How far B's clock is ahead of A's in each experiment, in ms.
+const SKEWS: [u64; 4] = [0, 5, 20, 1_000];
+
+/// Counts the writes that lose to an older value when B and A take turns to write.
+fn lost<R: Register<Written = u64>>(skew: u64) -> u64 {
+    // Each write reaches both replicas before the next, so one record represents both.
+    let mut record = R::default();
+    let mut lost = 0;
+    for value in 1..=WRITES {
+        let now = value * INTERVAL;
+        let (writer, clock) = if value % 2 == 1 { (B, now + skew) } else { (A, now) };
+        record = record.merge(&record.write(writer, clock, Some(value)));
+        if record.values() != [Some(value)] {
+            lost += 1;
+        }
+    }
+    lost
+}
+
+fn main() {
+    let physical = SKEWS.map(lost::<ByTimeOfDay<u64>>);
+    let lamport = SKEWS.map(lost::<LastWriterWins<u64>>);
+    println!("Writes lost out of {WRITES}, with one write every {INTERVAL} ms:");
+    println!("   skew  physical  Lamport");
+    for (i, skew) in SKEWS.iter().enumerate() {
+        println!("{skew:4} ms  {:8}  {:7}", physical[i], lamport[i]);
+    }
+
+    assert!(lamport.iter().all(|&lost| lost == 0), "Lamport timestamps should lose no write");
+    assert_eq!(physical[..2], [0, 0], "the two smallest skews should lose no write");
+    assert_eq!(physical[2..], [WRITES / 2; 2], "the larger skews should lose all of A's writes");
+}
