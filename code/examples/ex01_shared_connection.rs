@@ -1,4 +1,5 @@
-//! Exercise 1: many requests and answers on one connection.
+//! The command `cargo book exercise 1`: many requests and answers on one connection.
+//! The answer that the page shows is `answers/ex01_shared_connection.rs`.
 //!
 //! First, a stream of bytes arrives in arbitrary pieces, and the program shows the messages in it.
 //! Then a client sends five requests at once, and the first of them is slow. The program shows when

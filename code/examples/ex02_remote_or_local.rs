@@ -1,4 +1,5 @@
-//! Exercise 2: how a remote call differs from a local one.
+//! The command `cargo book exercise 2`: how a remote call differs from a local one.
+//! The answer that the page shows is `answers/ex02_remote_or_local.rs`.
 //!
 //! The shop calls the payments service, and gives up after 50 ms without an answer. The program runs
 //! this call in seven situations: the request or the answer is lost, the server is slow, or it
@@ -59,7 +60,6 @@ fn options() -> Result<Option<Time>, String> {
 
 type Shop = Stack<Stub<Payments, Json>, Rpc<String, String>>;
 
-// ANCHOR: worlds
 /// The situations: a title, how long the work takes, and the faults of the run.
 fn worlds(slow: Time) -> Vec<(&'static str, Time, Script)> {
     let usual = 5 * MILLIS;
@@ -83,7 +83,6 @@ fn worlds(slow: Time) -> Vec<(&'static str, Time, Script)> {
         ("nothing goes wrong", usual, Script::default()),
     ]
 }
-// ANCHOR_END: worlds
 
 /// The outcome of one situation.
 struct Outcome {

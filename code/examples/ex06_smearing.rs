@@ -1,8 +1,13 @@
-//! Exercise 6: errors that a smeared leap second causes.
+//! The command `cargo book exercise 6`: errors that a smeared leap second causes.
+//! The answer that the page shows is `answers/ex06_smearing.rs`.
 //!
 //! Four clocks go through the same leap second: one jumps, one stands still, one is smeared linearly and one along a
 //! cosine, both from noon to noon. Each clock is right before and after. In between, they are wrong by up to a second,
 //! and by different amounts.
+
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex06_smearing.rs"]
+mod answer;
 
 use distsys::clock::smear::{HOUR, Leap};
 use distsys::node::{MILLIS, SECONDS};
@@ -141,7 +146,7 @@ fn message(latency: i64, at: i64) {
     println!("receive time minus send time, each read from the local clock, in ms\n");
     println!("{:>34} {}", "sender (below), receiver", names(10));
     for (name, sender) in CLOCKS {
-        let measured = |receiver: Leap| receiver.shows(at + latency) - sender.shows(at);
+        let measured = |receiver: Leap| answer::measured(sender, receiver, at, latency);
         println!("{name:>34} {}", columns(10, measured, 1));
     }
 }
@@ -156,7 +161,7 @@ fn trouble(latency: i64) -> i64 {
     for (name, sender) in CLOCKS {
         let hours = |receiver: Leap| {
             let sent = (-13 * 3_600..13 * 3_600).map(|second| second * SECOND);
-            let early = |&at: &i64| receiver.shows(at + latency) < sender.shows(at);
+            let early = |&at: &i64| answer::measured(sender, receiver, at, latency) < 0;
             // A millionth of an hour for a nanosecond, so that it prints as milliseconds do.
             let hours = sent.filter(early).count() as i64 * MS / 3_600;
             longest.set(longest.get().max(hours));

@@ -1,4 +1,5 @@
-//! Exercise 7: how wrong the NTP estimate can be, for a given delay.
+//! The command `cargo book exercise 7`: how wrong the NTP estimate can be, for a given delay.
+//! The answer that the page shows is `answers/ex07_ntp_error.rs`.
 //!
 //! A client that is 40 ms behind asks a server for the time. The request and the answer take a fixed time together,
 //! which is split between them in every way. Each split is a run of the simulator, and the table shows the client's

@@ -1,4 +1,5 @@
-//! Exercise 8: happens-before is a strict partial order.
+//! The command `cargo book exercise 8`: happens-before is a strict partial order.
+//! The answer that the page shows is `answers/ex08_strict_partial_order.rs`.
 //!
 //! The proof is on the page. Here it is tried: all drawings of a few events are made, those in which
 //! a message arrives before it is sent among them, and it is counted where the claims hold.
@@ -14,13 +15,11 @@ pub(crate) fn main() -> ExitCode {
     };
     let all = scope.drawings();
 
-    // ANCHOR: claims
     println!("In the possible drawings, as proved:");
     let mut possible = Claims::new(all.iter().filter(|it| it.can_happen));
     possible.claim("nothing happens before itself", |it| it.before.is_irreflexive());
     possible.claim("a -> b and b -> c imply a -> c", |it| it.before.is_transitive());
     possible.claim("a -> b excludes b -> a", |it| it.before.is_asymmetric());
-    // ANCHOR_END: claims
 
     println!(
         "\nIn the impossible drawings, in which a cycle of messages makes one arrive before it is sent:"

@@ -1,8 +1,13 @@
-//! Exercise 9: of two events, one happened before the other, or they are concurrent; never two of
-//! these at once.
+//! The command `cargo book exercise 9`: of two events, one happened before the other, or they are concurrent; never two
+//! of these at once.
+//! The answer that the page shows is `answers/ex09_before_after_concurrent.rs`.
 //!
 //! The proof is on the page. Here all executions of a few events are tried; and some statements that
 //! are easily mixed up with it are refuted.
+
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex09_before_after_concurrent.rs"]
+mod answer;
 
 use distsys::spec::causality::{Relation, directly_before};
 use notebook::scope::{Claims, Scope, Small, plain};
@@ -16,13 +21,9 @@ pub(crate) fn main() -> ExitCode {
     let all = scope.drawings();
     let mut claims = Claims::new(all.iter().filter(|it| it.can_happen));
     println!("In the possible drawings, as proved:");
-    // ANCHOR: claims
     claims.claim("exactly one of a -> b, b -> a and a || b holds", |it| {
-        let concurrent = it.before.concurrent();
-        let ways = |a, b| [it.before.holds(a, b), it.before.holds(b, a), concurrent.holds(a, b)];
-        pairs(it).all(|(a, b)| ways(a, b).into_iter().filter(|&holds| holds).count() == 1)
+        pairs(it).all(|(a, b)| answer::cases(&it.before, a, b).len() == 1)
     });
-    // ANCHOR_END: claims
     claims.claim("a || b if and only if b || a", |it| {
         let concurrent = it.before.concurrent();
         pairs(it).all(|(a, b)| concurrent.holds(a, b) == concurrent.holds(b, a))

@@ -1,4 +1,5 @@
-//! Exercise 10: the Lamport timestamps of a run of four nodes and nine messages.
+//! The command `cargo book exercise 10`: the Lamport timestamps of a run of four nodes and nine messages.
+//! The answer that the page shows is `answers/ex10_lamport_timestamps.rs`.
 
 use distsys::clock::Lamport;
 use notebook::stamps::Practice;

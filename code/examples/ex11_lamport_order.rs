@@ -1,7 +1,12 @@
-//! Exercise 11: the order that Lamport timestamps give is a causal order.
+//! The command `cargo book exercise 11`: the order that Lamport timestamps give is a causal order.
+//! The answer that the page shows is `answers/ex11_lamport_order.rs`.
 //!
 //! The proof is on the page. Here all executions of a few events are tried, with the very clocks of
 //! section 4.1; and it is shown that each part of the rule is needed.
+
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex11_lamport_order.rs"]
+mod answer;
 
 use distsys::clock::Lamport;
 use distsys::clock::logical::{Timestamps, stamp};
@@ -88,17 +93,13 @@ where
     stamp(vec![clock; it.nodes as usize], &it.events).unwrap_or_default()
 }
 
-// ANCHOR: order
 /// The order by number, and where numbers are equal, by the name of the node.
 fn order<C>(clock: C, it: &Small) -> Relation
 where
     C: Layer<Implements = Timestamps<u64, ()>, Uses = FairLossLink<(u64, ())>>,
 {
-    let times = times(clock, it);
-    let named = |e: usize| (times[e], it.events[e].node);
-    Relation::new(it.events.len(), |a, b| named(a) < named(b))
+    answer::lamport_order(&it.events, &times(clock, it))
 }
-// ANCHOR_END: order
 
 /// The number of the event.
 fn number(it: &Small, event: usize) -> String {

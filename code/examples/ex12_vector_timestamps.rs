@@ -1,4 +1,5 @@
-//! Exercise 12: the vector timestamps of the run of exercise 10.
+//! The command `cargo book exercise 12`: the vector timestamps of the run of exercise 10.
+//! The answer that the page shows is `answers/ex12_vector_timestamps.rs`.
 
 use distsys::clock::{Vector, VectorTime};
 use notebook::stamps::Practice;

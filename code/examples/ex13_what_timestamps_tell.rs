@@ -1,8 +1,13 @@
-//! Exercise 13: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
+//! The command `cargo book exercise 13`: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
+//! The answer that the page shows is `answers/ex13_what_timestamps_tell.rs`.
 
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex13_what_timestamps_tell.rs"]
+mod answer;
+
+use answer::{by_lamport, by_vectors};
 use distsys::clock::{Lamport, Vector, VectorTime};
 use notebook::stamps::Practice;
-use std::cmp::Ordering;
 use std::process::ExitCode;
 
 /// The pairs that the exercise asks about.
@@ -37,26 +42,9 @@ fn print_pair(numbers: &Practice<u64>, vectors: &Practice<VectorTime>, a: &str, 
     };
     println!("  {a} and {b}");
     println!("    in the run        {truth}");
-    println!("    Lamport           {la} and {lb}: {}", by_numbers(*la, *lb));
+    // The command compares only the numbers, and ignores where the events occurred.
+    println!("    Lamport           {la} and {lb}: {}", by_lamport(*la, *lb, false));
     println!("    vectors           {va} and {vb}: {}\n", by_vectors(va, vb));
-}
-
-/// The conclusion from two Lamport timestamps of different events, without the names of the nodes.
-fn by_numbers(a: u64, b: u64) -> &'static str {
-    match a.cmp(&b) {
-        Ordering::Less => "not b -> a, so either a -> b or a || b",
-        Ordering::Equal => "a || b",
-        Ordering::Greater => "not a -> b, so either b -> a or a || b",
-    }
-}
-
-/// The conclusion from two vector timestamps of different events.
-fn by_vectors(a: &VectorTime, b: &VectorTime) -> &'static str {
-    match a.partial_cmp(b) {
-        Some(Ordering::Less) => "a -> b",
-        Some(Ordering::Greater) => "b -> a",
-        _ => "a || b",
-    }
 }
 
 /// How much of all pairs each kind of timestamp decides.

@@ -1,4 +1,5 @@
-//! Exercise 14: which clock for which task. For each task, what happens with each clock.
+//! The command `cargo book exercise 14`: which clock for which task. For each task, what happens with each clock.
+//! The answer that the page shows is `answers/ex14_which_clock.rs`.
 //!
 //! Everything is read off runs of the simulator, whose nodes have clocks of every kind.
 

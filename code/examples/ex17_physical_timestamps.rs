@@ -1,4 +1,5 @@
-//! Exercise 17: lost writes in a replicated store with physical timestamps.
+//! The command `cargo book exercise 17`: lost writes in a replicated store with physical timestamps.
+//! The answer that the page shows is `answers/ex17_physical_timestamps.rs`.
 //!
 //! There are three replicas. Writes go to one of them each, at regular intervals and never two at a time. The writer is
 //! told that its write is done, and between two writes all replicas hear of the last one. The clocks are wrong by a
@@ -75,7 +76,6 @@ fn number(parser: &mut Parser, name: &str, least: u64, most: u64) -> Result<u64,
     number.ok_or_else(|| format!("{name} takes {least} to {most}").into())
 }
 
-// ANCHOR: print
 fn print(options: Options) -> Result<(), String> {
     let Options { writes, every, .. } = options;
     println!(
@@ -132,7 +132,6 @@ fn lost<R: Register<Written = u64>>(options: Options, skew: i64) -> Result<u64, 
     judge(before, &holds);
     Ok(lost)
 }
-// ANCHOR_END: print
 
 /// Each row has the difference between the clocks, and the writes lost with physical and with logical timestamps.
 fn conclusion(rows: &[(i64, u64, u64)]) -> String {

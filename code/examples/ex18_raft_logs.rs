@@ -1,5 +1,6 @@
-//! Exercise 18: three Raft logs. A run that leads to them, the entries that may be committed, the nodes that can be
-//! elected, and how the logs become equal again.
+//! The command `cargo book exercise 18`: three Raft logs. A run that leads to them, the entries that may be committed,
+//! the nodes that can be elected, and how the logs become equal again.
+//! The answer that the page shows is `answers/ex18_raft_logs.rs`.
 
 use distsys::draw::svg;
 use distsys::lectures::raft::shown::roles;

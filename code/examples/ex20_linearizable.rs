@@ -1,6 +1,12 @@
-//! Exercise 20: is this history linearizable? Decided twice: by following all possible states from return to return,
-//! and by the checker.
+//! The command `cargo book exercise 20`: is this history linearizable? Decided twice: by following all possible states
+//! from return to return, and by the checker.
+//! The answer that the page shows is `answers/ex20_linearizable.rs`.
 
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex20_linearizable.rs"]
+mod answer;
+
+use answer::Action;
 use distsys::draw::history::{svg, text, window};
 use distsys::history::linearizability::{Budget, Linearizability};
 use distsys::history::objects::{CasCall, CasRegister, CasReturn};
@@ -14,35 +20,26 @@ use std::process::ExitCode;
 
 type Op = Operation<CasCall<u8>, CasReturn<u8>>;
 
-/// The history of the exercise: client, operation and result, start and end (in hundredths).
+/// Returns the history of the exercise in the checker's types. Times are in hundredths.
 fn history() -> Vec<Op> {
-    let get = |value| (CasCall::Read, CasReturn::Read(value));
-    let set = |value| (CasCall::Write(value), CasReturn::Written);
-    let cas = |from, to, swapped| (CasCall::Cas { from, to }, CasReturn::Swapped(swapped));
-    [
-        (1, set(1), 150, 410),
-        (1, get(4), 575, 725),
-        (2, get(1), 70, 230),
-        (2, cas(1, 2, true), 270, 530),
-        (2, get(2), 785, 935),
-        (3, get(1), 175, 325),
-        (3, get(2), 375, 525),
-        (3, cas(2, 4, true), 650, 890),
-        (4, set(0), 100, 380),
-        (4, cas(0, 3, false), 450, 750),
-    ]
-    .map(|(client, (call, result), from, to)| operation(client, call, result, from, to))
-    .to_vec()
+    answer::HISTORY
+        .iter()
+        .map(|&(client, action, from, to)| operation(client, action, from, to))
+        .collect()
 }
 
-fn operation(client: u32, call: CasCall<u8>, result: CasReturn<u8>, from: u64, to: u64) -> Op {
+fn operation(client: u32, action: Action, from: u64, to: u64) -> Op {
+    let (call, result) = match action {
+        Action::Get(value) => (CasCall::Read, CasReturn::Read(value)),
+        Action::Set(value) => (CasCall::Write(value), CasReturn::Written),
+        Action::Cas(from, to, swapped) => (CasCall::Cas { from, to }, CasReturn::Swapped(swapped)),
+    };
     let at = |position| Moment { position, at: position };
     let op = OpId { client, number: from };
     let (result, returned) = (Some(result), Some(at(to)));
     Operation { op, node: None, call, result, invoked: at(from), returned }
 }
 
-// ANCHOR: follow
 /// One possible state: the value of x, and the open operations that have already taken effect.
 type Configuration = (u8, BTreeSet<usize>);
 
@@ -75,7 +72,6 @@ fn after(
     };
     reached.into_iter().map(returned).collect()
 }
-// ANCHOR_END: follow
 
 pub(crate) fn main() -> ExitCode {
     match exercise() {

@@ -1,13 +1,19 @@
-//! Exercise 21: the map CRDT by operations converges.
+//! The command `cargo book exercise 21`: the map CRDT by operations converges.
+//! The answer that the page shows is `answers/ex21_map_converges.rs`.
 //!
 //! The proof is on the page. Here it is tried: all small histories, each with its messages delivered in every order, to the
 //! very type that the page shows; and to two mutants of it, for which it is not true.
 
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "answers/ex21_map_converges.rs"]
+mod answer;
+
+use answer::{effects, permutations};
 use distsys::crdt::OperationMap;
 use distsys::layer::*;
 use distsys::service::{Broadcast, Deliver, Holds, MapRequest, ReliableBroadcast, SharedMap};
 use notebook::full;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::BTreeSet;
 use std::process::ExitCode;
 use zoo::broken::{map_last_to_arrive_wins, map_ties_by_arrival};
 
@@ -161,9 +167,9 @@ where
         let mut node = new();
         for (i, key) in (1..).zip(keys.chars()) {
             let value = format!("{}{i}", me.to_string().to_lowercase());
-            for effect in doing(me, |ctx| node.on_request(MapRequest::Set { key, value }, ctx)) {
+            for effect in effects(me, |ctx| node.on_request(MapRequest::Set { key, value }, ctx)) {
                 if let Effect::Request(Broadcast { msg }) = effect {
-                    doing(me, |ctx| node.on_receive(Deliver { from: me, msg: msg.clone() }, ctx));
+                    effects(me, |ctx| node.on_receive(Deliver { from: me, msg: msg.clone() }, ctx));
                     messages.push((me, msg));
                 }
             }
@@ -181,42 +187,17 @@ where
     L: Layer<Implements = Map, Uses = ReliableBroadcast<M>>,
 {
     for (from, msg) in order {
-        doing(NodeId(9), |ctx| node.on_receive(Deliver { from, msg }, ctx));
+        effects(NodeId(9), |ctx| node.on_receive(Deliver { from, msg }, ctx));
     }
     let mut finally = Vec::new();
     for key in ['x', 'y'] {
-        for effect in doing(NodeId(9), |ctx| node.on_request(MapRequest::Read { key }, ctx)) {
+        for effect in effects(NodeId(9), |ctx| node.on_request(MapRequest::Read { key }, ctx)) {
             if let Effect::Indicate(holds) = effect {
                 finally.push(holds);
             }
         }
     }
     finally
-}
-
-/// Returns the effects of a handler.
-fn doing<L: Layer>(me: NodeId, handle: impl FnOnce(&mut Context<L>)) -> VecDeque<Effect<L>> {
-    let mut env = Env::new(me, Reading::default(), Choices::default());
-    let mut effects = VecDeque::new();
-    handle(&mut Context::new(&mut env, &mut effects));
-    effects
-}
-
-/// All orders of `0..n`.
-fn permutations(n: usize) -> Vec<Vec<usize>> {
-    let mut all = vec![Vec::new()];
-    for next in 0..n {
-        let with_next = |order: &Vec<usize>| {
-            let order = order.clone();
-            (0..=order.len()).map(move |place| {
-                let mut order = order.clone();
-                order.insert(place, next);
-                order
-            })
-        };
-        all = all.iter().flat_map(with_next).collect();
-    }
-    all
 }
 
 /// An order of delivery, and the values of the map after it.
