@@ -24,17 +24,8 @@ incremental = false
 [workspace]
 `;
 
-/** A program of the standard library alone, to tell a busy machine from a slow snippet: it takes as long as most snippets. */
-const REFERENCE = `use std::collections::BTreeMap;
-macro_rules! work { ($($t:ty)*) => { $({
-    let mut list: Vec<$t> = vec![3, 1, 2];
-    list.sort();
-    let mut map: BTreeMap<$t, Vec<$t>> = list.iter().map(|it| (*it, list.clone())).collect();
-    map.remove(&1);
-    println!("{map:?}");
-})* } }
-fn main() { work!(u8 i8 u16 i16 u32 i32 u64 i64); }
-`;
+/** The unit of the budget for compiling: what Raft's *Try it* sent at 0711a3a4. It tells a busy machine from a slow program. */
+export const YARDSTICK = readFileSync(new URL("yardstick.txt", import.meta.url), "utf8");
 
 /** @typedef {{ bytes: number, seconds: number, memory: number }} Used what a program took */
 
@@ -53,8 +44,6 @@ export async function startPlayground(folder, lock) {
         const built = spawnSync("cargo", [command, "--quiet"], { cwd: folder, env: environment(folder), encoding: "utf8" });
         if (built.status !== 0) throw new Error(`the crates of the Playground do not compile:\n${built.stderr}`);
     }
-
-    const reference = (await evaluate(folder, REFERENCE)).seconds;
 
     /** The time and memory of each program, in order. @type {Used[]} */
     const used = [];
@@ -78,7 +67,7 @@ export async function startPlayground(folder, lock) {
     });
     await new Promise((done) => server.listen(0, "127.0.0.1", () => done(undefined)));
     const address = /** @type {import("node:net").AddressInfo} */ (server.address());
-    return { url: `http://127.0.0.1:${address.port}`, used, reference, stop: () => server.close() };
+    return { url: `http://127.0.0.1:${address.port}`, used, stop: () => server.close() };
 }
 
 /** @param {string} folder */

@@ -8,18 +8,12 @@ import { createServer } from "node:http";
 import { basename, dirname, extname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { startPlayground } from "./playground.mjs";
+import { testEditing, testEditingUnderMdbook, visitor } from "./editing.mjs";
 import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
 import { testReviewFromDisk } from "./review.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
-/** The longest program that a page sends, in bytes. */
-const LONGEST = 100_000;
-/**
- * The most processor time of a snippet, in that of the stand-in's reference program. That takes 2.6 s where a snippet may
- * take 3 s, and the same program varies by a tenth from run to run.
- */
-const MOST_REFERENCES = 1.3;
 /** Of these pages, the first snippet is run where not all are. */
 const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft"];
 
@@ -129,9 +123,6 @@ export async function testPublished({ root, all, browser, test }) {
                 assert.ok(!recorded && used, "an edited snippet is compiled");
                 check(text, fails);
                 if (first) assert.equal(text, first, "the Playground prints what was recorded");
-                assert.ok(used.bytes <= LONGEST, `${used.bytes} bytes`);
-                const most = MOST_REFERENCES * playground.reference;
-                assert.ok(used.seconds <= most, `${used.seconds} s of processor time, but at most ${most} s are allowed`);
                 const [kilobytes, megabytes] = [used.bytes / 1e3, used.memory / 1e6].map(Math.round);
                 console.log(`        ${kilobytes} kB, ${used.seconds.toFixed(1)} s of processor time, ${megabytes} MB`);
             });
@@ -176,6 +167,8 @@ export async function testPublished({ root, all, browser, test }) {
         for (const i of [0, 2, 3, 4]) outputs.push((await press(page.locator(".playground").nth(i))).text);
         assert.match(outputs.join("|"), /^The Rust Playground cannot run.*\|distsys\|7\|.*test it \.\.\. ok/s);
     });
+    await testEditing({ visit: visitor(context, site.url), test, where: "published" });
+    await testEditingUnderMdbook({ root, folder: join(folder, "../playground/served"), context, test });
     await context.close();
     site.stop();
     playground.stop();

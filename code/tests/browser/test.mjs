@@ -16,6 +16,7 @@ import { launch } from "./chromium.mjs";
 import { installClock, navigationsAfter } from "./clock.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
+import { testEditing } from "./editing.mjs";
 import { testExplorers } from "./explorers.mjs";
 import { testFigures } from "./figures.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
@@ -371,6 +372,7 @@ await test("a published page sends the snippet with the crate to the Playground"
     assert.match(await run(page, "fn main() {}"), /^You are offline/);
 });
 
+await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
 await testServedRuns({ open, test });
 
 server.stop();

@@ -1,12 +1,13 @@
 //! Checks that each algorithm and run of the course is on its page and has its tests.
 
 use anyhow::{Error, Result};
-use front::course::{ALGORITHMS, Course, Exercise, RUNS, is_of_the_course, lessons_of};
+use front::course::{ALGORITHMS, Algorithm, Course, Exercise, RUNS, is_of_the_course, lessons_of};
 use front::project::Project;
 use notes::include::{Expanded, is_include};
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::glossary;
+use snippets::editable::editors;
 
 use crate::CheckResult;
 
@@ -26,6 +27,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
             missing.push(Problem::new(&tests, what));
         }
         problems.extend(missing);
+        problems.extend(not_editable(algorithm, pages, project));
     }
     for run in RUNS {
         let of_section = lessons_of(run.section);
@@ -38,6 +40,16 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
         problems.extend(solution(exercise, pages));
     }
     Ok(CheckResult::Checked(problems))
+}
+
+/// Whether the lesson of an algorithm lets readers edit its first file.
+fn not_editable(algorithm: &Algorithm, pages: &[Page], project: &Project) -> Option<Problem> {
+    let (page, file) = (page_at(algorithm.page()?, pages)?, algorithm.code[0]);
+    let editors = editors(&page.document()).into_iter().filter_map(|it| it.editor.ok());
+    let programs = editors.filter_map(|it| it.program(project, false, &|_| ()).ok());
+    let is_editable = programs.flat_map(|it| it.files).any(|it| it.path.ends_with(file));
+    let what = format!("has no *Edit and run* for {file}: see code/harnesses/README.md");
+    (!is_editable).then(|| Problem::new(&page.name, what))
 }
 
 /// The page at that path below `src/`.

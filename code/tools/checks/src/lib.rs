@@ -25,9 +25,12 @@ mod report;
 pub mod stamps;
 mod summary;
 pub mod tables;
+#[cfg(test)]
+mod typed;
 mod variants;
 
 pub use crates::{Mode, Tests, compile, side_by_side};
+use std::cell::Cell;
 use std::time::Instant;
 pub use summary::{CheckResult, Summary};
 
@@ -35,6 +38,7 @@ use anyhow::Result;
 use crates::Compiled;
 use front::course::is_of_the_course;
 use front::project::Project;
+use notes::document::Document;
 use notes::include;
 use notes::page::Page;
 use notes::problem::Problem;
@@ -42,6 +46,8 @@ use pages::index::originals;
 use pages::steps::{buttons, diagrams};
 use report::Skip;
 use snippets::Snippet;
+use snippets::editable::{self, Editor, Program};
+use snippets::run_buttons::Buttons;
 
 /// Says in one line what a plain `cargo book test` leaves out.
 fn print_left_out(project: &Project) {
@@ -107,6 +113,7 @@ fn check_rust(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut 
     let (marked, plain) = marked_and_plain(project, pages);
     plain.first().inspect(|first| println!("note: {first}"));
     sum.add("snippets", || tested(project, &marked, compiled));
+    sum.add("programs to edit", || edited_programs(project, pages, compiled));
     sum.add("Run buttons of a published copy", || {
         buttons::check(project, pages).map(|passed| CheckResult::Counted(passed, Vec::new()))
     });
@@ -115,6 +122,26 @@ fn check_rust(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut 
             modules::test(project, &compiled.externs).map(CheckResult::from)
         });
     }
+}
+
+/// Tests the programs of `{{#edit}}`. One with a recording has passed with exactly this code, and the house rules run it again.
+fn edited_programs(project: &Project, pages: &[Page], compiled: &Compiled) -> Result<CheckResult> {
+    let (buttons, unchanged) = (Buttons::new(project), Cell::new(0));
+    let is_wanted = |page: &Document, editor: &Editor| {
+        let is_recorded = |program: Program| buttons.is_recorded(page.name(), &program.joined());
+        let is_unchanged = editor.program(project, false, &|_| ()).is_ok_and(is_recorded);
+        unchanged.update(|count| count + usize::from(is_unchanged));
+        !is_unchanged
+    };
+    let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
+    let outcome = editable::test(project, &whole, &compiled.externs.arguments(), &is_wanted)?;
+    if unchanged.get() > 0 {
+        println!(
+            "note: {} programs to edit are not run again, because their code is as it was recorded",
+            unchanged.get()
+        );
+    }
+    Ok(CheckResult::Counted(outcome.passed, outcome.problems))
 }
 
 /// Checks the library's interface and dependencies, and that the snippets of the lessons are strict enough.

@@ -59,7 +59,9 @@ pub(crate) fn check(project: &Project, pages: &[Page], externs: &Externs) -> Res
 
 /// Returns the code of the snippets that `mdbook test` runs, and that assert something about the crate.
 fn tests_of(page: &Document) -> Vec<String> {
-    let is_run = |info: &str| ["rust", "rust,editable", "rust,noplayground"].contains(&info);
+    let is_run = |info: &str| {
+        ["rust", "rust,editable", "rust,editable,slow", "rust,noplayground"].contains(&info)
+    };
     let snippets = snippets_of(page).into_iter().filter(|it| is_run(&it.info));
     let code = snippets.map(|snippet| snippet.code);
     code.filter(|code| code.contains("distsys::") && code.contains("assert")).collect()
@@ -67,7 +69,7 @@ fn tests_of(page: &Document) -> Vec<String> {
 
 /// Returns the `variants`, given by name and file, that change one of the `files` that a lesson prints, or that its
 /// `text` names: in a table, a picture or a command.
-fn shown<'a>(
+pub(crate) fn shown<'a>(
     variants: impl Iterator<Item = (&'a str, &'a str)>,
     files: &BTreeSet<&str>,
     text: &str,

@@ -6,6 +6,7 @@ mod dedent;
 pub mod diagrams;
 pub mod edited_labs;
 mod editions;
+mod editors;
 pub mod forms;
 pub mod python;
 mod riddles;
@@ -81,6 +82,7 @@ impl<'a> Steps<'a> {
             python::edits(page, cache)?,
             tables::edits(page, &tables::of_page(outline, path)),
             tables::without_secret_terms(page, self.withheld.places()),
+            editors::edits(page, &self.buttons, cache, !outline.reader.shows_solutions)?,
             buttons::edits(page, &self.buttons, cache)?,
         ])
     }
@@ -108,9 +110,10 @@ impl<'a> Steps<'a> {
             Ok(originals::named(&originals::edited(cache.project())))
         });
         let edited = edited.unwrap_or_default();
-        let settings =
-            format!("{seed} {} {mutants} {edited:?}", outline.reader.vault.draws_mermaid);
-        let (runs, buttons) = (Runs::new(cache), Buttons::new(cache.project()));
+        let buttons = Buttons::new(cache.project()).withholding(withheld.rust(cache.project()));
+        let (mermaid, secrets) = (outline.reader.vault.draws_mermaid, buttons.secrets_hash());
+        let settings = format!("{seed} {mermaid} {mutants} {edited:?} {secrets}");
+        let runs = Runs::new(cache);
         Self { outline, zoo, withheld, seed, settings, runs, buttons, edited }
     }
 

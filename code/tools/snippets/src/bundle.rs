@@ -3,11 +3,6 @@
 //! A published page sends the reader's snippet there with this text below it, so that
 //! `distsys::link::Fifo` means the same as here.
 
-mod abbreviate;
-mod arms;
-#[cfg(test)]
-#[allow(dead_code, missing_docs, unreachable_pub, clippy::all, clippy::pedantic)]
-mod collections;
 mod graph;
 mod impls;
 mod items;
@@ -15,9 +10,10 @@ mod names;
 mod needs;
 mod reach;
 pub mod tokens;
+mod widen;
 mod write;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -25,53 +21,35 @@ use anyhow::{Context, Result};
 use notes::page::files_below;
 
 use graph::Graph;
-use items::ROOT;
 pub use items::Tree;
-use needs::Reader;
+use items::{Kind, ROOT};
+use needs::{Needs, Reader};
 use reach::Reach;
-use tokens::tokens;
+use tokens::{Token, tokens};
 use write::Texts;
-
-/// The crate of the bundle that replaces `std::collections`.
-const COLLECTIONS: (&str, &str) = ("collections", include_str!("bundle/collections.rs"));
-
-/// The maps, sets and iterator methods of a bundle.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Collections {
-    /// Those of the standard library.
-    Standard,
-    /// Our own, which compile in half the time, but have only what the course's code needs.
-    Short,
-}
+pub(crate) use write::{derive_without_serde, names_serde};
 
 /// The texts of all sources.
 pub struct Sources {
-    collections: Collections,
     folder: PathBuf,
     texts: BTreeMap<PathBuf, String>,
 }
 
 impl Sources {
     /// Reads the sources of the library in `crate_dir`.
-    pub fn read(crate_dir: &Path, collections: Collections) -> Result<Self> {
+    pub fn read(crate_dir: &Path) -> Result<Self> {
         let folder = crate_dir.join("src");
         let mut texts = BTreeMap::new();
-        for extension in ["rs", "css"] {
-            for path in files_below(&folder, extension)? {
-                let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-                texts.insert(path, text.trim_start_matches('\u{feff}').to_owned());
-            }
+        for path in files_below(&folder, "rs")? {
+            let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
+            texts.insert(path, text.trim_start_matches('\u{feff}').to_owned());
         }
-        if collections == Collections::Short {
-            let (name, text) = COLLECTIONS;
-            texts.insert(folder.join(name).join("lib.rs"), text.to_owned());
-        }
-        Ok(Self { collections, folder, texts })
+        Ok(Self { folder, texts })
     }
 
     /// Parses the sources into a tree of items.
     pub fn tree(&self) -> Result<Tree<'_>> {
-        Tree::read(&self.folder, &self.texts, self.collections == Collections::Short)
+        Tree::read(&self.folder, &self.texts)
     }
 }
 
@@ -88,17 +66,76 @@ impl<'t, 'a> Library<'t, 'a> {
         Self { tree, graph: Graph::new(tree), texts: Texts::new(tree) }
     }
 
-    /// Returns `mod distsys { … }` with the items that the snippet uses; empty if it does not use the crate.
-    pub fn bundle(&self, snippet: &str) -> Result<String> {
-        let tokens = tokens(snippet).context("a snippet is not Rust")?;
-        if !tokens.iter().any(|token| token.is("distsys")) {
-            return Ok(String::new());
+    /// Returns the items that a program reaches. Fails if it is not Rust.
+    pub fn bundle(&self, program: &str) -> Result<Bundle<'_, 't, 'a>> {
+        let tokens = tokens(program).context("a snippet is not Rust")?;
+        let mut reach = Reach::new(&self.graph);
+        if tokens.iter().any(|token| token.is("distsys")) {
+            reach.has_serde = names_serde(&tokens);
+            reach.extend(&self.needs(&tokens));
         }
+        Ok(Bundle { library: self, reach })
+    }
+
+    fn needs(&self, tokens: &[Token<'_>]) -> Needs<'a> {
         let mut reader = Reader::new(self.tree, ROOT, None);
-        reader.read(&tokens, 0..tokens.len());
-        let needs = self.graph.adopt(reader.needs());
-        let Reach { kept, arms, .. } = Reach::of(&self.graph, &needs);
-        Ok(self.texts.bundle(&kept, &arms))
+        reader.read(tokens, 0..tokens.len());
+        self.graph.adopt(reader.needs())
+    }
+}
+
+/// A part of the library that compiles by itself.
+#[derive(Clone)]
+pub struct Bundle<'l, 't, 'a> {
+    library: &'l Library<'t, 'a>,
+    reach: Reach<'l, 't, 'a>,
+}
+
+impl Bundle<'_, '_, '_> {
+    /// Adds every public function of the types that `code` uses, so that a reader's edits of it compile.
+    pub fn with_types_of(self, code: &str) -> Self {
+        let named = self.named_in(code);
+        self.with_types(named)
+    }
+
+    /// Adds all that is public in the modules from which `code` takes anything.
+    pub fn with_modules_of(self, code: &str) -> Self {
+        let named = widen::to_modules(self.library.tree, self.named_in(code));
+        self.with_types(named)
+    }
+
+    fn named_in(&self, code: &str) -> Vec<items::Id> {
+        let tokens = tokens(code).ok().filter(|_| self.reach.kept[ROOT]);
+        self.library.needs(&tokens.unwrap_or_default()).items
+    }
+
+    fn with_types(mut self, named: Vec<items::Id>) -> Self {
+        self.reach.extend(&widen::to_types(&self.library.graph, named));
+        self
+    }
+
+    /// Returns whether it has code from one of these lines of these files.
+    pub fn has_any(&self, lines: &BTreeMap<PathBuf, BTreeSet<usize>>) -> bool {
+        let tree = self.library.tree;
+        let is_code = |id: &usize| {
+            let is_frame = matches!(
+                tree.items[*id].kind,
+                Kind::Module | Kind::Impl | Kind::Trait | Kind::Use(_)
+            );
+            self.reach.kept[*id] && !is_frame
+        };
+        let is_among = |id| {
+            lines
+                .get(tree.file_of(id))
+                .is_some_and(|it| it.range(tree.lines_of(id)).next().is_some())
+        };
+        !lines.is_empty() && (0..tree.items.len()).filter(is_code).any(is_among)
+    }
+
+    /// Returns `mod distsys { … }`; empty if the program does not use the crate.
+    pub fn text(&self) -> String {
+        let Reach { kept, has_serde, .. } = &self.reach;
+        if kept[ROOT] { self.library.texts.bundle(kept, *has_serde) } else { String::new() }
     }
 }
 

@@ -16,6 +16,8 @@ use front::project::Project;
 use notes::page::Page;
 use serde_json::Value;
 
+use crate::editable::{Program, editors};
+
 /// The arguments of `cargo build` for the one build of the library that all commands share. Further targets may follow,
 /// but no `-p`.
 pub const LIBRARY: [&str; 2] = ["--example", "library_for_snippets"];
@@ -87,12 +89,15 @@ impl Externs {
     }
 }
 
-/// Returns whether a snippet of any page names the crate `notebook`.
+/// Returns whether a snippet or a program of any page names the crate `notebook`.
 fn uses_notebook(project: &Project) -> bool {
     Page::all(project).unwrap_or_default().iter().any(|page| {
         let whole = page.with_includes(project);
         let names_it = |text: &str| text.contains("notebook::");
+        let mut editors = editors(&whole).into_iter().filter_map(|it| it.editor.ok());
+        let is_in = |program: Program| program.files.iter().any(|file| names_it(&file.text));
         names_it(whole.text()) && crate::snippets_of(&whole).iter().any(|it| names_it(&it.code))
+            || editors.any(|it| Program::read(project, &it.main, None, &|_| ()).is_ok_and(is_in))
     })
 }
 

@@ -2,7 +2,9 @@
 //! them to the Playground.
 
 pub mod bundle;
+mod deadline;
 mod doctests;
+pub mod editable;
 pub mod externs;
 pub mod playground;
 mod program;

@@ -7,14 +7,14 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, Result};
+use front::course::is_of_the_course;
 use front::project::Project;
-use notes::document::Fence;
 use notes::problem::Problem;
 
-use crate::bundle::tokens::tokens_of_piece;
+use crate::bundle::tokens::{Token, tokens_of_piece};
 use crate::externs::{Dependency, Externs};
-use crate::program::{edition, for_playground, has_only_tests, unhidden};
-use crate::run_buttons::{Buttons, Sent, has_button};
+use crate::program::{edition, for_playground, has_only_tests};
+use crate::run_buttons::{Buttons, Runnable, Sent};
 
 /// The word after the fence of a snippet that the Playground cannot run.
 pub(crate) const LOCAL_ONLY: &str = ",local-only";
@@ -31,35 +31,33 @@ pub(crate) fn verdicts(project: &Project) -> Verdicts {
     serde_json::from_slice(&fs::read(file(project)).unwrap_or_default()).unwrap_or_default()
 }
 
-/// Judges the blocks with a Run button, each given with the name of its page. Returns the number of those that can run,
+/// Judges programs, each given with the name of its page. Returns the number of those that can run,
 /// and what keeps the others from it. Compiles nothing for a snippet that is recorded, or has compiled before.
-pub fn judge(project: &Project, blocks: &[(&str, Fence)]) -> Result<(usize, Vec<Problem>)> {
+pub fn judge(project: &Project, programs: &[(&str, Runnable)]) -> Result<(usize, Vec<Problem>)> {
     let (buttons, old, mut new) = (Buttons::new(project), verdicts(project), Verdicts::new());
     let mut judge = Judge { project, dependencies: Dependency::all(project)?, externs: None };
     let (mut passed, mut problems) = (0, Vec::new());
     fs::create_dir_all(file(project).with_file_name(""))?;
-    for (page, fence) in blocks {
-        if !has_button(fence)
-            || ["compile_fail", "ignore", "no_run"].iter().any(|it| fence.says(it))
-        {
+    for (page, Runnable { line, info, code, breadth, is_starter }) in programs {
+        // The course's own tests compile the bundles of these.
+        if buttons.is_recorded(page, code) || *is_starter && is_of_the_course(page) {
+            passed += 1;
             continue;
         }
-        let code = unhidden(&fence.code);
-        let Sent { hash, bundle, recorded } = buttons.sent(page, &code)?;
+        let Sent { hash, bundle, .. } = buttons.sent(page, code, *breadth)?;
         let verdict = match (bundle, old.get(&hash).filter(|words| *words != LOCAL_ONLY)) {
-            _ if recorded.is_some() => Ok(String::new()),
             (Err(why), _) => Err(why),
-            (Ok(bundle), _) if !bundle.is_empty() && edition(&fence.info) != "2024" => {
+            (Ok(bundle), _) if !bundle.is_empty() && edition(info) != "2024" => {
                 Err("there, `distsys` needs the edition 2024".to_owned())
             }
             (_, Some(words)) => Ok(words.clone()),
-            (Ok(bundle), None) => judge.verdict(&code, &bundle)?,
+            (Ok(bundle), None) => judge.verdict(code, &bundle)?,
         };
         match &verdict {
             Ok(_) => passed += 1,
             Err(why) => problems.push(Problem::at(
                 page,
-                fence.line,
+                *line,
                 format!(
                     "on a published page, this snippet cannot run on the Rust Playground: {why}"
                 ),
@@ -86,9 +84,8 @@ impl Judge<'_> {
         for Dependency { name, is_published, .. } in
             self.dependencies.iter().filter(|it| it.name != "rand")
         {
-            let is_path = own.windows(3).any(|it| it[0].is(name) && it[1].is(":") && it[2].is(":"));
-            // The names in a bundle may be abbreviated, and then occur only in a list.
-            if is_path || bundled.iter().any(|it| it.is(name)) {
+            let is_path = |it: &[Token<'_>]| it[0].is(name) && it[1].is(":") && it[2].is(":");
+            if own.windows(3).chain(bundled.windows(3)).any(is_path) {
                 if !is_published {
                     return Ok(Err(format!("it lacks the crate `{name}`")));
                 }

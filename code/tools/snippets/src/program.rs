@@ -1,5 +1,7 @@
 //! From the text of a snippet to a program, by rustdoc's rules.
 
+use std::collections::BTreeSet;
+
 use crate::bundle::tokens::{Token, tokens, tokens_of_piece};
 
 /// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space, and two
@@ -52,9 +54,7 @@ pub(crate) fn without_statements(code: &str) -> String {
         tokens.get(at).is_some_and(|it| words.split(' ').any(|word| it.is(word)))
     };
     let after = |at: usize| tokens[at].close.max(at) + 1;
-    let offset = |at: usize| {
-        tokens.get(at).map_or(code.len(), |it| it.text.as_ptr().addr() - code.as_ptr().addr())
-    };
+    let offset = |at: usize| tokens.get(at).map_or(code.len(), |it| it.offset_in(code));
     let mut at = 0;
     while at < tokens.len() && !has_main(code) {
         let start = at;
@@ -82,14 +82,23 @@ pub(crate) fn without_statements(code: &str) -> String {
 
 /// Returns the program that `run.js` sends to the Playground.
 pub(crate) fn for_playground(code: &str, bundle: &str) -> String {
-    let code = code
-        .replace("extern crate distsys;", "use {};")
-        .replace("use distsys::", "use crate::distsys::");
+    let mut code = code.replace("extern crate distsys;", "use {};");
+    // `distsys` is a module there, so each module of the snippet must import it.
+    for end in ends_of_modules(&code).into_iter().rev().filter(|_| !bundle.is_empty()) {
+        code.insert_str(end, "#[allow(unused)] use crate::distsys; ");
+    }
     if has_main(&code) || has_only_tests(&code) {
         return format!("{code}\n{bundle}");
     }
     let result = if ends_with_result(&code) { "-> Result<(), impl std::fmt::Debug>" } else { "" };
     format!("fn main() {result} {{ {code}\n}}\n{bundle}")
+}
+
+/// Returns the offsets of the braces that close the modules in some code.
+fn ends_of_modules(code: &str) -> BTreeSet<usize> {
+    let tokens = tokens(code).unwrap_or_default();
+    let modules = tokens.windows(3).filter(|it| it[0].is("mod") && it[2].is("{"));
+    modules.map(|it| tokens[it[2].close].offset_in(code)).collect()
 }
 
 #[cfg(test)]

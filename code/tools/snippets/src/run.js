@@ -29,7 +29,7 @@
     const page = /** @type {Window & { notebook?: Notebook, playground_text?: (block: Element) => string, ace?: Ace }} */ (window);
     const notebook = (page.notebook ??= {});
     if (notebook.runs) return;
-    notebook.runs = true;
+    Object.assign(notebook, { runs: true, evaluate, masked });
 
     const PLAYGROUND = "https://play.rust-lang.org";
     /** The timeout for the Playground, which gives up after 10 s but may add delays before and after. */
@@ -40,6 +40,7 @@
     const MOST = 1_000_000;
     const ADVICE = "`cargo book serve` runs snippets on your own machine.";
     const LOCAL_ONLY = "The Rust Playground cannot run the snippet above.";
+    const SLOW = "The snippet above is large, so the Rust Playground may give up on it after an edit.";
     const RECORDED = "This output was recorded.";
     const EDIT = "Edit the snippet, and Run has the Rust Playground compile it.";
     const send = window.fetch.bind(window);
@@ -57,9 +58,11 @@
         const say = (/** @type {Element} */ code, /** @type {string} */ text) => {
             const note = Object.assign(document.createElement("p"), { className: "quiet-note", textContent: text });
             note.append(" It runs under ", Object.assign(document.createElement("code"), { textContent: "cargo book serve" }), ".");
-            code.closest(".playground")?.after(note);
+            const block = code.closest(".playground");
+            (block?.nextElementSibling?.matches(".recorded") ? block.nextElementSibling : block)?.after(note);
         };
-        document.querySelectorAll("code.local-only:not([class*=' recorded-'], .no_run)").forEach((code) => say(code, LOCAL_ONLY));
+        document.querySelectorAll("code.local-only:not([class*=' recorded-']:not(.editable), .no_run)").forEach((code) => say(code, LOCAL_ONLY));
+        document.querySelectorAll("code.slow:not(.local-only)").forEach((code) => say(code, SLOW));
         const others = document.querySelectorAll("code[class*=' needs-']");
         if (others.length === 0) return;
         /** @type {{ crates?: { id: string }[] }} */
@@ -152,17 +155,25 @@
         const code = tests ? text : withMain(text);
         // mdBook adds the book's edition to a block that names none.
         const edition = /\bedition(\d+)/.exec(block.querySelector("code")?.className ?? "")?.[1] ?? "2024";
+        return evaluate({ code, tests, edition }, block.querySelector("code")?.className ?? "");
+    }
+
+    /**
+     * Compiles and runs a program, and returns its output. The editors in src/edit call this, too.
+     * @param {{ code: string, tests: boolean, edition: string }} program
+     * @param {string | null} words the classes that describe its part of the crate; `null` to send it as it is
+     */
+    async function evaluate({ code, tests, edition }, words) {
         if (notebook.token) {
             const lost = "The notebook's server does not answer: is `cargo book serve` still running?";
             const headers = { "X-Notebook-Token": notebook.token };
             return post("/evaluate.json", headers, { code, tests, edition }, LIMIT_OF_SERVER, lost);
         }
         if (!navigator.onLine) return `You are offline. ${ADVICE}`;
-        if (isLocalOnly(block)) return `${LOCAL_ONLY} ${ADVICE}`;
+        if (words?.includes("local-only")) return `${LOCAL_ONLY} ${ADVICE}`;
         let bundle = "";
-        const name = /\blibrary-(\w+)/.exec(block.querySelector("code")?.className ?? "")?.[1];
-        // In a snippet that has no part of the crate, its name may stand in a comment or a string.
-        if (/\bdistsys\b/.test(name ? code : code.replace(/"(?:\\.|[^"\\])*"|\/\/.*/g, ""))) {
+        if (words !== null && /\bdistsys\b/.test(masked(code))) {
+            const name = /\blibrary-(\w+)/.exec(words)?.[1];
             if (edition !== "2024") return `On the Rust Playground, \`distsys\` needs the edition 2024. ${ADVICE}`;
             if (!name) return `This snippet was published without \`distsys\`. ${ADVICE}`;
             bundle = await load(name);
@@ -172,49 +183,32 @@
         // Appended, so that the snippet's own lines keep their numbers.
         const whole = bundle ? `${withModule(code)}\n${bundle}` : code;
         if (new Blob([whole]).size > MOST) return `This snippet is too long for the Rust Playground. ${ADVICE}`;
-        const url = `${PLAYGROUND}/evaluate.json`;
-        const said = spelledOut(await post(url, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost), whole);
-        // The panic is that of `LEFT_OUT` in `bundle/write.rs`.
-        const lacks = bundle && /error\[E0(425|432|433|599)\]|`distsys` was sent to the Playground without/.test(said);
-        const note = `Only what the printed snippet uses of \`distsys\` is sent to the Playground. ${ADVICE}`;
+        const said = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
+        const lacks = bundle && /error\[E0432\]|could not find `\w+` in `|not found in `|`[^`]*(Ser|Deser)ialize.*not satisfied/.test(said);
+        const note = `If that is in \`distsys\`: the Playground gets only the part that the published code uses. ${ADVICE}`;
         return lacks ? `${said}\n${note}` : said;
     }
 
-    /**
-     * Spells out the abbreviations (`bundle/abbreviate.rs`) in the lines that the compiler quotes from the crate, and
-     * removes all mention of the macro that expands them.
-     * @param {string} said
-     * @param {string} program
-     */
-    function spelledOut(said, program) {
-        const lines = program.split("\n");
-        const first = lines.findLastIndex((line) => line.startsWith("macro_rules! words{")) + 1;
-        const last = lines.findLastIndex((line) => line.startsWith("words!{")) + 1;
-        if (!first || !last || !/^ *-{2}> /m.test(said)) return said;
-        const words = lines[last - 1].slice("words!{".length, -1).split(" ");
-        const meanings = new Map(lines[first - 1].match(/\$\w+/g)?.map((short, i) => [short, words[i]]));
-        let number = 0;
-        /** The parts of the last quoted line. @type {{ at: number, text: string }[]} */
-        let parts = [];
-        const spell = (/** @type {string} */ line) => {
-            const quote = /^ *(\d+) \|/.exec(line);
-            if (quote || !/^ *\| /.test(line)) number = Number(quote?.[1] ?? 0);
-            if (number === last || /^ *= note: this \w+ originates in .*`words`/.test(line)) return [];
-            if (number <= first || number > last) return [line];
-            if (!quote) {
-                // The marks below a quoted line grow with the words above them.
-                const stretch = (/** @type {string} */ mark = "", length = 1) => mark.padEnd(length, mark.replace("|", " "));
-                return [line.replace(/^[ |^-]*/, (marks) => parts.map(({ at, text }) => stretch(marks[at], text.length)).join(""))];
-            }
-            parts = [];
-            for (const { 0: part, index: at } of line.matchAll(/\$[a-zA-Z]+|./gu)) {
-                const [before, text] = [parts.at(-1), meanings.get(part) ?? part];
-                if (before && text !== part && /\w$/.test(before.text) && /^\w/.test(text)) before.text += " ";
-                parts.push({ at, text });
-            }
-            return [parts.map(({ text }) => text).join("")];
-        };
-        return said.split("\n").flatMap(spell).join("\n");
+    /** Returns code with blanks in the place of its comments, strings and characters. @param {string} code */
+    function masked(code) {
+        const literal = /\/\/.*|\/\*|\b[bc]?r(#*)"[^]*?"\1|"(?:\\[^]|[^"\\])*"|'(?:\\.[^'\n]*|[^'\\\n])'/gu;
+        let result = "";
+        for (let match; (match = literal.exec(code)); ) {
+            if (match[0] === "/*") literal.lastIndex = endOfComment(code, match.index);
+            if (literal.lastIndex === 0) break;
+            result += code.slice(result.length, match.index) + code.slice(match.index, literal.lastIndex).replace(/[^\n]/g, " ");
+        }
+        return result + code.slice(result.length);
+    }
+
+    /** Returns the end of a comment, which may contain others; 0 if it has none. @param {string} code @param {number} start */
+    function endOfComment(code, start) {
+        let depth = 0;
+        for (const { 0: mark, index } of code.slice(start).matchAll(/\/\*|\*\//g)) {
+            depth += mark === "/*" ? 1 : -1;
+            if (depth === 0) return start + index + 2;
+        }
+        return 0;
     }
 
     /** Loads a part of the crate as a script, because a page opened from disk cannot use `fetch`. @param {string} name @returns {Promise<string>} */
@@ -277,7 +271,13 @@
     /** Adapts code to a `distsys` that is a module instead of a crate, as `program.rs` does. @param {string} code */
     function withModule(code) {
         const plain = code.replaceAll("extern crate distsys;", "use {};");
-        return /\bmod\s/.test(code) ? plain.replaceAll("use distsys::", "use crate::distsys::") : plain;
+        const [opensModule, parts] = [[], []];
+        let copied = 0;
+        for (const { 0: brace, index } of masked(plain).matchAll(/\bmod\s+[^\s;{]+\s*\{|[{}]/g)) {
+            if (brace !== "}") opensModule.push(brace !== "{");
+            else if (opensModule.pop()) parts.push(plain.slice(copied, (copied = index)));
+        }
+        return [...parts, plain.slice(copied)].join("#[allow(unused)] use crate::distsys; ");
     }
 
     /** Returns whether the code has tests but no `main`. @param {string} code */

@@ -4,6 +4,8 @@
 //! The files are named by their contents, so equal ones are stored once and a page never loads an old one.
 
 use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use anyhow::{Result, anyhow};
 use front::course::is_of_the_course;
@@ -12,7 +14,8 @@ use notes::document::{Document, Edits, Fence};
 use notes::hash::sha256;
 use serde_json::json;
 
-use crate::bundle::{Collections, Library, Sources};
+use crate::bundle::{Bundle, Library, Sources};
+use crate::editable::{self, Placed};
 use crate::playground::{self, LOCAL_ONLY, Verdicts};
 use crate::program::{ends_with_result, has_only_tests, unhidden};
 use crate::recorded::{self, Recordings, hash_of};
@@ -25,9 +28,27 @@ const SCRIPT: &str = include_str!("run.js");
 /// Keeps the reader's edits of snippets.
 const EDITS: &str = include_str!("edits.js");
 
-/// The maximum size in bytes of a snippet with its part of the crate. The Rust Playground has only 10 s to compile and
-/// run it.
-pub const MOST: usize = 100_000;
+/// Opens the editors of `{{#edit}}`.
+const OPEN: &str = include_str!("editable/open.js");
+
+/// The greatest number of bytes of the library that a program may reach. The Playground has 10 s and 512 MB to compile
+/// and run it, and above this size it has no chance.
+pub const MOST: usize = 260_000;
+
+/// Whole modules are sent while the bundle stays below this many bytes.
+const MOST_WITH_MODULES: usize = 200_000;
+
+/// How much a bundle has beyond what its program reaches.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Breadth {
+    /// Every public function of the types that the program uses.
+    Types,
+    /// Also the rest of the modules that it uses, if they fit.
+    Modules,
+}
+
+/// The lines of each file that only hidden solutions show.
+pub type Secrets = BTreeMap<PathBuf, BTreeSet<usize>>;
 
 /// The data of one snippet's button.
 #[derive(Default)]
@@ -51,8 +72,9 @@ pub(crate) struct Sent {
 /// A generator of buttons. It reads each of its files when a snippet first needs it.
 pub struct Buttons<'a> {
     project: &'a Project,
-    /// The library with each kind of [`Collections`].
-    libraries: [OnceCell<Result<Library<'static, 'static>>>; 2],
+    secrets: Secrets,
+    secrets_hash: String,
+    library: OnceCell<Result<Library<'static, 'static>>>,
     recordings: OnceCell<Result<Recordings>>,
     verdicts: OnceCell<Verdicts>,
 }
@@ -60,8 +82,23 @@ pub struct Buttons<'a> {
 impl<'a> Buttons<'a> {
     /// Creates a generator that has read nothing yet.
     pub fn new(project: &'a Project) -> Self {
-        let (libraries, recordings, verdicts) = Default::default();
-        Self { project, libraries, recordings, verdicts }
+        let (secrets, secrets_hash, library, recordings, verdicts) = Default::default();
+        Self { project, secrets, secrets_hash, library, recordings, verdicts }
+    }
+
+    /// Keeps these lines out of all bundles. A snippet that needs one of them cannot run on the Playground.
+    pub fn withholding(self, secrets: Secrets) -> Self {
+        Self { secrets_hash: sha256(format!("{secrets:?}"), 16), secrets, ..self }
+    }
+
+    /// Returns a text that changes with the lines that are withheld.
+    pub fn secrets_hash(&self) -> &str {
+        &self.secrets_hash
+    }
+
+    /// Returns whether lines of the file with this name are withheld.
+    pub(crate) fn is_secret(&self, file: &str) -> bool {
+        self.secrets.contains_key(&self.project.root().join(file))
     }
 
     /// Returns whether the button of a snippet depends on the library's sources.
@@ -70,8 +107,8 @@ impl<'a> Buttons<'a> {
     }
 
     /// Returns the button of a snippet, as it is compiled, on the page with this name.
-    pub fn of(&self, page: &str, code: &str) -> Result<Button> {
-        let Sent { hash, bundle, recorded } = self.sent(page, code)?;
+    pub fn of(&self, page: &str, code: &str, breadth: Breadth) -> Result<Button> {
+        let Sent { hash, bundle, recorded } = self.sent(page, code, breadth)?;
         let verdict = self.verdicts.get_or_init(|| playground::verdicts(self.project)).get(&hash);
         let mut button =
             Button { words: verdict.cloned().unwrap_or_default(), ..Button::default() };
@@ -99,43 +136,122 @@ impl<'a> Buttons<'a> {
         Ok(button)
     }
 
-    /// Bundles a snippet. Only one with a recording gets the short collections: neither it nor the code that it reaches
-    /// has been edited, so it is known to compile with them.
-    pub(crate) fn sent(&self, page: &str, code: &str) -> Result<Sent> {
-        if is_of_the_course(page) {
-            let recordings = self.recordings.get_or_init(|| recorded::read(self.project));
-            let recordings = recordings.as_ref().map_err(|error| anyhow!("{error:#}"))?;
-            let short = self.bundled(code, Collections::Short);
-            if let Some(recording) = recordings.get(&short.hash) {
-                return Ok(Sent { recorded: Some(recording.output.clone()), ..short });
-            }
-        }
-        Ok(self.bundled(code, Collections::Standard))
+    /// Returns the hash of a program and of all code that it reaches.
+    pub(crate) fn hash(&self, code: &str) -> String {
+        let reached = self.reached(code).ok().flatten();
+        hash_of(code, &reached.map(|it| it.text()).unwrap_or_default())
     }
 
-    fn bundled(&self, code: &str, collections: Collections) -> Sent {
+    /// Returns whether a program of the course has run with exactly the code that it reaches now.
+    pub fn is_recorded(&self, page: &str, code: &str) -> bool {
+        self.recording(page, &self.hash(code)).is_ok_and(|it| it.is_some())
+    }
+
+    fn recording(&self, page: &str, hash: &str) -> Result<Option<String>> {
+        if !is_of_the_course(page) {
+            return Ok(None);
+        }
+        let recordings = self.recordings.get_or_init(|| recorded::read(self.project));
+        let recordings = recordings.as_ref().map_err(|error| anyhow!("{error:#}"))?;
+        Ok(recordings.get(hash).map(|it| it.output.clone()))
+    }
+
+    /// Bundles a program.
+    pub(crate) fn sent(&self, page: &str, code: &str, breadth: Breadth) -> Result<Sent> {
+        let reached = self.reached(code);
+        let text = reached.iter().flatten().next().map(Bundle::text).unwrap_or_default();
+        let bundle = match reached {
+            Ok(Some(_)) if text.len() > MOST => {
+                let [size, most] = [text.len(), MOST].map(|bytes| bytes.div_ceil(1000));
+                Err(format!(
+                    "it needs {size} kB of `distsys`, and only {most} kB compile there in time"
+                ))
+            }
+            Ok(Some(reached)) => self.widened(&reached, code, breadth),
+            Ok(None) => Ok(String::new()),
+            Err(why) => Err(why),
+        };
+        let hash = hash_of(code, &text);
+        Ok(Sent { recorded: self.recording(page, &hash)?, hash, bundle })
+    }
+
+    /// Returns what a program reaches of the library, if it uses it.
+    fn reached(&self, code: &str) -> Result<Option<Bundle<'_, 'static, 'static>>, String> {
         let read = || {
             // The library borrows both for the rest of the build, with which the process ends.
-            let sources = Box::leak(Box::new(Sources::read(&self.project.code(), collections)?));
+            let sources = Box::leak(Box::new(Sources::read(&self.project.code())?));
             Ok(Library::new(Box::leak(Box::new(sources.tree()?))))
         };
-        let library = &self.libraries[collections as usize];
-        let mut bundle = match Self::needs_library(code).then(|| library.get_or_init(read)) {
+        match Self::needs_library(code).then(|| self.library.get_or_init(read)) {
             // Code that is not Rust goes to the compiler alone, which says what is wrong with it.
-            Some(Ok(library)) => Ok(library.bundle(code).unwrap_or_default()),
+            Some(Ok(library)) => Ok(library.bundle(code).ok()),
             Some(Err(error)) => Err(format!("`distsys` cannot be sent with it: {error:#}")),
-            None => Ok(String::new()),
-        };
-        let text = bundle.as_deref().unwrap_or_default();
-        let (hash, size) = (hash_of(code, text), code.len() + text.len());
-        if size > MOST && !text.is_empty() {
-            let [size, most] = [size, MOST].map(|bytes| bytes.div_ceil(1000));
-            bundle = Err(format!(
-                "it needs {size} kB of `distsys`, and only {most} kB compile there in time"
-            ));
+            None => Ok(None),
         }
-        Sent { hash, bundle, recorded: None }
     }
+
+    /// Returns the widest bundle that fits and gives no solution away.
+    fn widened(
+        &self,
+        reached: &Bundle<'_, '_, '_>,
+        code: &str,
+        breadth: Breadth,
+    ) -> Result<String, String> {
+        let public =
+            |bundle: &Bundle<'_, '_, '_>| (!bundle.has_any(&self.secrets)).then(|| bundle.text());
+        let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules_of(code));
+        (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
+            .or_else(|| public(&reached.clone().with_types_of(code)))
+            .or_else(|| public(reached))
+            .ok_or_else(|| "it needs the code of a hidden solution".to_owned())
+    }
+}
+
+/// A program that readers can run.
+pub struct Runnable {
+    /// The line of the page at which it stands.
+    pub line: usize,
+    /// The words after the fence of a snippet.
+    pub info: String,
+    /// The code as it is compiled.
+    pub code: String,
+    /// The breadth of its bundle.
+    pub breadth: Breadth,
+    /// Whether the reader has to complete it, so that it fails as it stands.
+    pub is_starter: bool,
+}
+
+/// Returns the snippets with a Run button that are meant to compile, and the programs of `{{#edit}}`.
+pub fn programs(project: &Project, page: &Document) -> Vec<Runnable> {
+    let (mut all, line) = (Vec::new(), |at| page.origin(at).line_of_page);
+    for fence in runnable(page) {
+        if !["compile_fail", "ignore", "no_run"].iter().any(|it| fence.says(it)) {
+            let (line, code) = (line(fence.bytes.start), unhidden(&fence.code));
+            all.push(Runnable {
+                line,
+                info: fence.info,
+                code,
+                breadth: Breadth::Modules,
+                is_starter: false,
+            });
+        }
+    }
+    for Placed { bytes, editor } in editable::editors(page) {
+        if let Ok(editor) = editor
+            && let Ok(program) = editor.program(project, false, &|_| ())
+        {
+            let (line, code, is_starter) =
+                (line(bytes.start), program.joined(), editor.starter.is_some());
+            all.push(Runnable {
+                line,
+                info: String::new(),
+                code,
+                breadth: Breadth::Types,
+                is_starter,
+            });
+        }
+    }
+    all
 }
 
 /// Returns the blocks of a page that readers can run.
@@ -149,7 +265,8 @@ pub fn runnable(page: &Document) -> Vec<Fence> {
 pub fn edits(page: &Document, button: &mut dyn FnMut(&str) -> Result<Button>) -> Result<Edits> {
     let (fences, mut edits, mut outputs) =
         (runnable(page), Edits::default(), serde_json::Map::new());
-    if fences.is_empty() {
+    let open = if page.directives(editable::DIRECTIVE).is_empty() { "" } else { OPEN };
+    if fences.is_empty() && open.is_empty() {
         return Ok(edits);
     }
     for fence in fences {
@@ -167,7 +284,7 @@ pub fn edits(page: &Document, button: &mut dyn FnMut(&str) -> Result<Button>) ->
     let outputs = json!(outputs).to_string().replace('<', "\\u003c");
     let recorded =
         format!("Object.assign((window.notebook ??= {{}}).recorded ??= {{}}, {outputs});");
-    let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}</script>\n");
+    let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}{open}</script>\n");
     if page.ends_in_code() {
         edits.insert(0, script + "\n");
     } else {
@@ -203,7 +320,9 @@ mod tests {
 
     fn with_buttons(buttons: &Buttons<'_>, page: &str) -> String {
         let page = Document::of(page);
-        page.edited(&edits(&page, &mut |code| buttons.of(PAGE, code)).unwrap()).text().to_owned()
+        page.edited(&edits(&page, &mut |code| buttons.of(PAGE, code, Breadth::Modules)).unwrap())
+            .text()
+            .to_owned()
     }
 
     fn has_buttons(page: &str) -> bool {
@@ -253,7 +372,11 @@ mod tests {
             &buttons,
             &format!("{snippet}\n{snippet}\n```rust\nfn main() {{}}\n```\n"),
         );
-        let (name, text) = buttons.of(PAGE, "use distsys::link::Fifo;\n").unwrap().bundle.unwrap();
+        let (name, text) = buttons
+            .of(PAGE, "use distsys::link::Fifo;\n", Breadth::Modules)
+            .unwrap()
+            .bundle
+            .unwrap();
         let class = format!("```rust,library-{}\n", name.strip_suffix(".js").unwrap());
         assert_eq!(page.matches(&class).count(), 2, "{page}");
         assert!(text.contains("mod distsys") && !page.contains("mod distsys"), "{page}");

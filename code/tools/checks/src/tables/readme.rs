@@ -1,10 +1,13 @@
 //! The generated blocks that only README has, because they refer to files in `code/`.
 
 use std::fmt::Write as _;
+use std::path::PathBuf;
 
 use front::course::{Course, Exercise, Section};
 use front::project::Project;
+use notes::page::Page;
 use pages::steps::tables::{cell, link};
+use snippets::editable::{Program, editors};
 
 /// The output of `cargo book exercise 4`. A test compares this file with the program's.
 const OUTPUT: &str = "code/tests/golden/ex04.txt";
@@ -29,17 +32,36 @@ fn programs(project: &Project, course: &Course) -> String {
         let chapter = chapter.map(|it| it.number.to_string()).unwrap_or_default();
         let section = format!("section {}", course.section_of(page).map_or("", Section::label));
         let explanation = link(&section, "src/", page, &format!("exercise-{number}"));
-        let code = exercise.program(project).map_or_else(String::new, |path| {
-            format!(
-                "[{}]({})",
-                path.file_name().unwrap_or_default().display(),
-                project.name_of(&path)
-            )
-        });
+        let code = answer(project, exercise).or_else(|| exercise.program(project)).map_or_else(
+            String::new,
+            |path| {
+                format!(
+                    "[{}]({})",
+                    path.file_name().unwrap_or_default().display(),
+                    project.name_of(&path)
+                )
+            },
+        );
         let _ =
             writeln!(table, "| {number} | {chapter} | {} | {explanation} | {code} |", cell(title));
     }
     table
+}
+
+/// Returns the file that answers an exercise: its program in `examples/answers`, or else the algorithm that the reader is
+/// asked to write.
+fn answer(project: &Project, exercise: &Exercise) -> Option<PathBuf> {
+    let program =
+        project.code().join("examples/answers").join(exercise.program(project)?.file_name()?);
+    if program.is_file() {
+        return Some(program);
+    }
+    let page = Page::read(project, &project.src().join(&exercise.page)).ok()?.document();
+    let later =
+        editors(&page).into_iter().filter(|it| page.line_at(it.bytes.start) > exercise.line);
+    let editor = later.filter_map(|it| it.editor.ok()).find(|it| it.starter.is_some())?;
+    let program = Program::read(project, &editor.main, None, &|_| ()).ok()?;
+    Some(project.root().join(&program.files.get(1)?.path))
 }
 
 /// Returns the summary of the run and its guarantees, as a block of code.

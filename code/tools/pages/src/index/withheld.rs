@@ -14,6 +14,8 @@ use front::project::{Project, clean};
 use notes::document::Document;
 use notes::include::{Expanded, Line};
 use notes::problem::Problem;
+use snippets::editable::{self, Placed, Program};
+use snippets::run_buttons::Secrets;
 
 use crate::cache::kept;
 use crate::paths::published;
@@ -51,14 +53,12 @@ pub struct Withheld {
     pages: BTreeSet<String>,
     /// The lines of the owner's pages that are in their own solutions.
     cut: BTreeSet<(String, usize)>,
-    /// The files of the library that solutions on the owner's pages include.
-    modules: BTreeSet<String>,
     /// The published folds that may be solutions: the page, and the title with its place.
     pub(crate) folds: Vec<(String, Problem)>,
 }
 
 kept!(Uses { lines, seen, linked, places });
-kept!(Withheld { secret, public, pages, cut, modules, folds });
+kept!(Withheld { secret, public, pages, cut, folds });
 
 impl Withheld {
     /// Returns the things that one page uses.
@@ -67,6 +67,7 @@ impl Withheld {
         withheld.pages.insert(page.into());
         withheld.folds.extend(solutions.other_folds().into_iter().map(|it| (page.into(), it)));
         withheld.add_lines(vault, solutions);
+        withheld.add_programs(vault, solutions);
         withheld.add_links(solutions)?;
         Ok(withheld)
     }
@@ -79,7 +80,6 @@ impl Withheld {
             all.public.extend(&page.public);
             all.pages.extend(page.pages.iter().cloned());
             all.cut.extend(page.cut.iter().cloned());
-            all.modules.extend(page.modules.iter().cloned());
             all.folds.extend(page.folds.iter().cloned());
         }
         all.secret.linked.extend(copies::find(vault));
@@ -119,15 +119,32 @@ impl Withheld {
         }
     }
 
+    /// Withholds the files of programs in solutions, and those that starters replace. mdBook would copy them if they
+    /// are among the pages.
+    fn add_programs(
+        &mut self,
+        vault: &Vault<'_>,
+        Solutions { shown: page, folds, .. }: &Solutions,
+    ) {
+        let (parts, project) = (Parts::of(page, folds.clone()), vault.cache.project());
+        for Placed { bytes, editor } in editable::editors(page) {
+            let Ok(editor) = editor else { continue };
+            if parts.is_secret(bytes.start) || editor.starter.is_some() {
+                let opened = |file: &str| vault.cache.depend_on(&[file]);
+                let files = Program::read(project, &editor.main, None, &opened)
+                    .into_iter()
+                    .flat_map(|it| it.files);
+                self.secret.linked.extend(files.map(|file| file.path).chain(editor.starter));
+            }
+        }
+    }
+
     fn add_line(&mut self, page: &Document, line: &Line, is_secret: bool, in_comment: bool) {
         let place = (line.file.clone(), line.number);
         let is_own_secret = is_secret && !is_of_the_course(page.name());
         if line.file == page.name() {
             self.cut.extend(is_own_secret.then_some(place));
             return;
-        }
-        if is_own_secret && line.file.starts_with("code/src/") {
-            self.modules.insert(line.file.clone());
         }
         let uses = self.uses(is_secret);
         if !line.is_hidden && !in_comment && !line.text.trim().is_empty() {
@@ -172,13 +189,15 @@ impl Withheld {
         self.pages.iter().filter(is_secret).cloned().collect()
     }
 
-    /// Returns the files of the library with lines that only the owner's solutions show. A Run button's bundle has all
-    /// the code that its snippet reaches.
-    pub(crate) fn own_modules(&self) -> Vec<String> {
-        let is_secret = |file: &&String| {
-            self.secret.seen.difference(&self.public.seen).any(|it| it.0 == **file)
-        };
-        self.modules.iter().filter(is_secret).cloned().collect()
+    /// Returns the lines of Rust that only solutions show, which no bundle and no editor may have.
+    pub(crate) fn rust(&self, project: &Project) -> Secrets {
+        let mut secrets = Secrets::new();
+        for (file, line) in self.secret.seen.difference(&self.public.seen) {
+            if file.ends_with(".rs") {
+                secrets.entry(project.root().join(file)).or_default().insert(*line);
+            }
+        }
+        secrets
     }
 
     /// Returns whether a file is a page, or is included outside the solutions.

@@ -75,6 +75,12 @@ pub struct Zoo {
 }
 
 impl Zoo {
+    /// Returns the file that the mutant with this name changes, the text that it replaces, and its own.
+    pub fn patch(&self, name: &str) -> Option<(&'static str, &'static str, &'static str)> {
+        let Patch { mutant, .. } = self.changes.iter().find(|it| it.mutant.name == name)?;
+        Some((mutant.module, mutant.old, mutant.new))
+    }
+
     /// Reads the algorithms.
     pub fn read(project: &Project) -> Result<Self> {
         let modules =

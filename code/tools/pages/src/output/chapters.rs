@@ -20,7 +20,7 @@ use notes::include::warn;
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
-use snippets::snippets_of;
+use snippets::{editable, snippets_of};
 
 use crate::steps::diagrams;
 use crate::steps::runs;
@@ -49,6 +49,7 @@ pub(crate) fn stand_ins(
         }
         if snippets_of(&whole).is_empty()
             && whole.directives("run").is_empty()
+            && whole.directives(editable::DIRECTIVE).is_empty()
             && mistakes(&whole).is_empty()
         {
             return String::new();
@@ -107,7 +108,9 @@ fn report(project: &Project, pages: &[String], crates: &[String], file: &Path) -
 fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Results> {
     let read = |name: &String| Page::read(project, &project.root().join(name));
     let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let failures = snippets::test(project, &pages, crates)?.problems;
+    let mut failures = snippets::test(project, &pages, crates)?.problems;
+    let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
+    failures.extend(editable::test(project, &whole, crates, &|_, _| true)?.problems);
     let result = |(name, page): (&String, &Page)| {
         let mut mistakes = mistakes(&page.with_includes(project));
         mistakes.extend(runs::check(project, slice::from_ref(page)).1);

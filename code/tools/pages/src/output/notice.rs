@@ -22,7 +22,6 @@ pub(crate) fn text(project: &Project, withheld: &Withheld) -> Result<String> {
     let lists = [
         ("folds, which are not marked as solutions or hints", own_folds(withheld)),
         ("pages, to which only solutions link", withheld.linked_pages()),
-        ("files of solutions, as far as a public snippet uses their code", withheld.own_modules()),
         ("files, which git ignores", ignored(project, withheld)),
     ];
     let (mut brief, mut whole) = (String::new(), String::new());

@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 
-use super::arms::ALL;
 use super::impls::{Impl, Interface};
 use super::items::{Id, Kind, Tree};
 use super::names::Search;
@@ -99,9 +98,6 @@ impl<'t, 'a> Graph<'t, 'a> {
             let (tree, item) = (self.tree, &self.tree.items[id]);
             let owner = self.impls.get(&item.home).and_then(|it| it.owner);
             let mut reader = Reader::new(tree, tree.module_of(id), owner);
-            if !tree.is_an_owners(id) {
-                reader = reader.with_arms();
-            }
             match item.kind {
                 Kind::Module | Kind::Use(_) | Kind::Macro => {}
                 _ => reader.read(
@@ -109,27 +105,8 @@ impl<'t, 'a> Graph<'t, 'a> {
                     item.tokens.start..item.brace.unwrap_or(item.tokens.end),
                 ),
             }
-            let mut needs = reader.needs();
-            needs.of_type.extend(self.made_by(id, &needs));
-            needs
+            reader.needs()
         })
-    }
-
-    /// Returns the variants that an item constructs without naming them: a macro may construct any variant of the types
-    /// passed to it, and a derived `default` constructs one.
-    fn made_by(&self, id: Id, needs: &Needs<'a>) -> Vec<(Option<Id>, &'a str)> {
-        match self.tree.items[id].kind {
-            Kind::Call => needs.items.iter().map(|id| (Some(*id), ALL)).collect(),
-            Kind::Type => {
-                let marked = self
-                    .tree
-                    .tokens_of(id)
-                    .windows(4)
-                    .filter(|it| it[0].is("[") && it[1].is("default"));
-                marked.map(|it| (Some(id), it[3].text)).collect()
-            }
-            _ => Vec::new(),
-        }
     }
 
     /// Replaces the words of a snippet by the same words of the sources, which live longer.
@@ -140,11 +117,8 @@ impl<'t, 'a> Graph<'t, 'a> {
         };
         let functions = needs.functions.into_iter().filter_map(own).collect();
         let of_type = needs.of_type.into_iter();
-        let of_type = of_type.filter_map(|(id, name)| Some((id, own(name)?)));
-        // The snippet may be edited, and then make other variants of the types that it names.
-        let types = needs.items.iter().map(|id| (Some(*id), ALL));
-        let of_type = types.chain(of_type).collect();
-        Needs { items: needs.items, functions, of_type, arms: Vec::new() }
+        let of_type = of_type.filter_map(|(id, name)| Some((id, own(name)?))).collect();
+        Needs { items: needs.items, functions, of_type }
     }
 
     /// Returns the traits whose functions can be called in a module.
@@ -153,7 +127,7 @@ impl<'t, 'a> Graph<'t, 'a> {
             let tree = self.tree;
             let mut traits = Vec::new();
             for &id in &tree.items[module].parts {
-                let is_local = !tree.is_short && tree.items[id].kind == Kind::Trait;
+                let is_local = tree.items[id].kind == Kind::Trait;
                 if !is_local && !matches!(tree.items[id].kind, Kind::Use(_)) {
                     continue;
                 }

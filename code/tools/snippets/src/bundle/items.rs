@@ -8,7 +8,6 @@ use std::slice;
 
 use anyhow::{Context, Result};
 
-use super::COLLECTIONS;
 use super::tokens::{Kind as Sort, Token, tokens};
 
 /// The index of an item.
@@ -74,8 +73,8 @@ pub struct Tree<'a> {
     /// Cache: the items that each `use` brings in.
     pub(super) targets: Vec<OnceCell<Vec<Id>>>,
     texts: &'a BTreeMap<PathBuf, String>,
-    /// Whether the bundle's own collections replace those of the standard library.
-    pub(super) is_short: bool,
+    /// The path of each file.
+    paths: Vec<&'a Path>,
 }
 
 /// The location from which items are read.
@@ -88,13 +87,9 @@ struct Place<'p> {
 
 impl<'a> Tree<'a> {
     /// Reads the facade, `lib.rs` in `folder`, and the crates below it.
-    pub(super) fn read(
-        folder: &Path,
-        texts: &'a BTreeMap<PathBuf, String>,
-        is_short: bool,
-    ) -> Result<Self> {
-        let (items, files, names, made, crates, found, targets) = Default::default();
-        let mut tree = Tree { items, files, names, made, crates, found, targets, texts, is_short };
+    pub(super) fn read(folder: &Path, texts: &'a BTreeMap<PathBuf, String>) -> Result<Self> {
+        let (items, files, names, made, crates, found, targets, paths) = Default::default();
+        let mut tree = Tree { items, files, names, made, crates, found, targets, texts, paths };
         let root = Item {
             kind: Kind::Module,
             name: "distsys",
@@ -114,7 +109,7 @@ impl<'a> Tree<'a> {
             // Skips the crates that the facade names only with features that a bundle lacks.
             let is_named =
                 |item: &Item<'_>| matches!(&item.kind, Kind::Use(path) if path[0] == name);
-            if name == COLLECTIONS.0 || tree.items.iter().any(is_named) {
+            if tree.items.iter().any(is_named) {
                 let id = tree.add(Item { name, ..root.clone() });
                 tree.crates.push(id);
                 tree.read_file(path, id, home)?;
@@ -126,22 +121,16 @@ impl<'a> Tree<'a> {
     }
 
     fn read_file(&mut self, path: &Path, home: Id, folder: &Path) -> Result<()> {
-        let text =
-            self.texts.get(path).with_context(|| format!("{}: no such file", path.display()))?;
-        let mut tokens = tokens(text).with_context(|| path.display().to_string())?;
-        if self.is_short {
-            rename_steps(&mut tokens);
-        }
+        let (path, text) = self
+            .texts
+            .get_key_value(path)
+            .with_context(|| format!("{}: no such file", path.display()))?;
+        let tokens = tokens(text).with_context(|| path.display().to_string())?;
         let (file, all) = (self.files.len(), 0..tokens.len());
         self.files.push(tokens);
+        self.paths.push(path);
         self.items[home].file = file;
         let place = Place { home, file, folder };
-        if self.is_short && self.items[home].name != COLLECTIONS.0 {
-            for name in TRAITS {
-                let kind = Kind::Use(vec![COLLECTIONS.0, name]);
-                self.add(Item { kind, name, ..Head::default().item(&place) });
-            }
-        }
         self.read_items(&place, all)
     }
 
@@ -210,10 +199,7 @@ impl<'a> Tree<'a> {
         let mut leaves = Vec::new();
         let range = head.keyword + 1..head.end - 1;
         read_leaves(&self.files[place.file], range, &mut Vec::new(), &mut leaves);
-        for (mut path, name) in leaves {
-            if self.is_short && path.starts_with(&["std", "collections"]) && is_replaced(name) {
-                path = vec![COLLECTIONS.0, name];
-            }
+        for (path, name) in leaves {
             self.add(Item { kind: Kind::Use(path), name, ..head.item(place) });
         }
     }
@@ -230,6 +216,29 @@ impl<'a> Tree<'a> {
     pub(super) fn tokens_of(&self, id: Id) -> &[Token<'a>] {
         let item = &self.items[id];
         &self.files[item.file][item.tokens.clone()]
+    }
+
+    /// Returns whether other crates may use an item. Unlike `is_public`, this excludes `pub(crate)` and `#[doc(hidden)]`.
+    pub(super) fn is_exported(&self, id: Id) -> bool {
+        let item = &self.items[id];
+        let head = &self.files[item.file][item.start..item.tokens.start];
+        let hides =
+            |pair: &[Token<'_>]| pair[0].is("pub") && pair[1].is("(") || pair[1].is("hidden");
+        item.is_public && !head.windows(2).any(hides)
+    }
+
+    /// Returns the file of an item.
+    pub(super) fn file_of(&self, id: Id) -> &'a Path {
+        self.paths[self.items[id].file]
+    }
+
+    /// Returns the numbers of the lines of an item that is not a module.
+    pub(super) fn lines_of(&self, id: Id) -> Range<usize> {
+        let (text, tokens) = (&self.texts[self.file_of(id)], self.tokens_of(id));
+        let line = |token: Option<&Token<'_>>| {
+            1 + text[..token.map_or(0, |it| it.offset_in(text))].matches('\n').count()
+        };
+        line(tokens.first())..line(tokens.last()) + 1
     }
 
     /// Records the names that each macro call in item position may declare.
@@ -251,48 +260,6 @@ impl<'a> Tree<'a> {
             for name in names {
                 self.made.entry((home, name)).or_insert(id);
             }
-        }
-    }
-}
-
-/// Traits of the bundle's own collections, which each module uses.
-pub(super) const TRAITS: [&str; 3] = ["OneStep", "Short", "Steps"];
-
-/// Iterator methods and their replacements.
-const STEPS: [(&str, &str); 14] = [
-    ("all", "all_"),
-    ("any", "any_"),
-    ("collect", "collect_"),
-    ("count", "count_"),
-    ("filter", "filter_"),
-    ("filter_map", "filter_map_"),
-    ("find", "find_"),
-    ("find_map", "find_map_"),
-    ("fold", "fold_"),
-    ("for_each", "for_each_"),
-    ("max", "max_"),
-    ("min", "min_"),
-    ("position", "position_"),
-    ("retain", "retain_"),
-];
-
-/// Replaces the names of these methods where they are called.
-fn rename_steps(tokens: &mut [Token<'_>]) {
-    for at in 1..tokens.len().saturating_sub(2) {
-        let (next, after) = (tokens[at + 1], tokens[at + 2]);
-        let is_called = tokens[at - 1].is(".") && (next.is("(") || next.is(":") && after.is(":"));
-        let Some((name, new)) = STEPS.iter().find(|(name, _)| is_called && tokens[at].is(name))
-        else {
-            continue;
-        };
-        // Other types have methods of these names, with other arguments.
-        let is_step = match *name {
-            "count" | "max" | "min" => after.is(")"),
-            "find" => after.is("|") && !tokens[at + 3..].iter().take(3).any(|it| it.is("char")),
-            _ => !after.is(")") || *name == "collect",
-        };
-        if is_step {
-            tokens[at].text = new;
         }
     }
 }
@@ -335,11 +302,6 @@ pub(super) fn read_leaves<'a>(
         }
     }
     prefix.truncate(depth);
-}
-
-/// Returns whether the bundle has its own collection of this name.
-fn is_replaced(name: &str) -> bool {
-    ["BTreeMap", "BTreeSet", "VecDeque"].contains(&name)
 }
 
 /// Place of an item whose kind is not yet known.

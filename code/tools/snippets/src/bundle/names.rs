@@ -201,7 +201,7 @@ impl<'a> Tree<'a> {
     /// small are tested only on the course's code.
     pub(super) fn is_an_owners(&self, id: Id) -> bool {
         let is_old = |module| self.is_inside(id, module);
-        !self.is_short && self.crate_of(id) == ROOT && !self.named(ROOT, "old_names").any(is_old)
+        self.crate_of(id) == ROOT && !self.named(ROOT, "old_names").any(is_old)
     }
 
     /// Returns the module that an item is in, or the item itself if it is one.

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use super::arms::{Arm, Variant, alternatives, find, places};
 use super::items::{Id, Kind, ROOT, Tree, attribute, end_of_part, is_gate, read_leaves};
 use super::names::Search;
 use super::tokens::{Kind as Sort, Token};
@@ -15,8 +14,6 @@ pub(super) struct Needs<'a> {
     pub(super) functions: Vec<&'a str>,
     /// Functions and constants of a type; without the type, those of traits.
     pub(super) of_type: Vec<(Option<Id>, &'a str)>,
-    /// Arms that are needed only for certain variants.
-    pub(super) arms: Vec<Arm<'a>>,
 }
 
 /// A collector of the dependencies of a piece of the sources.
@@ -32,26 +29,17 @@ pub(super) struct Reader<'t, 'a> {
     inside: Option<Id>,
     /// The macros whose text has been read.
     macros: Vec<Id>,
-    /// Whether arms are read separately.
-    has_arms: bool,
-    /// In a pattern, the variants that it names.
-    pattern: Option<Vec<Variant<'a>>>,
     needs: Needs<'a>,
 }
 
 impl<'t, 'a> Reader<'t, 'a> {
     pub(super) fn new(tree: &'t Tree<'a>, module: Id, owner: Option<Id>) -> Self {
-        let (locals, inside, macros, has_arms, pattern, needs) = Default::default();
-        Reader { tree, module, owner, locals, inside, macros, has_arms, pattern, needs }
-    }
-
-    /// Reads the arms of each `match` separately.
-    pub(super) fn with_arms(self) -> Self {
-        Reader { has_arms: true, ..self }
+        let (locals, inside, macros, needs) = Default::default();
+        Reader { tree, module, owner, locals, inside, macros, needs }
     }
 
     pub(super) fn needs(mut self) -> Needs<'a> {
-        let Needs { items, functions, of_type, .. } = &mut self.needs;
+        let Needs { items, functions, of_type } = &mut self.needs;
         items.sort_unstable();
         items.dedup();
         functions.sort_unstable();
@@ -112,13 +100,6 @@ impl<'t, 'a> Reader<'t, 'a> {
         if word == "use" && !is(at + 1, "<") {
             return self.read_use(tokens, at);
         }
-        if self.has_arms && self.inside.is_none() {
-            match word {
-                "match" => return self.read_match(tokens, at),
-                "let" => return self.read_let(tokens, at),
-                _ => {}
-            }
-        }
         if !self.begins_path(tokens, at) {
             return at + 1;
         }
@@ -133,9 +114,6 @@ impl<'t, 'a> Reader<'t, 'a> {
         // A type before a colon has a bound, and is not a field.
         let is_type = word.starts_with(|first: char| first.is_ascii_uppercase());
         let is_field = path.len() == 1 && is(end, ":") && !is(end + 1, ":") && !is_type;
-        if self.has_arms && self.inside.is_none() && word == "matches" && is(end, "!") {
-            return self.read_matches(tokens, end + 1);
-        }
         if is(end, "!") && tokens.get(end + 1).is_some_and(|it| it.kind == Sort::Open) {
             self.read_macro(&path);
         } else if !is_field {
@@ -159,7 +137,6 @@ impl<'t, 'a> Reader<'t, 'a> {
             let owner = self.owner;
             match owner {
                 _ if path.len() == 1 => {}
-                Some(owner) if self.is_of_pattern(owner, last) => {}
                 Some(owner) => self.needs.of_type.push((Some(owner), last)),
                 None => self.needs.functions.push(last),
             }
@@ -183,109 +160,15 @@ impl<'t, 'a> Reader<'t, 'a> {
         for &id in &found {
             self.needs.items.push(id);
             let is_type = self.tree.items[id].kind == Kind::Type;
-            // A variant may be imported by itself.
-            let is_variant = is_type && end < path.len() && path[end] != self.tree.items[id].name;
-            let imported = path.get(end).filter(|_| is_variant);
-            for &name in imported.into_iter().chain(path.get(end + 1)) {
-                match is_type {
-                    true if self.is_of_pattern(id, name) => {}
-                    true => self.needs.of_type.push((Some(id), name)),
-                    false => self.needs.functions.push(name),
-                }
+            match path.get(end + 1) {
+                Some(&name) if is_type => self.needs.of_type.push((Some(id), name)),
+                Some(&name) => self.needs.functions.push(name),
+                None => {}
             }
         }
         if found.is_empty() && path.len() > 1 {
             self.needs.of_type.push((None, last));
         }
-    }
-
-    /// Records the name if it is a variant in a pattern, which constructs no value. Returns whether it is.
-    fn is_of_pattern(&mut self, id: Id, name: &'a str) -> bool {
-        let Some(variants) = &mut self.pattern else { return false };
-        let tokens = self.tree.tokens_of(id);
-        let is_variant = tokens[0].is("enum") && tokens.iter().any(|token| token.is(name));
-        if is_variant {
-            variants.push((id, name));
-        }
-        is_variant
-    }
-
-    /// Reads a pattern; returns the variants that it names.
-    fn read_pattern(&mut self, tokens: &[Token<'a>], range: Range<usize>) -> Vec<Variant<'a>> {
-        let outer = self.pattern.replace(Vec::new());
-        self.read(tokens, range);
-        std::mem::replace(&mut self.pattern, outer).unwrap_or_default()
-    }
-
-    /// Reads the pattern behind a `let`; returns where it ends. If it is that of an `if let`, reads the block too.
-    fn read_let(&mut self, tokens: &[Token<'a>], at: usize) -> usize {
-        let is_end =
-            |it: usize| tokens[it].is(";") || tokens[it].is("=") && !tokens[it - 1].is(".");
-        let end = find(tokens, at + 1..tokens.len(), is_end);
-        let pattern = at + 1..end;
-        if at == 0 || !tokens[at - 1].is("if") {
-            self.read_pattern(tokens, pattern);
-            return end;
-        }
-        let open = find(tokens, end..tokens.len(), |it| tokens[it].is("{"));
-        let alternatives = self.read_alternatives(tokens, pattern);
-        self.read(tokens, end..open);
-        let close = tokens[open].close + 1;
-        self.read_arm(tokens, alternatives, open..close);
-        close
-    }
-
-    /// Reads a pattern and returns the variants that each alternative needs.
-    fn read_alternatives(
-        &mut self,
-        tokens: &[Token<'a>],
-        pattern: Range<usize>,
-    ) -> Vec<Vec<Variant<'a>>> {
-        let variants = |range: Range<usize>| {
-            let is_simple = !tokens[range.clone()].iter().any(|token| token.is("|"));
-            let named = self.read_pattern(tokens, range);
-            if is_simple { named } else { Vec::new() }
-        };
-        alternatives(tokens, pattern).into_iter().map(variants).collect()
-    }
-
-    /// Reads the body of an arm; separately, if it is needed only for certain variants.
-    fn read_arm(
-        &mut self,
-        tokens: &[Token<'a>],
-        alternatives: Vec<Vec<Variant<'a>>>,
-        body: Range<usize>,
-    ) {
-        if alternatives.iter().any(Vec::is_empty) {
-            return self.read(tokens, body);
-        }
-        let mut inner = Reader::new(self.tree, self.module, self.owner).with_arms();
-        inner.locals.clone_from(&self.locals);
-        inner.read(tokens, body.clone());
-        let needs = inner.needs();
-        self.needs.arms.push(Arm { alternatives, body, needs });
-    }
-
-    /// Reads the arguments of `matches!`; returns where they end.
-    fn read_matches(&mut self, tokens: &[Token<'a>], open: usize) -> usize {
-        let close = tokens[open].close;
-        let comma = find(tokens, open + 1..close, |it| tokens[it].is(","));
-        let guard = find(tokens, comma..close, |it| tokens[it].is("if"));
-        self.read(tokens, open + 1..comma);
-        self.read_pattern(tokens, comma..guard);
-        self.read(tokens, guard..close);
-        close + 1
-    }
-
-    /// Reads a `match`; returns where it ends.
-    fn read_match(&mut self, tokens: &[Token<'a>], at: usize) -> usize {
-        let open = find(tokens, at + 1..tokens.len(), |it| tokens[it].is("{"));
-        self.read(tokens, at + 1..open);
-        for place in places(tokens, open) {
-            let alternatives = self.read_alternatives(tokens, place.pattern);
-            self.read_arm(tokens, alternatives, place.body);
-        }
-        tokens[open].close + 1
     }
 
     /// Reads the expansion of a macro. Its arguments are read separately.
@@ -313,6 +196,21 @@ impl<'t, 'a> Reader<'t, 'a> {
             self.locals.push((path, name));
         }
         at + length
+    }
+
+    /// Reads the functions that serde's attributes name in strings, as in `#[serde(default = "zero")]`.
+    pub(super) fn read_serde(&mut self, tokens: &[Token<'a>]) {
+        let attributes = (0..tokens.len()).filter_map(|at| attribute(tokens, at));
+        for attribute in attributes.filter(|it| tokens[it.start + 2].is("serde")) {
+            for text in tokens[attribute].iter().filter(|it| it.kind == Sort::Literal) {
+                let path = Vec::from_iter(text.text.trim_matches('"').split("::"));
+                self.read_path(&path, false);
+                // `with` names a module that has these two functions.
+                for function in ["serialize", "deserialize"] {
+                    self.read_path(&[&path[..], &[function]].concat(), false);
+                }
+            }
+        }
     }
 
     /// Reads the constants that a text for `format!` names in braces.

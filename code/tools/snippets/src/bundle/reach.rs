@@ -7,13 +7,14 @@
 use std::collections::HashSet;
 use std::mem;
 
-use super::arms::{ALL, Arm, Variant};
 use super::graph::{Graph, PARSE};
 use super::impls::Interface;
 use super::items::{Id, Kind};
-use super::needs::Needs;
+use super::needs::{Needs, Reader};
+use super::write::names_serde;
 
 /// The items reached up to now.
+#[derive(Clone)]
 pub(super) struct Reach<'g, 't, 'a> {
     graph: &'g Graph<'t, 'a>,
     pub(super) kept: Vec<bool>,
@@ -25,28 +26,34 @@ pub(super) struct Reach<'g, 't, 'a> {
     readers: Vec<Id>,
     /// All names of functions that are called.
     called: HashSet<&'a str>,
-    /// Arms for variants that are never constructed, each with its item.
-    pub(super) arms: Vec<(Id, &'g Arm<'a>)>,
+    /// Whether the code that is kept uses serde.
+    pub(super) has_serde: bool,
 }
 
 impl<'g, 't, 'a> Reach<'g, 't, 'a> {
-    /// Finds all items that are reached from a piece of code.
-    pub(super) fn of(graph: &'g Graph<'t, 'a>, needs: &Needs<'a>) -> Self {
-        let (open, functions, of_type, readers, called, arms) = Default::default();
+    /// Starts with no item.
+    pub(super) fn new(graph: &'g Graph<'t, 'a>) -> Self {
+        let (open, functions, of_type, readers, called, has_serde) = Default::default();
         let kept = vec![false; graph.tree.items.len()];
-        let mut reach = Reach { graph, kept, open, functions, of_type, readers, called, arms };
-        reach.add(needs);
+        Reach { graph, kept, open, functions, of_type, readers, called, has_serde }
+    }
+
+    /// Adds all items that are reached from a piece of code.
+    pub(super) fn extend(&mut self, needs: &Needs<'a>) {
+        self.add(needs);
         loop {
-            while let Some(id) = reach.open.pop() {
-                reach.enter(id);
+            while let Some(id) = self.open.pop() {
+                self.enter(id);
             }
-            let has_grown = reach.add_arms();
-            reach.add_traits();
-            for id in mem::take(&mut reach.readers) {
-                reach.keep_addition(id);
+            self.add_traits();
+            if self.has_serde {
+                self.add_serde();
             }
-            if reach.open.is_empty() && !has_grown {
-                return reach;
+            for id in mem::take(&mut self.readers) {
+                self.keep_addition(id);
+            }
+            if self.open.is_empty() {
+                return;
             }
         }
     }
@@ -80,9 +87,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         let graph = self.graph;
         let item = &graph.tree.items[id];
         self.keep(item.home);
-        let needs = graph.needs(id);
-        self.add(needs);
-        self.arms.extend(needs.arms.iter().map(|arm| (id, arm)));
+        self.add(graph.needs(id));
         for &waiting in graph.waiting.get(&id).into_iter().flatten() {
             if graph.impls[&waiting].interface == Interface::Own {
                 graph.tree.items[waiting].parts.iter().for_each(|part| self.try_part(*part));
@@ -100,6 +105,8 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
         if graph.tree.is_an_owners(id) {
             self.keep_unnamed(id);
+            self.has_serde |= item.kind != Kind::Module
+                && names_serde(&graph.tree.files[item.file][item.start..item.tokens.end]);
         }
     }
 
@@ -157,25 +164,17 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
     }
 
-    /// Adds the dependencies of arms whose variants are constructed. Returns whether there were any, because they may
-    /// construct further variants.
-    fn add_arms(&mut self) -> bool {
-        let mut has_grown = false;
-        for (id, arm) in mem::take(&mut self.arms) {
-            if arm.alternatives.iter().any(|them| them.iter().all(|it| self.is_made(*it))) {
-                has_grown = true;
-                self.add(&arm.needs);
-                self.arms.extend(arm.needs.arms.iter().map(|inner| (id, inner)));
-            } else {
-                self.arms.push((id, arm));
+    /// Adds what the code that serde derives for the kept types calls.
+    fn add_serde(&mut self) {
+        let tree = self.graph.tree;
+        self.called.insert(PARSE);
+        for (id, item) in tree.items.iter().enumerate() {
+            if self.kept[id] && item.kind == Kind::Type {
+                let mut reader = Reader::new(tree, item.home, Some(id));
+                reader.read_serde(&tree.files[item.file][item.start..item.tokens.end]);
+                self.add(&reader.needs());
             }
         }
-        has_grown
-    }
-
-    fn is_made(&self, (owner, name): Variant<'a>) -> bool {
-        let of_type = |name| self.of_type.contains(&(owner, name));
-        of_type(name) || of_type(ALL) || self.functions.contains(name)
     }
 
     /// Keeps the traits whose functions may be called in a module that is kept.

@@ -7,8 +7,8 @@ use notes::page::Page;
 
 use super::*;
 use crate::externs::{Externs, artifacts};
-use crate::program::unhidden;
-use crate::run_buttons::{MOST, has_button};
+use crate::program::{for_playground, unhidden};
+use crate::run_buttons::{Breadth, Buttons, programs, runnable};
 
 /// A crate of two crates.
 pub(crate) const CRATE: [(&str, &str); 5] = [
@@ -33,11 +33,11 @@ pub(crate) const CRATE: [(&str, &str); 5] = [
     ),
 ];
 
-/// Returns the code of a snippet's bundle from [`CRATE`], spelled out.
+/// Returns the code of a snippet's bundle from [`CRATE`].
 fn bundle_of(snippet: &str) -> String {
     let fixture = Fixture::new(&CRATE);
-    let sources = Sources::read(&fixture.project().code(), Collections::Short).unwrap();
-    spelled_out(&Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap())
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap().text()
 }
 
 /// Returns the bundle of a snippet for a library that has only this crate, named `sim`.
@@ -46,41 +46,43 @@ fn bundle_from(source: &str, snippet: &str) -> String {
         ("code/src/lib.rs", "pub use simulator as sim;"),
         ("code/src/simulator/lib.rs", source),
     ]);
-    let sources = Sources::read(&fixture.project().code(), Collections::Short).unwrap();
-    Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap()
-}
-
-/// Expands the abbreviations of a bundle, and returns its code on one line.
-fn spelled_out(bundle: &str) -> String {
-    let Some((_, rest)) = bundle.split_once("macro_rules! words{(") else { return bundle.into() };
-    let (parameters, rest) = rest.split_once(")=>{").unwrap();
-    let (body, rest) = rest.split_once("\n}}\nwords!{").unwrap();
-    let words = rest.split_once('}').unwrap().0.split(' ');
-    let meanings: BTreeMap<&str, &str> =
-        parameters.split(":tt").map(|it| it.trim_start_matches('$')).zip(words).collect();
-    let mut parts = body.split('$');
-    let mut code = parts.next().unwrap().to_owned();
-    for part in parts {
-        let (short, rest) =
-            part.split_at(part.find(|c: char| !c.is_alphabetic()).unwrap_or(part.len()));
-        if code.ends_with(char::is_alphanumeric) {
-            code.push(' ');
-        }
-        code.extend([meanings[short], rest]);
-    }
-    code.replace('\n', "")
+    let sources = Sources::read(&fixture.project().code()).unwrap();
+    Library::new(&sources.tree().unwrap()).bundle(snippet).unwrap().text()
 }
 
 #[test]
-fn a_bundle_has_what_the_snippet_reaches_and_nothing_else() {
-    let expected = "pub mod algorithms{pub mod link{pub struct Fifo(pub Node);\
-        use z::__::contract::node::Node;}}\
-        pub mod contract{pub mod node{#[derive(Clone)]pub struct Node(pub u32);\
-        impl Node{pub fn next(&self)->Self{Self(self.0+STEP)}}\
-        impl From<u32>for Node{fn from(n:u32)->Self{Node(n)}}const STEP:u32=1;}}\
-        pub use z::__::algorithms::*;";
-    assert_eq!(bundle_of("use distsys::link::Fifo;\nfn f(x: Fifo) { x.0.next(); }"), expected);
+fn a_bundle_has_what_the_snippet_reaches_as_it_is_written() {
+    let expected = "#[allow(warnings)] mod distsys { \
+        pub use crate::distsys::algorithms::*; pub use crate::distsys::contract::node; \
+        pub mod algorithms { pub mod link { use crate::distsys::contract::node::Node; pub struct Fifo(pub Node); } } \
+        pub mod contract { pub mod node { #[derive(Clone)] pub struct Node(pub u32); \
+        impl Node { pub fn next(&self) -> Self { Self(self.0 + STEP) } } \
+        impl From<u32> for Node { fn from(n: u32) -> Self { Node(n) } } const STEP: u32 = 1; } } } ";
+    assert_eq!(
+        bundle_of("use distsys::link::Fifo;\nfn f(x: Fifo) { x.0.next(); }").replace('\n', " "),
+        expected
+    );
     assert_eq!(bundle_of("fn main() {}"), "");
+}
+
+#[test]
+fn a_page_gets_the_widest_bundle_that_has_no_secret() {
+    let fixture = Fixture::new(&CRATE);
+    let has = |breadth, file: &str, line| {
+        let secrets = [(fixture.project().code().join("src").join(file), [line].into())].into();
+        let buttons = Buttons::new(fixture.project()).withholding(secrets);
+        let bundle = buttons
+            .sent("", "use distsys::link::Fifo;", breadth)
+            .unwrap()
+            .bundle
+            .unwrap_or_default();
+        ["struct Fifo", "fn last", "struct Lifo"].map(|it| bundle.contains(it))
+    };
+    assert_eq!(has(Breadth::Modules, "lib.rs", 1), [true, true, true]);
+    assert_eq!(has(Breadth::Types, "lib.rs", 1), [true, true, false]);
+    assert_eq!(has(Breadth::Modules, "algorithms/lib.rs", 6), [true, true, false]);
+    assert_eq!(has(Breadth::Modules, "contract/node.rs", 6), [true, false, false]);
+    assert_eq!(has(Breadth::Modules, "algorithms/lib.rs", 4), [false, false, false]);
 }
 
 #[test]
@@ -102,62 +104,7 @@ fn an_impl_without_a_called_function_is_left_out() {
     assert!(bundle_of("distsys::node::Node::last();").contains("impl Node"));
 }
 
-/// A crate in which only some snippets reach all arms.
-const ARMS: &str = "pub enum Fault { Crash(u8), Cut }
-pub enum Event { Start, Fault(Fault) }
-#[derive(Default)]
-pub enum Mood { #[default] Calm, Wild }
-pub struct World;
-impl World {
-    pub fn new() -> Self { World }
-    pub fn fault(&self, fault: Fault) { self.act(Event::Fault(fault)) }
-    pub fn start(&self) { self.act(Event::Start) }
-    fn act(&self, event: Event) {
-        if let Event::Fault(_) = event { report(); }
-        match event {
-            Event::Start | Event::Fault(Fault::Cut) if calm() => start(),
-            Event::Start => {}
-            Event::Fault(fault) => match fault { Fault::Crash(_) => crash(), Fault::Cut => cut() },
-        }
-        match Mood::default() { Mood::Calm => calm_down(), Mood::Wild => rage() }
-    }
-}
-fn report() {} fn calm() -> bool { true } fn start() {} fn crash() {} fn cut() {} fn calm_down() {} fn rage() {}
-";
-
-#[test]
-fn arms_for_variants_that_nothing_makes_are_left_out() {
-    let all = ["report", "calm", "start", "crash", "cut", "calm_down", "rage"];
-    for (snippet, functions) in [
-        ("use distsys::sim::World; World::new().start();", &["calm", "start", "calm_down"][..]),
-        // A reader may put another variant in the place of one that the snippet names.
-        (
-            "use distsys::sim::{Fault, World}; World::new().fault(Fault::Cut);",
-            &["report", "calm", "start", "crash", "cut", "calm_down"],
-        ),
-    ] {
-        let bundle = bundle_from(ARMS, snippet);
-        let code = spelled_out(&bundle).replace("pub fn", "");
-        let has = |name: &&&str| code.contains(&format!("fn {name}("));
-        let kept: Vec<&str> = all.iter().filter(has).copied().collect();
-        assert_eq!(kept, functions, "{bundle}");
-        let program = format!("#![allow(unused)]\nfn main() {{ {snippet} }}\n{bundle}");
-        assert_eq!(compile(&program), "");
-    }
-}
-
-#[test]
-fn an_arm_may_make_a_variant_for_an_earlier_one() {
-    let source = "pub enum Turn { Begin }\nenum Side { Upper, Lower }\n\
-        pub fn run(turn: Turn) {\nlet mut side = Side::Lower;\nfor _ in 0..2 {\n\
-        match side { Side::Upper => up(), Side::Lower => {} }\n\
-        match turn { Turn::Begin => side = Side::Upper }\n}\n}\nfn up() {}\n";
-    let snippet = "distsys::sim::run(distsys::sim::Turn::Begin);";
-    let bundle = bundle_from(source, snippet);
-    assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
-}
-
-/// A crate with all that an expansion could change: names in strings, macros, `Debug`, and the message of an assertion.
+/// A crate with all that bundling could change: names in strings, macros, `Debug`, and the message of an assertion.
 const WORDY: &str = r#"
 #[derive(Clone, Debug, PartialEq, Eq, Hash)] pub struct Counter { pub counter_value: usize }
 #[derive(Clone, Debug, PartialEq, Eq, Hash)] #[repr(C)] pub struct Pair(pub Counter, pub Counter);
@@ -172,14 +119,10 @@ pub fn check(counter_value: usize, padded_width: usize) {
 "#;
 
 #[test]
-fn abbreviations_change_nothing_that_a_program_prints() {
+fn bundling_changes_nothing_that_a_program_prints() {
     let snippet = "use distsys::sim::{check, padded, pair};\n\
         eprintln!(\"{:?} {}\", pair(1), padded(7, 3)); check(0, 0);";
     let bundle = bundle_from(WORDY, snippet);
-    let words = bundle.split_once("\nwords!{").unwrap().1;
-    for word in ["counter_value", "padded_width", "[derive("] {
-        assert!(words.contains(word), "{word} is not abbreviated in {bundle}");
-    }
     let printed = compile(&format!("fn main() {{ {snippet} }}\n{bundle}"));
     let expected = "Pair(Counter { counter_value: 1 }, Counter { counter_value: 2 }) 007\n";
     assert!(printed.starts_with(expected), "{printed}");
@@ -198,11 +141,14 @@ fn a_module_may_shadow_one_from_a_glob() {
 #[test]
 fn a_bundle_does_not_depend_on_earlier_ones() {
     let project = Project::find().unwrap();
-    let sources = Sources::read(&project.code(), Collections::Short).unwrap();
+    let sources = Sources::read(&project.code()).unwrap();
     let tree = sources.tree().unwrap();
     let (snippet, library) = ("distsys::sim::World::new(1, vec![]).run();", Library::new(&tree));
     library.bundle("distsys::link::Retransmit::new(2).on_request();").unwrap();
-    assert!(library.bundle(snippet).unwrap() == Library::new(&tree).bundle(snippet).unwrap());
+    assert!(
+        library.bundle(snippet).unwrap().text()
+            == Library::new(&tree).bundle(snippet).unwrap().text()
+    );
 }
 
 /// Compiles and runs a program, and returns its errors. Panics if it does not compile, or fails without a message.
@@ -236,138 +182,9 @@ fn conditions_are_those_of_a_build_with_all_topics() {
 #[test]
 fn a_missing_file_is_named() {
     let fixture = Fixture::new(&[("code/src/lib.rs", "mod absent;")]);
-    let sources = Sources::read(&fixture.project().code(), Collections::Short).unwrap();
+    let sources = Sources::read(&fixture.project().code()).unwrap();
     let error = sources.tree().err().unwrap().to_string();
     assert!(error.contains("absent"), "{error}");
-}
-
-#[test]
-fn the_collections_of_a_bundle_do_what_those_of_the_standard_library_do() {
-    let mut random = 7_u64;
-    let (mut map, mut set, mut queue) =
-        (collections::BTreeMap::new(), collections::BTreeSet::new(), collections::VecDeque::new());
-    let (mut std_map, mut std_set, mut std_queue) =
-        (BTreeMap::new(), std::collections::BTreeSet::new(), std::collections::VecDeque::new());
-    for _ in 0..3000 {
-        random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        let (key, value) = ((random >> 33) % 16, random >> 60);
-        match (random >> 40) % 7 {
-            0 | 1 => assert_eq!(map.insert(key, value), std_map.insert(key, value)),
-            2 => assert_eq!(map.remove(&key), std_map.remove(&key)),
-            3 => assert_eq!(map.entry(key).or_insert(value), std_map.entry(key).or_insert(value)),
-            4 => assert_eq!(set.insert(key), std_set.insert(key)),
-            5 => assert_eq!(set.remove(&key), std_set.remove(&key)),
-            _ => assert_eq!(queue.pop_front(), std_queue.pop_front()),
-        }
-        map.entry(key).and_modify(|it| *it = value);
-        std_map.entry(key).and_modify(|it| *it = value);
-        queue.push_back(value);
-        std_queue.push_back(value);
-        assert!(
-            map.range(key..).eq(std_map.range(key..))
-                && map.range(..=key).eq(std_map.range(..=key))
-        );
-        assert!(set.range(key + 1..).eq(std_set.range(key + 1..)));
-        assert_eq!(format!("{map:?} {set:?}"), format!("{std_map:?} {std_set:?}"));
-    }
-    assert!(queue.iter().eq(&std_queue) && map.get(&99) == std_map.get(&99));
-}
-
-#[test]
-fn the_lists_of_a_bundle_do_what_those_of_the_standard_library_do() {
-    use collections::Short;
-    let mut random = 7_u64;
-    for length in 0..40 {
-        let mut next = || {
-            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            (random >> 33) % 16
-        };
-        let list: Vec<(u64, usize)> = (0..length).map(|place| (next(), place)).collect();
-        // The functions of slices are those of the standard library.
-        let (mut ours, mut theirs) = (list.clone(), list);
-        Short::sort_by_key(&mut ours, |it| it.0);
-        theirs[..].sort_by_key(|it| it.0);
-        assert_eq!(ours, theirs);
-        Short::sort(&mut ours);
-        theirs[..].sort();
-        assert_eq!(ours, theirs);
-        let at = length / 2;
-        Short::insert(&mut ours, at, (99, 0));
-        Vec::insert(&mut theirs, at, (99, 0));
-        assert_eq!(ours, theirs);
-        Short::retain_(&mut ours, |it| it.0 % 3 > 0 || it.0 == 99);
-        Vec::retain(&mut theirs, |it| it.0 % 3 > 0 || it.0 == 99);
-        assert_eq!(ours, theirs);
-        assert_eq!(Short::remove(&mut ours, 0), Vec::remove(&mut theirs, 0));
-        assert_eq!(ours, theirs);
-        let words: Vec<String> = ours.iter().map(|it| it.0.to_string()).collect();
-        assert_eq!(Short::join(&words, ", "), words[..].join(", "));
-    }
-}
-
-#[test]
-fn the_iterators_of_a_bundle_do_what_those_of_the_standard_library_do() {
-    use collections::{OneStep, Steps};
-    for length in 0..9_usize {
-        let all = || (0..length).map(|it| it * 5 % 7);
-        let is_big = |it: &usize| *it > 3;
-        let halved = |it: usize| (it > 2).then_some(it / 2);
-        assert_eq!(
-            all().filter_(is_big).collect_::<Vec<_>>(),
-            all().filter(is_big).collect::<Vec<_>>()
-        );
-        assert_eq!(
-            all().filter_map_(halved).collect_::<Vec<_>>(),
-            all().filter_map(halved).collect::<Vec<_>>()
-        );
-        assert_eq!(all().any_(|it| it > 3), all().any(|it| it > 3));
-        assert_eq!(all().all_(|it| it > 3), all().all(|it| it > 3));
-        assert_eq!(all().find_(is_big), all().find(is_big));
-        assert_eq!(all().find_map_(halved), all().find_map(halved));
-        assert_eq!(all().position_(|it| it > 3), all().position(|it| it > 3));
-        assert_eq!(all().fold_(1, |a, b| 2 * a + b), all().fold(1, |a, b| 2 * a + b));
-        assert_eq!(all().count_(), length);
-        // On a tie, `max` returns the last element and `min` the first.
-        let pairs = || all().map(|it| Half(it, it % 3));
-        assert_eq!(pairs().max_().map(|it| it.0), pairs().max().map(|it| it.0));
-        assert_eq!(pairs().min_().map(|it| it.0), pairs().min().map(|it| it.0));
-        assert_eq!(Some(length).filter_(is_big), Some(length).filter(is_big));
-    }
-}
-
-/// Two numbers of which only the second is compared.
-#[derive(Debug, Clone, Copy)]
-struct Half(usize, usize);
-
-impl PartialEq for Half {
-    fn eq(&self, other: &Self) -> bool {
-        self.1 == other.1
-    }
-}
-impl Eq for Half {}
-impl PartialOrd for Half {
-    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
-        Some(self.cmp(other))
-    }
-}
-impl Ord for Half {
-    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        self.1.cmp(&other.1)
-    }
-}
-
-#[test]
-fn only_methods_of_iterators_get_short_names() {
-    let source = "pub fn run() -> Vec<u32> {\n\
-        let _ = \"a b\".find(|c: char| c == ' ');\nlet most = 2.max(3);\n\
-        let all: Vec<u32> = vec![0; 4].into_iter().filter(|it| *it < most).collect();\n\
-        assert!(all.iter().max() == Some(&0) && all.iter().any(|it| *it == 0));\nall\n}\n";
-    let snippet = "assert_eq!(distsys::sim::run(), [0; 4]);";
-    let bundle = bundle_from(source, snippet);
-    for call in [".find(|", ".max(3)", ".filter_(", ".collect_(", ".max_()", ".any_("] {
-        assert!(spelled_out(&bundle).contains(call), "{call} in {bundle}");
-    }
-    assert_eq!(compile(&format!("fn main() {{ {snippet} }}\n{bundle}")), "");
 }
 
 /// A snippet with a Run button.
@@ -379,37 +196,46 @@ struct Snippet {
 }
 
 fn snippets(project: &Project) -> Vec<Snippet> {
-    let sources = Sources::read(&project.code(), Collections::Short).unwrap();
-    let tree = sources.tree().unwrap();
-    let library = Library::new(&tree);
-    let mut snippets = Vec::new();
+    let (buttons, mut snippets) = (Buttons::new(project), Vec::<Snippet>::new());
     for page in Page::all(project).unwrap().iter().filter(|page| is_of_the_course(&page.name)) {
         let whole = page.with_includes(project);
-        for fence in whole.fences().iter().filter(|fence| has_button(fence)) {
-            let code = unhidden(&fence.code);
-            let program = format!("{code}\n{}", library.bundle(&code).unwrap());
-            let compiles = !fence.says("compile_fail");
-            snippets.push(Snippet { page: page.name.clone(), program, compiles });
+        let failing = runnable(&whole).into_iter().filter(|fence| fence.says("compile_fail"));
+        let failing = failing.map(|fence| (unhidden(&fence.code), Breadth::Modules, false));
+        let others = programs(project, &whole).into_iter().map(|it| (it.code, it.breadth, true));
+        for (code, breadth, compiles) in others.chain(failing) {
+            let bundle = buttons.sent(&page.name, &code, breadth).unwrap().bundle;
+            let program =
+                for_playground(&code, &bundle.unwrap_or_else(|why| panic!("{}: {why}", page.name)));
+            if snippets.iter().all(|it| it.program != program) {
+                snippets.push(Snippet { page: page.name.clone(), program, compiles });
+            }
         }
     }
     snippets
 }
 
-#[test]
-fn every_snippet_leaves_a_fifth_of_the_size_limit_free() {
-    for Snippet { page, program, .. } in snippets(&Project::find().unwrap()) {
-        let size = program.len();
-        assert!(
-            size <= MOST / 5 * 4,
-            "a snippet in {page} has {size} bytes with its part of the crate"
-        );
-    }
+/// Returns Raft's *Try it* with ordinary edits, and a snippet that needs what serde derives for the library.
+fn edited(project: &Project, snippets: &[Snippet]) -> [Snippet; 2] {
+    let is_raft =
+        |it: &&Snippet| it.page.ends_with("6.2-raft.md") && it.program.contains("let mut world");
+    let edits = "fn edits(world: distsys::sim::World<distsys::raft::course::Raft<u8>>) {
+        use distsys::{layer::names::E, sim::{Delay, Fault, FaultMenu, Network, Rate, Script}};
+        let network = Network { loss: Rate::percent(5), delay: Delay::Fixed(1), ..Network::fair_loss() };
+        let mut world = world.with_network(network).with_script(Script::calm()).with_menu(&FaultMenu::default());
+        world.fault_at(world.now() + distsys::layer::MICROS, Fault::Pause(E));
+        println!(\"{} {:?} {:?}\", world.trace().text(), world.step(), world.stable(E));
+    }";
+    let json = "let _: (distsys::sim::Script, distsys::sim::Trace<distsys::sim::Text>) = serde_json::from_str(\"\").unwrap();";
+    let bundle = Buttons::new(project).sent("", json, Breadth::Modules).unwrap().bundle.unwrap();
+    [snippets.iter().find(is_raft).unwrap().program.clone() + edits, for_playground(json, &bundle)]
+        .map(|program| Snippet { page: "an edited page".into(), program, compiles: true })
 }
 
-/// Compiles programs with `rand`, the only crate of the Playground that they need. The first time, this needs the network.
+/// Compiles programs with the crates of the Playground that they need. The first time, this needs the network.
 fn check(project: &Project, snippets: &[Snippet]) {
     let manifest = "[package]\nname = \"playground\"\nversion = \"0.0.1\"\nedition = \"2024\"\n\
-         [dependencies]\nrand = \"0.10\"\n[workspace]\n";
+         [dependencies]\nrand = \"0.10\"\nserde = { version = \"1\", features = [\"derive\"] }\n\
+         serde_json = \"1\"\n[workspace]\n";
     let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap();
     let names: Vec<String> =
         (0..snippets.len()).map(|i| format!("src/bin/snippet{i}.rs")).collect();
@@ -418,6 +244,7 @@ fn check(project: &Project, snippets: &[Snippet]) {
     let playground = Fixture::new(&files);
     let output = Command::new(env!("CARGO"))
         .args(["check", "--quiet", "--keep-going", "--message-format=json-render-diagnostics"])
+        .env("CARGO_INCREMENTAL", "0")
         .current_dir(playground.project().root())
         .env("CARGO_TARGET_DIR", project.target().join("playground"))
         .output()
@@ -433,5 +260,7 @@ fn check(project: &Project, snippets: &[Snippet]) {
 #[test]
 fn all_snippets_compile_with_the_crates_of_the_playground() {
     let project = Project::find().unwrap();
-    check(&project, &snippets(&project));
+    let mut snippets = snippets(&project);
+    snippets.extend(edited(&project, &snippets));
+    check(&project, &snippets);
 }

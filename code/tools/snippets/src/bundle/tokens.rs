@@ -36,6 +36,11 @@ impl Token<'_> {
     pub(crate) fn is(&self, text: &str) -> bool {
         self.kind != Kind::Literal && self.text == text
     }
+
+    /// Returns the place of the token in the text from which it was read.
+    pub(crate) fn offset_in(&self, text: &str) -> usize {
+        self.text.as_ptr().addr() - text.as_ptr().addr()
+    }
 }
 
 /// Splits a text into its tokens.

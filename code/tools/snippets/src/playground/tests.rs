@@ -2,6 +2,7 @@ use notes::document::Document;
 use notes::fixture::Fixture;
 
 use super::*;
+use crate::run_buttons::{Breadth, programs};
 
 const LIBRARY: &str = "pub mod votes;\nuse std::collections::{BTreeMap, HashMap};\n\
     pub fn squares() -> HashMap<u8, u8> { (0..3).map(|i| (i, i * i)).collect() }\n\
@@ -14,6 +15,8 @@ const VOTES: &str = r#"pub struct Vote(pub u8);
     impl Weigh for str { fn weigh(&self) -> u8 { 1 } }
     thread_local! { static EXTRA: u8 = 0; }
     pub fn weight() -> u8 { crate::vote!("a".weigh())[0].0 + EXTRA.with(|it| *it) }
+    #[macro_export]
+    macro_rules! votes { () => { 1 }; }
     #[macro_export]
     macro_rules! vote { ($($n:expr),*) => { [$($crate::votes::Vote($n)),*] }; }"#;
 
@@ -47,6 +50,8 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
         ("mod tests { use distsys::squares; #[test] fn it() { squares(); } }", true),
         ("distsys::votes::weight(); distsys::vote!(1, 2);", true),
         ("use distsys::{vote, votes::*}; vote!(\"a\".weigh()); \"b\".parse::<Vote>();", true),
+        ("mod mine { pub fn f() { distsys::squares(); } } fn main() { mine::f(); }", true),
+        ("distsys::votes::Vote(distsys::votes!());", true),
         ("distsys::manifest();", false),
         ("my_dice::roll();", false),
     ];
@@ -58,14 +63,15 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
     let crates = Externs::build(project).unwrap().arguments();
     assert_eq!(crate::test(project, &fixture.pages(), &crates).unwrap().problems, []);
 
-    let blocks =
-        Vec::from_iter(Document::of(&page).fences().into_iter().map(|it| ("src/mine.md", it)));
+    let blocks = Vec::from_iter(
+        programs(project, &Document::of(&page)).into_iter().map(|it| ("src/mine.md", it)),
+    );
     let (passed, problems) = judge(project, &blocks).unwrap();
     let lines = Vec::from_iter(problems.iter().filter_map(|it| it.line));
-    assert_eq!((passed, lines), (7, vec![22, 25]), "{problems:?}");
+    assert_eq!((passed, lines), (9, vec![28, 31]), "{problems:?}");
     assert!(problems[1].what.ends_with("lacks the crate `my_dice`"));
     for (code, runs) in snippets {
-        let words = Buttons::new(project).of("src/mine.md", code).unwrap().words;
+        let words = Buttons::new(project).of("src/mine.md", code, Breadth::Modules).unwrap().words;
         assert_eq!(!words.contains(LOCAL_ONLY), runs, "{code}");
     }
 }

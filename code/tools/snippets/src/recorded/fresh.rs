@@ -8,15 +8,12 @@ use std::process::Command;
 use anyhow::{Context as _, Result};
 use front::course::is_of_the_course;
 use front::project::Project;
-use notes::document::Fence;
 use notes::page::Page;
 use notes::problem::Problem;
 
-use super::{FILE, Recording, Recordings, hash_of, read, text_of};
-use crate::bundle::{Collections, Library, Sources};
+use super::{FILE, Recording, Recordings, read, text_of};
 use crate::externs::Externs;
-use crate::program::unhidden;
-use crate::run_buttons::has_button;
+use crate::run_buttons::{Buttons, Runnable, programs};
 
 /// A snippet that can be run.
 struct Snippet {
@@ -73,16 +70,12 @@ pub fn check(
 /// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
 /// recordings, so their snippets may print and do anything.
 fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
-    let sources = Sources::read(&project.code(), Collections::Short)?;
-    let tree = sources.tree()?;
-    let library = Library::new(&tree);
+    let buttons = Buttons::new(project);
     let mut snippets: Vec<Snippet> = Vec::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
-        let whole = page.with_includes(project);
-        for fence in whole.fences().iter().filter(|fence| ends_well(fence)) {
-            let code = unhidden(&fence.code);
-            let hash = hash_of(&code, &library.bundle(&code)?);
-            let line = whole.origin(fence.bytes.start).line;
+        let all = programs(project, &page.with_includes(project));
+        for Runnable { line, code, .. } in all.into_iter().filter(ends_well) {
+            let hash = buttons.hash(&code);
             if snippets.iter().all(|snippet| snippet.hash != hash) {
                 snippets.push(Snippet { page: page.name.clone(), line, code, hash });
             }
@@ -91,10 +84,9 @@ fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
     Ok(snippets)
 }
 
-fn ends_well(fence: &Fence) -> bool {
-    let others = ["compile_fail", "ignore", "no_run", "should_panic"];
+fn ends_well(Runnable { info, is_starter, .. }: &Runnable) -> bool {
     // The recorded snippets are compiled as one program, which has one edition.
-    has_button(fence) && !others.iter().any(|it| fence.says(it)) && !fence.info.contains("edition")
+    !is_starter && !info.contains("should_panic") && !info.contains("edition")
 }
 
 /// Returns the output of each snippet that prints the same whenever it is run.
@@ -121,6 +113,7 @@ fn program(snippets: &[Snippet]) -> String {
     let mut text = "#![allow(warnings)]\n".to_owned();
     let mut arms = String::new();
     for (i, Snippet { code, .. }) in snippets.iter().enumerate() {
+        let code = code.replace("crate::", &format!("crate::snippet_{i}::"));
         let has_main = code.contains("fn main()");
         let (begin, end) = if has_main { ("", "") } else { ("fn main() {", "}") };
         let _ = write!(

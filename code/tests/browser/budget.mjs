@@ -1,0 +1,78 @@
+// Compiles everything that a built notebook sends to the Rust Playground, by turns with the yardstick, and prints a table.
+// Fails if a program is over the budget although its page does not warn of that. Needs GNU time.
+//
+//     node budget.mjs FOLDER [PATTERN]
+import { spawnSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { launch } from "./chromium.mjs";
+import { startPlayground, YARDSTICK } from "./playground.mjs";
+
+const MOST_YARDSTICKS = 2;
+const MOST_MEGABYTES = 400;
+/** Other work on the machine only ever adds time, so a program that seems too slow gets this many tries. */
+const TRIES = 3;
+
+const [site, pattern = ""] = process.argv.slice(2);
+const folder = join(site, "../playground/stand-in");
+
+/** Presses every Run button of a page after a harmless edit, and returns what each sends. */
+async function programsOf(page, path) {
+    await page.goto(pathToFileURL(join(site, path)).href);
+    await page.locator("details").evaluateAll((all) => all.forEach((it) => (it.open = true)));
+    const sent = async (button) => (await Promise.all([page.waitForRequest("**/evaluate.json"), button.dispatchEvent("click")]))[0].postDataJSON().code;
+    const programs = [];
+    for (const box of await page.locator(".editable-program:has([aria-label='Edit and run'])").all()) {
+        await box.locator("> button").dispatchEvent("click");
+        const code = await sent(box.locator(".program-run"));
+        const { main, files, isSlow } = await box.evaluate((it) => window.notebook.programs[it.dataset.source]);
+        programs.push({ name: basename(main), text: files.slice(files.length > 1 ? 1 : 0).map(({ text }) => text).join(""), isSlow, code });
+    }
+    for (const [index, block] of (await page.locator(".playground:has(code.editable:not(.compile_fail))").all()).entries()) {
+        await page.evaluate(() => (window.notebook.recorded = {}));
+        const text = await block.evaluate((it) => window.playground_text(it));
+        const name = /^\/\/ (Exercise \d+)/.exec(text)?.[1] ?? `${basename(path, ".html")}, snippet ${index + 1}`;
+        programs.push({ name, text, isSlow: (await block.locator("code.slow").count()) > 0, code: await sent(block.locator(".play-button")) });
+    }
+    return programs;
+}
+
+/** Returns the processor time that the compiler takes for a program, and its memory. */
+function cost(code) {
+    writeFileSync(join(folder, "src/main.rs"), code);
+    const env = { ...process.env, CARGO_TARGET_DIR: join(folder, "target"), CARGO_INCREMENTAL: "0" };
+    const { status, stderr } = spawnSync("time", ["-f", "%U %S %M", "cargo", "build", "--quiet"], { cwd: folder, env, encoding: "utf8" });
+    if (status !== 0) throw new Error(`a program does not compile:\n${stderr}`);
+    const [user, system, kilobytes] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
+    return { seconds: user + system, megabytes: Math.round(kilobytes / 1000) };
+}
+
+const browser = await launch("the budget of the Playground");
+const page = await browser.newPage();
+await page.route("https://play.rust-lang.org/**", (route) => route.fulfill({ json: { result: "" } }));
+const programs = new Map();
+for (const path of readdirSync(site, { recursive: true }).filter((it) => /(?<!print|index)\.html$/.test(it)).sort()) {
+    if (!readFileSync(join(site, path), "utf8").includes(" editable")) continue;
+    for (const program of await programsOf(page, path)) if (program.name.match(pattern)) programs.set(program.name, program);
+}
+await browser.close();
+(await startPlayground(folder, fileURLToPath(new URL("../../Cargo.lock", import.meta.url)))).stop();
+
+console.log("| program | lines | kB sent | seconds | ÷ yardstick | MB | |\n| --- | --: | --: | --: | --: | --: | --- |");
+const yardsticks = [cost(YARDSTICK).seconds, cost(YARDSTICK).seconds];
+let failed = 0;
+for (const [index, { name, text, isSlow, code }] of [...programs.values()].entries()) {
+    if (index % 3 === 0) yardsticks.push(cost(YARDSTICK).seconds);
+    const yardstick = yardsticks.slice(-3).sort((a, b) => a - b)[1];
+    let { seconds, megabytes } = cost(code);
+    for (let tries = 1; tries < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && seconds > MOST_YARDSTICKS * yardstick; tries += 1) {
+        seconds = Math.min(seconds, cost(code).seconds);
+    }
+    const fails = !isSlow && (seconds > MOST_YARDSTICKS * yardstick || megabytes > MOST_MEGABYTES);
+    failed += Number(fails);
+    const figures = [text.trimEnd().split("\n").length, Math.round(code.length / 1000), seconds.toFixed(1), (seconds / yardstick).toFixed(2), megabytes];
+    console.log(`| ${[name, ...figures, fails ? "OVER" : isSlow ? "slow" : ""].join(" | ")} |`);
+}
+console.log(`\n${programs.size - failed} passed, ${failed} failed`);
+process.exit(failed === 0 && programs.size > 0 ? 0 : 1);

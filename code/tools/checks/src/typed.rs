@@ -1,0 +1,133 @@
+//! Tests that type a mistake into a program of the pages, as a reader would, and expect the program to say so.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::process::Command;
+
+use front::course::is_lesson;
+use front::project::Project;
+use notes::page::Page;
+use pages::index::zoo::Zoo;
+use serde_json::Value;
+use snippets::editable::{Editor, Program, editors};
+use snippets::externs::Externs;
+
+use crate::{side_by_side, variants};
+
+struct Notebook {
+    project: Project,
+    externs: Externs,
+    editors: Vec<Editor>,
+    /// The text of all lessons.
+    lessons: String,
+}
+
+impl Notebook {
+    fn read() -> Self {
+        let project = Project::find().unwrap();
+        let (mut all, mut lessons) = (Vec::new(), String::new());
+        for page in Page::all(&project).unwrap().iter().filter(|page| is_lesson(page.below_src())) {
+            all.extend(editors(&page.document()).into_iter().map(|it| it.editor.unwrap()));
+            lessons += &page.text;
+        }
+        Notebook { externs: Externs::build(&project).unwrap(), project, editors: all, lessons }
+    }
+
+    fn program(&self, main: &str, starter: Option<&str>) -> Program {
+        Program::read(&self.project, main, starter, &|_| ()).unwrap()
+    }
+
+    /// Returns what a program says if it fails. Panics if it does not compile.
+    fn failure(&self, code: &str) -> Option<String> {
+        let folder = notes::fixture::Fixture::new(&[]);
+        let program = self.externs.compile_program(folder.project().root(), code).unwrap();
+        let output = Command::new(program).output().unwrap();
+        (!output.status.success())
+            .then(|| String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+    }
+}
+
+fn typed(code: &str, old: &str, new: &str) -> String {
+    assert_eq!(code.matches(old).count(), 1, "{old}");
+    code.replace(old, new)
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn each_mistake_that_a_lesson_names_fails_and_each_harness_rejects_one() {
+    let notebook = Notebook::read();
+    let zoo = Zoo::read(&notebook.project).unwrap();
+    let mains = BTreeSet::from_iter(notebook.editors.iter().map(|it| it.main.as_str()));
+    let programs = Vec::from_iter(mains.iter().map(|main| notebook.program(main, None)));
+    // Returns nothing if the program lacks the variant's file.
+    let rejects = |program: &Program, name: &str| {
+        let (file, old, new) =
+            zoo.patch(name).or_else(|| OTHER_MISTAKES.into_iter().find(|it| it.0 == name))?;
+        let mut program = program.clone();
+        let file = program.files.iter_mut().find(|it| it.path.ends_with(file))?;
+        file.text = typed(&file.text, old, new);
+        let said = notebook.failure(&program.joined()).unwrap_or_default();
+        Some(said.contains("BROKEN") || said.contains("STOPPED"))
+    };
+    let named = variants::shown(zoo.variants(), &BTreeSet::new(), &notebook.lessons);
+    let mut rejecting = BTreeSet::new();
+    for name in named {
+        let verdicts = side_by_side(programs.iter().collect(), |it| {
+            Some((&it.files[0].path, rejects(it, name)?))
+        });
+        let verdicts = Vec::from_iter(verdicts.into_iter().flatten());
+        println!("{name}: {verdicts:?}");
+        assert!(verdicts.is_empty() || verdicts.iter().any(|it| it.1), "{name} passes");
+        rejecting.extend(verdicts.iter().filter(|it| it.1).map(|it| it.0));
+    }
+    assert!(rejecting.len() > 25, "the lessons name few mistakes");
+    side_by_side(
+        programs.iter().filter(|it| !rejecting.contains(&it.files[0].path)).collect(),
+        |program| {
+            let mut names = zoo.variants().map(|it| it.0).chain(OTHER_MISTAKES.map(|it| it.0));
+            let main = &program.files[0].path;
+            let name = names.find(|name| rejects(program, name) == Some(true));
+            println!(
+                "{}: [({main:?}, true)]",
+                name.unwrap_or_else(|| panic!("{main} rejects no mistake"))
+            );
+        },
+    );
+}
+
+/// A mistake for each algorithm that has none in the zoo: its file, the old text and the new one.
+const OTHER_MISTAKES: [(&str, &str, &str); 1] =
+    [("spanner/true_time.rs", "told.latest + way", "told.latest")];
+
+#[test]
+#[ignore = "needs --thorough"]
+fn each_answer_fails_after_the_edit_that_its_page_suggests() {
+    let notebook = Notebook::read();
+    let folder = notebook.project.code().join("examples/answers");
+    let mistakes: Vec<Value> =
+        serde_json::from_slice(&fs::read(folder.join("mistakes.json")).unwrap()).unwrap();
+    assert_eq!(mistakes.len(), notes::page::files_below(&folder, "rs").unwrap().len());
+    side_by_side(mistakes, |mistake| {
+        let [file, old, new, says] =
+            ["file", "old", "new", "says"].map(|key| mistake[key].as_str().unwrap());
+        let said =
+            notebook.failure(&typed(&shell::read_text(folder.join(file)).unwrap(), old, new));
+        assert!(said.as_ref().is_some_and(|it| it.contains(says)), "{file}: {said:?}");
+    });
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn each_starter_fails_and_another_design_passes() {
+    let notebook = Notebook::read();
+    let exercises = Vec::from_iter(notebook.editors.iter().filter(|it| it.starter.is_some()));
+    assert_eq!(exercises.len(), 6);
+    side_by_side(exercises, |Editor { main, starter, bare_starter, .. }| {
+        let failure = |file: &str| notebook.failure(&notebook.program(main, Some(file)).joined());
+        for starter in starter.iter().chain(bare_starter) {
+            assert!(failure(starter).is_some(), "{starter} passes");
+        }
+        let design = starter.as_ref().unwrap().replace("starters", "other-designs");
+        assert_eq!(failure(&design), None, "{design}");
+    });
+}

@@ -1,0 +1,61 @@
+//! `{{#edit FILE}}`: *Edit and run*, whose data come from the package `snippets`.
+
+use anyhow::Result;
+use notes::document::{Document, Edits};
+use snippets::editable::{self, Placed, Widget};
+use snippets::run_buttons::Buttons;
+
+use super::buttons;
+use crate::cache::{Cache, kept};
+use crate::read::dialects::literal;
+
+/// The replacement of a directive, or what is wrong with it.
+struct Made {
+    widget: Widget,
+    mistake: Option<String>,
+}
+
+kept!(Widget { html, files });
+kept!(Made { widget, mistake });
+
+/// Replaces each directive by its button. Each is kept by itself, so that an edit of the prose bundles nothing.
+pub(super) fn edits(
+    page: &Document,
+    buttons: &Buttons<'_>,
+    cache: &Cache<'_>,
+    hides_solutions: bool,
+) -> Result<Edits> {
+    let mut edits = Edits::default();
+    for (number, Placed { bytes, editor }) in editable::editors(page).into_iter().enumerate() {
+        let (name, asked) = (format!("editor {number} of {}", page.name()), format!("{editor:?}"));
+        let Made { widget, mistake } =
+            cache.get(&name, &[&asked, buttons.secrets_hash()], || {
+                let opened = |file: &str| cache.depend_on(&[file]);
+                let read = editor.and_then(|it| {
+                    Ok((it.program(cache.project(), hides_solutions, &opened)?, it))
+                });
+                Ok(match read {
+                    Ok((program, editor)) => {
+                        buttons::depend_on_inputs(cache, &program.joined());
+                        Made {
+                            widget: editable::widget(&editor, &program, page.name(), buttons)?,
+                            mistake: None,
+                        }
+                    }
+                    Err(what) => {
+                        let html = format!(
+                            "<!-- editor --><p class=\"quiet-note\">{}</p>",
+                            literal(&what)
+                        );
+                        Made { widget: Widget { html, files: Vec::new() }, mistake: Some(what) }
+                    }
+                })
+            })?;
+        if let Some(what) = mistake {
+            edits.warn(bytes.start, what);
+        }
+        edits.replace(bytes, widget.html);
+        edits.files.extend(widget.files);
+    }
+    Ok(edits)
+}

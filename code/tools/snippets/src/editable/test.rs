@@ -1,0 +1,103 @@
+//! Tests the programs that pages offer for editing. Each is compiled from its files on disk, so that a message names their lines.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::{self, Command};
+
+use anyhow::{Context as _, Result};
+use front::project::Project;
+use notes::document::Document;
+use notes::problem::Problem;
+
+use super::{Editor, Placed, editors};
+use crate::Outcome;
+use crate::deadline::output_in_time;
+
+/// Runs the program of each directive that is `wanted`, and compiles its starters. `crates` are the compiler's arguments
+/// that name the crates.
+pub fn test(
+    project: &Project,
+    pages: &[Document],
+    crates: &[String],
+    wanted: &dyn Fn(&Document, &Editor) -> bool,
+) -> Result<Outcome> {
+    let folder = project.target().join("programs").join(process::id().to_string());
+    fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
+    let mut tester = Tester { project, folder: &folder, crates, results: BTreeMap::new() };
+    let mut outcome = Outcome::default();
+    for page in pages {
+        for Placed { bytes, editor } in editors(page) {
+            if editor.as_ref().is_ok_and(|editor| !wanted(page, editor)) {
+                continue;
+            }
+            match editor.and_then(|editor| tester.test(&editor)) {
+                Ok(()) => outcome.passed += 1,
+                Err(what) => {
+                    let line = page.origin(bytes.start).line_of_page;
+                    outcome.problems.push(Problem::at(
+                        page.name(),
+                        line,
+                        what.trim_end().replace('\n', "\n    "),
+                    ));
+                }
+            }
+        }
+    }
+    // A leftover folder does no harm.
+    let _ = fs::remove_dir_all(&folder);
+    Ok(outcome)
+}
+
+struct Tester<'a> {
+    project: &'a Project,
+    folder: &'a Path,
+    crates: &'a [String],
+    /// The result of each program that has run, by the file with its `main`.
+    results: BTreeMap<String, Result<(), String>>,
+}
+
+impl Tester<'_> {
+    fn test(&mut self, editor: &Editor) -> Result<(), String> {
+        editor.program(self.project, false, &|_| ())?;
+        if !self.results.contains_key(&editor.main) {
+            self.results.insert(editor.main.clone(), self.run(&editor.main));
+        }
+        self.results[&editor.main].clone()?;
+        for (starter, is_bare) in [(&editor.starter, false), (&editor.bare_starter, true)] {
+            let Some(starter) = starter else { continue };
+            let (program, file) =
+                (editor.program(self.project, is_bare, &|_| ())?, self.folder.join("starter.rs"));
+            fs::write(&file, program.joined()).map_err(|error| error.to_string())?;
+            let compiled = self.compile(&file, "--emit=metadata");
+            compiled.map_err(|said| {
+                format!("{} does not compile with {starter}:\n{said}", editor.main)
+            })?;
+        }
+        Ok(())
+    }
+
+    fn run(&self, main: &str) -> Result<(), String> {
+        let compiled = self.compile(Path::new(main), "--emit=link");
+        compiled.map_err(|said| format!("{main} does not compile:\n{said}"))?;
+        let mut program = Command::new(self.folder.join("program.exe"));
+        program.current_dir(self.folder).env_remove("RUST_BACKTRACE");
+        let ended = output_in_time(&mut program, self.folder)
+            .map_err(|error| format!("{main}: {error:#}"))?;
+        if ended.has_passed { Ok(()) } else { Err(format!("{main} fails:\n{}", ended.said)) }
+    }
+
+    /// Compiles a file. The error is the compiler's message.
+    fn compile(&self, file: &Path, emit: &str) -> Result<(), String> {
+        let mut rustc = Project::rustc();
+        rustc.current_dir(self.project.root()).arg(file).args(self.crates);
+        rustc.args(["--edition=2024", "--crate-name=program", "-Awarnings", emit, "-o"]);
+        let output = rustc.arg(self.folder.join("program.exe")).output();
+        let output = output.map_err(|error| format!("cannot start rustc: {error}"))?;
+        if output.status.success() {
+            Ok(())
+        } else {
+            Err(String::from_utf8_lossy(&output.stderr).into())
+        }
+    }
+}

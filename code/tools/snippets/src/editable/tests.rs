@@ -1,0 +1,159 @@
+use notes::fixture::Fixture;
+use notes::stock::shuffled;
+
+use super::*;
+use crate::bundle::tokens::{tokens, without_comments};
+use crate::run_buttons::{Buttons, Secrets};
+
+const FILES: [(&str, &str); 7] = [
+    (
+        "code/my ring/main.rs",
+        "\u{feff}#[path = \"../node.rs\"]\r\nmod node;\r\nmod a; // mod b;\r\nfn main() { assert_eq!(node::ONE, a::b::ONE); }\r\n",
+    ),
+    (
+        "code/node.rs",
+        "// ANCHOR: one\npub const ONE: u8 = 1;\n// ANCHOR_END: one\n\n#[cfg(test)]\nmod tests;\n",
+    ),
+    ("code/my ring/a.rs", "pub mod b;"),
+    ("code/my ring/a/b/mod.rs", "pub const ONE: u8 = 1;"),
+    ("code/starter.rs", "pub const ONE: u8 = 0;"),
+    ("code/wrong.rs", "\nfn main() { assert!(1 > 2); }"),
+    ("code/loop.rs", "#[path = \"loop.rs\"] mod again;"),
+];
+
+fn program(fixture: &Fixture, words: &str, hides_solutions: bool) -> Result<Program, String> {
+    Editor::parse(words, "src/a.md")?.program(fixture.project(), hides_solutions, &|_| ())
+}
+
+#[test]
+fn modules_are_found_as_the_compiler_finds_them() {
+    let program = program(&Fixture::new(&FILES), "../code/my ring/main.rs --open", false).unwrap();
+    assert!(program.files.iter().map(|it| &it.tab).eq(["main.rs", "node.rs", "a.rs", "mod.rs"]));
+    let one = "pub const ONE: u8 = 1;\n";
+    assert!(program.joined().starts_with(&format!(
+        "mod node {{\n{one}}}\nmod a {{\npub mod b {{\n{one}}}\n}} // mod b;\n"
+    )));
+}
+
+#[test]
+fn a_starter_replaces_the_first_module() {
+    let (fixture, words) = (
+        Fixture::new(&FILES),
+        "../code/my ring/main.rs --starter ../code/starter.rs --bare-starter ../code/wrong.rs",
+    );
+    assert_eq!(program(&fixture, words, false).unwrap().files[1].path, "code/starter.rs");
+    assert_eq!(program(&fixture, words, true).unwrap().files[1].path, "code/wrong.rs");
+}
+
+#[test]
+fn the_test_of_a_page_names_each_mistake_with_its_line() {
+    let cases = [
+        ("", "name the file"),
+        ("../code/absent.rs", "cannot read code/absent.rs"),
+        ("../code/wrong.rs --opne", "no option `--opne`"),
+        ("../code/wrong.rs --tab a.rs", "there are wrong.rs"),
+        ("../code/wrong.rs --starter ../code/starter.rs", "has none"),
+        ("../code/loop.rs", "at most 30 files"),
+        ("../code/wrong.rs", "wrong.rs:2:13"),
+        ("../code/starter.rs", "does not compile"),
+        (
+            "../code/my ring/main.rs --starter ../code/wrong.rs",
+            "does not compile with code/wrong.rs",
+        ),
+    ];
+    let good = "{{#edit ../code/my ring/main.rs --starter ../code/starter.rs}}\n";
+    let page = String::from_iter(cases.map(|(words, _)| format!("{{{{#edit {words}}}}}\n"))) + good;
+    let fixture = Fixture::new(&FILES);
+    let outcome =
+        test(fixture.project(), &[Document::new("src/a.md", &page)], &[], &|_, _| true).unwrap();
+    assert_eq!((outcome.passed, outcome.problems.len()), (1, cases.len()));
+    for ((line, (_, said)), problem) in (1..).zip(cases).zip(outcome.problems) {
+        assert!(problem.line == Some(line) && problem.what.contains(said), "{problem}");
+    }
+}
+
+#[test]
+fn a_program_with_a_line_of_a_hidden_solution_gets_no_editor() {
+    let fixture = Fixture::new(&FILES);
+    let secrets = Secrets::from([(fixture.project().code().join("node.rs"), [2].into())]);
+    let buttons = Buttons::new(fixture.project()).withholding(secrets);
+    for (words, files) in [
+        ("../code/my ring/main.rs", 0),
+        ("../code/my ring/main.rs --starter ../code/starter.rs", 1),
+    ] {
+        let program = program(&fixture, words, true).unwrap();
+        assert_eq!(
+            widget(&Editor::default(), &program, "src/a.md", &buttons).unwrap().files.len(),
+            files
+        );
+    }
+}
+
+#[test]
+fn serde_stays_only_in_a_program_that_uses_it() {
+    let derives = "use serde::Serialize;\n#[derive(Debug, Serialize)]\n#[serde(transparent)]\nstruct A(u8);\n";
+    let uses = format!("{derives}fn main() {{ serde_json::to_string(&A(1)); }}\n");
+    let fixture = Fixture::new(&[("src/a.rs", derives), ("src/b.rs", &uses)]);
+    assert_eq!(
+        program(&fixture, "a.rs", false).unwrap().joined(),
+        "#[derive(Debug)]\nstruct A(u8);\n"
+    );
+    assert_eq!(program(&fixture, "b.rs", false).unwrap().joined(), uses);
+}
+
+#[test]
+fn tidying_changes_no_code() {
+    let pieces = [
+        "a();\n",
+        "b ",
+        "// ANCHOR: a\n",
+        "//! ü\n",
+        "\"\n// ANCHOR: b\n\"",
+        "/*\nANCHOR: p\nx\n*/\n",
+        "/* c */",
+        "\n",
+        "{ }",
+    ];
+    for seed in 0..3_000 {
+        let text = shuffled(&pieces, 1 + seed as usize % 8, seed);
+        let tidied = tidy::tidy("code/src/algorithms/a.rs", &text, &tokens(&text).unwrap());
+        assert_eq!(without_comments(&tidied), without_comments(&text), "{text}");
+        assert!(!tidied.contains("ANCHOR: a"), "{text}");
+    }
+}
+
+#[test]
+fn any_words_and_any_file_give_a_program_or_a_message() {
+    let fixture = Fixture::new(&[("src/b.rs", "")]);
+    let words = [" --tab", " --starter", " a.rs", " ", "=", "--", "\"", "\\", "ü", "..", " --open"];
+    let code = [
+        "mod ",
+        "b",
+        ";",
+        "#",
+        "[path]",
+        "[path = \"b.rs\"]",
+        "[cfg(test)]",
+        "{}",
+        "(",
+        "use serde:",
+        "[derive]",
+        "[serde]",
+        "\n",
+    ];
+    for seed in 0..2_000 {
+        std::fs::write(
+            fixture.project().src().join("a.rs"),
+            shuffled(&code, seed as usize % 7, seed),
+        )
+        .unwrap();
+        match program(
+            &fixture,
+            &format!("a.rs{}", shuffled(&words, seed as usize % 3, seed)),
+            false,
+        ) {
+            Ok(program) => assert!(tokens(&program.joined()).is_ok()),
+            Err(message) => assert!(!message.is_empty()),
+        }
+    }
+}

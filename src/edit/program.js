@@ -1,0 +1,86 @@
+// Joins the files of a program for the compiler, and leads the compiler's messages back to their lines.
+/* exported JoinedProgram */
+
+/**
+ * @typedef {object} ProgramFile
+ * @property {string} tab the label of its tab
+ * @property {string} module the path of its module, such as `::course::log`; empty for the file with `main`
+ * @property {string} text
+ *
+ * @typedef {{ tab: string, line: number }} ProgramPlace
+ */
+
+class JoinedProgram {
+    /** The lines in which cargo and rustc say nothing about the program. */
+    static #NOISE = /^(?: +(?:Compiling|Finished|Running) .*(?:playground|target).*|error: (?:could not compile|aborting due).*|note: run with `RUST_BACKTRACE.*|.* ended with exit (?:status|code): 1\W*)\n?/gm;
+
+    /** A harness uses only a part of an algorithm's file, and warnings about the rest would bury its report. */
+    #lines = ["#![allow(warnings)]"];
+    /** The origin of each line. @type {(ProgramPlace | undefined)[]} */
+    #places = [undefined];
+    #files;
+    #masked;
+
+    /**
+     * @param {ProgramFile[]} files the one with `main` first
+     * @param {(code: string) => string} masked blanks the comments and strings of some code
+     */
+    constructor(files, masked) {
+        [this.#files, this.#masked] = [files, masked];
+        /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
+        this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
+        this.#add(this.unbalanced ?? files[0]);
+        this.code = this.#lines.join("\n");
+    }
+
+    /** @param {string} code */
+    static #isBalanced(code) {
+        const open = [];
+        for (const [bracket] of code.matchAll(/[()[\]{}"]|\/\*/g)) {
+            if ("([{".includes(bracket)) open.push(bracket);
+            else if (!["()", "[]", "{}"].includes(open.pop() + bracket)) return false;
+        }
+        return open.length === 0;
+    }
+
+    /** Adds a file, with the text of each module in the place of its `mod …;`. @param {ProgramFile} file */
+    #add(file) {
+        const code = this.#masked(file.text).split("\n");
+        file.text.split("\n").forEach((text, index) => {
+            const place = { tab: file.tab, line: index + 1 };
+            let [start, closing] = [0, ""];
+            for (const match of code[index].matchAll(/\bmod\s+([^\s;]+)\s*;/g)) {
+                const inner = this.#files.find(({ module }) => module === `${file.module}::${match[1]}`);
+                if (!inner || this.unbalanced) continue;
+                const end = match.index + match[0].length;
+                this.#push(`${closing}${text.slice(start, end - 1)} {`, place);
+                this.#add(inner);
+                [start, closing] = [end, "}"];
+            }
+            this.#push(closing + text.slice(start), place);
+        });
+    }
+
+    /** @param {string} text @param {ProgramPlace} place */
+    #push(text, place) {
+        this.#lines.push(text);
+        this.#places.push(place);
+    }
+
+    /** Returns what the compiler or the program has said, with the files and lines of the editor. @param {string} said */
+    explained(said) {
+        let isQuoting = false;
+        const explain = (/** @type {string} */ text) => {
+            const named = text.replace(/(?:src[/\\]main|snippet)\.rs:(\d+):(\d+)/g, (_, line, column) => {
+                const place = this.#places[line - 1];
+                return place ? `${place.tab}:${place.line}:${column}` : "distsys";
+            });
+            if (/^ *(-->|:::) /.test(text)) isQuoting = named !== text;
+            else if (/^help: /.test(text)) isQuoting = true;
+            else if (!text) isQuoting = false;
+            if (!isQuoting) return named;
+            return named.replace(/^ *\d+ *(?= [|+~-])/, (number) => String(this.#places[Number(number) - 1]?.line ?? "").padStart(number.length));
+        };
+        return said.replace(JoinedProgram.#NOISE, "").split("\n").map(explain).join("\n").replace(/^\n+/, "").trimEnd();
+    }
+}
