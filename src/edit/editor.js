@@ -37,6 +37,7 @@ class ProgramEditor {
         const inOrder = [...this.#tabs.slice(1), this.#tabs[0]];
         const tabs = ProgramEditor.#make("div", { className: "program-tabs", role: "group", ariaLabel: "Files" });
         tabs.append(...inOrder.map((tab) => tab.button));
+        if (this.#program.isExercise) this.#undo.textContent = "Start over";
         const bar = ProgramEditor.#make("div", { className: "program-bar" });
         bar.append(Object.assign(ProgramEditor.#button("Run", () => void this.#run()), { className: "program-run", title: "Ctrl+Enter" }), this.#status, this.#undo);
         this.panel.append(...this.#warning(), tabs, code, bar, this.#output);
@@ -96,7 +97,8 @@ class ProgramEditor {
             session.doc.setValue(draft.read());
             isFollowing = false;
         });
-        const tab = { file, session, button: ProgramEditor.#button(file.tab, () => this.#select(tab)) };
+        const label = file.module || this.#program.files.length === 1 ? file.tab : `${file.tab} (runs it)`;
+        const tab = { file, session, button: ProgramEditor.#button(label, () => this.#select(tab)) };
         return tab;
     }
 
@@ -137,8 +139,9 @@ class ProgramEditor {
     #restore() {
         if (this.#program.isExercise && !confirm("Replace your draft with the starter?")) return;
         for (const { file, session } of this.#editedTabs()) session.doc.setValue(file.text);
-        for (const { session } of this.#tabs) session.setAnnotations([]);
-        this.#editor.gotoLine(1, 0);
+        this.#show("", "");
+        this.#changed();
+        this.#showHandlers();
         this.#editor.focus();
     }
 
@@ -153,9 +156,18 @@ class ProgramEditor {
         const program = this.#joined();
         const said = await this.#notebook.evaluate({ code: program.code, tests: false, edition: "2024" }, program.unbalanced ? null : this.#program.words);
         this.#isRecording = false;
-        this.#show(program.explained(said) || "No output", program.code === this.#joined().code ? "Finished." : "The code has changed since this output.");
+        const text = program.explained(said) || "No output";
+        this.#show(text, program.code === this.#joined().code ? ProgramEditor.#summary(text) : "The code has changed since this output.");
         this.#output.ariaBusy = "false";
         if (this.panel.contains(document.activeElement)) this.#output.firstElementChild?.scrollIntoView({ block: "nearest" });
+    }
+
+    /** Returns the gist of an output, which a screen reader announces. @param {string} text */
+    static #summary(text) {
+        if (/^error\b/m.test(text)) return "The code does not compile.";
+        if (/^STOPPED |panicked at/m.test(text)) return "A run could not be finished.";
+        if (/^BROKEN /m.test(text)) return "A guarantee is broken.";
+        return /^holds /m.test(text) ? "Every guarantee holds in these runs." : "Finished.";
     }
 
     /** Shows an output. Each place that it names becomes a link, and each error a mark in the editor. @param {string} text @param {string} status */
@@ -172,7 +184,9 @@ class ProgramEditor {
         // Wrapping would separate the compiler's marks from the code that they point at.
         this.#output.classList.toggle("of-compiler", /^ *--> /m.test(text));
         this.#output.replaceChildren(...lines.map((line) => this.#lineOf(line)));
-        this.#output.scrollTop = 0;
+        // A program may print several reports, and the one that failed matters.
+        const failed = this.#output.children[lines.findIndex((line) => line.endsWith(": a guarantee is broken."))];
+        this.#output.scrollTop = failed instanceof HTMLElement && failed.previousSibling ? failed.offsetTop : 0;
         this.#status.textContent = status;
     }
 
@@ -188,7 +202,7 @@ class ProgramEditor {
         const [element, place] = [ProgramEditor.#make("div", { textContent: `${text}\n` }), this.#placeIn(text)];
         const [, verdict, rest] = /^(holds|BROKEN|STOPPED|error)\b(.*)/.exec(text) ?? [];
         // A line that wraps continues below its words.
-        element.style.setProperty("--hang", `${/^(?:holds|BROKEN|STOPPED|[ >]+[\d.]+ ms +\w|[ >]+\d*)? */.exec(text)?.[0].length}ch`);
+        element.style.setProperty("--hang", `${/^(?:holds|BROKEN|STOPPED|[ >]+[\d.]+ ms +\w|[ >]+\d*(?: \*)?)? */.exec(text)?.[0].length}ch`);
         if (verdict) element.replaceChildren(ProgramEditor.#make("b", { className: verdict === "holds" ? "word-delivery" : "word-fault", textContent: verdict }), `${rest}\n`);
         if (!place) return element;
         const link = ProgramEditor.#button(`${place.tab.file.tab}:${place.line}:${place.column}`, () => {

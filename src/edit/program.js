@@ -14,6 +14,13 @@ class JoinedProgram {
     /** The lines in which cargo and rustc say nothing about the program. */
     static #NOISE = /^(?: +(?:Compiling|Finished|Running) .*(?:playground|target).*|error: (?:could not compile|aborting due).*|note: run with `RUST_BACKTRACE.*|.* ended with exit (?:status|code): 1\W*)\n?/gm;
 
+    /** Hands what an algorithm prints to its harness, which shows it below the event. */
+    static #PRINTING = [
+        ...["println", "eprintln"].map((name) => `macro_rules! ${name} { () => { ${name}!("") }; ($($all:tt)*) => { crate::print_in_harness(format!($($all)*)) } }`),
+        'macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!("{} = {:?}", stringify!($it), &it); it } }),*) } }',
+        "use distsys::harness::print_line as print_in_harness;",
+    ].join(" ");
+
     /** A harness uses only a part of an algorithm's file, and warnings about the rest would bury its report. */
     #lines = ["#![allow(warnings)]"];
     /** The origin of each line. @type {(ProgramPlace | undefined)[]} */
@@ -30,7 +37,15 @@ class JoinedProgram {
         /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
         this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
         this.#add(this.unbalanced ?? files[0]);
+        if (!this.unbalanced && /\bdistsys::harness\b[^]*\.check\(\)/.test(masked(files[0].text))) this.#addPrinting();
         this.code = this.#lines.join("\n");
+    }
+
+    /** Inserts the macros for printing, after any inner attributes and documentation. */
+    #addPrinting() {
+        const first = this.#lines.findIndex((line) => !/^\s*(#!\[|\/\/(?!\/)|$)/.test(line));
+        this.#lines.splice(first, 0, JoinedProgram.#PRINTING);
+        this.#places.splice(first, 0, undefined);
     }
 
     /** @param {string} code */

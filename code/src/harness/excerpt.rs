@@ -1,5 +1,6 @@
 //! The few events of a run that show a violation.
 
+use crate::printed::Printed;
 use contract::facts::{Fact, FactValue};
 use contract::node::MILLIS;
 use simulator::trace::{Record, Terms, Trace, What};
@@ -15,22 +16,34 @@ const MOST_EFFECTS: usize = 3;
 const LONGEST_LINE: usize = 150;
 
 /// Returns the events around the `named` records, each with its effects. Without such records, they are the last ones.
-pub(crate) fn events<V: Terms>(trace: &Trace<V>, named: &[u64]) -> String {
-    let mut excerpt = Excerpt { records: &trace.records, named, chosen: Vec::new() };
+pub(crate) fn events<V: Terms>(trace: &Trace<V>, named: &[u64], printed: &[Printed]) -> String {
+    let mut excerpt = Excerpt { records: &trace.records, named, printed, chosen: Vec::new() };
     excerpt.choose_all();
+    excerpt.text()
+}
+
+/// Returns the first events in which something was printed.
+pub(crate) fn printing<V: Terms>(trace: &Trace<V>, printed: &[Printed]) -> String {
+    let mut excerpt = Excerpt { records: &trace.records, named: &[], printed, chosen: Vec::new() };
+    for line in printed {
+        if excerpt.chosen.len() < MOST_EVENTS && !excerpt.has(line.event) {
+            excerpt.chosen.push(line.event);
+        }
+    }
     excerpt.text()
 }
 
 struct Excerpt<'a, V: Terms> {
     records: &'a [Record<V>],
     named: &'a [u64],
+    printed: &'a [Printed],
     /// The indices of the events to show, the most telling ones first.
     chosen: Vec<usize>,
 }
 
 impl<V: Terms> Excerpt<'_, V> {
     /// Chooses the named events, then the crashes before them, their direct causes and their consequences, and fills up
-    /// with the events that precede the last of these.
+    /// with earlier events of the same nodes.
     fn choose_all(&mut self) {
         let mut last = if self.named.is_empty() { self.records.len() } else { 0 };
         for &record in self.named.iter().rev() {
@@ -57,12 +70,23 @@ impl<V: Terms> Excerpt<'_, V> {
                 }
             }
             for index in last..self.records.len() {
-                self.choose(index);
+                if !matches!(self.records[index].what, What::Request { .. })
+                    && self.is_involved(index)
+                {
+                    self.choose(index);
+                }
             }
         }
         for index in (0..last).rev() {
-            self.choose(index);
+            if named == 0 || self.is_involved(index) {
+                self.choose(index);
+            }
         }
+    }
+
+    /// Returns whether a record belongs to a node that has one of the chosen events.
+    fn is_involved(&self, index: usize) -> bool {
+        self.chosen.iter().any(|&event| self.records[event].node == self.records[index].node)
     }
 
     fn choose(&mut self, index: usize) {
@@ -78,8 +102,13 @@ impl<V: Terms> Excerpt<'_, V> {
     /// Returns whether a record is an event. A start counts only if the node does something in it.
     fn is_event(&self, index: usize) -> bool {
         match self.records[index].what {
-            What::Request { .. } | What::Receive { .. } | What::Timeout { .. } => true,
-            What::Crash { .. } | What::Recover | What::Pause | What::Resume => true,
+            What::Request { .. }
+            | What::Receive { .. }
+            | What::Timeout { .. }
+            | What::Crash { .. }
+            | What::Recover
+            | What::Pause
+            | What::Resume => true,
             What::Start => self.records.get(index + 1).is_none_or(Record::is_effect),
             _ => false,
         }
@@ -109,6 +138,11 @@ impl<V: Terms> Excerpt<'_, V> {
             let Record { at, node, .. } = &self.records[index];
             let head = format!("{:>6}.{} ms  {node}", at / MILLIS, at % MILLIS * 10 / MILLIS);
             self.write_record(&mut text, &head, index);
+            for line in self.printed {
+                if line.event == index {
+                    let _ = writeln!(text, "{:17} prints: {}", "", line.text);
+                }
+            }
             self.write_effects(&mut text, index);
         }
         write_gap(&mut text, left_out);

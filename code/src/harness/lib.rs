@@ -23,6 +23,7 @@
 mod events;
 mod excerpt;
 pub mod ideal;
+mod printed;
 mod report;
 mod setup;
 
@@ -33,6 +34,7 @@ use simulator::erased::ServiceTerms;
 use simulator::{Node, Trace};
 
 pub use events::{Event, Events, Interface};
+pub use printed::print_line;
 pub use report::Report;
 use report::{Failure, Finding, Tried};
 pub use setup::{Setup, Workload};
@@ -123,7 +125,7 @@ impl<N: Node> Harness<N> {
     #[track_caller]
     pub fn check(self) {
         let report = self.report();
-        println!("{report}");
+        print_line(format!("{report}"));
         if !report.holds() {
             std::process::exit(1);
         }
@@ -144,6 +146,9 @@ impl<N: Node> Harness<N> {
                 if let Err(explanation) = self.judge(&mut setup, seed) {
                     let violation = Violation { explanation, records: Vec::new() };
                     self.report.stopped = Some(self.failure(&setup, seed, violation));
+                }
+                if self.report.printed.is_empty() && !setup.printed.is_empty() {
+                    self.report.printed = excerpt::printing(setup.trace(), &setup.printed);
                 }
                 seed += 1;
             }
@@ -188,7 +193,7 @@ impl<N: Node> Harness<N> {
             runs: self.report.tried.len(),
             seed,
             length: setup.trace().records.len(),
-            events: excerpt::events(setup.trace(), &violation.records),
+            events: excerpt::events(setup.trace(), &violation.records, &setup.printed),
             states: setup.states(),
             explanation: violation.explanation,
         }

@@ -14,6 +14,8 @@ pub struct Report {
     pub(crate) tried: Vec<Tried>,
     /// The run that could not be finished.
     pub(crate) stopped: Option<Failure>,
+    /// The first events in which the algorithm has printed something.
+    pub(crate) printed: String,
 }
 
 /// A guarantee, with the best example of its violation.
@@ -52,7 +54,13 @@ impl Finding {
 
 impl Report {
     pub(crate) fn new(title: &'static str) -> Self {
-        Report { title, findings: Vec::new(), tried: Vec::new(), stopped: None }
+        Report {
+            title,
+            findings: Vec::new(),
+            tried: Vec::new(),
+            stopped: None,
+            printed: String::new(),
+        }
     }
 
     /// Returns whether every run was finished and kept every guarantee.
@@ -79,8 +87,8 @@ impl Report {
         if !matches!(self.example(), Some(example) if std::ptr::eq(example, failure)) {
             return Ok(());
         }
-        let Failure { runs, seed, events, states, .. } = failure;
-        write!(f, "\n  The run with seed {seed} of: {}\n{events}", self.tried[*runs].about)?;
+        let Failure { seed, events, states, .. } = failure;
+        write!(f, "\n  From the run with seed {seed}, of the kind marked * below:\n{events}")?;
         if kind == Kind::Liveness && states.iter().all(|state| state.len() <= LONGEST_STATE) {
             writeln!(f, "  At its end:")?;
             for state in states {
@@ -115,8 +123,13 @@ impl fmt::Display for Report {
             }
         }
         writeln!(f, "\nRuns tried:")?;
-        for Tried { count, about } in &self.tried {
-            writeln!(f, "{count:>5}   {about}")?;
+        for (index, Tried { count, about }) in self.tried.iter().enumerate() {
+            let mark =
+                if matches!(self.example(), Some(it) if it.runs == index) { '*' } else { ' ' };
+            writeln!(f, "{count:>5} {mark} {about}")?;
+        }
+        if !self.printed.is_empty() {
+            write!(f, "\nFrom the first run that printed something:\n{}", self.printed)?;
         }
         Ok(())
     }

@@ -1,6 +1,7 @@
 //! One run of a harness: its nodes, requests and faults.
 
 use crate::ideal::{Ideal, Order};
+use crate::printed::{self, Printed};
 use contract::layer::{Layer, Links, NodeId, RequestOf, SECONDS, Time};
 use contract::service::AtLeast;
 use contract::stack::Stack;
@@ -27,6 +28,7 @@ pub struct Setup<N: Node> {
     is_reliable: bool,
     /// Returns the state of the algorithm in a node.
     describe: fn(&N) -> String,
+    pub(crate) printed: Vec<Printed>,
 }
 
 impl<U: Layer, S> Setup<Stack<U, Ideal<S>>>
@@ -54,7 +56,15 @@ impl<N: Node> Setup<N> {
     /// Like [`Setup::new`], but a report shows of each node only what `describe` returns.
     pub fn described(seed: u64, nodes: Vec<N>, describe: fn(&N) -> String) -> Self {
         let world = World::new(seed, nodes);
-        Setup { world, seed, planned: 0, settling: 2 * SECONDS, is_reliable: false, describe }
+        Setup {
+            world,
+            seed,
+            planned: 0,
+            settling: 2 * SECONDS,
+            is_reliable: false,
+            describe,
+            printed: Vec::new(),
+        }
     }
 
     /// Chooses delays that make packets arrive in this order, for nodes with [ideal](crate::ideal) services in them.
@@ -135,17 +145,8 @@ impl<N: Node> Setup<N> {
     /// Plays the run to its end, and for this much `longer`. The error says why that was impossible.
     pub(crate) fn play(&mut self, longer: Time) -> Result<(), String> {
         let end = self.planned + self.settling + longer;
-        match catch_unwind(AssertUnwindSafe(|| self.play_until(end))) {
-            Ok(result) => result,
-            Err(_) => Err(String::from("the code panicked in the last of the events below")),
-        }
-    }
-
-    fn play_until(&mut self, end: Time) -> Result<(), String> {
         while matches!(self.world.agenda.peek(), Some((due, _)) if due <= end) {
-            if let Err(error) = self.world.step() {
-                return Err(format!("{error}"));
-            }
+            self.step()?;
             if self.trace().records.len() > MOST_RECORDS {
                 return Err(format!(
                     "the nodes are still busy after {MOST_RECORDS} steps: does a message or a timer always lead to another?"
@@ -153,6 +154,21 @@ impl<N: Node> Setup<N> {
             }
         }
         Ok(())
+    }
+
+    /// Plays the next event, and keeps what it prints.
+    fn step(&mut self) -> Result<(), String> {
+        let event = self.trace().records.len();
+        printed::collect();
+        let result = catch_unwind(AssertUnwindSafe(|| self.world.step()));
+        for text in &printed::collected() {
+            self.printed.push(Printed { event, text: text.clone() });
+        }
+        match result {
+            Ok(Ok(_)) => Ok(()),
+            Ok(Err(error)) => Err(format!("{error}")),
+            Err(_) => Err(String::from("the code panicked in the last of the events below")),
+        }
     }
 
     /// Returns the state of each node.

@@ -57,11 +57,11 @@ export async function testEditing({ visit, test, where }) {
         const recorded = await box.locator(".program-output").textContent();
         assert.equal(recorded.match(/^holds /gm).length, 4);
         assert.equal(await page.evaluate(() => window.notebook.bundles), undefined, "the bundle waits for Run");
-        await retype(box, "while", "if");
+        await retype(box, "while", 'println!("number {number}"); if');
         assert.ok(await box.locator(".program-output").isHidden(), "a recording belongs to the original only");
         const report = await run(box);
         assert.match(report, /^FIFO link: a guarantee is broken.*BROKEN {2}every message that is sent is delivered.*before B delivered it/s);
-        assert.match(report, /B receives \("bravo", 2\).*B receives \("alfa", 1\).*buffer: \{\(A, 2\): "bravo"\}/s);
+        assert.match(report, /B receives \("bravo", 2\) from A\n +prints: number 2\n.*B receives \("alfa", 1\).*buffer: \{\(A, 2\): "bravo"\}/s);
         assert.doesNotMatch(report, /Compiling|warning|exit status/);
         await page.evaluate(axe.source);
         assert.deepEqual(await box.evaluate(async (it) => (await window.axe.run({ include: [it], exclude: [".ace_layer"] })).violations.map(({ id }) => id)), []);
@@ -91,6 +91,7 @@ export async function testEditing({ visit, test, where }) {
         const later = await page.context().newPage();
         await later.goto(page.url());
         await page.close();
+        await later.getByRole("button", { name: "Continue your draft" }).waitFor();
         assert.equal(await codeOf(await openFirst(later)), DESIGN);
         // Version 1 of the format.
         await later.evaluate(() => localStorage.setItem("notebook-rust-draft / code/harnesses/examples/fifo_link.rs ::fifo", "// <b>ü</b>"));

@@ -72,7 +72,7 @@ export async function startPlayground(folder, lock) {
 
 /** @param {string} folder */
 function environment(folder) {
-    const { CARGO_TARGET_DIR, CARGO_INCREMENTAL, ...rest } = process.env;
+    const { CARGO_TARGET_DIR, CARGO_INCREMENTAL, RUST_BACKTRACE, ...rest } = process.env;
     return { ...rest, CARGO_TARGET_DIR: join(folder, "target") };
 }
 

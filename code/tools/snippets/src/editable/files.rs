@@ -94,6 +94,10 @@ impl Reader<'_> {
         let text = text.map_err(|error| format!("cannot read {path}: {error}"))?;
         let tokens = tokens(&text).map_err(|error| format!("{path} is not Rust: {error}"))?;
         let name = path.rsplit('/').next().unwrap_or(path);
+        // A harness often has the name of its algorithm's file, which needs that name more.
+        if let Some(main) = self.files.first_mut().filter(|it| it.tab == name) {
+            main.tab = "main.rs".into();
+        }
         let tab = if self.files.iter().any(|it| it.tab == name) { path } else { name };
         let (tab, shown) = (tab.to_owned(), tidy(path, &text, &tokens));
         self.files.push(File { path: path.into(), tab, module: module.into(), text: shown });

@@ -41,10 +41,21 @@ document.addEventListener("DOMContentLoaded", () => {
         box.append(new ProgramEditor(box.dataset.source ?? "").panel);
     }
 
+    /** Returns whether src/edit/drafts.js has stored a draft of this program. @param {string | undefined} main */
+    function hasDraft(main) {
+        const start = `notebook-rust-draft ${new URL(path_to_root || ".", location.href).pathname} ${main} `;
+        try {
+            return Object.keys(localStorage).some((key) => key.startsWith(start));
+        } catch {
+            return false;
+        }
+    }
+
     // print.html has this script many times.
     for (const box of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".editable-program:not(.ready)"))) {
         const button = /** @type {HTMLButtonElement} */ (box.firstElementChild);
         box.classList.add("ready");
+        if (hasDraft(box.dataset.draft)) button.ariaLabel = "Continue your draft";
         button.textContent = button.ariaLabel;
         button.addEventListener("click", () => void toggle(box, button));
         const sight = new IntersectionObserver((entries) => {

@@ -44,9 +44,12 @@ pub fn widget(
     let script = format!("((window.notebook ??= {{}}).programs ??= {{}})[\"{name}\"] = {data};\n");
     let label = if editor.starter.is_some() { "Solve it in Rust" } else { "Edit and run" };
     let open = if editor.is_open { " data-open" } else { "" };
+    let main = editor.main.replace('&', "&amp;").replace('"', "&quot;");
+    let draft =
+        editor.starter.as_ref().map(|_| format!(" data-draft=\"{main}\"")).unwrap_or_default();
     // It begins with a comment, so that Markdown ends the block with this line.
     let html = format!(
-        "<!-- editor --><div class=\"program editable-program\" data-source=\"{name}\"{open}>\
+        "<!-- editor --><div class=\"program editable-program\" data-source=\"{name}\"{open}{draft}>\
          <button type=\"button\" aria-expanded=\"false\" aria-label=\"{label}\"></button></div>"
     );
     Ok(Widget { html, files: [(format!("{name}.js"), script)].into_iter().chain(bundle).collect() })
