@@ -56,10 +56,13 @@ impl Fact {
     }
     /// Returns the members among `n` nodes, if this fact lists them.
     pub fn members(&self, n: u32) -> Option<BTreeSet<NodeId>> {
+        let names = self.member_names()?;
+        Some(NodeId::all(n).filter(|node| names.contains(&node.to_string())).collect())
+    }
+    /// Returns the names of the members, if this fact lists them.
+    pub fn member_names(&self) -> Option<&[String]> {
         match &self.value {
-            FactValue::List(names) if self.name == MEMBERS => {
-                Some(NodeId::all(n).filter(|node| names.contains(&node.to_string())).collect())
-            }
+            FactValue::List(names) if self.name == MEMBERS => Some(names),
             _ => None,
         }
     }

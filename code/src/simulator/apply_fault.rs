@@ -118,21 +118,31 @@ impl<N: Node> World<N> {
     /// Returns the node that considers itself leader. If there are several, returns the one with
     /// the highest term, and among those the first.
     fn leader(&self) -> Option<NodeId> {
-        let term = |node: &NodeId| {
-            let facts = self.node(*node)?.facts();
-            facts.iter().any(Fact::is_leader).then(|| facts.iter().find_map(Fact::term))
-        };
-        let leaders = self.nodes().rev().filter(|node| term(node).is_some());
-        leaders.max_by_key(|node| term(node).flatten())
+        let (mut leader, mut highest) = (None, None);
+        for node in self.nodes() {
+            let facts = self.node(node).map(N::facts).unwrap_or_default();
+            let term = facts.iter().find_map(Fact::term);
+            if facts.iter().any(Fact::is_leader) && (leader.is_none() || term > highest) {
+                (leader, highest) = (Some(node), term);
+            }
+        }
+        leader
     }
 
     /// Crashes all nodes but a majority. If the leader reports its members, it is a majority of these.
     fn leave_majority(&mut self, order: &[NodeId]) {
         let facts = self.leader().and_then(|leader| self.node(leader)).map(N::facts);
-        let members = facts.iter().flatten().find_map(|fact| fact.members(self.hosts.len() as u32));
-        let members = members.unwrap_or_else(|| self.nodes().collect());
-        let up = order.iter().filter(|node| members.contains(node) && self.node(**node).is_some());
-        let left: Vec<_> = up.take(members.len() / 2 + 1).copied().collect();
+        let names = facts.as_deref().unwrap_or_default().iter().find_map(Fact::member_names);
+        let is_member = |node: &NodeId| {
+            self.has(*node) && names.is_none_or(|names| names.contains(&node.to_string()))
+        };
+        let majority = self.nodes().filter(is_member).count() / 2 + 1;
+        let mut left = Vec::new();
+        for &node in order {
+            if left.len() < majority && is_member(&node) && self.node(node).is_some() {
+                left.push(node);
+            }
+        }
         for node in self.nodes().filter(|node| !left.contains(node)) {
             self.crash(node, What::CRASH, None);
             self.hosts[node.0 as usize].absent = true;

@@ -95,8 +95,10 @@ impl<N: Node> World<N> {
     /// Crashes the node within an event, after `done` effects. `next` and the remaining effects are
     /// not carried out.
     fn crash_within(&mut self, node: NodeId, done: u32, next: Option<Undone>, record: Option<u64>) {
-        let rest = self.effects.drain(..).map(|effect| Undone::of(&effect));
-        let undone = next.into_iter().chain(rest).collect();
+        let mut undone = next.map_or_else(Vec::new, |next| vec![next]);
+        while let Some(effect) = self.effects.pop_front() {
+            undone.push(Undone::of(&effect));
+        }
         self.crash(node, What::Crash { after_effects: Some(done), undone }, record);
     }
 
@@ -212,12 +214,17 @@ impl<N: Node> World<N> {
         match self.script.fates.get(&id) {
             Some(Fate::Lost) => self.transmit(id, claimed, packet, &[], sent),
             Some(Fate::After(delays)) => {
-                let after = |delay: &Time| self.now.saturating_add(*delay);
-                let arrivals: Vec<_> = delays.iter().map(after).collect();
+                let mut arrivals = delays.clone();
+                for time in &mut arrivals {
+                    *time = self.now.saturating_add(*time);
+                }
                 self.transmit(id, claimed, packet, &arrivals, sent);
             }
             Some(Fate::At(times)) => {
-                let arrivals: Vec<_> = times.iter().map(|&time| time.max(self.now)).collect();
+                let mut arrivals = times.clone();
+                for time in &mut arrivals {
+                    *time = self.now.max(*time);
+                }
                 self.transmit(id, claimed, packet, &arrivals, sent);
             }
             None if plot.silent => {
@@ -235,8 +242,11 @@ impl<N: Node> World<N> {
                     // The common case, without a list.
                     self.transmit_copy(id, claimed, packet, at(after), sent);
                 } else {
-                    let arrivals: Vec<_> = arrivals.times().chain(plot.replay).map(at).collect();
-                    self.transmit(id, claimed, packet, &arrivals, sent);
+                    let mut times = Vec::new();
+                    for after in arrivals.times().chain(plot.replay) {
+                        times.push(at(after));
+                    }
+                    self.transmit(id, claimed, packet, &times, sent);
                 }
             }
         }
@@ -276,9 +286,8 @@ impl<N: Node> World<N> {
 
     /// Schedules the packets that the adversary released instead of the packet `id`. Packets on other links get the
     /// next number of their link.
-    fn release(&mut self, id: PacketId, out: Vec<InFlight<N::Packet>>, cause: Option<u64>) {
-        let exist = |packet: &InFlight<_>| self.has(packet.from) && self.has(packet.to);
-        let out: Vec<_> = out.into_iter().filter(exist).collect();
+    fn release(&mut self, id: PacketId, mut out: Vec<InFlight<N::Packet>>, cause: Option<u64>) {
+        out.retain(|packet| self.has(packet.from) && self.has(packet.to));
         if out.is_empty() {
             self.add_record(id.from, cause, What::Lose { id, why: Loss::Adversary });
         }
