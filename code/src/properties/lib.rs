@@ -45,6 +45,7 @@ pub(crate) mod links;
 mod log_members;
 mod log_progress;
 pub(crate) mod logs;
+mod outages;
 #[cfg(feature = "histories")]
 pub mod quorums;
 pub mod raft;
@@ -65,6 +66,8 @@ pub mod sale;
 pub(crate) mod shared_data;
 pub mod shared_map;
 pub mod shared_text;
+#[cfg(feature = "histories")]
+pub mod short_histories;
 #[cfg(feature = "clock")]
 mod stamps;
 pub mod total_order;

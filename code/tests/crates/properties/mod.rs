@@ -2,6 +2,7 @@
 //! its properties rejects a mutant.
 
 mod logs;
+mod short_histories;
 
 use algorithms::link::Direct;
 use contract::layer::names::{A, B};
