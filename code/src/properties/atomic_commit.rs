@@ -140,9 +140,7 @@ where
             let over = commits.ended(place.node, other);
             let is_open =
                 held.record < place.record && over.is_none_or(|over| over.record > place.record);
-            let keys = commits.keys(place.node, tx);
-            if is_open && let Some(key) = keys.intersection(&commits.keys(place.node, other)).next()
-            {
+            if is_open && let Some(key) = commits.common_key(place.node, tx, other) {
                 let what = format!(
                     "voted yes on {tx:?}, although {other:?} is still undecided and also writes key {key}"
                 );

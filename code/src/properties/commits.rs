@@ -1,11 +1,11 @@
 //! Requests, votes and outcomes of atomic commitment, extracted from a trace.
 
 use crate::calls::Place;
-use contract::node::{MILLIS, NodeId, SECONDS, Time};
+use contract::node::{MILLIS, NodeId, PerNode, SECONDS, Time};
 use contract::service::{CommitEvent, CommitRequest, Outcome, Transaction, Write};
 use simulator::event::PacketId;
 use simulator::trace::{Terms, Trace, What};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Facts about a run that the properties of atomic commitment need.
 pub(crate) struct Commits<'a> {
@@ -18,8 +18,8 @@ pub(crate) struct Commits<'a> {
     /// Indications, in order.
     pub(crate) told: Vec<(Place, CommitEvent)>,
     nodes: u32,
-    crashes: BTreeMap<NodeId, Vec<u64>>,
-    down: BTreeSet<NodeId>,
+    crashes: PerNode<Vec<u64>>,
+    down: PerNode<bool>,
     calm: bool,
 }
 
@@ -37,8 +37,8 @@ impl<'a> Commits<'a> {
             asked: BTreeMap::new(),
             told: Vec::new(),
             nodes: trace.nodes,
-            crashes: BTreeMap::new(),
-            down: BTreeSet::new(),
+            crashes: PerNode::new(trace.nodes, Vec::new()),
+            down: PerNode::new(trace.nodes, false),
             calm: is_calm(trace),
         };
         for (record, it) in (0..).zip(&trace.records) {
@@ -53,15 +53,11 @@ impl<'a> Commits<'a> {
                 }
                 What::Deliver { indication } => commits.told.push((place, *indication)),
                 What::Crash { .. } => {
-                    commits.crashes.entry(it.node).or_default().push(record);
-                    commits.down.insert(it.node);
+                    commits.crashes[it.node].push(record);
+                    commits.down[it.node] = true;
                 }
-                What::Pause => {
-                    commits.down.insert(it.node);
-                }
-                What::Resume | What::Recover => {
-                    commits.down.remove(&it.node);
-                }
+                What::Pause => commits.down[it.node] = true,
+                What::Resume | What::Recover => commits.down[it.node] = false,
                 _ => {}
             }
         }
@@ -106,9 +102,16 @@ impl<'a> Commits<'a> {
     pub(crate) fn writes(&self, node: NodeId, tx: Transaction) -> &[Write] {
         self.begun.get(&tx).and_then(|work| work.get(&node)).map_or(&[], Vec::as_slice)
     }
-    /// The keys that the transaction writes at that node.
-    pub(crate) fn keys(&self, node: NodeId, tx: Transaction) -> BTreeSet<char> {
-        self.writes(node, tx).iter().map(|write| write.key).collect()
+    /// Returns the least key that both transactions write at that node.
+    pub(crate) fn common_key(
+        &self,
+        node: NodeId,
+        tx: Transaction,
+        other: Transaction,
+    ) -> Option<char> {
+        let theirs = self.writes(node, other);
+        let keys = self.writes(node, tx).iter().map(|write| write.key);
+        keys.filter(|&key| theirs.iter().any(|write| write.key == key)).min()
     }
     /// Whether the keys of the transaction were free from its beginning until that record: every other transaction that
     /// writes one of them was over there before, or began later.
@@ -129,27 +132,26 @@ impl<'a> Commits<'a> {
         };
         let others = || self.begun.keys().copied().filter(|other| *other != tx);
         self.participants(tx).all(|node| {
-            let keys = self.keys(node, tx);
-            let meets = |other: &Transaction| !keys.is_disjoint(&self.keys(node, *other));
+            let meets = |other: &Transaction| self.common_key(node, tx, *other).is_some();
             others().filter(meets).all(|other| is_apart(node, other) || ignored(node, other))
         })
     }
     /// Whether the node has crashed between these two records.
     pub(crate) fn crashes_between(&self, node: NodeId, first: u64, second: u64) -> bool {
-        let crashes = self.crashes.get(&node);
+        let crashes = self.crashes.0.get(node.0 as usize);
         crashes.is_some_and(|all| all.iter().any(|crash| (first..second).contains(crash)))
     }
     /// Whether the node never crashes, and is not paused at the end.
     pub(crate) fn is_correct(&self, node: NodeId) -> bool {
-        !self.crashes.contains_key(&node) && !self.down.contains(&node)
+        self.is_up(node) && !self.crashes_between(node, 0, u64::MAX)
     }
     /// Whether the node is up when the trace ends.
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        !self.down.contains(&node)
+        self.down.0.get(node.0 as usize) != Some(&true)
     }
     /// Whether all nodes are up when the trace ends.
     pub(crate) fn all_are_up(&self) -> bool {
-        self.down.is_empty()
+        !self.down.0.contains(&true)
     }
     /// Returns whether the run had no faults: no packet was lost or slow, and no node crashed.
     pub(crate) fn is_calm(&self) -> bool {
@@ -202,15 +204,14 @@ pub(crate) fn has_settled_among<V: Terms>(
 ) -> bool {
     let Some(since) = at.checked_sub(SETTLING) else { return false };
     let records = &trace.records[..before as usize];
-    let (mut in_flight, mut lasting) = (BTreeMap::new(), BTreeSet::new());
+    let (mut in_flight, mut lasting) = (BTreeMap::new(), Vec::new());
     for record in records {
         let mut lasts = |fault, is_on| {
             let fault = (record.node, fault);
+            lasting.retain(|other| *other != fault);
             if is_on {
-                lasting.insert(fault)
-            } else {
-                lasting.remove(&fault)
-            };
+                lasting.push(fault);
+            }
             true
         };
         let is_fault = match record.what {

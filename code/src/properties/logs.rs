@@ -154,9 +154,9 @@ pub(crate) fn at_every_change<'a, V: Terms>(
                 let state = &moment.states[node];
                 let known = moment.committed.len();
                 let (term, by, record) = (state.term, node, index);
-                let new = state.committed().iter().skip(known);
-                let new = new.map(|&entry| Committed { entry, term, by, record });
-                moment.committed.extend(new);
+                for &entry in state.committed().iter().skip(known) {
+                    moment.committed.push(Committed { entry, term, by, record });
+                }
                 judge(&moment)?;
             }
             What::Crash { after_effects, .. } => {

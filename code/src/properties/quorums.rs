@@ -4,11 +4,10 @@ use crate::shared_data::up_in_the_end;
 use crate::{Verdict, Violation, ms};
 use contract::facts::Fact;
 use contract::layer::Value;
-use contract::node::NodeId;
+use contract::node::{NodeId, PerNode};
 use contract::service::{Invoke, RegisterOp, RegisterResult, Return};
 use histories::history::{History, Operation};
 use simulator::trace::{Loss, Terms, Trace, What};
-use std::collections::BTreeMap;
 
 /// A get or set.
 type Op<T> = Operation<RegisterOp<T>, RegisterResult<T>>;
@@ -160,7 +159,7 @@ where
     let Some(get) = get else { return Ok(()) };
     let RegisterOp::Get(key) = get.call else { return Ok(()) };
     let shown = shown_in_the_end(trace, &format!("register {key}"));
-    let shows = |node| shown.get(&node);
+    let shows = |node: NodeId| &shown[node];
     let mut others = up_in_the_end(trace).into_iter();
     let Some(first) = others.next() else { return Ok(()) };
     match others.find(|&node| shows(node) != shows(first)) {
@@ -197,13 +196,13 @@ fn node<T>(operation: &Op<T>) -> NodeId {
 }
 
 /// Returns the last fact with this name at each node.
-fn shown_in_the_end<V: Terms>(trace: &Trace<V>, name: &str) -> BTreeMap<NodeId, Fact> {
-    let mut shown = BTreeMap::new();
+fn shown_in_the_end<V: Terms>(trace: &Trace<V>, name: &str) -> PerNode<Option<Fact>> {
+    let mut shown = PerNode::new(trace.nodes, None);
     for record in &trace.records {
         if let What::Facts { facts } = &record.what
             && let Some(fact) = facts.iter().find(|fact| fact.name == name)
         {
-            shown.insert(record.node, fact.clone());
+            shown[record.node] = Some(fact.clone());
         }
     }
     shown

@@ -4,10 +4,10 @@ use crate::logs::{Moment, State, at_every_change};
 use crate::raft_deliveries::all_delivered;
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
-use contract::node::{MILLIS, NodeId, SECONDS, Time};
+use contract::node::{MILLIS, NodeId, PerNode, SECONDS, Time};
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Record, Terms, Trace, What};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Time that a node must have led before anything is expected of it, and the longest time without a
 /// leader.
@@ -43,10 +43,13 @@ where
     let Some((leader, since)) = end.leader().filter(|(_, since)| since + LONG < end.at) else {
         return end.no_endless_elections();
     };
-    let (State { log, term, .. }, since) = (&end.states[&leader], ms(since));
-    let known: BTreeSet<_> = log.iter().map(|entry| entry.message).collect();
+    let (State { log, term, .. }, since) = (&end.states[leader], ms(since));
+    let mut known = BTreeMap::new();
+    for entry in log.iter() {
+        known.insert(entry.message, entry.term);
+    }
     for (record, node, msg) in &end.broadcast {
-        if !end.paused.contains(node) && !known.contains(&**msg) {
+        if !end.paused[*node] && !known.contains_key(&**msg) {
             let explanation = format!(
                 "node {leader} has been the leader since {since}, but its log lacks {msg}, which {node} broadcast"
             );
@@ -54,9 +57,9 @@ where
         }
     }
     let is_due = log.last().is_some_and(|entry| entry.term == *term);
-    let due = if is_due { log } else { end.states[&leader].committed() };
+    let due = if is_due { log } else { end.states[leader].committed() };
     for node in end.up() {
-        let state = &end.states[&node];
+        let state = &end.states[node];
         if !state.committed().starts_with(due) {
             let explanation = format!(
                 "node {leader} has been the leader since {since} and its log has length {}, but the commit length at node {node} is still {} at the end",
@@ -75,13 +78,13 @@ where
 /// there has been a leader for five seconds.
 pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
     // Candidates that became followers in the same term.
-    let mut lost: BTreeMap<NodeId, State> = BTreeMap::new();
+    let mut lost: PerNode<Option<State>> = PerNode::new(trace.nodes, None);
     let mut calm = Calm::default();
     at_every_change(trace, |moment| {
         calm.judge(trace, moment)?;
         let (node, before, now) = (moment.node, &moment.before, moment.now());
         let stands = now.role == "candidate";
-        if let Some(then) = lost.remove(&node)
+        if let Some(then) = lost[node].take()
             && stands
             && now.at < then.at + AT_ONCE
             && waited_since(trace, node, &now).is_some_and(|since| since < then.at)
@@ -108,7 +111,7 @@ pub fn no_needless_election<V: Terms>(trace: &Trace<V>) -> Verdict {
                 });
             }
             if now.role == "follower" {
-                lost.insert(node, now);
+                lost[node] = Some(now);
             }
         }
         Ok(())
@@ -222,14 +225,13 @@ fn has_timer<V: Terms>(trace: &Trace<V>, at: Time) -> bool {
 }
 
 /// State at the end of a run.
-#[derive(Default)]
 struct End<'a> {
     at: Time,
     nodes: u32,
     /// Last observed state of each node.
-    states: BTreeMap<NodeId, State<'a>>,
+    states: PerNode<State<'a>>,
     /// For each node that ever led, when it last became the leader.
-    since: BTreeMap<NodeId, Time>,
+    since: PerNode<Time>,
     /// Number of leaders that were elected after the last request or fault.
     elections: u32,
     /// Last time at which any node was seen to lead.
@@ -237,12 +239,26 @@ struct End<'a> {
     /// Broadcasts since the last crash of their node: the record, the node, and the message.
     broadcast: Vec<(u64, NodeId, String)>,
     /// Nodes that are down at the end.
-    down: BTreeSet<NodeId>,
+    down: PerNode<bool>,
     /// Nodes that are paused at the end.
-    paused: BTreeSet<NodeId>,
+    paused: PerNode<bool>,
 }
 
 impl<'a> End<'a> {
+    fn new(at: Time, nodes: u32) -> Self {
+        End {
+            at,
+            nodes,
+            states: PerNode::new(nodes, State::default()),
+            since: PerNode::new(nodes, 0),
+            elections: 0,
+            last_led: 0,
+            broadcast: Vec::new(),
+            down: PerNode::new(nodes, false),
+            paused: PerNode::new(nodes, false),
+        }
+    }
+
     fn of<V, M: Value>(trace: &'a Trace<V>) -> Result<Self, Violation>
     where
         V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
@@ -250,7 +266,7 @@ impl<'a> End<'a> {
         let at = trace.records.last().map_or(0, |record| record.at);
         // Without a timer, everything stays as it is.
         let at = if has_timer(trace, at) { at } else { at + 2 * LONG };
-        let mut end = End { at, nodes: trace.nodes, ..End::default() };
+        let mut end = End::new(at, trace.nodes);
         let disturbed = trace.records.iter().rposition(|it| {
             matches!(
                 it.what,
@@ -264,13 +280,13 @@ impl<'a> End<'a> {
         at_every_change(trace, |moment| {
             let (node, before, now) = (moment.node, &moment.before, moment.now());
             if now.leads && !(before.leads && before.term == now.term) {
-                end.since.insert(node, now.at);
+                end.since[node] = now.at;
                 end.elections += u32::from(Some(now.record as usize) > disturbed);
             }
             if now.leads || before.leads {
                 end.last_led = now.at;
             }
-            end.states.insert(node, now);
+            end.states[node] = now;
             Ok(())
         })?;
         for (index, record) in (0..).zip(&trace.records) {
@@ -289,18 +305,12 @@ impl<'a> End<'a> {
         match what {
             What::Crash { .. } => {
                 self.broadcast.retain(|(_, by, _)| *by != node);
-                self.down.insert(node);
-                self.paused.remove(&node);
+                self.down[node] = true;
+                self.paused[node] = false;
             }
-            What::Recover => {
-                self.down.remove(&node);
-            }
-            What::Pause => {
-                self.paused.insert(node);
-            }
-            What::Resume => {
-                self.paused.remove(&node);
-            }
+            What::Recover => self.down[node] = false,
+            What::Pause => self.paused[node] = true,
+            What::Resume => self.paused[node] = false,
             What::Request { request: Broadcast { msg }, .. } => {
                 self.broadcast.push((index, node, format!("{msg:?}")));
             }
@@ -310,9 +320,9 @@ impl<'a> End<'a> {
 
     /// Checks that a message has reached a log if many leaders have had the chance to append it.
     fn no_endless_elections(&self) -> Verdict {
-        let entries = || self.states.values().flat_map(|state| state.log.iter());
+        let entries = || self.states.0.iter().flat_map(|state| state.log.iter());
         for (record, node, msg) in self.broadcast.iter().filter(|_| self.elections > 5) {
-            if !self.paused.contains(node) && entries().all(|entry| entry.message != msg) {
+            if !self.paused[*node] && entries().all(|entry| entry.message != msg) {
                 let explanation =
                     format!("leaders keep changing, and none appends {msg} from {node}");
                 return Err(Violation { explanation, records: vec![*record] });
@@ -323,15 +333,14 @@ impl<'a> End<'a> {
 
     /// Returns the nodes that are up and not paused.
     fn up(&self) -> impl Iterator<Item = NodeId> {
-        NodeId::all(self.nodes)
-            .filter(|node| !self.down.contains(node) && !self.paused.contains(node))
+        NodeId::all(self.nodes).filter(|node| !self.down[*node] && !self.paused[*node])
     }
 
     /// Returns the leader in the highest term among the nodes that are up, and when it became the
     /// leader.
     fn leader(&self) -> Option<(NodeId, Time)> {
-        let leads = |node: &NodeId| self.states.get(node).is_some_and(|state| state.leads);
-        let leader = self.up().filter(leads).max_by_key(|node| self.states[node].term)?;
-        Some((leader, self.since[&leader]))
+        let leads = |node: &NodeId| self.states[*node].leads;
+        let leader = self.up().filter(leads).max_by_key(|&node| self.states[node].term)?;
+        Some((leader, self.since[leader]))
     }
 }

@@ -1,7 +1,7 @@
 //! Guarantees of registers (notes, section 7.2), checked on the operations of clients.
 
 use crate::requests::call;
-use crate::shared_data::{correct, has_crash, up_in_the_end};
+use crate::shared_data::{correct, has_crash, listed_as_up};
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
 use contract::node::SECONDS;
@@ -49,7 +49,7 @@ pub fn termination<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Invoke<C>, Indication = Return<T>>,
 {
-    let up = up_in_the_end(trace);
+    let up = listed_as_up(trace);
     if up.len() <= trace.nodes as usize / 2 {
         return Ok(());
     }

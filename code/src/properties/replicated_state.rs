@@ -164,7 +164,10 @@ fn applied<V, U: Value + Ord, S: Value>(trace: &Trace<V>) -> BTreeMap<NodeId, BT
 where
     V: Terms<Request = Perform<U>, Indication = Applied<U, S>>,
 {
-    let mut applied: BTreeMap<_, _> = correct(trace).map(|node| (node, BTreeSet::new())).collect();
+    let mut applied = BTreeMap::new();
+    for node in correct(trace) {
+        applied.insert(node, BTreeSet::new());
+    }
     for record in &trace.records {
         if let What::Deliver { indication: Applied { from, update, .. } } = &record.what
             && let Some(updates) = applied.get_mut(&record.node)

@@ -1,45 +1,53 @@
 //! Functions that the properties of replicated data share.
 
-use contract::node::NodeId;
+use contract::node::{NodeId, PerNode};
 use simulator::printed::Printed;
 use simulator::trace::{Terms, Trace, Undone, What};
+
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 /// Returns the nodes that never crash and are not paused at the end.
 pub(crate) fn correct<V: Terms>(trace: &Trace<V>) -> impl Iterator<Item = NodeId> + use<V> {
-    let mut away = BTreeSet::new();
-    let mut crashed = BTreeSet::new();
+    let mut away = PerNode::new(trace.nodes, false);
+    let mut crashed = PerNode::new(trace.nodes, false);
     for record in &trace.records {
         match record.what {
-            What::Crash { .. } => _ = crashed.insert(record.node),
-            What::Pause => _ = away.insert(record.node),
-            What::Resume => _ = away.remove(&record.node),
+            What::Crash { .. } => crashed[record.node] = true,
+            What::Pause => away[record.node] = true,
+            What::Resume => away[record.node] = false,
             _ => {}
         }
     }
-    let is_correct = move |node: &NodeId| !crashed.contains(node) && !away.contains(node);
+    let is_correct = move |node: &NodeId| !crashed[*node] && !away[*node];
     NodeId::all(trace.nodes).filter(is_correct)
 }
 
 /// Returns the nodes that are up and not paused at the end of the trace.
 pub(crate) fn up_in_the_end<V: Terms>(trace: &Trace<V>) -> BTreeSet<NodeId> {
-    let mut up: BTreeSet<_> = NodeId::all(trace.nodes).collect();
+    let mut up = BTreeSet::new();
+    up.extend(listed_as_up(trace));
+    up
+}
+
+/// Like [`up_in_the_end`], but returns a list, which takes less code to compile.
+pub(crate) fn listed_as_up<V: Terms>(trace: &Trace<V>) -> Vec<NodeId> {
+    let mut up = PerNode::new(trace.nodes, true);
     for record in &trace.records {
         match record.what {
-            What::Crash { .. } | What::Pause => _ = up.remove(&record.node),
-            What::Recover | What::Resume => _ = up.insert(record.node),
+            What::Crash { .. } | What::Pause => up[record.node] = false,
+            What::Recover | What::Resume => up[record.node] = true,
             _ => {}
         }
     }
-    up
+    up.nodes().filter(|&node| up[node]).collect()
 }
 
 /// Returns the nodes that are up at the end, and whose last indications show their state.
 pub(crate) fn lasting<V: Terms>(trace: &Trace<V>) -> impl Iterator<Item = NodeId> + use<V> {
-    let mut up = up_in_the_end(trace);
+    let mut up = listed_as_up(trace);
     for record in trace.records.iter().filter(|record| hides_state(&record.what)) {
-        up.remove(&record.node);
+        up.retain(|&node| node != record.node);
     }
     up.into_iter()
 }

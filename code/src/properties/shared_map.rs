@@ -3,13 +3,17 @@
 use crate::shared_data::{TOMBSTONE, has_crash, hides_state, lasting, listed};
 use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
-use contract::node::NodeId;
+use contract::node::{NodeId, PerNode};
 use contract::service::shared_data::{Holds, MapRequest};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Values under each key.
 type Held<K, V> = BTreeMap<K, Vec<V>>;
+
+fn values_of<'a, K: Ord, V>(held: &'a Held<K, V>, key: &K) -> &'a [V] {
+    held.get(key).map_or(&[], Vec::as_slice)
+}
 
 /// Request to set a key.
 struct Update<K, V> {
@@ -26,7 +30,7 @@ struct Update<K, V> {
 struct Maps<K, V> {
     updates: Vec<Update<K, V>>,
     /// Final map of each node that is up at the end, including nodes that crashed and recovered.
-    finally: BTreeMap<NodeId, Held<K, V>>,
+    finally: Vec<(NodeId, Held<K, V>)>,
     /// Keys that became empty when a node set them, which means that the node removed them.
     removed: BTreeSet<K>,
 }
@@ -36,10 +40,11 @@ impl<K: Value + Ord, T: Value> Maps<K, T> {
     where
         V: Terms<Request = MapRequest<K, T>, Indication = Holds<K, T>>,
     {
-        let mut held: BTreeMap<NodeId, Held<K, T>> = BTreeMap::new();
+        let mut held: PerNode<Held<K, T>> = PerNode(Vec::new());
+        held.0.resize_with(trace.nodes as usize, Held::new);
         let (mut updates, mut removed) = (Vec::new(), BTreeSet::new());
         for (index, record) in (0..).zip(&trace.records) {
-            let now = held.entry(record.node).or_default();
+            let now = &mut held[record.node];
             match &record.what {
                 What::Request { request: MapRequest::Set { key, value }, .. } => {
                     let saw = now.get(key).cloned().unwrap_or_default();
@@ -57,13 +62,21 @@ impl<K: Value + Ord, T: Value> Maps<K, T> {
                 _ => {}
             }
         }
-        let finally = lasting(trace).map(|node| (node, held.remove(&node).unwrap_or_default()));
-        Maps { updates, finally: finally.collect(), removed }
+        let mut finally = Vec::new();
+        for node in lasting(trace) {
+            finally.push((node, std::mem::take(&mut held[node])));
+        }
+        Maps { updates, finally, removed }
     }
 
     /// Returns whether the node that made the update is up at the end.
     fn counts(&self, update: &Update<K, T>) -> bool {
-        self.finally.contains_key(&update.by)
+        self.finally_at(update.by).is_some()
+    }
+
+    /// Returns the values that a node has in the end, if it lasts.
+    fn finally_at(&self, node: NodeId) -> Option<&Held<K, T>> {
+        self.finally.iter().find(|(it, _)| *it == node).map(|(_, held)| held)
     }
 }
 
@@ -77,13 +90,19 @@ where
     V: Terms<Request = MapRequest<K, T>, Indication = Holds<K, T>>,
 {
     let finally = Maps::of(trace).finally;
-    let keys: BTreeSet<_> = finally.values().flat_map(Held::keys).collect();
-    for key in keys {
-        let held = |node: &NodeId| finally[node].get(key).map_or(&[][..], Vec::as_slice);
-        let mut nodes = finally.keys();
-        let Some(first) = nodes.next() else { continue };
-        if let Some(other) = nodes.find(|other| !are_the_same(held(other), held(first))) {
-            let (ours, theirs) = (listed(held(first)), listed(held(other)));
+    let Some(((first, ours), others)) = finally.split_first() else { return Ok(()) };
+    let mut keys = BTreeSet::new();
+    for (_, held) in &finally {
+        for key in held.keys() {
+            keys.insert(key.clone());
+        }
+    }
+    for key in &keys {
+        let ours = values_of(ours, key);
+        if let Some((other, theirs)) =
+            others.iter().find(|(_, held)| !are_the_same(values_of(held, key), ours))
+        {
+            let (ours, theirs) = (listed(ours), listed(values_of(theirs, key)));
             let note = match (&*ours, &*theirs) {
                 (TOMBSTONE, "nothing") | ("nothing", TOMBSTONE) => {
                     ": the key counts as removed at one node, and as never written at the other"
@@ -149,7 +168,8 @@ where
     let maps = Maps::of(trace);
     for update in maps.updates.iter().filter(|update| maps.counts(update)) {
         let Update { by, key, value, saw, record } = update;
-        let is_empty = maps.finally[by].get(key).is_none_or(Vec::is_empty);
+        let is_empty =
+            maps.finally_at(*by).and_then(|held| held.get(key)).is_none_or(Vec::is_empty);
         if is_empty && !maps.removed.contains(key) {
             let explanation = format!(
                 "node {by} set {key:?} to {}, but in the end it has no value for that key",
@@ -158,8 +178,8 @@ where
             return Err(Violation { explanation, records: vec![*record] });
         }
         for (node, held) in &maps.finally {
-            let held = held.get(key).into_iter().flatten();
-            if let Some(old) = held.into_iter().find(|it| saw.contains(it)) {
+            let held = values_of(held, key);
+            if let Some(old) = held.iter().find(|it| saw.contains(it)) {
                 let [old, new] = [old, value].map(|it| listed(&[it]));
                 let change = match new.as_str() {
                     TOMBSTONE => "deleted that value".to_string(),
@@ -209,10 +229,12 @@ where
 
 /// Returns whether a node recovers after a crash that [hides its state](hides_state).
 fn knows_more_than_it_said<V: Terms>(trace: &Trace<V>) -> bool {
-    let mut torn = BTreeSet::new();
+    let mut torn = PerNode::new(trace.nodes, false);
     trace.records.iter().any(|record| match record.what {
-        What::Crash { .. } if hides_state(&record.what) => !torn.insert(record.node),
-        What::Recover => torn.contains(&record.node),
+        What::Crash { .. } if hides_state(&record.what) => {
+            std::mem::replace(&mut torn[record.node], true)
+        }
+        What::Recover => torn[record.node],
         _ => false,
     })
 }

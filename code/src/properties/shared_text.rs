@@ -5,20 +5,20 @@
 
 use crate::shared_data::{correct, has_crash};
 use crate::{Verdict, Violation, ms};
-use contract::node::NodeId;
+use contract::node::{NodeId, PerNode};
 use contract::service::{Edit, Shows};
 use simulator::trace::{Record, Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the last text that each correct node shows, which is empty if it shows none.
-fn finally<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> BTreeMap<NodeId, &str> {
-    let mut last = BTreeMap::new();
+fn finally<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Vec<(NodeId, &str)> {
+    let mut last = PerNode::new(trace.nodes, "");
     for record in &trace.records {
         if let What::Deliver { indication: Shows { text } } = &record.what {
-            last.insert(record.node, text.as_str());
+            last[record.node] = text;
         }
     }
-    correct(trace).map(|node| (node, last.get(&node).copied().unwrap_or_default())).collect()
+    correct(trace).map(|node| (node, last[node])).collect()
 }
 
 /// Convergence: eventually all correct nodes show the same text.
@@ -26,8 +26,8 @@ fn finally<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> BTreeMap<NodeId, &
 /// A liveness property: check it only when faults have stopped and the run has ended.
 pub fn convergence<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
     let finally = finally(trace);
-    let Some((first, text)) = finally.first_key_value() else { return Ok(()) };
-    match finally.iter().find(|(_, other)| *other != text) {
+    let Some((first, text)) = finally.first() else { return Ok(()) };
+    match finally.iter().find(|(_, other)| other != text) {
         None => Ok(()),
         Some((node, other)) => Err(Violation {
             explanation: format!(
@@ -46,18 +46,19 @@ pub fn convergence_without_crash<V: Terms<Indication = Shows>>(trace: &Trace<V>)
 /// Own edits: the first text that a node shows after its own edit is the previous text with that
 /// edit, and without any other change.
 pub fn own_edits<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>) -> Verdict {
-    let mut shown: BTreeMap<NodeId, Vec<char>> = BTreeMap::new();
-    let mut wanted: BTreeMap<NodeId, (Edit, Vec<char>)> = BTreeMap::new();
+    let mut shown: PerNode<Vec<char>> = PerNode::new(trace.nodes, Vec::new());
+    let mut wanted: PerNode<Option<(Edit, Vec<char>)>> = PerNode::new(trace.nodes, None);
     for (index, Record { at, node, what, .. }) in (0..).zip(&trace.records) {
-        let now = shown.entry(*node).or_default();
+        let now = &mut shown[*node];
         match what {
             What::Request { request, .. } => {
-                let edited = edited(now, request);
-                wanted.extend(edited.map(|text| (*node, (*request, text))));
+                if let Some(text) = edited(now, request) {
+                    wanted[*node] = Some((*request, text));
+                }
             }
             What::Deliver { indication: Shows { text } } => {
                 let before = std::mem::replace(now, text.chars().collect());
-                let Some((edit, wanted)) = wanted.remove(node) else { continue };
+                let Some((edit, wanted)) = wanted[*node].take() else { continue };
                 if *now != wanted {
                     let [before, wanted] = [before, wanted].map(String::from_iter);
                     let explanation = format!(
@@ -101,20 +102,21 @@ fn edited(text: &[char], edit: &Edit) -> Option<Vec<char>> {
 /// A liveness property: check it only when faults have stopped and the run has ended.
 pub fn nothing_lost<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<V>) -> Verdict {
     let finally = finally(trace);
-    let mut shown: BTreeMap<NodeId, Vec<char>> = BTreeMap::new();
+    let is_correct = |node: &NodeId| finally.iter().any(|(it, _)| it == node);
+    let mut shown: PerNode<Vec<char>> = PerNode::new(trace.nodes, Vec::new());
     let (mut inserted, mut deleted, mut gone) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     for Record { node, what, .. } in &trace.records {
-        let now = shown.entry(*node).or_default();
+        let now = &mut shown[*node];
         match what {
             What::Deliver { indication: Shows { text } } => *now = text.chars().collect(),
             What::Request { request, .. } if edited(now, request).is_some() => match request {
-                Edit::Insert { value, .. } if finally.contains_key(node) => {
+                Edit::Insert { value, .. } if is_correct(node) => {
                     inserted.insert(*value);
                 }
                 Edit::Insert { .. } => {}
                 Edit::Delete { index } => {
                     deleted.insert(now[*index as usize]);
-                    if finally.contains_key(node) {
+                    if is_correct(node) {
                         gone.insert(now[*index as usize]);
                     }
                 }
@@ -123,7 +125,8 @@ pub fn nothing_lost<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<
         }
     }
     for (node, text) in &finally {
-        let lost = inserted.difference(&deleted).find(|&&value| !text.contains(value));
+        let lost =
+            inserted.iter().find(|&&value| !deleted.contains(&value) && !text.contains(value));
         let back = gone.iter().find(|&&value| text.contains(value));
         let wrong = lost.map(|value| format!("no node deleted {value:?}, but it is missing"));
         let wrong = wrong
@@ -173,12 +176,12 @@ pub fn one_order<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> Verdict {
 /// change places. Fast for long texts, because it looks only at neighbours, and only where a text
 /// changes.
 fn follows_an_order<V: Terms<Indication = Shows>>(trace: &Trace<V>) -> bool {
-    let mut shown: BTreeMap<NodeId, Vec<char>> = BTreeMap::new();
+    let mut shown: PerNode<Vec<char>> = PerNode::new(trace.nodes, Vec::new());
     let mut neighbours: BTreeSet<(char, char)> = BTreeSet::new();
     for Record { node, what, .. } in &trace.records {
         let What::Deliver { indication: Shows { text } } = what else { continue };
         let now: Vec<char> = text.chars().collect();
-        let before = shown.insert(*node, now.clone()).unwrap_or_default();
+        let before = std::mem::replace(&mut shown[*node], now.clone());
         let start = now.iter().zip(&before).take_while(|(a, b)| a == b).count();
         let end = now[start..].iter().rev().zip(before[start..].iter().rev());
         let end = now.len() - end.take_while(|(a, b)| a == b).count();

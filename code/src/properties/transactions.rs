@@ -136,7 +136,7 @@ where
         let is_snapshot = matches!(it.call, Tx::Snapshot { .. });
         in_order.extend(stamp(it).map(|at| (at, is_snapshot, it)));
     }
-    in_order.sort_by_key(|(at, is_snapshot, _)| (*at, *is_snapshot));
+    in_order.sort_unstable_by_key(|(at, is_snapshot, it)| (*at, *is_snapshot, it.invoked.position));
     let mut versions: BTreeMap<Key, Vec<(u64, &Op)>> = BTreeMap::new();
     for (at, is_snapshot, it) in in_order {
         let Some(TxResult::Committed { read, .. }) = &it.result else { continue };

@@ -6,7 +6,7 @@ use crate::commits::{Commits, SETTLING, has_settled, has_settled_among};
 use contract::node::names::{A, B};
 use contract::service::{CommitEvent, CommitRequest, Outcome};
 use simulator::trace::{Terms, Trace, What};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// Commits when free: in a run in which nothing goes wrong (as above), a transaction is not aborted if no other one that
 /// writes the same keys was open at that time, and its work had arrived everywhere before its client asked to commit.
@@ -91,11 +91,11 @@ where
 
 /// Whether all packets that the node sent at that moment had arrived before this record.
 fn has_arrived<V: Terms>(trace: &Trace<V>, sent: Place, before: u64) -> bool {
-    let mut in_flight = BTreeSet::new();
+    let mut in_flight = BTreeMap::new();
     for record in &trace.records[..before as usize] {
         match &record.what {
             What::Send { id, .. } if record.node == sent.node && record.at == sent.at => {
-                in_flight.insert(*id);
+                in_flight.insert(*id, record.at);
             }
             What::Receive { id, .. } => _ = in_flight.remove(id),
             _ => {}

@@ -1,6 +1,7 @@
 //! The guarantees that transactions end, and that readers do not hold up writers.
 
 use super::{of_day, operations, positions, stamp};
+use crate::shared_data::correct;
 use crate::{Verdict, Violation, ms};
 use contract::facts::FactValue;
 use contract::node::NodeId;
@@ -45,11 +46,11 @@ pub fn termination_at_homes<V>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Invoke<Tx>, Indication = Return<TxResult>>,
 {
-    let crashed = crashed(trace);
+    let correct: Vec<_> = correct(trace).collect();
     all_end_unless(trace, |_, tx| match tx {
         Tx::Update { .. } => false,
         Tx::Snapshot { keys, .. } => {
-            keys.iter().any(|&key| crashed.contains(&NodeId(u32::from(key) % trace.nodes)))
+            keys.iter().any(|&key| !correct.contains(&NodeId(u32::from(key) % trace.nodes)))
         }
     })
 }
@@ -83,16 +84,8 @@ where
 
 /// Returns the nodes that crash, or are paused at the end.
 pub fn crashed<V: Terms>(trace: &Trace<V>) -> BTreeSet<NodeId> {
-    let (mut crashed, mut paused) = (BTreeSet::new(), BTreeSet::new());
-    for record in &trace.records {
-        match record.what {
-            What::Crash { .. } => crashed.insert(record.node),
-            What::Pause => paused.insert(record.node),
-            What::Resume => paused.remove(&record.node),
-            _ => false,
-        };
-    }
-    &crashed | &paused
+    let correct: Vec<_> = correct(trace).collect();
+    NodeId::all(trace.nodes).filter(|node| !correct.contains(node)).collect()
 }
 
 /// Every transaction ends, unless its node crashes or it is excused.
@@ -100,9 +93,9 @@ fn all_end_unless<V>(trace: &Trace<V>, is_excused: impl Fn(NodeId, &Tx) -> bool)
 where
     V: Terms<Request = Invoke<Tx>, Indication = Return<TxResult>>,
 {
-    let crashed = crashed(trace);
+    let correct: Vec<_> = correct(trace).collect();
     for it in operations(trace)?.iter().filter(|it| it.returned.is_none()) {
-        if let Some(node) = it.node.filter(|node| !crashed.contains(node))
+        if let Some(node) = it.node.filter(|node| correct.contains(node))
             && !is_excused(node, &it.call)
         {
             let explanation = format!(
