@@ -154,7 +154,8 @@ fn two_phase_guarantees() -> Vec<Property<AtomicCommit>> {
     safe().into_iter().chain([durable, ends]).collect()
 }
 
-fn strict_guarantees() -> Vec<Property<AtomicCommit>> {
+/// Returns the guarantees of the course's two-phase commit.
+pub fn strict_guarantees() -> Vec<Property<AtomicCommit>> {
     let says =
         "a participant that has voted learns the decision, once it and the coordinator are up";
     let ends = property!(Liveness, atomic_commit::termination_while_coordinated, says);
@@ -178,7 +179,8 @@ fn data_guarantees() -> Vec<Property<AtomicCommit>> {
     two_phase_guarantees().into_iter().chain([data, ends, remembered]).collect()
 }
 
-fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
+/// Returns the guarantees of fault-tolerant two-phase commit.
+pub fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
     let says = "every participant that has voted learns the decision, unless the node that orders the votes crashes";
     let ends = property!(Liveness, atomic_commit::termination_while_ordered, says);
     safe().into_iter().chain([ends, no_orphaned_locks()]).collect()

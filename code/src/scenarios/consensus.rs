@@ -148,7 +148,8 @@ impl<V: Value> Layer for DecidedLate<V> {
     }
 }
 
-fn guarantees() -> Vec<Property<Consensus<Word>>> {
+/// Returns the guarantees of consensus.
+pub fn guarantees() -> Vec<Property<Consensus<Word>>> {
     vec![
         property!(Safety, consensus::uniform_agreement, "no two nodes decide different values"),
         property!(

@@ -74,7 +74,8 @@ where
         .with_style(style(&[]))
 }
 
-fn guarantees() -> Vec<Property<Registers<u64>>> {
+/// Returns the guarantees of quorum reads and writes.
+pub fn guarantees() -> Vec<Property<Registers<u64>>> {
     let sees = "a node gets the value that it has set, or a later one";
     vec![property!(Safety, quorums::read_after_write, sees), termination()]
 }
@@ -89,7 +90,8 @@ fn termination() -> Property<Registers<u64>> {
     property!(Liveness, registers::termination, ends)
 }
 
-fn repair_guarantees() -> Vec<Property<Registers<u64>>> {
+/// Returns the guarantees of quorum reads and writes with read repair.
+pub fn repair_guarantees() -> Vec<Property<Registers<u64>>> {
     let equal = "after a get, all replicas have the same value, if there are no other operations and no faults";
     let repaired = property!(Liveness, quorums::repaired, equal);
     guarantees().into_iter().chain([repaired]).collect()

@@ -13,7 +13,7 @@ use contract::model::{Links, Nodes};
 use contract::node::names::{A, B, C};
 use contract::random::{Purpose, below, draws};
 use contract::service::*;
-use properties::registers;
+use properties::{registers, short_histories};
 use simulator::{Delay, Fate, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
 
 pub use crate::register_labels::style;
@@ -140,7 +140,8 @@ where
         .with_style(style())
 }
 
-fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
+/// Returns the guarantees of a store with a copy at every node.
+pub fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
     let now = "an operation returns at once";
     let alike = "in the end, all nodes give the same answers, if no node crashes";
     vec![
@@ -149,22 +150,35 @@ fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
     ]
 }
 
+const ONE_COPY: &str =
+    "every operation takes effect at a single instant, as if there were only one copy";
+
 fn guarantees() -> Vec<Property<Registers<u64>>> {
-    let once = "every operation takes effect at a single instant, as if there were only one copy";
+    vec![property!(Safety, registers::linearizable, ONE_COPY), ends_with_majority()]
+}
+
+/// Returns the guarantees of ABD, with a check of linearizability that is meant for short runs.
+pub fn short_guarantees() -> Vec<Property<Registers<u64>>> {
+    vec![property!(Safety, short_histories::linearizable, ONE_COPY), ends_with_majority()]
+}
+
+fn ends_with_majority() -> Property<Registers<u64>> {
     let ends = "an operation ends if its node stays up and a majority is up";
-    vec![
-        property!(Safety, registers::linearizable, once),
-        property!(Liveness, registers::termination, ends),
-    ]
+    property!(Liveness, registers::termination, ends)
 }
 
 fn swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
-    let once = "every operation takes effect at a single instant, as if there were only one copy";
+    vec![property!(Safety, registers::linearizable, ONE_COPY), ends_without_crash()]
+}
+
+/// Returns the guarantees of compare-and-swap, with a check of linearizability that is meant for short runs.
+pub fn short_swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
+    vec![property!(Safety, short_histories::linearizable, ONE_COPY), ends_without_crash()]
+}
+
+fn ends_without_crash() -> Property<SwapRegisters<u64>> {
     let ends = "an operation ends, if no node crashes";
-    vec![
-        property!(Safety, registers::linearizable, once),
-        property!(Liveness, registers::termination_without_crash, ends),
-    ]
+    property!(Liveness, registers::termination_without_crash, ends)
 }
 
 /// Parameters of a run of registers.

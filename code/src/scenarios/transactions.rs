@@ -88,7 +88,8 @@ fn guarantees() -> Vec<Property<Transactions>> {
     ]
 }
 
-fn strict_guarantees() -> Vec<Property<Transactions>> {
+/// Returns the guarantees of the course's commit wait and snapshots.
+pub fn strict_guarantees() -> Vec<Property<Transactions>> {
     let says = "a transaction ends, unless its node or a node with one of its keys crashes";
     let ends = property!(Liveness, transactions::termination_at_homes, says);
     guarantees().into_iter().chain([ends, future_reads_wait()]).collect()

@@ -67,7 +67,8 @@ where
         .with_style(style())
 }
 
-fn guarantees() -> Vec<Property<FifoTotalOrderBroadcast<Word>>> {
+/// Returns the guarantees of Raft.
+pub fn guarantees() -> Vec<Property<FifoTotalOrderBroadcast<Word>>> {
     let progresses = "in the end, a node leads and has every message whose sender stayed up, and all nodes have committed and delivered its log, if this log ends with an entry of its term";
     let mut guarantees = guarantees_of_logs();
     guarantees.extend([

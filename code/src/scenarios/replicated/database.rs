@@ -29,7 +29,8 @@ where
     .with_style(style(&[]))
 }
 
-fn guarantees() -> Vec<Property<ReplicatedDatabase>> {
+/// Returns the guarantees of primary-backup replication.
+pub fn guarantees() -> Vec<Property<ReplicatedDatabase>> {
     let follows = "a follower commits the same transactions as the leader, in the same order";
     let done = "a client is told that a transaction is done only if the leader has committed it";
     let all = "unless its client or the leader crashes, a transaction commits at all correct replicas, and the client is told";

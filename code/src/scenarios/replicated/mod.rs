@@ -3,7 +3,7 @@
 mod below;
 mod database;
 
-pub use database::{database, style as database_style};
+pub use database::{database, guarantees as database_guarantees, style as database_style};
 
 use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, broadcasts};
 use algorithms::broadcast::{Causal, Eager, Fifo, LamportOrder, Leader};
@@ -184,7 +184,8 @@ fn once_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     weakest_guarantees().into_iter().chain([asked]).collect()
 }
 
-fn guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
+/// Returns the guarantees of a state machine over reliable broadcast.
+pub fn guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     let own = "a correct node eventually applies all updates that it was asked for";
     let own = property!(Liveness, replicated_state::all_applied, own);
     seen_guarantees().into_iter().chain([own]).collect()
@@ -196,7 +197,8 @@ fn seen_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     once_guarantees().into_iter().chain([same]).collect()
 }
 
-fn ordered_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
+/// Returns the guarantees of a state machine over total order broadcast.
+pub fn ordered_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     let order = "all nodes apply the updates in the same order";
     let all = "if no node crashes, all nodes apply all updates";
     let more = [
