@@ -1,11 +1,11 @@
 //! Remote calls, their executions and their results, extracted from a trace.
 
+use crate::outages::Outages;
 use crate::{Violation, ms};
 use contract::layer::Value;
 use contract::node::{NodeId, Time};
 use contract::service::{Call, CallEvent, Failure, OpId};
 use simulator::trace::{Terms, Trace, What};
-use std::collections::BTreeMap;
 
 /// Place and time of a record.
 #[derive(Clone, Copy, Debug)]
@@ -47,8 +47,7 @@ pub(crate) struct Calls<'a, C, T> {
     pub(crate) asked: Vec<Asked<'a, C>>,
     pub(crate) executions: Vec<Execution<'a, C, T>>,
     pub(crate) ended: Vec<Ended<'a, T>>,
-    crashes: BTreeMap<NodeId, Vec<u64>>,
-    down: BTreeMap<NodeId, bool>,
+    outages: Outages,
 }
 
 impl<'a, C: Value, T: Value> Calls<'a, C, T> {
@@ -57,10 +56,10 @@ impl<'a, C: Value, T: Value> Calls<'a, C, T> {
         V: Terms<Request = Call<C>, Indication = CallEvent<C, T>>,
     {
         let (asked, executions, ended) = (Vec::new(), Vec::new(), Vec::new());
-        let (crashes, down) = (BTreeMap::new(), BTreeMap::new());
-        let mut calls = Calls { asked, executions, ended, crashes, down };
+        let mut calls = Calls { asked, executions, ended, outages: Outages::default() };
         for (record, it) in (0..).zip(&trace.records) {
             let place = Place { record, at: it.at, node: it.node };
+            calls.outages.read(record, it);
             match &it.what {
                 What::Request { request: Call { op, to, args }, .. } => {
                     calls.asked.push(Asked { place, op: *op, to: *to, args });
@@ -70,16 +69,6 @@ impl<'a, C: Value, T: Value> Calls<'a, C, T> {
                 }
                 What::Deliver { indication: CallEvent::Return { op, result } } => {
                     calls.ended.push(Ended { place, op: *op, result });
-                }
-                What::Crash { .. } => {
-                    calls.crashes.entry(it.node).or_default().push(record);
-                    calls.down.insert(it.node, true);
-                }
-                What::Pause => {
-                    calls.down.insert(it.node, true);
-                }
-                What::Resume | What::Recover => {
-                    calls.down.insert(it.node, false);
                 }
                 _ => {}
             }
@@ -124,11 +113,11 @@ impl<'a, C: Value, T: Value> Calls<'a, C, T> {
 
     /// Returns whether the node crashes after this record.
     pub(crate) fn crashes_after(&self, node: NodeId, record: u64) -> bool {
-        self.crashes.get(&node).is_some_and(|crashes| crashes.iter().any(|&crash| crash > record))
+        self.outages.crashes(node).last().is_some_and(|&crash| crash > record)
     }
     /// Returns whether the node is up and not paused at the end of the trace.
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        !self.down.get(&node).copied().unwrap_or(false)
+        self.outages.is_up(node)
     }
     /// Returns whether the node is up from this record to the end of the trace.
     pub(crate) fn stays_up(&self, node: NodeId, record: u64) -> bool {

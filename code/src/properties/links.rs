@@ -1,5 +1,6 @@
 //! Messages sent and delivered on each link, extracted from a trace.
 
+use crate::outages::Outages;
 use contract::layer::Value;
 use contract::node::{NodeId, Time};
 use contract::service::{Deliver, SendTo};
@@ -36,8 +37,7 @@ pub(crate) struct Delivered<M> {
 #[derive(Debug)]
 pub(crate) struct Links<M> {
     pub(crate) links: BTreeMap<(NodeId, NodeId), Link<M>>,
-    crashes: BTreeMap<NodeId, Vec<u64>>,
-    down: BTreeMap<NodeId, bool>,
+    outages: Outages,
 }
 
 impl<M: Value> Links<M> {
@@ -45,35 +45,27 @@ impl<M: Value> Links<M> {
     where
         V: Terms<Request = SendTo<M>, Indication = Deliver<M>>,
     {
-        let mut view =
-            Links { links: BTreeMap::new(), crashes: BTreeMap::new(), down: BTreeMap::new() };
+        let mut view = Links { links: BTreeMap::new(), outages: Outages::default() };
         let mut stored = BTreeSet::new();
         for (index, record) in (0..).zip(&trace.records) {
             let node = record.node;
+            view.outages.read(index, record);
             match &record.what {
                 What::Request { request: SendTo { to, msg }, .. } => {
                     let sent = Sent { record: index, msg: msg.clone(), interrupted: false };
                     view.link(node, *to).sent.push(sent);
                 }
                 What::Deliver { indication: Deliver { from, msg } } => {
-                    let (life, msg) = (view.crashes.get(&node).map_or(0, Vec::len), msg.clone());
+                    let (life, msg) = (view.outages.crashes(node).len(), msg.clone());
                     let delivered = Delivered { record: index, at: record.at, msg, life };
                     view.link(*from, node).delivered.push(delivered);
                 }
-                What::Crash { .. } => {
-                    view.crashes.entry(node).or_default().push(index);
-                    view.down.insert(node, true);
-                    if !record.cause.is_some_and(|cause| stored.contains(&cause)) {
-                        view.interrupt(node, record.cause);
-                    }
+                What::Crash { .. }
+                    if !record.cause.is_some_and(|cause| stored.contains(&cause)) =>
+                {
+                    view.interrupt(node, record.cause);
                 }
                 What::Store { .. } => stored.extend(record.cause),
-                What::Pause => {
-                    view.down.insert(node, true);
-                }
-                What::Resume | What::Recover => {
-                    view.down.insert(node, false);
-                }
                 _ => {}
             }
         }
@@ -113,17 +105,16 @@ impl<M: Value> Links<M> {
     }
 
     fn crashed_after(&self, node: NodeId, record: u64) -> bool {
-        self.crashes.get(&node).is_some_and(|crashes| crashes.iter().any(|&crash| crash > record))
+        self.outages.crashes(node).last().is_some_and(|&crash| crash > record)
     }
 
     /// Returns the last crash of the node before this record.
     pub(crate) fn last_crash(&self, node: NodeId, record: u64) -> Option<u64> {
-        let crashes = self.crashes.get(&node)?;
-        crashes.iter().copied().rfind(|&crash| crash < record)
+        self.outages.crashes(node).iter().copied().rfind(|&crash| crash < record)
     }
 
     /// Returns whether the node is up and not paused at the end of the trace.
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        !self.down.get(&node).copied().unwrap_or(false)
+        self.outages.is_up(node)
     }
 }
