@@ -85,7 +85,8 @@ fn other_time(packet: &Packet, draws: &mut Draws) -> Packet {
     packet
 }
 
-fn guarantees() -> Vec<Property<ClockSync>> {
+/// Returns the guarantees of a clock that is set by NTP.
+pub fn guarantees() -> Vec<Property<ClockSync>> {
     vec![
         property!(
             Safety,

@@ -101,7 +101,8 @@ pub fn style() -> Style {
     Style { label, quiet: |_| true, ..Style::default() }
 }
 
-fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
+/// Returns the guarantees of a perfect failure detector.
+pub fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
     vec![
         property!(
             Safety,
@@ -117,7 +118,8 @@ fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
     ]
 }
 
-fn eventually_perfect_guarantees() -> Vec<Property<FailureDetector>> {
+/// Returns the guarantees of an eventually perfect failure detector.
+pub fn eventually_perfect_guarantees() -> Vec<Property<FailureDetector>> {
     vec![
         property!(Safety, failure_detector::turns, "a node is suspected and restored in turn"),
         property!(

@@ -31,8 +31,12 @@ pub fn lamport<N>(name: &'static str, title: &'static str, clock: fn(u32) -> N) 
 where
     N: Node + Layer<Implements = Timestamps<u64, Word>>,
 {
-    let guarantees = || vec![every_event_stamped(), consistent(), total_order()];
-    scenario(name, title, guarantees, clock)
+    scenario(name, title, lamport_guarantees, clock)
+}
+
+/// Returns the guarantees of a Lamport clock.
+pub fn lamport_guarantees() -> Vec<Property<Timestamps<u64, Word>>> {
+    vec![every_event_stamped(), consistent(), total_order()]
 }
 
 /// Builds the scenario of a clock whose timestamps are vectors.
@@ -41,12 +45,12 @@ where
     N: Node + Layer<Implements = Timestamps<T, Word>>,
     T: Value + PartialOrd,
 {
-    scenario(
-        name,
-        "Vector clock",
-        || vec![every_event_stamped(), consistent(), characterises()],
-        clock,
-    )
+    scenario(name, "Vector clock", vector_guarantees, clock)
+}
+
+/// Returns the guarantees of a vector clock whose timestamps have the type `T`.
+pub fn vector_guarantees<T: Value + PartialOrd>() -> Vec<Property<Timestamps<T, Word>>> {
+    vec![every_event_stamped(), consistent(), characterises()]
 }
 
 fn scenario<N, T>(

@@ -185,20 +185,23 @@ fn every_call<S: Calls>() -> Vec<Property<S>> {
     ]
 }
 
-fn plain_guarantees<S: Calls>() -> Vec<Property<S>> {
+/// Returns the guarantees of calls that are retried a few times, without deduplication.
+pub fn plain_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let ends = property!(Liveness, rpc::termination, "a call ends, unless its client crashes");
     every_call().into_iter().chain([ends]).collect()
 }
 
-fn little_guarantees<S: Calls>() -> Vec<Property<S>> {
-    let once =
+/// Returns the guarantees of deduplicated calls if the server has too little room for all results.
+pub fn little_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+    let at_most_once =
         property!(Safety, rpc::at_most_once, "no call is executed twice, even if nodes crash");
     let says = "a call ends, unless its client crashes or the server stays down";
     let ends = property!(Liveness, rpc::termination_if_server_up, says);
-    every_call().into_iter().chain([once, ends]).collect()
+    every_call().into_iter().chain([at_most_once, ends]).collect()
 }
 
-fn once_guarantees<S: Calls>() -> Vec<Property<S>> {
+/// Returns the guarantees of deduplicated calls.
+pub fn once_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let mut guarantees = little_guarantees();
     guarantees.insert(
         3,
@@ -207,12 +210,13 @@ fn once_guarantees<S: Calls>() -> Vec<Property<S>> {
     guarantees
 }
 
-fn connection_guarantees<S: Calls>() -> Vec<Property<S>> {
-    let once = property!(Safety, rpc::at_most_once, "no call is executed twice");
+/// Returns the guarantees of calls that share a connection.
+pub fn connection_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+    let at_most_once = property!(Safety, rpc::at_most_once, "no call is executed twice");
     let result = property!(Safety, rpc::result, "a call ends with its result");
     let says = "a call ends, if neither node crashes";
     let ends = property!(Liveness, rpc::termination_if_nobody_crashes, says);
-    every_call().into_iter().chain([once, result, ends]).collect()
+    every_call().into_iter().chain([at_most_once, result, ends]).collect()
 }
 
 /// Returns the style in which runs of calls are drawn, with short labels.

@@ -27,7 +27,8 @@ fn safe<S: WordBroadcast>() -> Vec<Property<S>> {
     ]
 }
 
-pub(super) fn direct<S: WordBroadcast>() -> Vec<Property<S>> {
+/// Returns the guarantees of best-effort broadcast.
+pub fn direct<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Liveness,
@@ -61,7 +62,8 @@ pub(super) fn judge_of_gossip(fan_out: usize) -> Judge {
     Judge::of_checks(checks.collect())
 }
 
-pub(super) fn reliable<S: WordBroadcast>() -> Vec<Property<S>> {
+/// Returns the guarantees of reliable broadcast.
+pub fn reliable<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(own_messages());
     guarantees.push(property!(
@@ -76,7 +78,8 @@ fn own_messages<S: WordBroadcast>() -> Property<S> {
     property!(Liveness, reliable_broadcast::validity, "a correct node delivers its own messages")
 }
 
-pub(super) fn fifo<S: WordBroadcast>() -> Vec<Property<S>> {
+/// Returns the guarantees of FIFO broadcast.
+pub fn fifo<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = reliable();
     guarantees.push(fifo_order());
     guarantees
@@ -90,7 +93,8 @@ fn fifo_order<S: WordBroadcast>() -> Property<S> {
     )
 }
 
-pub(super) fn causal<S: WordBroadcast>() -> Vec<Property<S>> {
+/// Returns the guarantees of causal broadcast.
+pub fn causal<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = fifo();
     guarantees.push(property!(
         Safety,
@@ -100,7 +104,8 @@ pub(super) fn causal<S: WordBroadcast>() -> Vec<Property<S>> {
     guarantees
 }
 
-pub(super) fn total<S: WordBroadcast>() -> Vec<Property<S>> {
+/// Returns the guarantees of a FIFO-total order broadcast that may stop when a node crashes.
+pub fn total<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(property!(
         Safety,
@@ -128,5 +133,16 @@ pub(super) fn total<S: WordBroadcast>() -> Vec<Property<S>> {
         total_order::agreement_without_crash,
         "if one node delivers a message, all nodes deliver it, if no node crashes"
     ));
+    guarantees
+}
+
+/// Returns the guarantees of gossip with this fan-out.
+pub fn gossip_to<const FAN_OUT: usize>() -> Vec<Property<BestEffortBroadcast<Word>>> {
+    let mut guarantees = gossip();
+    for guarantee in &mut guarantees {
+        if guarantee.promise.name == "gossip::relay" {
+            guarantee.check = |trace| gossip::relay_to(trace, FAN_OUT);
+        }
+    }
     guarantees
 }

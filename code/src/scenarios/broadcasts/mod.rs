@@ -1,6 +1,6 @@
 //! Scenarios of the broadcasts of chapter 4.
 
-mod guarantees;
+pub mod guarantees;
 mod hunts;
 mod own_late;
 

@@ -176,7 +176,11 @@ where
         .with_hunts(hunts::scenes, hunts::hunts)
 }
 
-fn reliable_guarantees<S: Link>() -> Vec<Property<S>> {
+/// Returns the guarantees of a reliable link.
+pub fn reliable_guarantees<S>() -> Vec<Property<S>>
+where
+    S: Service<Request = SendTo<Word>, Indication = Deliver<Word>>,
+{
     vec![
         property!(
             Safety,
@@ -208,7 +212,8 @@ pub fn fifo_guarantees() -> Vec<Property<FifoLink<Word>>> {
     guarantees
 }
 
-fn at_most_once_guarantees<S: Link>() -> Vec<Property<S>> {
+/// Returns the guarantees of a FIFO link that delivers each message at most once, even across crashes.
+pub fn at_most_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
     vec![
         property!(
             Safety,
@@ -228,7 +233,8 @@ fn at_most_once_guarantees<S: Link>() -> Vec<Property<S>> {
     ]
 }
 
-fn at_least_once_guarantees<S: Link>() -> Vec<Property<S>> {
+/// Returns the guarantees of a FIFO link that delivers each message at least once, even across crashes.
+pub fn at_least_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
     vec![
         property!(
             Safety,
@@ -247,10 +253,6 @@ fn at_least_once_guarantees<S: Link>() -> Vec<Property<S>> {
         ),
     ]
 }
-
-/// Link that carries words.
-trait Link: Service<Request = SendTo<Word>, Indication = Deliver<Word>> {}
-impl<S: Service<Request = SendTo<Word>, Indication = Deliver<Word>>> Link for S {}
 
 /// Returns identical nodes for the whole system.
 fn nodes<N: Clone>(parameters: &Parameters, build: impl Fn(u32) -> N) -> Vec<N> {

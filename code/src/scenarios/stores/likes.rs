@@ -19,14 +19,15 @@ where
     N: Node + Layer<Implements = Likes>,
 {
     let nodes = move |p: &Parameters| vec![node([A], PATIENCE); p.nodes() as usize];
-    Scenario::new(name, "Retries with deduplication", PARAMETERS, guarantees, nodes, |p| {
+    Scenario::new(name, "Retries with deduplication", PARAMETERS, retry_guarantees, nodes, |p| {
         Ok(workload(p))
     })
     .with_hunts(scenes, hunts)
     .with_style(style(&[]))
 }
 
-fn guarantees() -> Vec<Property<Likes>> {
+/// Returns the guarantees of retries with deduplication.
+pub fn retry_guarantees() -> Vec<Property<Likes>> {
     vec![
         property!(Safety, likes::at_most_once, "no request is carried out twice"),
         property!(Liveness, likes::at_least_once, "every request is eventually carried out"),

@@ -4,7 +4,7 @@
 mod labels;
 mod likes;
 
-pub use likes::{retry, style as likes_style};
+pub use likes::{retry, retry_guarantees, style as likes_style};
 
 use crate::{Parameter, Parameters, Property, Run, Scenario};
 use algorithms::replication::retry::{Retry, Semantics};
@@ -66,7 +66,8 @@ where
         .with_style(style(&[]))
 }
 
-fn guarantees() -> Vec<Property<Store>> {
+/// Returns the guarantees of a replicated store in which the last writer wins.
+pub fn guarantees() -> Vec<Property<Store>> {
     vec![
         property!(
             Liveness,
@@ -82,7 +83,8 @@ fn guarantees() -> Vec<Property<Store>> {
     ]
 }
 
-fn multi_guarantees() -> Vec<Property<Store>> {
+/// Returns the guarantees of a replicated store that keeps all concurrent values.
+pub fn multi_guarantees() -> Vec<Property<Store>> {
     let all = "a value that no node has overwritten is kept";
     let all = property!(Liveness, shared_map::all_kept, all);
     guarantees().into_iter().chain([all]).collect()
