@@ -1,0 +1,49 @@
+// Tries causal broadcast on a reliable broadcast that reorders messages.
+
+#[path = "../../src/algorithms/broadcast/causal.rs"]
+mod causal;
+
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C, D};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::service::Broadcast;
+use distsys::sim::Fault;
+use distsys::*;
+
+/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
+fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for i in 0..messages {
+        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes = |n, seed| {
+        Setup::over(ideal::reliable_broadcast(), seed, vec![causal::Causal::new(n); n as usize])
+    };
+    Harness::new("Causal broadcast")
+        .guarantees(scenarios::broadcasts::guarantees::causal())
+        .runs(10, "A broadcasts two messages", move |seed| {
+            nodes(2, seed).with_requests(in_turn(&[A], 2, 1))
+        })
+        .runs(40, "A, B and C broadcast one after the other", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[A, B, C], 3, 7))
+        })
+        .runs(3, "A broadcasts the same message three times", move |seed| {
+            nodes(3, seed).with_requests(vec![(MILLIS, A, Broadcast { msg: "m".into() }); 3])
+        })
+        .runs(12, "three nodes broadcast three messages each, quickly or slowly", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[A, B, C], 9, seed))
+        })
+        .runs(6, "four nodes broadcast, and one of them crashes", move |seed| {
+            let crash = ((2 + 5 * seed) * MILLIS, Fault::Crash(NodeId(seed as u32 % 4)));
+            nodes(4, seed).with_requests(in_turn(&[A, B, C, D], 8, 4)).with_faults(vec![crash])
+        })
+        .runs(1, "B broadcasts 40 messages at once", move |seed| {
+            nodes(2, seed).with_requests(in_turn(&[B], 40, 0))
+        })
+        .check();
+}

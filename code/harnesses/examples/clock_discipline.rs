@@ -1,0 +1,69 @@
+// Tries the clock discipline on top of NTP, and compares A's clocks with the true time.
+
+#[path = "../../src/algorithms/clock/discipline.rs"]
+mod discipline;
+
+use distsys::clock::ReadClock;
+use distsys::harness::{Harness, Setup, Workload};
+use distsys::layer::names::{A, B};
+use distsys::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
+use distsys::sim::clock::LocalClock;
+use distsys::sim::{Fault, Network};
+use distsys::*;
+
+/// Lets A read its clocks eight times, at this interval.
+fn reads(interval: Time) -> Workload<ReadClock> {
+    let mut requests = Vec::new();
+    for i in 0..8 {
+        requests.push((MILLIS + i * interval, A, ReadClock));
+    }
+    requests
+}
+
+/// Gives a node a clock that starts `ahead` milliseconds ahead, and drifts.
+fn wrong_clock(node: NodeId, ahead: i64, drift_ppm: i32) -> Vec<(Time, Fault)> {
+    let clock = LocalClock { offset: ahead * MILLIS as i64, drift_ppm, uncertainty: 0 };
+    vec![(0, Fault::Clock(node, clock))]
+}
+
+/// Creates a run of the client A and its servers, in which A reads its clocks.
+fn nodes(servers: &[NodeId], seed: u64) -> Setup<impl sim::Node<Implements = clock::ClockSync>> {
+    let node = |servers| {
+        discipline::Discipline::new().over(clock::Ntp::new(servers, 2).with_work(30 * MILLIS))
+    };
+    let mut nodes = vec![node(Vec::new()); 1 + servers.len()];
+    nodes[0] = node(servers.to_vec());
+    Setup::described(seed, nodes, |node| format!("{:?}", node.upper))
+        .with_requests(reads(300 * MILLIS))
+}
+
+fn main() {
+    Harness::new("Clock discipline")
+        .guarantees(scenarios::clocks::guarantees())
+        .runs(5, "A's clock is 80 ms behind, and A asks B for the time", |seed| {
+            nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))
+        })
+        .runs(3, "A's clock is half a second ahead", |seed| {
+            nodes(&[B], seed).with_faults(wrong_clock(A, 500, -50))
+        })
+        .runs(4, "the skew is just below or exactly at the limit for a step or a panic", |seed| {
+            let ahead = [124, 125, -999_999, -1_000_000][seed as usize];
+            nodes(&[B], seed).with_faults(wrong_clock(A, ahead, 0)).with_network(Network::calm())
+        })
+        .runs(3, "A crashes and recovers", |seed| {
+            let faults = vec![(SECONDS, Fault::Crash(A)), (2 * SECONDS, Fault::Recover(A))];
+            nodes(&[B], seed).with_faults(wrong_clock(A, 300, 20)).with_faults(faults)
+        })
+        .runs(3, "A's clock drifts, and is corrected several times", |seed| {
+            nodes(&[B], seed)
+                .with_faults(wrong_clock(A, -80, -50))
+                .with_requests(reads(40 * SECONDS))
+        })
+        .runs(1, "A's clock drifts for seven minutes after B has crashed", |seed| {
+            nodes(&[B], seed)
+                .with_faults(wrong_clock(A, 80, 50))
+                .with_requests(reads(60 * SECONDS))
+                .with_faults(vec![(SECONDS, Fault::Crash(B))])
+        })
+        .check();
+}

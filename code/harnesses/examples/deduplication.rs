@@ -1,0 +1,109 @@
+// Tries deduplication between the stubs and a client that retries for ever, on a lossy network.
+
+#[path = "../../src/algorithms/rpc/dedup.rs"]
+mod dedup;
+
+#[path = "../../src/algorithms/rpc/call.rs"]
+mod call;
+
+use distsys::harness::{Harness, Setup, Workload};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{Layer, MILLIS, NodeId, Time};
+use distsys::service::{Call, OpId};
+use distsys::sim::{Delay, Fault, Network};
+use distsys::*;
+
+/// A network that loses and duplicates packets, and delays some of them for a long time.
+const SLOW: Network =
+    Network { delay: Delay::Uniform(MILLIS, 150 * MILLIS), ..Network::fair_loss() };
+
+const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
+
+/// The server's procedure, which works for 5 ms per letter and returns the number of a new receipt.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Till(u64);
+
+impl rpc::Procedure for Till {
+    type Args = String;
+    type Result = u64;
+
+    fn takes(&self, word: &String) -> Time {
+        5 * MILLIS * word.len() as u64
+    }
+
+    fn execute(&mut self, _: &String) -> u64 {
+        self.0 += 1;
+        self.0
+    }
+}
+
+/// Lets each client call B with the words, `apart` milliseconds after one another.
+fn calls(clients: &[NodeId], words: &[&str], apart: u64) -> Workload<Call<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for &word in words {
+        for &client in clients {
+            let op = OpId { client: client.0, number: requests.len() as u64 };
+            requests.push((at, client, Call { op, to: B, args: word.into() }));
+        }
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
+fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
+    let mut faults = Vec::new();
+    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
+        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
+        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
+        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
+    }
+    faults
+}
+
+/// Creates a run of three nodes, whose tables have `room` for this many results.
+fn nodes(
+    room: u32,
+    seed: u64,
+) -> Setup<impl sim::Node<Implements = service::RemoteCall<String, u64>>> {
+    let below = dedup::Dedup::new(room).over(call::Rpc::new());
+    let node = rpc::Stub::<_, rpc::Typed>::new(Till(0)).over(below);
+    Setup::described(seed, vec![node; 3], |node| format!("{:?}", node.lower.upper))
+        .with_network(Network::fair_loss())
+}
+
+fn main() {
+    Harness::new("Deduplication")
+        .guarantees(scenarios::rpc::once_guarantees())
+        .runs(15, "A calls B once", |seed| {
+            nodes(3, seed).with_requests(calls(&[A], &WORDS[..1], 0))
+        })
+        .runs(15, "A makes two calls on a slow network", |seed| {
+            nodes(3, seed).with_requests(calls(&[A], &WORDS[..2], 60)).with_network(SLOW)
+        })
+        .runs(30, "A makes two calls with the same argument", |seed| {
+            nodes(3, seed).with_requests(calls(&[A], &["alfa"; 2], 1))
+        })
+        .runs(5, "A and C make six calls each", |seed| {
+            nodes(3, seed).with_requests(calls(&[A, C], &WORDS, 20 * seed))
+        })
+        .runs(15, "the client crashes and recovers twice, on a slow network", |seed| {
+            nodes(3, seed)
+                .with_requests(calls(&[A], &WORDS, 35))
+                .with_network(SLOW)
+                .with_faults(restarts(A, seed))
+        })
+        .runs(24, "the server crashes and recovers twice", |seed| {
+            nodes(3, seed)
+                .with_requests(calls(&[A], &WORDS[..3], 35))
+                .with_faults(restarts(B, seed))
+        })
+        .check();
+
+    Harness::new("Deduplication with room for one result")
+        .guarantees(scenarios::rpc::little_guarantees())
+        .runs(10, "A and C make two calls each", |seed| {
+            nodes(1, seed).with_requests(calls(&[A, C], &WORDS[..2], 60))
+        })
+        .check();
+}

@@ -1,0 +1,43 @@
+// Tries direct broadcast on a reliable link that reorders messages.
+
+#[path = "../../src/algorithms/broadcast/direct.rs"]
+mod direct;
+
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::service::Broadcast;
+use distsys::sim::Fault;
+use distsys::*;
+
+/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
+fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for i in 0..messages {
+        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes = |n, seed| {
+        Setup::over(ideal::reliable_link(), seed, vec![direct::Direct::new(n); n as usize])
+    };
+    Harness::new("Direct broadcast")
+        .guarantees(scenarios::broadcasts::guarantees::direct())
+        .runs(3, "A broadcasts one message to three nodes", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[A], 1, 1))
+        })
+        .runs(5, "A crashes in the middle of a broadcast", move |seed| {
+            let crash = (MILLIS / 2, Fault::CrashWithin(A, seed as u32));
+            nodes(4, seed).with_requests(in_turn(&[A, B], 2, 1)).with_faults(vec![crash])
+        })
+        .runs(3, "A broadcasts the same message three times", move |seed| {
+            nodes(3, seed).with_requests(vec![(MILLIS, A, Broadcast { msg: "m".into() }); 3])
+        })
+        .runs(12, "three nodes broadcast three messages each, quickly or slowly", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[A, B, C], 9, seed))
+        })
+        .check();
+}

@@ -1,0 +1,50 @@
+// Tries gossip on a network that may lose and duplicate packets.
+
+#[path = "../../src/algorithms/broadcast/gossip.rs"]
+mod gossip;
+
+use distsys::harness::{Harness, Setup, Workload};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::service::Broadcast;
+use distsys::sim::{Fault, Network};
+use distsys::*;
+
+const FAN_OUT: usize = 2;
+
+/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
+fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for i in 0..messages {
+        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes =
+        |n, seed| Setup::new(seed, vec![gossip::Gossip::new(n, FAN_OUT as u32); n as usize]);
+    Harness::new("Gossip")
+        .guarantees(scenarios::broadcasts::guarantees::gossip_to::<FAN_OUT>())
+        .runs(30, "A broadcasts one message to between two and seven nodes", move |seed| {
+            nodes(2 + seed as u32 % 6, seed).with_requests(in_turn(&[A], 1, 1))
+        })
+        .runs(3, "A broadcasts the same message three times", move |seed| {
+            nodes(3, seed).with_requests(vec![(MILLIS, A, Broadcast { msg: "m".into() }); 3])
+        })
+        .runs(5, "A crashes in the middle of a broadcast", move |seed| {
+            let crash = (MILLIS / 2, Fault::CrashWithin(A, seed as u32));
+            nodes(4, seed).with_requests(in_turn(&[A, B], 2, 1)).with_faults(vec![crash])
+        })
+        .runs(
+            10,
+            "three of six nodes broadcast, and packets are lost and duplicated",
+            move |seed| {
+                nodes(6, seed)
+                    .with_requests(in_turn(&[A, B, C], 6, seed))
+                    .with_network(Network::fair_loss())
+            },
+        )
+        .check();
+}

@@ -1,0 +1,60 @@
+// Tries total order broadcast with A as the leader, on a FIFO link and a FIFO broadcast.
+
+#[path = "../../src/algorithms/broadcast/leader.rs"]
+mod leader;
+
+use distsys::beside::Beside;
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C, D};
+use distsys::layer::{Layer, MILLIS, NodeId, SECONDS};
+use distsys::service::Broadcast;
+use distsys::sim::Fault;
+use distsys::*;
+
+/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
+fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for i in 0..messages {
+        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes = |n, seed| {
+        let below = Beside::new(
+            ideal::fifo_link::<String>(),
+            ideal::fifo_broadcast::<(String, NodeId)>().among(n),
+        );
+        let nodes = vec![leader::Leader::new(A).over(below); n as usize];
+        Setup::described(seed, nodes, |node| format!("{:?}", node.upper))
+            .with_order(ideal::Order::Fifo)
+    };
+    Harness::new("Total order broadcast by a leader")
+        .guarantees(scenarios::broadcasts::guarantees::total())
+        .runs(4, "only one node broadcasts, in a group of one to four", move |seed| {
+            nodes(1 + seed as u32, seed).with_requests(in_turn(&[NodeId(seed as u32)], 1, 1))
+        })
+        .runs(15, "B and C broadcast at the same time", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[B, C], 2, 0))
+        })
+        .runs(3, "A broadcasts the same message three times", move |seed| {
+            nodes(3, seed).with_requests(vec![(MILLIS, A, Broadcast { msg: "m".into() }); 3])
+        })
+        .runs(12, "three nodes broadcast three messages each, quickly or slowly", move |seed| {
+            nodes(3, seed).with_requests(in_turn(&[A, B, C], 9, seed))
+        })
+        .runs(4, "three nodes broadcast, and B pauses for five seconds", move |seed| {
+            let faults = vec![(8 * MILLIS, Fault::Pause(B)), (5 * SECONDS, Fault::Resume(B))];
+            nodes(3, seed).with_requests(in_turn(&[A, B, C], 9, 4)).with_faults(faults)
+        })
+        .runs(6, "four nodes broadcast, and one of them crashes", move |seed| {
+            let crash = ((2 + 5 * seed) * MILLIS, Fault::Crash(NodeId(seed as u32 % 4)));
+            nodes(4, seed).with_requests(in_turn(&[A, B, C, D], 8, 4)).with_faults(vec![crash])
+        })
+        .runs(1, "B broadcasts 40 messages at once", move |seed| {
+            nodes(2, seed).with_requests(in_turn(&[B], 40, 0))
+        })
+        .check();
+}

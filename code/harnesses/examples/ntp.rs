@@ -1,0 +1,64 @@
+// Tries NTP below the clock discipline of the course, and compares A's estimates with the true time.
+
+#[path = "../../src/algorithms/clock/ntp.rs"]
+mod ntp;
+
+use distsys::clock::ReadClock;
+use distsys::harness::{Harness, Setup, Workload};
+use distsys::layer::names::{A, B, C, D};
+use distsys::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
+use distsys::sim::clock::LocalClock;
+use distsys::sim::{Fault, Network};
+use distsys::*;
+
+/// Lets A read its clocks eight times, at this interval.
+fn reads(interval: Time) -> Workload<ReadClock> {
+    let mut requests = Vec::new();
+    for i in 0..8 {
+        requests.push((MILLIS + i * interval, A, ReadClock));
+    }
+    requests
+}
+
+/// Gives a node a clock that starts `ahead` milliseconds ahead, and drifts.
+fn wrong_clock(node: NodeId, ahead: i64, drift_ppm: i32) -> Vec<(Time, Fault)> {
+    let clock = LocalClock { offset: ahead * MILLIS as i64, drift_ppm, uncertainty: 0 };
+    vec![(0, Fault::Clock(node, clock))]
+}
+
+fn main() {
+    let nodes = |servers: &[NodeId], seed| {
+        let node = |servers| {
+            clock::Discipline::new().over(ntp::Ntp::new(servers, 2).with_work(30 * MILLIS))
+        };
+        let mut nodes = vec![node(Vec::new()); 1 + servers.len()];
+        nodes[0] = node(servers.to_vec());
+        Setup::described(seed, nodes, |node| format!("{:?}", node.lower))
+            .with_requests(reads(300 * MILLIS))
+    };
+    Harness::new("NTP")
+        .guarantees(scenarios::clocks::guarantees())
+        .runs(5, "A's clock is 80 ms behind, and A asks B for the time", move |seed| {
+            nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))
+        })
+        .runs(20, "A's clock drifts, and packets are lost and duplicated", move |seed| {
+            nodes(&[B], seed)
+                .with_faults(wrong_clock(A, 3_000, -50))
+                .with_network(Network::fair_loss())
+        })
+        .runs(10, "A asks three servers, and D's clock is two seconds ahead", move |seed| {
+            nodes(&[B, C, D], seed).with_faults(wrong_clock(D, 2_000, 0))
+        })
+        .runs(1, "B is unreachable for the first five seconds", move |seed| {
+            let faults = vec![
+                (0, Fault::Cut(vec![A], vec![B])),
+                (5 * SECONDS, Fault::Heal(vec![A], vec![B])),
+            ];
+            nodes(&[B], seed).with_faults(faults)
+        })
+        .runs(3, "A crashes and recovers", move |seed| {
+            let faults = vec![(SECONDS, Fault::Crash(A)), (2 * SECONDS, Fault::Recover(A))];
+            nodes(&[B], seed).with_faults(wrong_clock(A, 300, 20)).with_faults(faults)
+        })
+        .check();
+}

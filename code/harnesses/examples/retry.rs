@@ -1,0 +1,53 @@
+// Tries retries with deduplication on a network that loses and duplicates packets. A is the server.
+
+#[path = "../../src/algorithms/replication/retry.rs"]
+mod retry;
+
+use distsys::harness::{Harness, Setup, Workload};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId, Time};
+use distsys::service::likes::Act;
+use distsys::sim::{Fault, Network};
+use distsys::*;
+
+/// Lets each client increment the number of likes `count` times.
+fn likes(clients: &[NodeId], count: u64) -> Workload<Act> {
+    let mut requests = Vec::new();
+    for i in 0..count {
+        for &client in clients {
+            requests.push(((1 + 40 * i) * MILLIS, client, Act::Increment));
+        }
+    }
+    requests
+}
+
+/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
+fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
+    let mut faults = Vec::new();
+    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
+        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
+        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
+        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
+    }
+    faults
+}
+
+fn main() {
+    let nodes = |seed| {
+        let node = retry::Retry::new([A], retry::Semantics::ExactlyOnce, 60 * MILLIS);
+        Setup::new(seed, vec![node; 3]).with_network(Network::fair_loss())
+    };
+    Harness::new("Retries with deduplication")
+        .guarantees(scenarios::stores::retry_guarantees())
+        .runs(20, "B likes the post once", move |seed| nodes(seed).with_requests(likes(&[B], 1)))
+        .runs(10, "B and C like the post three times each", move |seed| {
+            nodes(seed).with_requests(likes(&[B, C], 3))
+        })
+        .runs(20, "the server crashes and recovers twice", move |seed| {
+            nodes(seed).with_requests(likes(&[B], 3)).with_faults(restarts(A, seed))
+        })
+        .runs(20, "the client crashes and recovers twice", move |seed| {
+            nodes(seed).with_requests(likes(&[B], 4)).with_faults(restarts(B, seed))
+        })
+        .check();
+}

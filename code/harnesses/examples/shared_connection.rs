@@ -1,0 +1,76 @@
+// Tries calls that share a FIFO link, with both ways to match a response with its request.
+
+#[path = "../../src/algorithms/rpc/connection.rs"]
+mod connection;
+
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{MILLIS, NodeId, Time};
+use distsys::service::{Call, OpId};
+use distsys::*;
+
+const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
+
+/// The server's procedure, which works for 5 ms per letter and returns the number of a new receipt.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Till(u64);
+
+impl rpc::Procedure for Till {
+    type Args = String;
+    type Result = u64;
+
+    fn takes(&self, word: &String) -> Time {
+        5 * MILLIS * word.len() as u64
+    }
+
+    fn execute(&mut self, _: &String) -> u64 {
+        self.0 += 1;
+        self.0
+    }
+}
+
+/// Lets each client call B with the words, `apart` milliseconds after one another.
+fn calls(clients: &[NodeId], words: &[&str], apart: u64) -> Workload<Call<String>> {
+    let (mut requests, mut at) = (Vec::new(), MILLIS);
+    for &word in words {
+        for &client in clients {
+            let op = OpId { client: client.0, number: requests.len() as u64 };
+            requests.push((at, client, Call { op, to: B, args: word.into() }));
+        }
+        at += apart * MILLIS;
+    }
+    requests
+}
+
+fn main() {
+    let nodes = |matching, seed| {
+        Setup::over(
+            ideal::fifo_link(),
+            seed,
+            vec![connection::Connection::new(Till(0), matching); 3],
+        )
+    };
+    Harness::new("Calls on one connection")
+        .guarantees(scenarios::rpc::connection_guarantees())
+        .runs(1, "matching by order: A makes a slow call and then a quick one", move |seed| {
+            nodes(connection::Matching::ByOrder, seed).with_requests(calls(
+                &[A],
+                &["charlie", "echo"],
+                1,
+            ))
+        })
+        .runs(10, "matching by order: A and C make six calls each", move |seed| {
+            nodes(connection::Matching::ByOrder, seed).with_requests(calls(&[A, C], &WORDS, seed))
+        })
+        .runs(1, "matching by number: A makes a slow call and then a quick one", move |seed| {
+            nodes(connection::Matching::ByNumber, seed).with_requests(calls(
+                &[A],
+                &["charlie", "echo"],
+                1,
+            ))
+        })
+        .runs(10, "matching by number: A and C make six calls each", move |seed| {
+            nodes(connection::Matching::ByNumber, seed).with_requests(calls(&[A, C], &WORDS, seed))
+        })
+        .check();
+}
