@@ -1,0 +1,99 @@
+// Tries the multi-value map on top of causal broadcast.
+
+#[path = "../../src/algorithms/crdt/multi_value_map.rs"]
+mod multi_value_map;
+
+use distsys::harness::ideal::Order;
+use distsys::harness::{Event, Events, Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, B, C};
+use distsys::layer::{Layer, MICROS, MILLIS, NodeId, SECONDS};
+use distsys::random::{Draws, below};
+use distsys::service::shared_data::{Holds, MapRequest};
+use distsys::sim::{Delay, Fault, Network, Node};
+use distsys::*;
+
+/// Lets random nodes set two keys, `apart` milliseconds after one another.
+fn updates(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<MapRequest<String, String>> {
+    let (mut draws, mut requests) = (Draws::new(seed), Vec::new());
+    for number in 0..count {
+        let node = NodeId(below(&mut draws, nodes.into()) as u32);
+        let key = if number % 4 == 3 { "time" } else { "title" }.to_string();
+        let value = format!("{node}{}", number + 1);
+        // The extra microseconds keep a request from coinciding with another event.
+        let at = (1 + number * apart) * MILLIS + number * MICROS;
+        requests.push((at, node, MapRequest::Set { key, value }));
+    }
+    requests
+}
+
+/// Makes every node deliver its own messages at once, as the course's causal broadcast does.
+fn own_at_once<N: Node>(nodes: u32, mut setup: Setup<N>) -> Setup<N> {
+    let instant = Network { delay: Delay::Fixed(0), ..Network::reliable() };
+    for node in NodeId::all(nodes) {
+        setup.world.links_apart.insert((node, node), instant);
+    }
+    setup
+}
+
+/// Checks that a node that is asked for a key indicates its values, unless it crashes first.
+fn reads_are_answered(
+    events: &Events<MapRequest<String, String>, Holds<String, String>>,
+) -> Result<(), String> {
+    let mut open = Vec::new();
+    for (_, node, event) in events.all() {
+        match event {
+            Event::Request(MapRequest::Read { key }) => open.push((node, key)),
+            Event::Indication(Holds { key, .. }) => open.retain(|read| *read != (node, key)),
+            Event::Crash => open.retain(|read| read.0 != node),
+            _ => {}
+        }
+    }
+    match open.first() {
+        Some((node, key)) => Err(format!("node {node} never answers the read of {key:?}")),
+        None => Ok(()),
+    }
+}
+
+/// A broadcast, with the order of delivery that it promises. The map gets no more than it asks for.
+trait Promises {
+    const ORDER: Order = Order::Any;
+}
+impl<M> Promises for service::BestEffortBroadcast<M> {}
+impl<M> Promises for service::ReliableBroadcast<M> {}
+impl<M> Promises for service::FifoBroadcast<M> {
+    const ORDER: Order = Order::Fifo;
+}
+impl<M> Promises for service::CausalBroadcast<M> {
+    const ORDER: Order = Order::Causal;
+}
+
+fn order_below<U: Layer<Uses: Promises>>(_: &U) -> Order {
+    U::Uses::ORDER
+}
+
+fn main() {
+    let run = |n, seed, count, apart| {
+        let node = multi_value_map::MultiValueMap::new().over(ideal::causal_broadcast().among(n));
+        let order = order_below(&node.upper);
+        let setup = Setup::described(seed, vec![node; n as usize], |it| format!("{:?}", it.upper));
+        own_at_once(n, setup.with_order(order)).with_requests(updates(n, seed, count, apart))
+    };
+    Harness::new("Multi-value map")
+        .guarantees(scenarios::shared_data::multi_value())
+        .liveness("every read is answered", reads_are_answered)
+        .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
+        .runs(5, "after three updates, B reads their key and one that was never set", move |seed| {
+            let read = |key: &str| (SECONDS, B, MapRequest::Read { key: key.into() });
+            run(2, seed, 3, 1).with_requests(vec![read("title"), read("place")])
+        })
+        .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {
+            run(3, seed, 12, seed)
+        })
+        .runs(10, "four nodes, of which C crashes", move |seed| {
+            run(4, seed, 12, 8).with_faults(vec![(10 * seed * MILLIS, Fault::Crash(C))])
+        })
+        .runs(10, "A's clock is a minute ahead", move |seed| {
+            run(2, seed, 4, 50).with_faults(vec![(0, Fault::Step(A, 60 * SECONDS as i64))])
+        })
+        .check();
+}

@@ -1,0 +1,45 @@
+// Tries the state-based map on top of a broadcast that delivers in any order.
+
+#[path = "../../src/algorithms/crdt/state_map.rs"]
+mod state_map;
+
+use distsys::harness::{Harness, Setup, Workload, ideal};
+use distsys::layer::names::{A, C};
+use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::random::{Draws, below};
+use distsys::service::shared_data::MapRequest;
+use distsys::sim::Fault;
+use distsys::*;
+
+/// Lets random nodes set two keys, `apart` milliseconds after one another.
+fn updates(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<MapRequest<String, String>> {
+    let (mut draws, mut requests) = (Draws::new(seed), Vec::new());
+    for number in 0..count {
+        let node = NodeId(below(&mut draws, nodes.into()) as u32);
+        let key = if number % 4 == 3 { "time" } else { "title" }.to_string();
+        let value = format!("{node}{}", number + 1);
+        requests.push(((1 + number * apart) * MILLIS, node, MapRequest::Set { key, value }));
+    }
+    requests
+}
+
+fn main() {
+    let run = |n, seed, count, apart| {
+        let nodes = vec![state_map::StateMap::new(); n as usize];
+        Setup::over(ideal::reliable_broadcast(), seed, nodes)
+            .with_requests(updates(n, seed, count, apart))
+    };
+    Harness::new("Map CRDT by states")
+        .guarantees(scenarios::shared_data::exchanged())
+        .runs(30, "two nodes, three updates", move |seed| run(2, seed, 3, seed))
+        .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {
+            run(3, seed, 12, seed)
+        })
+        .runs(10, "four nodes, of which C crashes", move |seed| {
+            run(4, seed, 12, 8).with_faults(vec![(10 * seed * MILLIS, Fault::Crash(C))])
+        })
+        .runs(10, "A's clock is a minute ahead", move |seed| {
+            run(2, seed, 4, 50).with_faults(vec![(0, Fault::Step(A, 60 * SECONDS as i64))])
+        })
+        .check();
+}
