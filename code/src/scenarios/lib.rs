@@ -86,6 +86,8 @@ mod run;
 mod seeds;
 #[cfg(feature = "crdt")]
 pub mod shared_data;
+#[cfg(feature = "crdt")]
+pub mod shared_guarantees;
 #[cfg(feature = "spanner")]
 pub mod spanner;
 #[cfg(feature = "replication")]

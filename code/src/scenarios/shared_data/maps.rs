@@ -1,23 +1,20 @@
 //! Scenarios of shared maps.
 
-use super::{DefaultStack, PARAMETERS, hunts, scenes};
+use super::{DefaultStack, PARAMETERS, WordMap, hunts, scenes};
 use crate::{Parameters, Property, Scenario};
 use contract::layer::{Layer, MICROS, MILLIS};
 use contract::node::{NodeId, Time};
 use contract::service::AtLeast;
-use contract::service::shared_data::{MapRequest, SharedMap};
+use contract::service::shared_data::MapRequest;
 use contract::stack::Stack;
 use figures::Style;
 use figures::shared_label;
-use properties::shared_map;
 use simulator::random::{Purpose, below, draws};
 
 /// Key and value of the examples.
 type Word = String;
 /// Requests of a run: the time, the node, and the change.
 pub(super) type Changes<A> = Vec<(Time, NodeId, A)>;
-/// Map from words to words.
-pub type WordMap = SharedMap<Word, Word>;
 
 /// Builds the scenario of a shared map over its default stack.
 pub fn map<U>(
@@ -81,49 +78,4 @@ pub(super) fn changes<A>(
     }
     workload.sort_by_key(|(at, ..)| *at);
     Ok(workload)
-}
-
-/// Returns the guarantees of every shared map.
-fn safe() -> Vec<Property<WordMap>> {
-    vec![
-        property!(Safety, shared_map::no_creation, "a key has only values that some node has set"),
-        property!(
-            Liveness,
-            shared_map::overwritten,
-            "if a node has seen a value and sets the key again, the old value disappears everywhere"
-        ),
-    ]
-}
-
-/// Returns the guarantees of maps that need every message.
-pub fn convergent() -> Vec<Property<WordMap>> {
-    let mut guarantees = safe();
-    guarantees.push(property!(
-        Liveness,
-        shared_map::convergence,
-        "in the end, all correct nodes have the same values"
-    ));
-    guarantees
-}
-
-/// Returns the guarantees of maps that keep concurrent values.
-pub fn multi_value() -> Vec<Property<WordMap>> {
-    let mut guarantees = convergent();
-    guarantees.push(property!(
-        Liveness,
-        shared_map::all_kept,
-        "if a correct node sets a value and no node replaces it, all correct nodes eventually have it"
-    ));
-    guarantees
-}
-
-/// Returns the guarantees of maps whose nodes exchange states.
-pub fn exchanged() -> Vec<Property<WordMap>> {
-    let mut guarantees = safe();
-    guarantees.push(property!(
-        Liveness,
-        shared_map::convergence_without_crash,
-        "in the end, all nodes have the same values, if no node crashes"
-    ));
-    guarantees
 }

@@ -4,13 +4,16 @@ mod ground;
 mod maps;
 mod texts;
 
+#[doc(hidden)]
+pub use crate::shared_guarantees::WordMap as Words;
+pub use crate::shared_guarantees::{
+    WordMap, convergent, exchanged, identified, multi_value, ordered,
+};
 pub use ground::DefaultStack;
 #[doc(hidden)]
 pub use ground::DefaultStack as Ground;
-#[doc(hidden)]
-pub use maps::WordMap as Words;
-pub use maps::{WordMap, convergent, exchanged, map, multi_value};
-pub use texts::{identified, ordered, text};
+pub use maps::map;
+pub use texts::text;
 
 use crate::{Parameter, Run, Scenario};
 use algorithms::crdt::{Fugue, MultiValueMap, OperationMap, StateMap, Text};

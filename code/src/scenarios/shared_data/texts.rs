@@ -8,7 +8,6 @@ use contract::service::{AtLeast, Edit, SharedText};
 use contract::stack::Stack;
 use figures::Style;
 use figures::shared_label;
-use properties::shared_text;
 
 /// Builds the scenario of a shared text over its default stack.
 pub fn text<U>(
@@ -49,47 +48,4 @@ fn workload(parameters: &Parameters) -> Result<Changes<Edit>, String> {
             _ => Edit::Insert { index: draw(ROOM), value },
         }
     })
-}
-
-/// Returns the guarantees of texts whose characters have identifiers.
-pub fn identified() -> Vec<Property<SharedText>> {
-    vec![
-        property!(
-            Liveness,
-            shared_text::convergence,
-            "in the end, all correct nodes show the same text"
-        ),
-        own_edits(),
-        property!(
-            Liveness,
-            shared_text::nothing_lost,
-            "in the end, the text has every character that was inserted and not deleted, and no others"
-        ),
-        property!(Safety, shared_text::one_order, "two characters never change places at any node"),
-    ]
-}
-
-fn own_edits() -> Property<SharedText> {
-    property!(
-        Safety,
-        shared_text::own_edits,
-        "a node applies its own edit at once, at the requested index"
-    )
-}
-
-/// Returns the guarantees of texts whose edits have a total order.
-pub fn ordered() -> Vec<Property<SharedText>> {
-    vec![
-        property!(
-            Liveness,
-            shared_text::convergence_without_crash,
-            "in the end, all nodes show the same text, if no node crashes"
-        ),
-        own_edits(),
-        property!(
-            Liveness,
-            shared_text::nothing_lost_without_crash,
-            "in the end, the text has every character that was inserted and not deleted, and no others, if no node crashes"
-        ),
-    ]
 }
