@@ -45,9 +45,7 @@ where
     };
     let (State { log, term, .. }, since) = (&end.states[leader], ms(since));
     let mut known = BTreeMap::new();
-    for entry in log.iter() {
-        known.insert(entry.message, entry.term);
-    }
+    known.extend(log.iter().map(|entry| (entry.message, entry.term)));
     for (record, node, msg) in &end.broadcast {
         if !end.paused[*node] && !known.contains_key(&**msg) {
             let explanation = format!(
