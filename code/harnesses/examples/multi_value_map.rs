@@ -79,7 +79,7 @@ fn main() {
         own_at_once(n, setup.with_order(order)).with_requests(updates(n, seed, count, apart))
     };
     Harness::new("Multi-value map")
-        .guarantees(scenarios::shared_data::multi_value())
+        .guarantees(scenarios::shared_guarantees::multi_value())
         .liveness("every read is answered", reads_are_answered)
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(5, "after three updates, B reads their key and one that was never set", move |seed| {

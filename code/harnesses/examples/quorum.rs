@@ -79,8 +79,9 @@ fn main() {
                 .with_faults(crash(C))
                 .with_requests(late_get(A))
         })
-        .runs(50, "four operations, while packets are lost and duplicated", move |seed| {
-            run(3, seed, 4, 20).with_network(lossy())
+        .runs(60, "A sets and later gets, while packets are lost and duplicated", move |seed| {
+            let network = Network { duplication: Rate::percent(100), ..lossy() };
+            run(3, seed, 1, 0).with_requests(late_get(A)).with_network(network)
         })
         .runs(40, "one to five nodes and many operations on the same network", move |seed| {
             run(1 + seed as u32 % 5, seed, 16, 2 + seed).with_network(lossy())

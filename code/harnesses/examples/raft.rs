@@ -25,14 +25,14 @@ fn cluster(nodes: u32, seed: u64, broadcasts: &[(NodeId, u64)]) -> Run {
     Setup::new(seed, nodes).with_requests(requests).with_settling(7 * SECONDS)
 }
 
-/// Creates a run in which packets take 10 ms and timeouts are as short as possible, except for the
-/// first election timeouts of the `patient` nodes.
+/// Creates a run in which packets take 10 ms. Election timeouts are 500 ms at first, or 999 ms at
+/// the `patient` nodes. Later they are random, so that ties between candidates are broken.
 fn scripted(nodes: u32, patient: &[NodeId], broadcasts: &[(NodeId, u64)]) -> Run {
     let mut run = cluster(nodes, 0, broadcasts).with_network(Network::calm());
-    run.world.script.calm = true;
-    for &node in patient {
-        for ordinal in 1..13 {
-            timeout(&mut run, node, ordinal, 999);
+    for node in NodeId::all(nodes) {
+        for ordinal in 1..20 {
+            let is_long = patient.contains(&node) && ordinal <= 12;
+            timeout(&mut run, node, ordinal, if is_long { 999 } else { 500 });
         }
     }
     run
@@ -125,8 +125,10 @@ fn unshared_entry(_: u64) -> Run {
 }
 
 fn longer_log(_: u64) -> Run {
-    scripted(3, &[C], &[(A, 1), (A, 31), (B, 51)])
-        .with_faults(isolate(A, &[B, C], 515, 1_070))
+    let mut run = scripted(3, &[C], &[(A, 1), (A, 31), (B, 51)]);
+    // Timeouts never become random, so that C cannot overtake the term of A by luck.
+    run.world.script.calm = true;
+    run.with_faults(isolate(A, &[B, C], 515, 1_070))
         .with_faults(vec![(1_060 * MILLIS, Fault::Crash(B))])
 }
 
