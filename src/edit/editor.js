@@ -165,8 +165,8 @@ class ProgramEditor {
     /** Returns the gist of an output, which a screen reader announces. @param {string} text */
     static #summary(text) {
         if (/^error\b/m.test(text)) return "The code does not compile.";
-        if (/^STOPPED |panicked at/m.test(text)) return "A run could not be finished.";
         if (/^BROKEN /m.test(text)) return "A guarantee is broken.";
+        if (/^STOPPED |panicked at/m.test(text)) return "A run could not be finished.";
         return /^holds /m.test(text) ? "Every guarantee holds in these runs." : "Finished.";
     }
 

@@ -31,7 +31,7 @@ fn main() {
         Setup::over(ideal::reliable_broadcast(), seed, nodes)
             .with_requests(updates(n, seed, count, apart))
     };
-    Harness::new("Updates that commute")
+    Harness::new("The machine `Sum` on reliable broadcast")
         .guarantees(scenarios::replicated::guarantees())
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {

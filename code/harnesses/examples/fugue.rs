@@ -8,7 +8,7 @@ use distsys::layer::names::{A, B, C};
 use distsys::layer::{MICROS, MILLIS, NodeId};
 use distsys::random::{Draws, below};
 use distsys::service::Edit;
-use distsys::sim::{Delay, Fault, Network, Node};
+use distsys::sim::Fault;
 use distsys::*;
 
 /// Lets random nodes edit the start of the text, `apart` milliseconds after one another.
@@ -27,15 +27,6 @@ fn edits(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<Edit> {
     requests
 }
 
-/// Makes every node deliver its own messages at once, as the course's causal broadcast does.
-fn own_at_once<N: Node>(nodes: u32, mut setup: Setup<N>) -> Setup<N> {
-    let instant = Network { delay: Delay::Fixed(0), ..Network::reliable() };
-    for node in NodeId::all(nodes) {
-        setup.world.links_apart.insert((node, node), instant);
-    }
-    setup
-}
-
 fn replace_and_delete() -> Workload<Edit> {
     vec![
         (MILLIS, A, Edit::Insert { index: 0, value: 'a' }),
@@ -48,7 +39,8 @@ fn replace_and_delete() -> Workload<Edit> {
 fn main() {
     let run = |n, seed, count, apart| {
         let nodes = vec![fugue::Fugue::new(); n as usize];
-        own_at_once(n, Setup::over(ideal::causal_broadcast(), seed, nodes))
+        Setup::over(ideal::causal_broadcast(), seed, nodes)
+            .with_own_messages_at_once()
             .with_requests(edits(n, seed, count, apart))
     };
     Harness::new("Fugue")

@@ -3,13 +3,12 @@
 #[path = "../../src/algorithms/crdt/multi_value_map.rs"]
 mod multi_value_map;
 
-use distsys::harness::ideal::Order;
 use distsys::harness::{Event, Events, Harness, Setup, Workload, ideal};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{Layer, MICROS, MILLIS, NodeId, SECONDS};
+use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS};
 use distsys::random::{Draws, below};
 use distsys::service::shared_data::{Holds, MapRequest};
-use distsys::sim::{Delay, Fault, Network, Node};
+use distsys::sim::Fault;
 use distsys::*;
 
 /// Lets random nodes set two keys, `apart` milliseconds after one another.
@@ -24,15 +23,6 @@ fn updates(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<MapRequest
         requests.push((at, node, MapRequest::Set { key, value }));
     }
     requests
-}
-
-/// Makes every node deliver its own messages at once, as the course's causal broadcast does.
-fn own_at_once<N: Node>(nodes: u32, mut setup: Setup<N>) -> Setup<N> {
-    let instant = Network { delay: Delay::Fixed(0), ..Network::reliable() };
-    for node in NodeId::all(nodes) {
-        setup.world.links_apart.insert((node, node), instant);
-    }
-    setup
 }
 
 /// Checks that a node that is asked for a key indicates its values, unless it crashes first.
@@ -54,29 +44,12 @@ fn reads_are_answered(
     }
 }
 
-/// A broadcast, with the order of delivery that it promises. The map gets no more than it asks for.
-trait Promises {
-    const ORDER: Order = Order::Any;
-}
-impl<M> Promises for service::BestEffortBroadcast<M> {}
-impl<M> Promises for service::ReliableBroadcast<M> {}
-impl<M> Promises for service::FifoBroadcast<M> {
-    const ORDER: Order = Order::Fifo;
-}
-impl<M> Promises for service::CausalBroadcast<M> {
-    const ORDER: Order = Order::Causal;
-}
-
-fn order_below<U: Layer<Uses: Promises>>(_: &U) -> Order {
-    U::Uses::ORDER
-}
-
 fn main() {
     let run = |n, seed, count, apart| {
-        let node = multi_value_map::MultiValueMap::new().over(ideal::causal_broadcast().among(n));
-        let order = order_below(&node.upper);
-        let setup = Setup::described(seed, vec![node; n as usize], |it| format!("{:?}", it.upper));
-        own_at_once(n, setup.with_order(order)).with_requests(updates(n, seed, count, apart))
+        let nodes = vec![multi_value_map::MultiValueMap::new(); n as usize];
+        Setup::over(ideal::causal_broadcast(), seed, nodes)
+            .with_own_messages_at_once()
+            .with_requests(updates(n, seed, count, apart))
     };
     Harness::new("Multi-value map")
         .guarantees(scenarios::shared_guarantees::multi_value())

@@ -36,7 +36,7 @@ fn main() {
         Setup::over(ideal::total_order_broadcast(), seed, nodes)
             .with_requests(updates(n, seed, count, apart))
     };
-    Harness::new("State machine replication")
+    Harness::new("State machine replication of `Account`")
         .guarantees(scenarios::replicated::ordered_guarantees())
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {

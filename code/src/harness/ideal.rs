@@ -7,8 +7,9 @@
 use contract::layer::*;
 use contract::random::{Purpose, below, draws, link};
 use contract::service::{
-    Broadcast, CausalBroadcast, Deliver, FairLossLink, FifoBroadcast, FifoLink,
-    FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
+    BestEffortBroadcast, Broadcast, CausalBroadcast, Deliver, FairLossLink, FifoBroadcast,
+    FifoLink, FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
+    TotalOrderBroadcast,
 };
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -16,32 +17,32 @@ use std::marker::PhantomData;
 
 /// Returns a reliable link, on which messages overtake each other.
 pub fn reliable_link<M>() -> Ideal<ReliableLink<M>> {
-    Ideal::new(Order::Any)
+    Ideal::new()
 }
 
 /// Returns a FIFO link.
 pub fn fifo_link<M>() -> Ideal<FifoLink<M>> {
-    Ideal::new(Order::Fifo)
+    Ideal::new()
 }
 
 /// Returns a reliable broadcast, in which messages overtake each other.
 pub fn reliable_broadcast<M>() -> Ideal<ReliableBroadcast<M>> {
-    Ideal::new(Order::Any)
+    Ideal::new()
 }
 
 /// Returns a FIFO broadcast that is not causal.
 pub fn fifo_broadcast<M>() -> Ideal<FifoBroadcast<M>> {
-    Ideal::new(Order::Fifo)
+    Ideal::new()
 }
 
 /// Returns a causal broadcast without a total order.
 pub fn causal_broadcast<M>() -> Ideal<CausalBroadcast<M>> {
-    Ideal::new(Order::Causal)
+    Ideal::new()
 }
 
 /// Returns a FIFO-total order broadcast.
 pub fn total_order_broadcast<M>() -> Ideal<FifoTotalOrderBroadcast<M>> {
-    Ideal::new(Order::Total)
+    Ideal::new()
 }
 
 /// The order in which the network delivers packets.
@@ -74,24 +75,58 @@ impl Order {
 /// The layer that hands the messages of the service `S` to the network as they are.
 pub struct Ideal<S> {
     nodes: u32,
-    order: Order,
     service: PhantomData<S>,
 }
 
 impl<S> Ideal<S> {
-    fn new(order: Order) -> Self {
-        Ideal { nodes: 0, order, service: PhantomData }
+    fn new() -> Self {
+        Ideal { nodes: 0, service: PhantomData }
     }
 
     /// Sets the number of nodes that a broadcast reaches. [`Setup::over`](crate::Setup::over) does this by itself.
     pub fn among(self, nodes: u32) -> Self {
         Ideal { nodes, ..self }
     }
+}
 
+impl<S: Promises> Ideal<S> {
     /// Returns the order in which the network must deliver its packets.
     pub fn order(self) -> Order {
-        self.order
+        S::ORDER
     }
+}
+
+/// A link or a broadcast, with the order of delivery that it promises.
+pub trait Promises {
+    /// The weakest order that keeps the promise.
+    const ORDER: Order;
+}
+impl<M> Promises for FairLossLink<M> {
+    const ORDER: Order = Order::Any;
+}
+impl<M> Promises for ReliableLink<M> {
+    const ORDER: Order = Order::Any;
+}
+impl<M> Promises for FifoLink<M> {
+    const ORDER: Order = Order::Fifo;
+}
+impl<M> Promises for BestEffortBroadcast<M> {
+    const ORDER: Order = Order::Any;
+}
+impl<M> Promises for ReliableBroadcast<M> {
+    const ORDER: Order = Order::Any;
+}
+impl<M> Promises for FifoBroadcast<M> {
+    const ORDER: Order = Order::Fifo;
+}
+impl<M> Promises for CausalBroadcast<M> {
+    const ORDER: Order = Order::Causal;
+}
+impl<M> Promises for TotalOrderBroadcast<M> {
+    const ORDER: Order = Order::Total;
+}
+impl<M> Promises for FifoTotalOrderBroadcast<M> {
+    const ORDER: Order = Order::Total;
 }
 
 /// A request to send a message to one node or to all.

@@ -68,9 +68,9 @@ impl Report {
         self.example().is_none()
     }
 
-    /// Returns the failure whose events are shown: the one from the simplest kind of run.
+    /// Returns the failure whose events are shown: the violation in the simplest kind of run, or else the unfinished run.
     fn example(&self) -> Option<&Failure> {
-        let mut best = self.stopped.as_ref();
+        let mut best: Option<&Failure> = None;
         for finding in &self.findings {
             match (&finding.failure, best) {
                 (Some(failure), Some(other)) if other.runs <= failure.runs => {}
@@ -78,7 +78,7 @@ impl Report {
                 (None, _) => {}
             }
         }
-        best
+        best.or(self.stopped.as_ref())
     }
 
     /// Writes why a run went wrong, and its events if it is the example.
@@ -102,20 +102,20 @@ impl Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         let verdict = match self.stopped {
+            _ if self.findings.iter().any(|it| it.failure.is_some()) => "a guarantee is broken",
             Some(_) => "a run could not be finished",
-            None if self.holds() => "every guarantee holds in the runs below",
-            None => "a guarantee is broken",
+            None => "every guarantee holds in the runs below",
         };
         writeln!(f, "{}: {verdict}.\n", self.title)?;
-        if let Some(failure) = &self.stopped {
-            writeln!(f, "STOPPED before all guarantees could be checked")?;
-            self.explain(f, failure, Kind::Safety)?;
-        }
         for Finding { kind, says, failure } in &self.findings {
             if let Some(failure) = failure {
                 writeln!(f, "BROKEN  {says}")?;
                 self.explain(f, failure, *kind)?;
             }
+        }
+        if let Some(failure) = &self.stopped {
+            writeln!(f, "STOPPED before all guarantees could be checked")?;
+            self.explain(f, failure, Kind::Safety)?;
         }
         for Finding { says, failure, .. } in &self.findings {
             if failure.is_none() && self.stopped.is_none() {

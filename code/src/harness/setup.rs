@@ -1,6 +1,6 @@
 //! One run of a harness: its nodes, requests and faults.
 
-use crate::ideal::{Ideal, Order};
+use crate::ideal::{Ideal, Order, Promises};
 use crate::printed::{self, Printed};
 use contract::layer::{Layer, Links, NodeId, RequestOf, SECONDS, Time};
 use contract::service::AtLeast;
@@ -31,19 +31,20 @@ pub struct Setup<N: Node> {
     pub(crate) printed: Vec<Printed>,
 }
 
-impl<U: Layer, S> Setup<Stack<U, Ideal<S>>>
+impl<U: Layer<Uses: Promises>, S> Setup<Stack<U, Ideal<S>>>
 where
     Ideal<S>: Layer<Implements: AtLeast<U::Uses>>,
     Stack<U, Ideal<S>>: Node,
 {
-    /// Creates a run in which each of the `layers` is a node on top of an ideal service.
+    /// Creates a run in which each of the `layers` is a node on top of an ideal service. If the layers ask for a weaker
+    /// service in `Uses`, they get only the order that this one promises.
     pub fn over(service: Ideal<S>, seed: u64, layers: Vec<U>) -> Self {
         let (below, mut nodes) = (service.among(layers.len() as u32), Vec::new());
         for layer in layers {
             nodes.push(layer.over(below));
         }
         let setup = Setup::described(seed, nodes, |node| format!("{:?}", node.upper));
-        setup.with_order(service.order())
+        setup.with_order(U::Uses::ORDER)
     }
 }
 
@@ -78,6 +79,15 @@ impl<N: Node> Setup<N> {
             }
         }
         self.is_reliable = true;
+        self
+    }
+
+    /// Makes every node receive its own messages at once, as the course's causal broadcast delivers them.
+    pub fn with_own_messages_at_once(mut self) -> Self {
+        let instant = Network { delay: Delay::Fixed(0), ..Network::reliable() };
+        for node in NodeId::all(self.trace().nodes) {
+            self.world.links_apart.insert((node, node), instant);
+        }
         self
     }
 
@@ -167,7 +177,7 @@ impl<N: Node> Setup<N> {
         match result {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(error)) => Err(format!("{error}")),
-            Err(_) => Err(String::from("the code panicked in the last of the events below")),
+            Err(_) => Err(String::from("the code panicked in the last event of the run")),
         }
     }
 

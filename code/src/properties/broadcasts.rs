@@ -15,7 +15,7 @@ pub(crate) struct Broadcasts<M> {
     /// Steps of each node, in order.
     pub(crate) nodes: BTreeMap<NodeId, Vec<BroadcastEvent<M>>>,
     crashed: BTreeSet<NodeId>,
-    paused: BTreeSet<NodeId>,
+    paused: Vec<NodeId>,
 }
 
 /// Request of an application to broadcast a message.
@@ -55,10 +55,13 @@ impl<M: Value> Broadcasts<M> {
     {
         let mut view = Broadcasts {
             sent: Vec::new(),
-            nodes: NodeId::all(trace.nodes).map(|node| (node, Vec::new())).collect(),
+            nodes: BTreeMap::new(),
             crashed: BTreeSet::new(),
-            paused: BTreeSet::new(),
+            paused: Vec::new(),
         };
+        for node in NodeId::all(trace.nodes) {
+            view.nodes.entry(node).or_default();
+        }
         for (index, record) in (0..).zip(&trace.records) {
             let (by, at) = (record.node, record.at);
             match &record.what {
@@ -75,12 +78,8 @@ impl<M: Value> Broadcasts<M> {
                 What::Crash { .. } => {
                     view.crashed.insert(by);
                 }
-                What::Pause => {
-                    view.paused.insert(by);
-                }
-                What::Resume => {
-                    view.paused.remove(&by);
-                }
+                What::Pause => view.paused.push(by),
+                What::Resume => view.paused.retain(|node| *node != by),
                 _ => {}
             }
         }

@@ -6,6 +6,7 @@
 mod algorithms;
 mod contract;
 mod figures;
+mod harness;
 mod histories;
 mod lectures;
 mod model_checker;

@@ -26,7 +26,7 @@ struct Snippet {
 
 /// Writes the recordings anew; returns whether that has changed the file.
 pub fn bless(project: &Project, pages: &[Page], externs: &Externs) -> Result<bool> {
-    let recordings = Recordings::from_iter(run(project, &snippets(project, pages)?, externs)?);
+    let recordings = Recordings::from_iter(run(project, &snippets(project, pages), externs)?);
     if read(project).is_ok_and(|old| old == recordings) {
         return Ok(false);
     }
@@ -42,7 +42,7 @@ pub fn check(
     externs: &Externs,
 ) -> Result<(usize, Vec<Problem>)> {
     let mut recorded = read(project)?;
-    let snippets = snippets(project, pages)?;
+    let snippets = snippets(project, pages);
     let fresh = run(project, &snippets, externs)?;
     let (mut passed, mut problems) = (0, Vec::new());
     for (hash, recording) in fresh {
@@ -69,7 +69,7 @@ pub fn check(
 
 /// Returns the snippets with a Run button that are expected to compile and succeed. An owner's pages have no
 /// recordings, so their snippets may print and do anything.
-fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
+fn snippets(project: &Project, pages: &[Page]) -> Vec<Snippet> {
     let buttons = Buttons::new(project);
     let mut snippets: Vec<Snippet> = Vec::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
@@ -81,7 +81,7 @@ fn snippets(project: &Project, pages: &[Page]) -> Result<Vec<Snippet>> {
             }
         }
     }
-    Ok(snippets)
+    snippets
 }
 
 fn ends_well(Runnable { info, is_starter, .. }: &Runnable) -> bool {
@@ -113,15 +113,17 @@ fn program(snippets: &[Snippet]) -> String {
     let mut text = "#![allow(warnings)]\n".to_owned();
     let mut arms = String::new();
     for (i, Snippet { code, .. }) in snippets.iter().enumerate() {
+        // Its module takes the place of its crate.
         let code = code.replace("crate::", &format!("crate::snippet_{i}::"));
+        let code = code.replace("pub(crate)", &format!("pub(in crate::snippet_{i})"));
         let has_main = code.contains("fn main()");
         let (begin, end) = if has_main { ("", "") } else { ("fn main() {", "}") };
         let _ = write!(
             text,
             "mod snippet_{i} {{\n{begin}{code}{end}\n\
-             pub fn run() -> std::process::ExitCode {{ std::process::Termination::report(main()) }}\n}}\n"
+             pub fn run_main() -> std::process::ExitCode {{ std::process::Termination::report(main()) }}\n}}\n"
         );
-        let _ = write!(arms, "Some(\"{i}\") => snippet_{i}::run(), ");
+        let _ = writeln!(arms, "Some(\"{i}\") => snippet_{i}::run_main(),");
     }
     text + "fn main() -> std::process::ExitCode {\nmatch std::env::args().nth(1).as_deref() { "
         + &arms
