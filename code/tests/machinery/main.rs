@@ -11,6 +11,7 @@ mod fuzz;
 mod grading;
 mod lab;
 mod old_names;
+mod starters;
 mod swarm;
 mod sweep;
 mod systematic;
