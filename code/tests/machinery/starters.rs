@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use support::golden;
 use templates::Template;
+use tests::golden;
 
 const PROJECTS: [&str; 5] =
     ["fifo-link", "fifo-link-recovery", "lamport-total-order", "abd", "multi-value-map"];

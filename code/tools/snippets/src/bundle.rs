@@ -22,7 +22,7 @@ use notes::page::files_below;
 
 use graph::Graph;
 pub use items::Tree;
-use items::{Kind, ROOT};
+use items::{Id, Kind, ROOT};
 use needs::{Needs, Reader};
 use reach::Reach;
 use tokens::{Token, tokens};
@@ -70,11 +70,13 @@ impl<'t, 'a> Library<'t, 'a> {
     pub fn bundle(&self, program: &str) -> Result<Bundle<'_, 't, 'a>> {
         let tokens = tokens(program).context("a snippet is not Rust")?;
         let mut reach = Reach::new(&self.graph);
+        let mut needs = Needs::default();
         if tokens.iter().any(|token| token.is("distsys")) {
+            needs = self.needs(&tokens);
             reach.has_serde = names_serde(&tokens);
-            reach.extend(&self.needs(&tokens));
+            reach.extend(&needs);
         }
-        Ok(Bundle { library: self, reach })
+        Ok(Bundle { library: self, reach, named: needs.items })
     }
 
     fn needs(&self, tokens: &[Token<'_>]) -> Needs<'a> {
@@ -89,29 +91,20 @@ impl<'t, 'a> Library<'t, 'a> {
 pub struct Bundle<'l, 't, 'a> {
     library: &'l Library<'t, 'a>,
     reach: Reach<'l, 't, 'a>,
+    /// The items that the program names.
+    named: Vec<Id>,
 }
 
 impl Bundle<'_, '_, '_> {
-    /// Adds every public function of the types that `code` uses, so that a reader's edits of it compile.
-    pub fn with_types_of(self, code: &str) -> Self {
-        let named = self.named_in(code);
-        self.with_types(named)
-    }
-
-    /// Adds all that is public in the modules from which `code` takes anything.
-    pub fn with_modules_of(self, code: &str) -> Self {
-        let named = widen::to_modules(self.library.tree, self.named_in(code));
-        self.with_types(named)
-    }
-
-    fn named_in(&self, code: &str) -> Vec<items::Id> {
-        let tokens = tokens(code).ok().filter(|_| self.reach.kept[ROOT]);
-        self.library.needs(&tokens.unwrap_or_default()).items
-    }
-
-    fn with_types(mut self, named: Vec<items::Id>) -> Self {
-        self.reach.extend(&widen::to_types(&self.library.graph, named));
+    /// Adds every public function of the types that the program uses, so that a reader's edits compile.
+    pub fn with_types(mut self) -> Self {
+        self.reach.extend(&widen::to_types(&self.library.graph, self.named.clone()));
         self
+    }
+
+    /// Adds all that is public in the modules from which the program takes anything.
+    pub fn with_modules(self) -> Self {
+        Self { named: widen::to_modules(self.library.tree, self.named), ..self }.with_types()
     }
 
     /// Returns whether it has code from one of these lines of these files.

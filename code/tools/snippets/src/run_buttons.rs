@@ -167,7 +167,7 @@ impl<'a> Buttons<'a> {
                     "it needs {size} kB of `distsys`, and only {most} kB compile there in time"
                 ))
             }
-            Ok(Some(reached)) => self.widened(&reached, code, breadth),
+            Ok(Some(reached)) => self.widened(&reached, breadth),
             Ok(None) => Ok(String::new()),
             Err(why) => Err(why),
         };
@@ -191,17 +191,12 @@ impl<'a> Buttons<'a> {
     }
 
     /// Returns the widest bundle that fits and gives no solution away.
-    fn widened(
-        &self,
-        reached: &Bundle<'_, '_, '_>,
-        code: &str,
-        breadth: Breadth,
-    ) -> Result<String, String> {
+    fn widened(&self, reached: &Bundle<'_, '_, '_>, breadth: Breadth) -> Result<String, String> {
         let public =
             |bundle: &Bundle<'_, '_, '_>| (!bundle.has_any(&self.secrets)).then(|| bundle.text());
-        let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules_of(code));
+        let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules());
         (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
-            .or_else(|| public(&reached.clone().with_types_of(code)))
+            .or_else(|| public(&reached.clone().with_types()))
             .or_else(|| public(reached))
             .ok_or_else(|| "it needs the code of a hidden solution".to_owned())
     }

@@ -20,6 +20,8 @@ type Import = (Id, Vec<Id>);
 pub(super) struct Graph<'t, 'a> {
     pub(super) tree: &'t Tree<'a>,
     needs: Vec<OnceCell<Needs<'a>>>,
+    /// The public items in the signature of each item.
+    pub(super) signatures: Vec<OnceCell<Vec<Id>>>,
     /// The first line of each `impl`.
     pub(super) impls: HashMap<Id, Impl>,
     /// The `impl`s that wait for an item.
@@ -39,7 +41,9 @@ impl<'t, 'a> Graph<'t, 'a> {
         let (impls, waiting, calls, readers, parts) = Default::default();
         let needs = tree.items.iter().map(|_| OnceCell::new()).collect();
         let traits = tree.items.iter().map(|_| OnceCell::new()).collect();
-        let mut graph = Graph { tree, needs, impls, waiting, calls, readers, parts, traits };
+        let signatures = vec![OnceCell::new(); tree.items.len()];
+        let mut graph =
+            Graph { tree, needs, signatures, impls, waiting, calls, readers, parts, traits };
         for (id, item) in tree.items.iter().enumerate() {
             match item.kind {
                 Kind::Impl => graph.add_impl(id),

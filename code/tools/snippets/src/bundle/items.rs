@@ -68,8 +68,8 @@ pub struct Tree<'a> {
     pub(super) made: HashMap<(Id, &'a str), Id>,
     /// The facade's modules that are crates.
     pub(super) crates: Vec<Id>,
-    /// Cache: the items that the first word of a path names in a module.
-    pub(super) found: RefCell<HashMap<(Id, String), Found>>,
+    /// Cache: the items that a word names, by the module that asks and the module in which it looks.
+    pub(super) found: RefCell<HashMap<(Id, Id, String), Found>>,
     /// Cache: the items that each `use` brings in.
     pub(super) targets: Vec<OnceCell<Vec<Id>>>,
     texts: &'a BTreeMap<PathBuf, String>,

@@ -37,12 +37,12 @@ impl<'t, 'a> Search<'t, 'a> {
         }
     }
 
-    /// Looks up a word in its own module, with a cache, since the same words come again and again.
+    /// Looks up a word in a module, with a cache, since the same words come again and again.
     fn remembered(&mut self, module: Id, word: &'a str) -> Vec<Id> {
-        if !self.open.is_empty() || module != self.from {
+        if !self.open.is_empty() {
             return self.within(module, word);
         }
-        let key = (module, word.to_owned());
+        let key = (self.from, module, word.to_owned());
         if let Some((found, ways)) = self.tree.found.borrow().get(&key) {
             self.ways.extend(ways);
             return found.clone();
@@ -73,7 +73,7 @@ impl<'t, 'a> Search<'t, 'a> {
             found = match *word {
                 "super" => modules.iter().map(|id| self.tree.items[*id].home).collect(),
                 "self" => modules,
-                _ => modules.into_iter().flat_map(|id| self.within(id, word)).collect(),
+                _ => modules.into_iter().flat_map(|id| self.remembered(id, word)).collect(),
             };
         }
         (found, rest.len())

@@ -1,5 +1,6 @@
 //! Dependencies of a piece of the sources: the items that it names, and the functions that it calls on values.
 
+use std::collections::HashSet;
 use std::ops::Range;
 
 use super::items::{Id, Kind, ROOT, Tree, attribute, end_of_part, is_gate, read_leaves};
@@ -29,13 +30,15 @@ pub(super) struct Reader<'t, 'a> {
     inside: Option<Id>,
     /// The macros whose text has been read.
     macros: Vec<Id>,
+    /// The single words that have been looked up since the last `use`.
+    words: HashSet<&'a str>,
     needs: Needs<'a>,
 }
 
 impl<'t, 'a> Reader<'t, 'a> {
     pub(super) fn new(tree: &'t Tree<'a>, module: Id, owner: Option<Id>) -> Self {
-        let (locals, inside, macros, needs) = Default::default();
-        Reader { tree, module, owner, locals, inside, macros, needs }
+        let (locals, inside, macros, words, needs) = Default::default();
+        Reader { tree, module, owner, locals, inside, macros, words, needs }
     }
 
     pub(super) fn needs(mut self) -> Needs<'a> {
@@ -116,7 +119,7 @@ impl<'t, 'a> Reader<'t, 'a> {
         let is_field = path.len() == 1 && is(end, ":") && !is(end + 1, ":") && !is_type;
         if is(end, "!") && tokens.get(end + 1).is_some_and(|it| it.kind == Sort::Open) {
             self.read_macro(&path);
-        } else if !is_field {
+        } else if !is_field && (path.len() > 1 || self.words.insert(word)) {
             self.read_path(&path, at > 0 && is(at - 1, "$"));
         }
         end
@@ -193,8 +196,10 @@ impl<'t, 'a> Reader<'t, 'a> {
         read_leaves(tokens, at + 1..at + length, &mut Vec::new(), &mut leaves);
         for (path, name) in leaves {
             self.read_path(&path, false);
+            self.locals.retain(|known| (&known.0, known.1) != (&path, name));
             self.locals.push((path, name));
         }
+        self.words.clear();
         at + length
     }
 

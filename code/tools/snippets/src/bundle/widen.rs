@@ -31,7 +31,7 @@ pub(super) fn to_types<'a>(graph: &Graph<'_, 'a>, mut named: Vec<Id>) -> Needs<'
         let item = &tree.items[id];
         match item.kind {
             Kind::Module if id != ROOT => {
-                named.extend(item.parts.iter().filter(|it| is_constant(tree, **it)))
+                named.extend(item.parts.iter().filter(|it| is_constant(tree, **it)));
             }
             Kind::Trait => {
                 needs.of_type.extend(item.parts.iter().map(|part| (None, tree.items[*part].name)));
@@ -40,7 +40,7 @@ pub(super) fn to_types<'a>(graph: &Graph<'_, 'a>, mut named: Vec<Id>) -> Needs<'
             Kind::Type => named.extend(public_functions(graph, id)),
             _ => {}
         }
-        named.extend(in_signature(tree, id));
+        named.extend(graph.signatures[id].get_or_init(|| in_signature(tree, id)));
     }
     needs
 }
