@@ -33,7 +33,8 @@ class JoinedProgram {
      * @param {(code: string) => string} masked blanks the comments and strings of some code
      */
     constructor(files, masked) {
-        [this.#files, this.#masked] = [files, masked];
+        this.#files = files;
+        this.#masked = masked;
         /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
         this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
         this.#add(this.unbalanced ?? files[0]);

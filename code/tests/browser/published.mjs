@@ -143,6 +143,8 @@ export async function testPublished({ root, all, browser, test }) {
         assert.match((await press(snippet)).text, /^The Rust Playground gave up: it has 10 s/);
         await edit(`fn main() {}\n// ${"x".repeat(1 << 20)}`);
         assert.match((await press(snippet)).text, /^This snippet is too long/);
+        await edit('fn main() { println!("first"); panic!("second"); }');
+        assert.match((await press(snippet)).text, /^first\n+thread .* panicked at .*\nsecond$/);
         await edit("#[test]\nfn one_and_one() { assert_eq!(1 + 1, 2); }");
         assert.match((await press(snippet)).text, /test one_and_one \.\.\. ok/);
     });

@@ -14,10 +14,13 @@ use notes::problem::Problem;
 use crate::bundle::tokens::{Token, tokens_of_piece};
 use crate::externs::{Dependency, Externs};
 use crate::program::{edition, for_playground, has_only_tests};
-use crate::run_buttons::{Buttons, Runnable, Sent};
+use crate::run_buttons::{Breadth, Buttons, Runnable, Sent};
 
 /// The word after the fence of a snippet that the Playground cannot run.
 pub(crate) const LOCAL_ONLY: &str = ",local-only";
+
+/// The word of a snippet that can run there only with no more of the library than it reaches.
+pub(crate) const NARROW: &str = ",narrow";
 
 /// The words to add after the fence of each snippet, by its hash.
 pub(crate) type Verdicts = BTreeMap<String, String>;
@@ -51,7 +54,7 @@ pub fn judge(project: &Project, programs: &[(&str, Runnable)]) -> Result<(usize,
                 Err("there, `distsys` needs the edition 2024".to_owned())
             }
             (_, Some(words)) => Ok(words.clone()),
-            (Ok(bundle), None) => judge.verdict(code, &bundle)?,
+            (Ok(bundle), None) => judge.wide_or_narrow(&buttons, code, &bundle)?,
         };
         match &verdict {
             Ok(_) => passed += 1,
@@ -76,6 +79,23 @@ struct Judge<'a> {
 }
 
 impl Judge<'_> {
+    /// Judges a program with its bundle, and if that fails, with only what it reaches.
+    fn wide_or_narrow(
+        &mut self,
+        buttons: &Buttons<'_>,
+        code: &str,
+        bundle: &str,
+    ) -> Result<Result<String, String>> {
+        let wide = self.verdict(code, bundle)?;
+        if wide.is_err()
+            && let Ok(narrow) = buttons.sent("", code, Breadth::Reached)?.bundle
+            && narrow != bundle
+        {
+            return Ok(self.verdict(code, &narrow)?.map(|words| words + NARROW));
+        }
+        Ok(wide)
+    }
+
     /// Returns a word for each crate that the Playground must have, or why the snippet cannot run there.
     fn verdict(&mut self, code: &str, bundle: &str) -> Result<Result<String, String>> {
         let (own, bundled) = (tokens_of_piece(code), tokens_of_piece(bundle));

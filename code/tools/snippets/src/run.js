@@ -186,7 +186,21 @@
         const said = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
         const lacks = bundle && /error\[E0432\]|could not find `\w+` in `|not found in `|`[^`]*(Ser|Deser)ialize.*not satisfied/.test(said);
         const note = `If that is in \`distsys\`: the Playground gets only the part that the published code uses. ${ADVICE}`;
-        return lacks ? `${said}\n${note}` : said;
+        return lacks ? `${said}\n${note}` : ofFailedRun(said, code.split("\n").length, whole);
+    }
+
+    /**
+     * Rewrites the Playground's answer for a program that compiled and then failed: its output comes before its panic,
+     * and cargo's lines go.
+     * @param {string} said @param {number} own the number of the reader's lines @param {string} whole all that was sent
+     */
+    function ofFailedRun(said, own, whole) {
+        const [, after] = said.split(/^ +Running `target.*\n/m);
+        if (after === undefined) return said;
+        const [panic = "", line] = /^\n?thread .* panicked at (?:src\/main\.rs:(\d+))?[^]*?\nnote: run with `RUST_BACKTRACE.*\n/.exec(after) ?? [];
+        const inside = Number(line) > own ? `That line is in \`distsys\`: ${whole.split("\n")[line - 1]}\n` : "";
+        const text = after.slice(panic.length) + panic.replace(/note: run with.*\n$/, "") + inside;
+        return text.trim() ? text : "The program was stopped before it printed anything. Does it run for ever, and fill the memory?";
     }
 
     /** Returns code with blanks in the place of its comments, strings and characters. @param {string} code */

@@ -16,7 +16,7 @@ use serde_json::json;
 
 use crate::bundle::{Bundle, Library, Sources};
 use crate::editable::{self, Placed};
-use crate::playground::{self, LOCAL_ONLY, Verdicts};
+use crate::playground::{self, LOCAL_ONLY, NARROW, Verdicts};
 use crate::program::{ends_with_result, has_only_tests, unhidden};
 use crate::recorded::{self, Recordings, hash_of};
 
@@ -41,6 +41,8 @@ const MOST_WITH_MODULES: usize = 200_000;
 /// How much a bundle has beyond what its program reaches.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Breadth {
+    /// Nothing.
+    Reached,
     /// Every public function of the types that the program uses.
     Types,
     /// Also the rest of the modules that it uses, if they fit.
@@ -108,8 +110,11 @@ impl<'a> Buttons<'a> {
 
     /// Returns the button of a snippet, as it is compiled, on the page with this name.
     pub fn of(&self, page: &str, code: &str, breadth: Breadth) -> Result<Button> {
-        let Sent { hash, bundle, recorded } = self.sent(page, code, breadth)?;
+        let Sent { hash, mut bundle, recorded } = self.sent(page, code, breadth)?;
         let verdict = self.verdicts.get_or_init(|| playground::verdicts(self.project)).get(&hash);
+        if verdict.is_some_and(|words| words.contains(NARROW)) {
+            bundle = self.sent(page, code, Breadth::Reached)?.bundle;
+        }
         let mut button =
             Button { words: verdict.cloned().unwrap_or_default(), ..Button::default() };
         match bundle {
@@ -196,7 +201,9 @@ impl<'a> Buttons<'a> {
             |bundle: &Bundle<'_, '_, '_>| (!bundle.has_any(&self.secrets)).then(|| bundle.text());
         let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules());
         (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
-            .or_else(|| public(&reached.clone().with_types()))
+            .or_else(|| {
+                public(&(breadth != Breadth::Reached).then(|| reached.clone().with_types())?)
+            })
             .or_else(|| public(reached))
             .ok_or_else(|| "it needs the code of a hidden solution".to_owned())
     }

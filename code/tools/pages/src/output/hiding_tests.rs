@@ -349,7 +349,7 @@ fn a_solution_whose_tags_are_included_around_the_page_s_text_is_refused() {
 }
 
 #[test]
-fn the_notice_lists_the_owner_s_folds_linked_pages_modules_and_ignored_files() {
+fn the_notice_lists_the_owner_s_folds_linked_pages_and_ignored_files() {
     let fold = |title| format!("<details><summary>{title}</summary></details>\n\n");
     let page = "> [!done]- Corrigé\n\n> [!hint]- [c](c.md)\n\n> [!solution]-\n\
                 > [[b]] [c](c.md) [d](gone.log) {{#include ../code/src/m.rs}}\n> > [!note]- Inner\n";
@@ -366,7 +366,7 @@ fn the_notice_lists_the_owner_s_folds_linked_pages_modules_and_ignored_files() {
     let notice = notice::text(project, &Withheld::read(project).unwrap()).unwrap();
     assert_eq!(
         Vec::from_iter(notice.lines().filter_map(|line| line.strip_prefix("  "))).join(", "),
-        "src/a.md:1: Corrigé, src/write.md:3: Peek, src/b.md, code/src/m.rs, src/c.md, src/é.log"
+        "src/a.md:1: Corrigé, src/write.md:3: Peek, src/b.md, src/c.md, src/é.log"
     );
 }
 
@@ -445,4 +445,20 @@ fn a_page_that_is_cut_off_anywhere_is_hidden_or_refused() {
         let kept = without_solutions(&page).unwrap_or_default();
         assert!(!kept.contains("SECRET"), "{page}");
     }
+}
+
+#[test]
+fn the_rust_of_a_solution_is_kept_out_of_bundles_and_of_the_site() {
+    let page = "{{#edit main.rs --starter start.rs}}\n\n<details class=\"solution\">\n\n\
+        ```rust\n{{#include ../code/src/m.rs:2}}\n```\n\n{{#edit other.rs}}\n\n</details>\n";
+    let fixture = Fixture::new(&[
+        ("src/a.md", page),
+        ("src/main.rs", "mod answer;"),
+        ("src/answer.rs", ""),
+        ("src/other.rs", ""),
+        ("code/src/m.rs", "fn public() {}\nfn secret() {}\n"),
+    ]);
+    let (project, withheld) = (fixture.project(), Withheld::read(fixture.project()).unwrap());
+    assert_eq!(withheld.rust(project), [(project.code().join("src/m.rs"), [2].into())].into());
+    assert_eq!(withheld.files(project), ["answer.rs", "main.rs", "other.rs"].into());
 }

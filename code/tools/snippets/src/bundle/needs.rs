@@ -204,8 +204,8 @@ impl<'t, 'a> Reader<'t, 'a> {
     }
 
     /// Reads the functions that serde's attributes name in strings, as in `#[serde(default = "zero")]`.
-    pub(super) fn read_serde(&mut self, tokens: &[Token<'a>]) {
-        let attributes = (0..tokens.len()).filter_map(|at| attribute(tokens, at));
+    pub(super) fn read_serde(&mut self, tokens: &[Token<'a>], range: Range<usize>) {
+        let attributes = range.filter_map(|at| attribute(tokens, at));
         for attribute in attributes.filter(|it| tokens[it.start + 2].is("serde")) {
             for text in tokens[attribute].iter().filter(|it| it.kind == Sort::Literal) {
                 let path = Vec::from_iter(text.text.trim_matches('"').split("::"));

@@ -171,7 +171,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         for (id, item) in tree.items.iter().enumerate() {
             if self.kept[id] && item.kind == Kind::Type {
                 let mut reader = Reader::new(tree, item.home, Some(id));
-                reader.read_serde(&tree.files[item.file][item.start..item.tokens.end]);
+                reader.read_serde(&tree.files[item.file], item.start..item.tokens.end);
                 self.add(&reader.needs());
             }
         }

@@ -7,13 +7,16 @@ use super::impls::Interface;
 use super::items::{Id, Kind, ROOT, Tree};
 use super::needs::{Needs, Reader};
 
-/// Adds to the `named` items all that the modules among them export, except for further modules.
+/// Adds to the `named` items all that the modules among them export, except for further modules. An owner's
+/// items are not added, because they may need files or crates that the Playground lacks.
 pub(super) fn to_modules(tree: &Tree<'_>, mut named: Vec<Id>) -> Vec<Id> {
     let is_module = |id: &Id| tree.items[*id].kind == Kind::Module;
     for module in Vec::from_iter(named.iter().copied().filter(is_module)) {
         let parts = tree.items[module].parts.iter().filter(|id| !is_module(id));
         for &part in parts.filter(|id| tree.is_exported(**id)) {
-            named.extend(tree.target(part).iter().filter(|id| !is_module(id)));
+            named.extend(
+                tree.target(part).iter().filter(|id| !is_module(id) && !tree.is_an_owners(**id)),
+            );
         }
     }
     named

@@ -91,7 +91,8 @@ impl Reader<'_> {
         }
         (self.opened)(path);
         let text = shell::read_text(self.project.root().join(path));
-        let text = text.map_err(|error| format!("cannot read {path}: {error}"))?;
+        let text =
+            text.map_err(|error| format!("cannot read {path}: {error}"))?.replace("\r\n", "\n");
         let tokens = tokens(&text).map_err(|error| format!("{path} is not Rust: {error}"))?;
         let name = path.rsplit('/').next().unwrap_or(path);
         // A harness often has the name of its algorithm's file, which needs that name more.

@@ -106,7 +106,7 @@ fn tidying_changes_no_code() {
     let pieces = [
         "a();\n",
         "b ",
-        "// ANCHOR: a\n",
+        "\n// ANCHOR: a\n",
         "//! ü\n",
         "\"\n// ANCHOR: b\n\"",
         "/*\nANCHOR: p\nx\n*/\n",

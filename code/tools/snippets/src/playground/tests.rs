@@ -2,7 +2,7 @@ use notes::document::Document;
 use notes::fixture::Fixture;
 
 use super::*;
-use crate::run_buttons::{Breadth, programs};
+use crate::run_buttons::programs;
 
 const LIBRARY: &str = "pub mod votes;\nuse std::collections::{BTreeMap, HashMap};\n\
     pub fn squares() -> HashMap<u8, u8> { (0..3).map(|i| (i, i * i)).collect() }\n\
@@ -11,6 +11,7 @@ const LIBRARY: &str = "pub mod votes;\nuse std::collections::{BTreeMap, HashMap}
 
 const VOTES: &str = r#"pub struct Vote(pub u8);
     impl std::str::FromStr for Vote { type Err = (); fn from_str(_: &str) -> Result<Self, ()> { Err(()) } }
+    impl Vote { pub fn rules() -> &'static str { crate::manifest() } }
     pub trait Weigh { fn weigh(&self) -> u8; }
     impl Weigh for str { fn weigh(&self) -> u8 { 1 } }
     thread_local! { static EXTRA: u8 = 0; }
@@ -71,7 +72,8 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
     assert_eq!((passed, lines), (9, vec![28, 31]), "{problems:?}");
     assert!(problems[1].what.ends_with("lacks the crate `my_dice`"));
     for (code, runs) in snippets {
-        let words = Buttons::new(project).of("src/mine.md", code, Breadth::Modules).unwrap().words;
-        assert_eq!(!words.contains(LOCAL_ONLY), runs, "{code}");
+        let button = Buttons::new(project).of("src/mine.md", code, Breadth::Modules).unwrap();
+        assert_eq!(!button.words.contains(LOCAL_ONLY), runs, "{code}");
+        assert!(!runs || !button.bundle.unwrap().1.contains("include_str"), "{code}");
     }
 }
