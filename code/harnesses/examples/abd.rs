@@ -6,14 +6,18 @@ mod abd;
 #[path = "../../src/algorithms/quorum/replica.rs"]
 mod replica;
 
+#[path = "shared/registers.rs"]
+mod registers;
+
 use distsys::harness::{Harness, Setup, Workload};
-use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
+use distsys::layer::names::{A, C};
+use distsys::layer::{MILLIS, NodeId};
 use distsys::quorum::read_write::Timestamp;
 use distsys::random::{Draws, below};
-use distsys::service::{Invoke, OpId, RegisterOp, Registers};
-use distsys::sim::{Delay, Fault, Network, Node, Rate};
+use distsys::service::{Invoke, OpId, RegisterOp};
+use distsys::sim::Fault;
 use distsys::*;
+use registers::{lossy, restarts, two_gets};
 
 /// The default timestamp of `replica`.
 mod read_write {
@@ -35,44 +39,6 @@ fn operations(nodes: u32, seed: u64, count: u32, apart: u64) -> Workload<Invoke<
         requests.push(((1 + number * apart) * MILLIS, node, Invoke { op, call }));
     }
     requests
-}
-
-/// Returns a network on which a write often reaches only some replicas until it is repeated.
-fn lossy() -> Network {
-    let (loss, duplication) = (Rate::percent(35), Rate::percent(30));
-    Network {
-        delay: Delay::Uniform(MILLIS, 4 * MILLIS),
-        loss,
-        duplication,
-        late_duplication: duplication,
-        ..Network::fair_loss()
-    }
-}
-
-/// Crashes the nodes in turn, in the middle of a step or after it, and restarts them.
-fn restarts(seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for turn in 0..9 {
-        let (node, at) = (NodeId(turn % 3), (u64::from(turn) * 60 + seed) * MILLIS);
-        faults.push((at, Fault::CrashWithin(node, 1 + seed as u32 % 3)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
-}
-
-/// Cuts A off at the given time, except for a moment in which it starts a get. Then C gets.
-fn two_gets<N: Node<Implements = Registers<u64>>>(setup: Setup<N>, cut_at: Time) -> Setup<N> {
-    let get = |client| Invoke { op: OpId { client, number: 0 }, call: RegisterOp::Get('x') };
-    let (cut, heal) = (Fault::Cut(vec![A], vec![B, C]), Fault::Heal(vec![A], vec![B, C]));
-    let faults = vec![
-        (cut_at, cut.clone()),
-        (49 * MILLIS, heal.clone()),
-        (65 * MILLIS, cut),
-        (SECONDS, heal),
-    ];
-    let gets = vec![(50 * MILLIS, A, get(1)), (200 * MILLIS, C, get(2))];
-    setup.with_network(Network::calm()).with_faults(faults).with_requests(gets)
 }
 
 fn main() {

@@ -6,12 +6,19 @@ mod dedup;
 #[path = "../../src/algorithms/rpc/call.rs"]
 mod call;
 
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/calls.rs"]
+mod calls;
+
+#[path = "shared/restarts.rs"]
+mod restarts;
+
+use calls::calls;
+use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{Layer, MILLIS, NodeId, Time};
-use distsys::service::{Call, OpId};
-use distsys::sim::{Delay, Fault, Network};
+use distsys::layer::{Layer, MILLIS, Time};
+use distsys::sim::{Delay, Network};
 use distsys::*;
+use restarts::restarts;
 
 /// A network that loses and duplicates packets, and delays some of them for a long time.
 const SLOW: Network =
@@ -35,30 +42,6 @@ impl rpc::Procedure for Till {
         self.0 += 1;
         self.0
     }
-}
-
-/// Lets each client call B with the words, `apart` milliseconds after one another.
-fn calls(clients: &[NodeId], words: &[&str], apart: u64) -> Workload<Call<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &client in clients {
-            let op = OpId { client: client.0, number: requests.len() as u64 };
-            requests.push((at, client, Call { op, to: B, args: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
-}
-
-/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
-fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
-        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
 }
 
 /// Creates a run of three nodes, whose tables have `room` for this many results.
@@ -87,13 +70,13 @@ fn main() {
         .runs(5, "A and C make six calls each", |seed| {
             nodes(3, seed).with_requests(calls(&[A, C], &WORDS, 20 * seed))
         })
-        .runs(15, "the client crashes and recovers twice, on a slow network", |seed| {
+        .runs(15, "the client crashes and recovers once or twice, on a slow network", |seed| {
             nodes(3, seed)
                 .with_requests(calls(&[A], &WORDS, 35))
                 .with_network(SLOW)
                 .with_faults(restarts(A, seed))
         })
-        .runs(24, "the server crashes and recovers twice", |seed| {
+        .runs(24, "the server crashes and recovers once or twice", |seed| {
             nodes(3, seed)
                 .with_requests(calls(&[A], &WORDS[..3], 35))
                 .with_faults(restarts(B, seed))

@@ -3,22 +3,16 @@
 #[path = "../../src/algorithms/broadcast/eager.rs"]
 mod eager;
 
-use distsys::harness::{Harness, Setup, Workload, ideal};
+#[path = "shared/broadcasts.rs"]
+mod broadcasts;
+
+use broadcasts::in_turn;
+use distsys::harness::{Harness, Setup, ideal};
+use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId};
 use distsys::service::Broadcast;
 use distsys::sim::Fault;
 use distsys::*;
-
-/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
-fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for i in 0..messages {
-        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
-        at += apart * MILLIS;
-    }
-    requests
-}
 
 fn main() {
     let nodes =

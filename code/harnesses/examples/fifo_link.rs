@@ -3,27 +3,18 @@
 #[path = "../../src/algorithms/link/fifo.rs"]
 mod fifo;
 
-use distsys::harness::{Harness, Setup, Workload, ideal};
+#[path = "shared/words.rs"]
+mod words;
+
+use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::service::SendTo;
 use distsys::sim::Fault;
 use distsys::*;
+use words::send;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
 const ALL_LINKS: [(NodeId, NodeId); 7] = [(A, B), (A, C), (B, A), (B, C), (C, A), (C, B), (A, A)];
-
-/// Sends the words over each of the links, `apart` milliseconds after one another.
-fn send(words: &[&str], links: &[(NodeId, NodeId)], apart: u64) -> Workload<SendTo<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &(from, to) in links {
-            requests.push((at, from, SendTo { to, msg: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
-}
 
 fn main() {
     let nodes =

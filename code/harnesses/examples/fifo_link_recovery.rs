@@ -3,41 +3,26 @@
 #[path = "../../src/algorithms/link/durable.rs"]
 mod durable;
 
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/words.rs"]
+mod words;
+
+#[path = "shared/restarts.rs"]
+mod restarts;
+
+use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
+use distsys::layer::{Layer, NodeId, SECONDS};
 use distsys::service::SendTo;
-use distsys::sim::{Fault, Network};
+use distsys::sim::Network;
 use distsys::*;
+use restarts::restarts;
+use words::send;
 
 /// Change this to `AtLeastOnce` to try the other variant, with its own guarantees.
 const BOUNDARY: durable::Boundary = durable::Boundary::AtMostOnce;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
 const LINKS: [(NodeId, NodeId); 5] = [(A, B), (A, C), (B, A), (C, B), (A, A)];
-
-/// Sends the words over each of the links, `apart` milliseconds after one another.
-fn send(words: &[&str], links: &[(NodeId, NodeId)], apart: u64) -> Workload<SendTo<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &(from, to) in links {
-            requests.push((at, from, SendTo { to, msg: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
-}
-
-/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
-fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
-        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
-}
 
 /// Creates a run of `n` nodes on a lossy network.
 fn nodes(n: u32, seed: u64) -> Setup<impl sim::Node<Implements = service::FifoLink<String>>> {
@@ -67,10 +52,10 @@ fn main() {
                 .with_network(Network::calm())
                 .with_faults(restarts(B, seed))
         })
-        .runs(24, "A sends six words to B, and A crashes and recovers twice", |seed| {
+        .runs(24, "A sends six words to B, and A crashes and recovers once or twice", |seed| {
             nodes(2, seed).with_requests(send(&WORDS, &[(A, B)], 35)).with_faults(restarts(A, seed))
         })
-        .runs(32, "A sends six words to B, and B crashes and recovers twice", |seed| {
+        .runs(32, "A sends six words to B, and B crashes and recovers once or twice", |seed| {
             nodes(2, seed).with_requests(send(&WORDS, &[(A, B)], 40)).with_faults(restarts(B, seed))
         })
         .runs(24, "A sends six words at once, and another after B has recovered", |seed| {

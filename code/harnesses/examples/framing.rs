@@ -3,26 +3,17 @@
 #[path = "../../src/algorithms/rpc/framing.rs"]
 mod framing;
 
-use distsys::harness::{Harness, Setup, Workload, ideal};
+#[path = "shared/words.rs"]
+mod words;
+
+use distsys::harness::{Harness, Setup, ideal};
+use distsys::layer::NodeId;
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId};
-use distsys::service::SendTo;
 use distsys::*;
+use words::send;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
 const LINKS: [(NodeId, NodeId); 5] = [(A, B), (A, C), (B, A), (C, B), (A, A)];
-
-/// Sends the words over each of the links, `apart` milliseconds after one another.
-fn send(words: &[&str], links: &[(NodeId, NodeId)], apart: u64) -> Workload<SendTo<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &(from, to) in links {
-            requests.push((at, from, SendTo { to, msg: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
-}
 
 fn main() {
     let nodes = |longest_piece, seed| {

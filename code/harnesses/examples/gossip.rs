@@ -3,24 +3,18 @@
 #[path = "../../src/algorithms/broadcast/gossip.rs"]
 mod gossip;
 
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/broadcasts.rs"]
+mod broadcasts;
+
+use broadcasts::in_turn;
+use distsys::harness::{Harness, Setup};
+use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId};
 use distsys::service::Broadcast;
 use distsys::sim::{Fault, Network};
 use distsys::*;
 
 const FAN_OUT: usize = 2;
-
-/// Lets the senders broadcast in turn, `apart` milliseconds after one another. The messages are m1, m2 and so on.
-fn in_turn(senders: &[NodeId], messages: usize, apart: u64) -> Workload<Broadcast<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for i in 0..messages {
-        requests.push((at, senders[i % senders.len()], Broadcast { msg: format!("m{}", i + 1) }));
-        at += apart * MILLIS;
-    }
-    requests
-}
 
 fn main() {
     let nodes =

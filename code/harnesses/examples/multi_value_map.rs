@@ -44,6 +44,18 @@ fn reads_are_answered(
     }
 }
 
+/// Checks that no value is listed twice. All values in these runs differ.
+fn listed_once(
+    events: &Events<MapRequest<String, String>, Holds<String, String>>,
+) -> Result<(), String> {
+    for (node, Holds { key, values }) in events.indications() {
+        if (1..values.len()).any(|index| values[..index].contains(&values[index])) {
+            return Err(format!("node {node} lists {values:?} for {key:?}"));
+        }
+    }
+    Ok(())
+}
+
 fn main() {
     let run = |n, seed, count, apart| {
         let nodes = vec![multi_value_map::MultiValueMap::new(); n as usize];
@@ -53,6 +65,7 @@ fn main() {
     };
     Harness::new("Multi-value map")
         .guarantees(scenarios::shared_guarantees::multi_value())
+        .safety("no value is listed more often than it was set", listed_once)
         .liveness("every read is answered", reads_are_answered)
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(5, "after three updates, B reads their key and one that was never set", move |seed| {

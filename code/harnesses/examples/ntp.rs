@@ -3,28 +3,15 @@
 #[path = "../../src/algorithms/clock/ntp.rs"]
 mod ntp;
 
-use distsys::clock::ReadClock;
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/clocks.rs"]
+mod clocks;
+
+use clocks::{reads, wrong_clock};
+use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C, D};
-use distsys::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
-use distsys::sim::clock::LocalClock;
+use distsys::layer::{Layer, MILLIS, NodeId, SECONDS};
 use distsys::sim::{Fault, Network};
 use distsys::*;
-
-/// Lets A read its clocks eight times, at this interval.
-fn reads(interval: Time) -> Workload<ReadClock> {
-    let mut requests = Vec::new();
-    for i in 0..8 {
-        requests.push((MILLIS + i * interval, A, ReadClock));
-    }
-    requests
-}
-
-/// Gives a node a clock that starts `ahead` milliseconds ahead, and drifts.
-fn wrong_clock(node: NodeId, ahead: i64, drift_ppm: i32) -> Vec<(Time, Fault)> {
-    let clock = LocalClock { offset: ahead * MILLIS as i64, drift_ppm, uncertainty: 0 };
-    vec![(0, Fault::Clock(node, clock))]
-}
 
 fn main() {
     let nodes = |servers: &[NodeId], seed| {

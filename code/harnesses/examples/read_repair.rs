@@ -6,57 +6,15 @@ mod read_write;
 #[path = "../../src/algorithms/quorum/replica.rs"]
 mod replica;
 
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/registers.rs"]
+mod registers;
+
+use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, Time};
-use distsys::random::{Draws, below};
-use distsys::service::{Invoke, OpId, RegisterOp};
-use distsys::sim::{Delay, Fault, Network, Rate};
+use distsys::layer::{MILLIS, NodeId};
+use distsys::sim::{Fault, Network, Rate};
 use distsys::*;
-
-/// Asks A to set, and then random nodes to set and get, every `apart` milliseconds.
-fn operations(nodes: u32, seed: u64, count: u32, apart: u64) -> Workload<Invoke<RegisterOp<u64>>> {
-    let (mut draws, mut requests) = (Draws::new(seed), Vec::new());
-    for client in 0..count {
-        let number = u64::from(client);
-        let node = if number == 0 { A } else { NodeId(below(&mut draws, nodes.into()) as u32) };
-        let key = if number % 7 == 6 { 'y' } else { 'x' };
-        let sets = number == 0 || below(&mut draws, 5) < 2;
-        let call = if sets { RegisterOp::Set(key, number + 1) } else { RegisterOp::Get(key) };
-        let op = OpId { client, number: 0 };
-        requests.push(((1 + number * apart) * MILLIS, node, Invoke { op, call }));
-    }
-    requests
-}
-
-/// Returns a network on which a write often reaches only some replicas until it is repeated.
-fn lossy() -> Network {
-    let (loss, duplication) = (Rate::percent(35), Rate::percent(30));
-    Network {
-        delay: Delay::Uniform(MILLIS, 4 * MILLIS),
-        loss,
-        duplication,
-        late_duplication: duplication,
-        ..Network::fair_loss()
-    }
-}
-
-/// Crashes the nodes in turn, in the middle of a step or after it, and restarts them.
-fn restarts(seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for turn in 0..9 {
-        let (node, at) = (NodeId(turn % 3), (u64::from(turn) * 60 + seed) * MILLIS);
-        faults.push((at, Fault::CrashWithin(node, 1 + seed as u32 % 3)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
-}
-
-fn late_get(node: NodeId) -> Workload<Invoke<RegisterOp<u64>>> {
-    let op = OpId { client: 1_000, number: 0 };
-    vec![(300 * MILLIS, node, Invoke { op, call: RegisterOp::Get('x') })]
-}
+use registers::{late_get, lossy, operations, restarts};
 
 fn main() {
     let run = |n, seed, count, apart| {

@@ -3,38 +3,22 @@
 #[path = "../../src/algorithms/link/retransmit.rs"]
 mod retransmit;
 
-use distsys::harness::{Harness, Setup, Workload};
+#[path = "shared/words.rs"]
+mod words;
+
+#[path = "shared/restarts.rs"]
+mod restarts;
+
+use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
-use distsys::service::SendTo;
+use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::sim::{Delay, Fault, Network};
 use distsys::*;
+use restarts::restarts;
+use words::send;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
 const LINKS: [(NodeId, NodeId); 5] = [(A, B), (A, C), (B, A), (C, B), (A, A)];
-
-/// Sends the words over each of the links, `apart` milliseconds after one another.
-fn send(words: &[&str], links: &[(NodeId, NodeId)], apart: u64) -> Workload<SendTo<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &(from, to) in links {
-            requests.push((at, from, SendTo { to, msg: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
-}
-
-/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
-fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
-        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
-}
 
 fn main() {
     let nodes = |n, seed| {
@@ -62,7 +46,7 @@ fn main() {
         })
         .runs(
             40,
-            "A crashes and recovers twice, while old packets are still in flight",
+            "A crashes and recovers once or twice, while old packets are still in flight",
             move |seed| {
                 let delay = Delay::Uniform(MILLIS, 150 * MILLIS);
                 nodes(2, seed)
@@ -71,7 +55,7 @@ fn main() {
                     .with_faults(restarts(A, seed))
             },
         )
-        .runs(15, "B crashes and recovers twice", move |seed| {
+        .runs(15, "B crashes and recovers once or twice", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS, &[(A, B)], 35)).with_faults(restarts(B, seed))
         })
         .check();

@@ -3,12 +3,16 @@
 #[path = "../../src/algorithms/replication/retry.rs"]
 mod retry;
 
+#[path = "shared/restarts.rs"]
+mod restarts;
+
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, Time};
+use distsys::layer::{MILLIS, NodeId};
 use distsys::service::likes::Act;
-use distsys::sim::{Fault, Network};
+use distsys::sim::Network;
 use distsys::*;
+use restarts::restarts;
 
 /// Lets each client increment the number of likes `count` times.
 fn likes(clients: &[NodeId], count: u64) -> Workload<Act> {
@@ -19,17 +23,6 @@ fn likes(clients: &[NodeId], count: u64) -> Workload<Act> {
         }
     }
     requests
-}
-
-/// Crashes a node twice, each time in the middle of an event if it has one, and lets it recover.
-fn restarts(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
-    let mut faults = Vec::new();
-    for at in [(2 + seed) * MILLIS, (70 + 2 * seed) * MILLIS] {
-        faults.push((at, Fault::CrashWithin(node, seed as u32 % 4)));
-        faults.push((at + 20 * MILLIS, Fault::Crash(node)));
-        faults.push((at + 25 * MILLIS, Fault::Recover(node)));
-    }
-    faults
 }
 
 fn main() {
@@ -43,10 +36,10 @@ fn main() {
         .runs(10, "B and C like the post three times each", move |seed| {
             nodes(seed).with_requests(likes(&[B, C], 3))
         })
-        .runs(20, "the server crashes and recovers twice", move |seed| {
+        .runs(20, "the server crashes and recovers once or twice", move |seed| {
             nodes(seed).with_requests(likes(&[B], 3)).with_faults(restarts(A, seed))
         })
-        .runs(20, "the client crashes and recovers twice", move |seed| {
+        .runs(20, "the client crashes and recovers once or twice", move |seed| {
             nodes(seed).with_requests(likes(&[B], 4)).with_faults(restarts(B, seed))
         })
         .check();

@@ -3,10 +3,13 @@
 #[path = "../../src/algorithms/rpc/connection.rs"]
 mod connection;
 
-use distsys::harness::{Harness, Setup, Workload, ideal};
-use distsys::layer::names::{A, B, C};
-use distsys::layer::{MILLIS, NodeId, Time};
-use distsys::service::{Call, OpId};
+#[path = "shared/calls.rs"]
+mod calls;
+
+use calls::calls;
+use distsys::harness::{Harness, Setup, ideal};
+use distsys::layer::names::{A, C};
+use distsys::layer::{MILLIS, Time};
 use distsys::*;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
@@ -27,19 +30,6 @@ impl rpc::Procedure for Till {
         self.0 += 1;
         self.0
     }
-}
-
-/// Lets each client call B with the words, `apart` milliseconds after one another.
-fn calls(clients: &[NodeId], words: &[&str], apart: u64) -> Workload<Call<String>> {
-    let (mut requests, mut at) = (Vec::new(), MILLIS);
-    for &word in words {
-        for &client in clients {
-            let op = OpId { client: client.0, number: requests.len() as u64 };
-            requests.push((at, client, Call { op, to: B, args: word.into() }));
-        }
-        at += apart * MILLIS;
-    }
-    requests
 }
 
 fn main() {

@@ -3,25 +3,15 @@
 #[path = "../../src/algorithms/crdt/state_map.rs"]
 mod state_map;
 
-use distsys::harness::{Harness, Setup, Workload, ideal};
+#[path = "shared/updates.rs"]
+mod updates;
+
+use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, C};
-use distsys::layer::{MILLIS, NodeId, SECONDS};
-use distsys::random::{Draws, below};
-use distsys::service::shared_data::MapRequest;
+use distsys::layer::{MILLIS, SECONDS};
 use distsys::sim::Fault;
 use distsys::*;
-
-/// Lets random nodes set two keys, `apart` milliseconds after one another.
-fn updates(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<MapRequest<String, String>> {
-    let (mut draws, mut requests) = (Draws::new(seed), Vec::new());
-    for number in 0..count {
-        let node = NodeId(below(&mut draws, nodes.into()) as u32);
-        let key = if number % 4 == 3 { "time" } else { "title" }.to_string();
-        let value = format!("{node}{}", number + 1);
-        requests.push(((1 + number * apart) * MILLIS, node, MapRequest::Set { key, value }));
-    }
-    requests
-}
+use updates::updates;
 
 fn main() {
     let run = |n, seed, count, apart| {

@@ -7,8 +7,8 @@
 //! Every call must end with its result, unless its client crashes. If the server crashes during a call, the call may
 //! end with `Err(Failure::Unknown)` instead.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 

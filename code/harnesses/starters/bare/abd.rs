@@ -3,8 +3,8 @@
 //! Every node is both a client and a replica. Packets may be lost, and nodes crash and recover.
 //! An operation must end if its node stays up and a majority is up.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::*;
 use std::marker::PhantomData;
 

@@ -3,8 +3,8 @@
 //! A message may be skipped only if its receiver crashes after the request, or if its sender
 //! crashes within the request before it has stored anything.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::*;
 use std::marker::PhantomData;
 

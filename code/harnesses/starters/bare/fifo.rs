@@ -1,7 +1,7 @@
 //! Exercise 4: deliver the messages of each sender once, and in the order of its requests.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::*;
 use std::marker::PhantomData;
 

@@ -1,8 +1,8 @@
 //! Exercise 16: deliver all messages in the same order at every node, and each sender's messages
 //! in the order of its requests. No node crashes.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::*;
 use std::marker::PhantomData;
 

@@ -3,8 +3,8 @@
 //! Call `ctx.indicate(Holds { key, values })` to answer a read, and whenever the values of a key
 //! change. `values` is a `Vec`.
 
-use crate::layer::*;
-use crate::service::*;
+use distsys::layer::*;
+use distsys::service::*;
 use std::collections::*;
 use std::marker::PhantomData;
 
