@@ -53,6 +53,8 @@ impl Secrets {
             files.extend(used(&solutions).map(|it| File { page: page.clone(), bytes: it.clone() }));
             public_files.extend(used(&public));
             public_html += &write(&public);
+            let sources = editors(&public).into_iter().filter_map(content);
+            public_html.extend(sources.map(|it| String::from_utf8_lossy(&it.1)));
             texts.extend(pieces(&solutions).into_iter().map(|piece| {
                 let words: Vec<_> = piece.split_whitespace().take(12).collect();
                 let quotation = format!("\"{} …\"", words.join(" "));
@@ -143,7 +145,21 @@ fn targets(page: &str, nodes: &[Node]) -> Vec<PathBuf> {
     let classes = values(nodes, &["class"]).join(" ");
     let bundles = classes.split(' ').filter_map(|class| class.strip_prefix("library-"));
     let bundles = bundles.map(|name| PathBuf::from(format!("bundles/{name}.js")));
-    values(nodes, &["href", "src"]).iter().map(beside).chain(bundles).collect()
+    values(nodes, &["href", "src"])
+        .iter()
+        .map(beside)
+        .chain(bundles)
+        .chain(editors(nodes))
+        .collect()
+}
+
+/// Returns the files with the code and the output that each *Edit and run* shows. Starters do not count: a text of a
+/// solution must not become public through one.
+fn editors(nodes: &[Node]) -> Vec<PathBuf> {
+    let is_editor =
+        |it: &Element| it.has_class("editable-program") && it.attribute("data-draft").is_empty();
+    let names = values(&take(&mut nodes.to_vec(), &is_editor), &["data-source"]);
+    names.iter().map(|name| PathBuf::from(format!("bundles/{name}.js"))).collect()
 }
 
 /// Cuts solutions into the texts to search for.
