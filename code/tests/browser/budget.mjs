@@ -1,7 +1,7 @@
 // Compiles everything that a built notebook sends to the Rust Playground, by turns with the yardstick, and prints a table.
 // Fails if a program is over the budget although its page does not warn of that. Needs GNU time.
 //
-//     node budget.mjs FOLDER [PATTERN]
+//     node budget.mjs FOLDER [PATTERN OF PAGES] [PATTERN OF PROGRAMS]
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -11,10 +11,10 @@ import { startPlayground, YARDSTICK } from "./playground.mjs";
 
 const MOST_YARDSTICKS = 2;
 const MOST_MEGABYTES = 400;
-/** Other work on the machine only ever adds time, so a program that seems too slow gets this many tries. */
+/** Times vary by a fifth, so a program fails only if it is too slow this many times in a row. The table has the mean. */
 const TRIES = 3;
 
-const [site, pattern = ""] = process.argv.slice(2);
+const [site, pages = "", pattern = ""] = process.argv.slice(2);
 const folder = join(site, "../playground/stand-in");
 
 /** Presses every Run button of a page after a harmless edit, and returns what each sends. */
@@ -53,7 +53,7 @@ const page = await browser.newPage();
 await page.route("https://play.rust-lang.org/**", (route) => route.fulfill({ json: { result: "" } }));
 const programs = new Map();
 for (const path of readdirSync(site, { recursive: true }).filter((it) => /(?<!print|index)\.html$/.test(it)).sort()) {
-    if (!readFileSync(join(site, path), "utf8").includes(" editable")) continue;
+    if (!path.match(pages) || !readFileSync(join(site, path), "utf8").includes(" editable")) continue;
     for (const program of await programsOf(page, path)) if (program.name.match(pattern)) programs.set(program.name, program);
 }
 await browser.close();
@@ -65,13 +65,15 @@ let failed = 0;
 for (const [index, { name, text, isSlow, code }] of [...programs.values()].entries()) {
     if (index % 3 === 0) yardsticks.push(cost(YARDSTICK).seconds);
     const yardstick = yardsticks.slice(-3).sort((a, b) => a - b)[1];
-    let { seconds, megabytes } = cost(code);
-    for (let tries = 1; tries < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && seconds > MOST_YARDSTICKS * yardstick; tries += 1) {
-        seconds = Math.min(seconds, cost(code).seconds);
+    const { seconds, megabytes } = cost(code);
+    const ratios = [seconds / yardstick];
+    while (ratios.length < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && Math.min(...ratios) > MOST_YARDSTICKS) {
+        ratios.push(cost(code).seconds / cost(YARDSTICK).seconds);
     }
-    const fails = !isSlow && (seconds > MOST_YARDSTICKS * yardstick || megabytes > MOST_MEGABYTES);
+    const fails = !isSlow && (Math.min(...ratios) > MOST_YARDSTICKS || megabytes > MOST_MEGABYTES);
+    const mean = ratios.reduce((sum, ratio) => sum + ratio) / ratios.length;
     failed += Number(fails);
-    const figures = [text.trimEnd().split("\n").length, Math.round(code.length / 1000), seconds.toFixed(1), (seconds / yardstick).toFixed(2), megabytes];
+    const figures = [text.trimEnd().split("\n").length, Math.round(code.length / 1000), seconds.toFixed(1), mean.toFixed(2), megabytes];
     console.log(`| ${[name, ...figures, fails ? "OVER" : isSlow ? "slow" : ""].join(" | ")} |`);
 }
 console.log(`\n${programs.size - failed} passed, ${failed} failed`);

@@ -23,7 +23,7 @@ pub(super) fn to_modules(tree: &Tree<'_>, mut named: Vec<Id>) -> Vec<Id> {
 }
 
 /// Returns the `named` items with the constants beside them, and with the public functions of each type among them.
-/// The same goes for every type that occurs in a public signature or field of these.
+/// The same goes for every type that occurs in a public signature of these, or in their fields if all are public.
 pub(super) fn to_types<'a>(graph: &Graph<'_, 'a>, mut named: Vec<Id>) -> Needs<'a> {
     let (tree, mut needs, mut seen) = (graph.tree, Needs::default(), BTreeSet::new());
     while let Some(id) = named.pop() {
@@ -69,7 +69,7 @@ fn public_functions(graph: &Graph<'_, '_>, owner: Id) -> Vec<Id> {
     parts.filter(|part| graph.tree.is_exported(*part)).collect()
 }
 
-/// Returns the public items that a function's signature, an alias, an enum or the public fields of a struct name.
+/// Returns the public items that a function's signature, an alias, an enum or the fields of a plain struct name.
 fn in_signature(tree: &Tree<'_>, id: Id) -> Vec<Id> {
     let item = &tree.items[id];
     if !matches!(item.kind, Kind::Value | Kind::Type | Kind::Alias) {
@@ -83,7 +83,13 @@ fn in_signature(tree: &Tree<'_>, id: Id) -> Vec<Id> {
     };
     if tokens[start].is("struct") {
         let is_public = |at: &usize| tokens[*at].is("pub") && !tokens[at + 1].is("(");
-        for field in (start..end).filter(is_public) {
+        let is_private = |at: usize| {
+            let is_field = tokens[at].is("pub") || tokens[at + 1].is(":");
+            tokens[at].gap == "\n" && is_field && !is_public(&at)
+        };
+        // A struct with private fields is used through its functions.
+        let is_plain = !(start + 1..end - 1).any(is_private);
+        for field in (start..end).filter(|at| is_plain && is_public(at)) {
             reader.read(tokens, field..first(field + 1, &|at| tokens[at].gap == "\n"));
         }
     } else if item.kind == Kind::Value {
