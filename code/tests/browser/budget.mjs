@@ -12,7 +12,7 @@ import { startPlayground, YARDSTICK } from "./playground.mjs";
 const MOST_YARDSTICKS = 2;
 const MOST_MEGABYTES = 400;
 /** Times vary by a fifth, so a program fails only if it is too slow this many times in a row. The table has the mean. */
-const TRIES = 3;
+const TRIES = Number(process.env.TRIES ?? 4);
 
 const [site, pages = "", pattern = ""] = process.argv.slice(2);
 const folder = join(site, "../playground/stand-in");

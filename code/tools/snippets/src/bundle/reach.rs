@@ -177,6 +177,13 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
         }
     }
 
+    /// Returns whether a trait is kept, or implemented for a type that is.
+    fn is_in_use(&self, id: Id) -> bool {
+        let Graph { impls, waiting, .. } = self.graph;
+        let is_ready = |it: &Id| impls[it].keys.iter().all(|key| *key == id || self.kept[*key]);
+        self.kept[id] || waiting.get(&id).is_none_or(|impls| impls.iter().any(is_ready))
+    }
+
     /// Keeps the traits whose functions may be called in a module that is kept.
     fn add_traits(&mut self) {
         let tree = self.graph.tree;
@@ -186,7 +193,9 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
             }
             for (id, ways) in self.graph.traits(module) {
                 let mut parts = tree.items[*id].parts.iter();
-                if parts.any(|part| self.called.contains(tree.items[*part].name)) {
+                if parts.any(|part| self.called.contains(tree.items[*part].name))
+                    && self.is_in_use(*id)
+                {
                     self.keep(*id);
                     ways.iter().for_each(|way| self.keep(*way));
                 }
