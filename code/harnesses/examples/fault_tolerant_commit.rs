@@ -118,6 +118,14 @@ fn main() {
             run.world.links_apart.insert((A, D), slow);
             run
         })
+        .runs(
+            3,
+            "D pauses unsuspected, while C is prepared and a conflicting transaction begins",
+            |seed| {
+                let faults = vec![(0, Fault::Pause(D)), (7 * SECONDS, Fault::Resume(D))];
+                nodes(seed, None).with_requests(transactions(2, 6_000)).with_faults(faults)
+            },
+        )
         .runs(20, "D crashes, and is suspected from then on", |seed| {
             let at = 6 * seed * MILLIS;
             nodes(seed, Some((at, 3_600 * SECONDS)))

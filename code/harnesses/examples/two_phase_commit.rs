@@ -61,6 +61,15 @@ fn main() {
                 vec![((55 + 5 * seed) * MILLIS, Fault::Pause(B)), (10 * SECONDS, Fault::Resume(B))];
             nodes(seed).with_requests(transactions(2, 5)).with_faults(faults)
         })
+        .runs(
+            8,
+            "C is cut off after its vote, and a conflicting transaction begins much later",
+            move |seed| {
+                let (cut, heal) = (Fault::Cut(vec![B], vec![C]), Fault::Heal(vec![B], vec![C]));
+                let faults = vec![((55 + 2 * seed) * MILLIS, cut), (6_030 * MILLIS, heal)];
+                nodes(seed).with_requests(transactions(2, 6_000)).with_faults(faults)
+            },
+        )
         .runs(20, "packets are lost, duplicated and delayed", move |seed| {
             let (loss, duplication) = (Rate::percent(8), Rate::percent(40));
             nodes(seed).with_requests(transactions(3, 10 * seed)).with_network(Network {

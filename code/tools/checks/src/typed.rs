@@ -84,7 +84,8 @@ fn each_mistake_that_a_lesson_names_fails_and_each_harness_rejects_one() {
     side_by_side(
         programs.iter().filter(|it| !rejecting.contains(&it.files[0].path)).collect(),
         |program| {
-            let mut names = zoo.variants().map(|it| it.0).chain(OTHER_MISTAKES.map(|it| it.0));
+            let own = zoo.variants().filter(|(_, file)| program.files[1].path.ends_with(file));
+            let mut names = own.map(|it| it.0).chain(OTHER_MISTAKES.map(|it| it.0));
             let main = &program.files[0].path;
             let name = names.find(|name| rejects(program, name) == Some(true));
             println!(
@@ -129,5 +130,22 @@ fn each_starter_fails_and_another_design_passes() {
         }
         let design = starter.as_ref().unwrap().replace("starters", "other-designs");
         assert_eq!(failure(&design), None, "{design}");
+    });
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn mistakes_that_need_a_single_crash_or_a_long_doubt_fail() {
+    let notebook = Notebook::read();
+    let mistakes = vec![
+        ("reliable_link", "restarts.0 + 1", "restarts.0"),
+        ("quorum", "Timestamp(self.clock, ctx.me.0)", "Timestamp(self.clock, 0)"),
+        ("two_phase_commit", "|other| self.kept.ready.contains_key(&other)", "|_| false"),
+        ("fault_tolerant_commit", "|other| self.replicas.contains_key(&other)", "|_| false"),
+    ];
+    side_by_side(mistakes, |(name, old, new)| {
+        let program = notebook.program(&format!("code/harnesses/examples/{name}.rs"), None);
+        let said = notebook.failure(&typed(&program.joined(), old, new));
+        assert!(said.is_some_and(|it| it.contains("BROKEN")), "{name} passes");
     });
 }
