@@ -12,7 +12,7 @@ use snippets::externs::Externs;
 use crate::report::Report;
 
 /// The course's files with tests directly in `code/tests`. Cargo is told to find none there, because most are helpers.
-const OF_THE_COURSE: [&str; 5] = ["designs", "exercises", "hunts", "released", "solved"];
+const OF_THE_COURSE: [&str; 6] = ["answers", "designs", "exercises", "hunts", "released", "solved"];
 
 /// Returns whether [`test()`] has anything to do or to report.
 pub(crate) fn have_tests(project: &Project) -> bool {
