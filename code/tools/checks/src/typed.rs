@@ -84,7 +84,8 @@ fn each_mistake_that_a_lesson_names_fails_and_each_harness_rejects_one() {
     side_by_side(
         programs.iter().filter(|it| !rejecting.contains(&it.files[0].path)).collect(),
         |program| {
-            let own = zoo.variants().filter(|(_, file)| program.files[1].path.ends_with(file));
+            let variants_of = |it| zoo.variants().filter(move |(_, file)| str::ends_with(it, file));
+            let own = program.files.iter().map(|it| it.path.as_str()).flat_map(variants_of);
             let mut names = own.map(|it| it.0).chain(OTHER_MISTAKES.map(|it| it.0));
             let main = &program.files[0].path;
             let name = names.find(|name| rejects(program, name) == Some(true));
