@@ -13,7 +13,7 @@
 //! let send = |msg: &str| (MILLIS, A, SendTo { to: B, msg: msg.to_string() });
 //! Harness::new("FIFO link")
 //!     .guarantees(scenarios::links::fifo_guarantees())
-//!     .runs(10, "A sends two words to B", |seed| {
+//!     .runs(10, "A sends two words to B", move |seed| {
 //!         Setup::over(ideal::reliable_link(), seed, vec![Fifo::new(2); 2])
 //!             .with_requests(vec![send("alfa"), send("bravo")])
 //!     })
