@@ -27,10 +27,9 @@ impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
     }
 }
 
-/// Defines a function that builds a stack, and the layer on top of it that labels messages.
-macro_rules! stacks {
-    ($($(#[$doc:meta])* fn $name:ident($n:pat) -> $service:ident of $request:ident { $($to:ident)? }
-        by $layer:ident $(over $stack:expr)?;)*) => {$(
+/// Defines the layers that label messages, each for one service.
+macro_rules! labelling_layers {
+    ($($layer:ident: $service:ident of $request:ident { $($to:ident)? };)*) => {$(
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         struct $layer<M>(PhantomData<M>);
 
@@ -53,35 +52,62 @@ macro_rules! stacks {
                 fresh
             }
         }
-
-        $(#[$doc])*
-        pub fn $name<M: Value>($n: u32) -> impl Node<Implements = $service<M>> {
-            $layer(PhantomData)$(.over($stack))?
-        }
     )*};
 }
 
-stacks! {
-    /// Builds the bare network, which may lose, duplicate and reorder messages.
-    fn network(_) -> FairLossLink of SendTo { to } by OverNetwork;
-    /// Builds links that deliver every message once, in any order, unless a node crashes.
-    fn reliable_links(n) -> ReliableLink of SendTo { to } by OverReliableLinks over Retransmit::new(n);
-    /// Builds reliable links that keep the order of the messages from one node to another.
-    fn fifo_links(n) -> FifoLink of SendTo { to } by OverFifoLinks over Fifo::new(n).over(Retransmit::new(n));
-    /// Builds a broadcast whose messages reach all correct nodes or none, in any order.
-    fn reliable_broadcast(n) -> ReliableBroadcast of Broadcast {} by OverReliableBroadcast over eager(n);
-    /// Builds a reliable broadcast that keeps the order of each sender's messages.
-    fn fifo_broadcast(n) -> FifoBroadcast of Broadcast {} by OverFifoBroadcast
-        over broadcast::Fifo::new(n).over(eager(n));
-    /// Builds a reliable broadcast that delivers in causal order.
-    fn causal_broadcast(n) -> CausalBroadcast of Broadcast {} by OverCausalBroadcast
-        over Causal::new(n).over(eager(n));
-    /// Builds a broadcast that delivers in the same order at all nodes. It stops delivering when a node crashes.
-    fn total_order_broadcast(n) -> FifoTotalOrderBroadcast of Broadcast {} by OverTotalOrderBroadcast
-        over LamportOrder::new(n).over(broadcast::Fifo::new(n).over(eager(n)));
-    /// Builds a total order broadcast by Raft, which delivers while a majority is up and no link is cut. It
-    /// assumes partial synchrony, and its timers never stop.
-    fn raft_broadcast(n) -> FifoTotalOrderBroadcast of Broadcast {} by OverRaft over raft(n);
+labelling_layers! {
+    OverNetwork: FairLossLink of SendTo { to };
+    OverReliableLinks: ReliableLink of SendTo { to };
+    OverFifoLinks: FifoLink of SendTo { to };
+    OverReliableBroadcast: ReliableBroadcast of Broadcast {};
+    OverFifoBroadcast: FifoBroadcast of Broadcast {};
+    OverCausalBroadcast: CausalBroadcast of Broadcast {};
+    OverTotalOrderBroadcast: FifoTotalOrderBroadcast of Broadcast {};
+    OverRaft: FifoTotalOrderBroadcast of Broadcast {};
+}
+
+/// Builds the bare network, which may lose, duplicate and reorder messages.
+pub fn network<M: Value>(_: u32) -> impl Node<Implements = FairLossLink<M>> {
+    OverNetwork(PhantomData)
+}
+
+/// Builds links that deliver every message once, in any order, unless a node crashes.
+pub fn reliable_links<M: Value>(n: u32) -> impl Node<Implements = ReliableLink<M>> {
+    OverReliableLinks(PhantomData).over(Retransmit::new(n))
+}
+
+/// Builds reliable links that keep the order of the messages from one node to another.
+pub fn fifo_links<M: Value>(n: u32) -> impl Node<Implements = FifoLink<M>> {
+    OverFifoLinks(PhantomData).over(Fifo::new(n).over(Retransmit::new(n)))
+}
+
+/// Builds a broadcast whose messages reach all correct nodes or none, in any order.
+pub fn reliable_broadcast<M: Value>(n: u32) -> impl Node<Implements = ReliableBroadcast<M>> {
+    OverReliableBroadcast(PhantomData).over(eager(n))
+}
+
+/// Builds a reliable broadcast that keeps the order of each sender's messages.
+pub fn fifo_broadcast<M: Value>(n: u32) -> impl Node<Implements = FifoBroadcast<M>> {
+    OverFifoBroadcast(PhantomData).over(broadcast::Fifo::new(n).over(eager(n)))
+}
+
+/// Builds a reliable broadcast that delivers in causal order.
+pub fn causal_broadcast<M: Value>(n: u32) -> impl Node<Implements = CausalBroadcast<M>> {
+    OverCausalBroadcast(PhantomData).over(Causal::new(n).over(eager(n)))
+}
+
+/// Builds a broadcast that delivers in the same order at all nodes. It stops delivering when a node crashes.
+pub fn total_order_broadcast<M: Value>(
+    n: u32,
+) -> impl Node<Implements = FifoTotalOrderBroadcast<M>> {
+    OverTotalOrderBroadcast(PhantomData)
+        .over(LamportOrder::new(n).over(broadcast::Fifo::new(n).over(eager(n))))
+}
+
+/// Builds a total order broadcast by Raft, which delivers while a majority is up and no link is cut. It
+/// assumes partial synchrony, and its timers never stop.
+pub fn raft_broadcast<M: Value>(n: u32) -> impl Node<Implements = FifoTotalOrderBroadcast<M>> {
+    OverRaft(PhantomData).over(raft(n))
 }
 
 fn eager<M: Value>(n: u32) -> impl Node<Implements = ReliableBroadcast<M>> {
