@@ -5,9 +5,11 @@
 //! unclosed one the rest of the file.
 
 mod directives;
+mod mistyped;
 mod selection;
 #[cfg(test)]
 mod tests;
+mod verdict;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,6 +21,7 @@ use crate::page::Page;
 use crate::problem::Problem;
 use directives::{Directive, directives};
 use selection::{Selection, Wanted};
+pub use verdict::Verdict;
 
 /// The depth of nested includes at which mdBook gives up.
 const DEEPEST: usize = 10;
@@ -53,6 +56,8 @@ pub struct Expanded {
     pub read: BTreeSet<String>,
     /// The includes that are broken.
     pub problems: Vec<Problem>,
+    /// Those of the problems in spite of which the page gets some lines.
+    harmless: Vec<Problem>,
 }
 
 impl Expanded {
@@ -70,6 +75,12 @@ impl Expanded {
         let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
         let folder = page.path.parent().unwrap_or(Path::new(""));
         writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
+        for line in lines.iter().filter(|line| line.text.contains("{{")) {
+            if let Some(advice) = mistyped::advice(&line.text, text) {
+                writer.report(line.number, advice);
+            }
+        }
+        writer.expanded.problems.sort_by_key(|problem| problem.line);
         writer.expanded
     }
 
@@ -186,7 +197,13 @@ impl Writer<'_> {
         }
         let (lines, mistake) = form.lines(&text, &file, at);
         match mistake {
-            Some(what) => self.report(place, format!("{name}: {what}")),
+            Some(what) => {
+                let what = format!("{name}: {what}");
+                if lines.iter().any(|line| !line.is_hidden) {
+                    self.expanded.harmless.push(Problem::at(self.page, place, &what));
+                }
+                self.report(place, what);
+            }
             None if source.depth == 0 => self.expanded.included.push(file),
             None => {}
         }

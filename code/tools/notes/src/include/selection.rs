@@ -71,7 +71,7 @@ fn by_anchor(lines: &[&str], name: &str) -> (Vec<Wanted>, Option<String>) {
     let starts = lines.iter().filter(|line| name_after("ANCHOR:", line) == Some(name)).count();
     let mistake = match (starts, open, wanted.contains(&Wanted::Yes)) {
         (0, ..) => Some(format!("there is no anchor `{name}`")),
-        (2.., ..) => Some(format!("the anchor `{name}` is opened twice")),
+        _ if starts > opened => Some(format!("the anchor `{name}` is opened twice")),
         (_, true, _) => Some(format!("the anchor `{name}` is never closed (ANCHOR_END: {name})")),
         (.., false) => Some(format!("the anchor `{name}` is empty")),
         _ => None,

@@ -6,7 +6,8 @@ const CODE: &str = "use a;\n// ANCHOR: one\nfn one() {}\n// ANCHOR_END: one\n// 
     // ANCHOR: twice\n1\n// ANCHOR_END: twice\n// ANCHOR: twice\n2\n// ANCHOR_END: twice\n\
     // ANCHOR: empty\n// ANCHOR_END: empty\n";
 
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
+    ("src/again.rs", "// ANCHOR: a\n1\n// ANCHOR: a\n2\n// ANCHOR_END: a\n"),
     ("src/a.rs", CODE),
     ("src/windows.rs", "// ANCHOR: ü\r\n\tü();\r\n\r\n// ANCHOR_END: ü\r\nend"),
     ("src/empty.rs", ""),
@@ -41,7 +42,7 @@ fn a_mistake_is_named_with_the_line_of_the_page() {
     for (include, mistake) in [
         ("a.rs:three", "a.rs: there is no anchor `three`"),
         ("a.rs:open", "a.rs: the anchor `open` is never closed (ANCHOR_END: open)"),
-        ("a.rs:twice", "a.rs: the anchor `twice` is opened twice"),
+        ("again.rs:a", "again.rs: the anchor `a` is opened twice"),
         ("a.rs:empty", "a.rs: the anchor `empty` is empty"),
         ("a.rs:5:99", "a.rs: there are no lines 5 to 99, it has 14"),
         ("sub/outer.txt", "../a.rs: there is no anchor `none`"),
