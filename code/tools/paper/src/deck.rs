@@ -23,7 +23,7 @@ use crate::tree::{Node, parse, write};
 use collection::Note;
 use times::{Record, Times};
 
-/// Name of the deck in Anki.
+/// Name of the note type in Anki, which stays when the book is renamed, and of the deck of a book without a title.
 const NAME: &str = "Distributed Systems, runnable";
 /// The first file in the archive.
 const COLLECTION: &str = "collection.anki2";
@@ -39,7 +39,8 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     let mut times = Times::read(project);
     let (notes, pictures) = notes(project, &course, &settings, &mut times)?;
     let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
-    let collection = collection::collection(NAME, &chapters, &notes, time_of_type(&mut times))?;
+    let title = book_toml::title(project)?.map_or(NAME.to_owned(), |it| it.replace("::", ":"));
+    let collection = collection::collection(&title, &chapters, &notes, time_of_type(&mut times))?;
     times.remember();
     let names: BTreeMap<_, _> =
         pictures.keys().enumerate().map(|(i, name)| (i.to_string(), name)).collect();

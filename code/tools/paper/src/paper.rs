@@ -21,10 +21,13 @@ use light::FoldedCode;
 pub(crate) use pdf::make;
 
 /// The page that holds the whole notebook for printing.
-const PRINT: &str = "print.html";
+pub(crate) const PRINT: &str = "print.html";
 
-/// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one.
+/// Replaces mdBook's page for printing, which repeats all of the notebook, by a light one. A book may have none.
 pub(crate) fn lighten(book: &Path, course: &Course) -> Result<()> {
+    if !book.join(PRINT).is_file() {
+        return Ok(());
+    }
     let (documents, links) = read(book, course, FoldedCode::Named)?;
     write(&book.join(PRINT), &document::whole(documents, &links))
 }

@@ -1,8 +1,9 @@
 //! The whole site, as it is published: the pages with their downloads.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Error, Result, anyhow};
+use anyhow::{Error, Result, anyhow, ensure};
 use book::command::{project, unexpected};
 use book::{book_toml, mdbook, offers, pyodide};
 use front::course::{Chapter, Course};
@@ -56,10 +57,30 @@ pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
     // Checked first, so that a missing browser is reported before the pages are built.
     let browser = paper::Chromium::find()?;
     let destination = pages(&project, folder)?;
-    for pdf in paper::make(&browser, &destination, &course, &chapters)? {
+    let is_borrowed = !destination.join(paper::PRINT).is_file();
+    if is_borrowed {
+        borrow_print_page(&project, &destination)?;
+    }
+    let pdfs = paper::make(&browser, &destination, &course, &chapters);
+    if is_borrowed {
+        fs::remove_file(destination.join(paper::PRINT))?;
+    }
+    for pdf in pdfs? {
         println!("{}", pdf.display());
     }
     complete(&project, &destination, &chapters)
+}
+
+/// Gives a site the page from which PDFs are made, although book.toml has switched it off.
+fn borrow_print_page(project: &Project, site: &Path) -> Result<()> {
+    let other = project.target().join("printed-book");
+    let mut build = mdbook::command(project, &mdbook::find(project)?, &other)?;
+    ensure!(
+        build.env("MDBOOK_OUTPUT__HTML__PRINT__ENABLE", "true").status()?.success(),
+        "mdbook could not build the page for printing"
+    );
+    fs::copy(other.join(paper::PRINT), site.join(paper::PRINT))?;
+    Ok(fs::remove_dir_all(other)?)
 }
 
 /// Returns the chapter with this number.

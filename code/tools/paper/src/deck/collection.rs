@@ -143,7 +143,7 @@ fn settings(name: &str, chapters: &[(u32, &str)], changed: i64) -> Vec<Value> {
         let title = title.replace("::", ":");
         decks[id.to_string()] = deck(id, &format!("{name}::{number} {title}"), changed);
     }
-    let models = json!({ IDS.to_string(): model(name, changed) });
+    let models = json!({ IDS.to_string(): model(super::NAME, changed) });
     let options = json!({ "1": {
         "id": 1, "name": "Default", "mod": 0, "usn": 0, "maxTaken": 60, "autoplay": true, "timer": 0, "replayq": true,
         "new": { "bury": true, "delays": [1, 10], "initialFactor": 2500, "ints": [1, 4, 7], "order": 1, "perDay": 20 },

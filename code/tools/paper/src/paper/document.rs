@@ -10,7 +10,6 @@ use super::light::{
 use crate::CREDIT;
 use crate::tree::{Element, Node, text_of, write};
 
-const TITLE: &str = "Distributed Systems, runnable";
 const STYLE: &str = include_str!("../../paper.css");
 /// Scripts that highlight the code and open the print dialogue.
 const HIGHLIGHT: &str = "for (const code of document.querySelectorAll('code.language-rust')) hljs.highlightBlock(code);";
@@ -33,8 +32,9 @@ pub(super) struct Document {
     notes: Vec<Note>,
 }
 
-/// The files of the notebook that a document uses.
+/// The title and the files of the notebook that a document uses.
 pub(super) struct Links {
+    title: String,
     icon: String,
     styles: Vec<String>,
     highlight: String,
@@ -49,7 +49,11 @@ impl Links {
         };
         let styles =
             ["fonts/fonts", "highlight", "code/tools/book/theme/notebook", "code/live/theme/runs"];
+        let title = html
+            .split_once("<h1 class=\"menu-title\">")
+            .and_then(|(_, rest)| rest.split_once("</h1>"));
         Self {
+            title: safe(&plain(title.map_or("", |(title, _)| title))),
             icon: file("favicon", ".svg").or(file("favicon", ".png")).unwrap_or_default(),
             styles: styles.into_iter().filter_map(|start| file(start, ".css")).collect(),
             highlight: file("highlight", ".js").unwrap_or_default(),
@@ -57,10 +61,20 @@ impl Links {
     }
 }
 
+/// Returns the text that some escaped HTML stands for.
+fn plain(escaped: &str) -> String {
+    notes::html::attributes(&format!("<a title=\"{escaped}\">"), &["title"]).concat()
+}
+
+/// Makes a title safe both as HTML and in a string of CSS.
+fn safe(title: &str) -> String {
+    title.replace('<', "‹").replace('>', "›").replace('"', "”").replace('\\', "/")
+}
+
 impl Document {
     fn of(chapter: Option<&Chapter>) -> Self {
-        let title = chapter.map_or(TITLE.to_owned(), |it| format!("{} {}", it.number, it.title));
-        let title = title.replace('<', "‹").replace('>', "›").replace('"', "”").replace('\\', "/");
+        let title =
+            chapter.map(|it| safe(&format!("{} {}", it.number, it.title))).unwrap_or_default();
         Self { number: chapter.map(|it| it.number), title, pages: Vec::new(), notes: Vec::new() }
     }
 
@@ -205,7 +219,7 @@ pub(super) fn legend(introduction: &Document) -> Vec<Node> {
 /// to its elements.
 pub(super) fn whole(documents: Vec<Document>, links: &Links) -> String {
     let nodes = documents.into_iter().flat_map(Document::nodes).collect();
-    page(TITLE, nodes, &["h1"], links, &BTreeMap::new(), PRINT)
+    page(&links.title, nodes, &["h1"], links, &BTreeMap::new(), PRINT)
 }
 
 /// Renders one chapter for a PDF. Links to other chapters become section numbers from `sections`.
@@ -236,7 +250,7 @@ fn page(
     let styles = links.styles.iter();
     let styles: String =
         styles.map(|href| format!("<link rel=\"stylesheet\" href=\"{href}\">\n")).collect();
-    let subtitle = if title == TITLE { "" } else { TITLE };
+    let subtitle = if title == links.title { "" } else { &links.title };
     format!(
         "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"UTF-8\">\n\
          <meta name=\"robots\" content=\"noindex\">\n\
@@ -404,6 +418,15 @@ mod tests {
         assert!(
             page.contains("Glossary</h1>") && !page.contains("Cards") && !page.contains("bug zoo")
         );
+    }
+
+    #[test]
+    fn paper_has_the_title_of_the_book() {
+        let links = Links::of("<h1 class=\"menu-title\">Ann&#x27;s &lt;notes&gt;</h1>");
+        let mut documents = documents(&parse(MAIN));
+        let one = chapter(documents.remove(1), Vec::new(), &links, &BTreeMap::new());
+        assert!(one.contains("<header><p>Ann's ‹notes›</p>"), "{one}");
+        assert!(whole(documents, &links).contains("<title>Ann's ‹notes›</title>"));
     }
 
     #[test]
