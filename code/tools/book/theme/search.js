@@ -21,11 +21,22 @@
     addEventListener("load", openQuestion);
     addEventListener("hashchange", openQuestion);
 
+    /**
+     * Returns whether a section of mdBook's index is left out, because its page only repeats the names of the algorithms. book.toml
+     * cannot say so: mdBook refuses such a setting once an owner has dropped the page.
+     * @param {number} number
+     */
+    const isLeftOut = (number) => {
+        const file = String(search.doc_urls[number]).split("#")[0];
+        return /^(zoo\/|your-own\/zoo|python\/(?!start))/.test(file) && (scripts !== "loaded" || file in notebookProse.pages);
+    };
+
     /** Returns all that can be found on the pages of mdBook's index. @param {Section[]} sections @returns {SearchEntry[]} */
     const entriesOf = (sections) => {
         /** The title of each page. @type {Map<string, string>} */
         const titles = new Map();
-        const entries = sections.map(({ title, body, breadcrumbs }, number) => {
+        const entries = sections.flatMap(({ title, body, breadcrumbs }, number) => {
+            if (isLeftOut(number)) return [];
             const address = String(search.doc_urls[number]);
             const [file, id] = address.split("#");
             if (!titles.has(file)) titles.set(file, title);
@@ -87,7 +98,7 @@
     elasticlunr.Index.prototype.search = function (/** @type {string} */ query, /** @type {unknown} */ options) {
         void load();
         /** @type {{ ref: number }[]} */
-        const theirs = find.call(this, query, options);
+        const theirs = find.call(this, query, options).filter((/** @type {{ ref: number }} */ it) => !isLeftOut(it.ref));
         if (scripts !== "loaded") return theirs;
         const finder = (made ??= new SearchFinder(entriesOf(Object.values(this.documentStore.docs)), elasticlunr.stemmer));
         const words = finder.corrected(query);

@@ -6,6 +6,9 @@
 (() => {
     const box = document.querySelector(".sidebar-scrollbox");
     if (!box) return;
+    // With `[output.html.fold]`, a chapter gets our button in place of mdBook's arrow, and keeps mdBook's choice of being open.
+    const arrows = box.querySelectorAll(".chapter > li > .chapter-link-wrapper > .chapter-fold-toggle");
+    arrows.forEach((arrow) => arrow.remove());
     const current = box.querySelector("a.active");
     const place = () => current?.getBoundingClientRect().top ?? 0;
     const before = place();
@@ -27,7 +30,7 @@
     if (study && study !== course) course?.at(-1)?.after(...study);
 
     // The arrows turn the pages in the sidebar's order.
-    const pages = [...box.querySelectorAll("a")].filter((link) => !link.closest(".on-this-page"));
+    const pages = [...box.querySelectorAll("a")].filter((link) => link.href && !link.closest(".on-this-page"));
     const here = pages.findIndex((link) => link === current);
     for (const back of here > 0 ? document.querySelectorAll("nav > a.previous") : []) {
         back.setAttribute("href", pages[here - 1].href);
@@ -60,7 +63,7 @@
             button.setAttribute("aria-expanded", String(isOpen));
         };
         button.addEventListener("click", () => show(!chapter.classList.contains("expanded")));
-        show(chapter.contains(current));
+        show(chapter.contains(current) || (arrows.length > 0 && chapter.classList.contains("expanded")));
     }
 
     // mdBook has already scrolled to the current page.
