@@ -164,6 +164,8 @@ fn a_solution_in_any_other_form_is_refused_with_its_line() {
         "??? success \"Answer\"",
         "{% solution %}",
         "```ad-success\ntitle: Answer\n```",
+        "```admonish success title=\"Solution\" collapsible=true\na\n```",
+        "```{admonition} Solution\na\n```",
     ] {
         let page = format!("---\na: b\n---\n> [!note]- $x$\n> a\n\n{form}\n");
         let line = 7 + usize::from(form.contains("Question"));
@@ -175,13 +177,14 @@ fn a_solution_in_any_other_form_is_refused_with_its_line() {
 #[test]
 fn a_solution_in_no_fold_gets_a_warning() {
     let page = "## Solution\n\n> **Answer.** a\n\n<font color=red>Solution: a</font>\n\nThe answer is: a\n\n## Answer times\n\n\
-                > [!solution]-\n> **Answer:** a\n\n> [!hint] Solution\n";
+                > [!solution]-\n> **Answer:** a\n\n> [!hint] Solution\n\n```text\nSolution: a\n```\n\n\
+                ```rust title=\"Solution\"\n```\n\nSolution. a\n\n<div>\nAnswer\n</div>\n\n- Answer: a\n";
     let fixture = Fixture::new(&[("src/a.md", page)]);
     let lines = |solutions| {
         let outline = Outline::read(fixture.project(), solutions).unwrap();
         Vec::from_iter(outline.pages["a.md"].warnings.iter().filter_map(|it| it.line))
     };
-    assert_eq!((lines(false), lines(true)), (vec![1, 3, 5], vec![]));
+    assert_eq!((lines(false), lines(true)), (vec![1, 3, 5, 16, 20, 23, 25, 29], vec![]));
 }
 
 #[test]

@@ -8,10 +8,10 @@ pub(crate) mod cut;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use notes::document::{Document, Fold};
+use notes::document::{Document, Fence, Fold};
 use notes::html::{self, Token};
 use notes::problem::Problem;
-use pulldown_cmark::{Event, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::Vault;
 use super::dialects::{self, foreign_box};
@@ -57,7 +57,7 @@ impl Solutions {
         self.written.edited(&cut::edits(&self.written, self.as_written()))
     }
 
-    /// Returns the headings and the paragraphs outside solutions that are called solutions. Nothing says where they end,
+    /// Returns the headings, paragraphs and blocks outside solutions that are called solutions. Nothing says where they end,
     /// and notes often describe the solution of a problem, so they only get a warning.
     pub(crate) fn unfolded(&self) -> Vec<Problem> {
         let (text, mut found) = (self.shown.text(), Vec::new());
@@ -69,18 +69,29 @@ impl Solutions {
                     Event::Start(Tag::Paragraph | Tag::Item),
                     Some((Event::Start(Tag::Strong | Tag::Emphasis), label)),
                 ) => &text[label.clone()],
-                (Event::Start(Tag::Paragraph), _) => {
-                    text[range.clone()].split_once(':').map_or("", |it| it.0)
+                (Event::Start(Tag::Paragraph | Tag::Item | Tag::HtmlBlock), _) => {
+                    &text[range.clone()]
+                }
+                (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _)
+                    if mentions_a_solution(info) =>
+                {
+                    "solution"
+                }
+                (Event::Start(Tag::CodeBlock(_)), Some((Event::Text(code), _)))
+                    if !code.starts_with(char::is_lowercase) =>
+                {
+                    code
                 }
                 _ => continue,
             };
             if !label.contains("callout-title")
-                && names_a_solution(&without_tags(label))
+                && without_tags(label).trim().lines().next().is_some_and(names_a_solution)
                 && !is_in(&self.folds, range.start)
             {
                 found.push(self.shown.problem(range.start, UNFOLDED));
             }
         }
+        found.dedup();
         found
     }
 
@@ -164,8 +175,13 @@ fn foreign_solutions(page: &Document) -> Vec<usize> {
             found.push(page.line(number).start);
         }
     }
-    // The blocks of Obsidian's plugin Admonition have their titles in their first lines.
-    for fence in fences.iter().filter(|it| it.info.starts_with("ad-")) {
+    // Admonitions of mdBook, Obsidian and MyST have their titles after the fence, or in their first lines.
+    let is_box = |fence: &&Fence| {
+        ["ad-", "admon", "{", "solution", "answer"]
+            .iter()
+            .any(|it| fence.info.to_lowercase().starts_with(it))
+    };
+    for fence in fences.iter().filter(is_box) {
         let title = fence.code.lines().next().filter(|line| line.starts_with("title:"));
         if mentions_a_solution(&fence.info) || title.is_some_and(mentions_a_solution) {
             found.push(fence.bytes.start);
