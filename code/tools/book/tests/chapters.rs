@@ -7,42 +7,52 @@ use std::process::Command;
 
 const WORKSPACE: &str = "[package]\nname = \"distsys\"\nedition = \"2024\"\n\
     [dependencies]\nrand = { path = \"rand\" }\n\
-    [workspace]\nmembers = [\"tools/playground\"]\n";
-const PLAYGROUND: &str = "[package]\nname = \"playground\"\nedition = \"2024\"\n\
-    [dependencies]\nrand = { path = \"../../rand\" }\n";
+    [workspace]\nmembers = [\"library\", \"my_code\"]\ndefault-members = [\".\", \"library\"]\n";
+const LIBRARY: &str =
+    "[package]\nname = 'library'\nedition = '2024'\n[dependencies]\ndistsys.path = '..'\n";
+const OWN: &str = "code/my_code/src/lib.rs";
 
 const DRAWS: &str = r##"fn main() {
     std::fs::write(std::env::var("NOTEBOOK_FIGURE").unwrap(), r#"{"html":""}"#).unwrap();
 }"##;
 
-const FILES: [(&str, &str); 15] = [
+const FILES: [(&str, &str); 18] = [
     ("code/Cargo.toml", WORKSPACE),
     ("code/src/lib.rs", "pub const ONE: u8 = 1;"),
     (".cargo/config.toml", "build.target-dir = 'elsewhere'"),
     ("code/examples/drawn.rs", DRAWS),
-    ("code/examples/library_for_snippets.rs", "fn main() {}"),
-    ("code/tools/playground/Cargo.toml", PLAYGROUND),
-    ("code/tools/playground/src/lib.rs", ""),
+    ("code/library/examples/library_for_snippets.rs", "fn main() {}"),
+    ("code/library/Cargo.toml", LIBRARY),
+    ("code/my_code/Cargo.toml", "[package]\nname = 'my_code'\nedition = '2024'\n"),
+    (OWN, "pub const ONE: u8 = 1;\n#[test] fn it() { assert_eq!(ONE, 1) }"),
+    ("helper.rs", "pub const ONE: u8 = 1;"),
+    (
+        "src/mine.md",
+        "```rust\nlet gen = my_code::ONE;\n```\n```rust\nextern crate helper;\nassert_eq!(helper::ONE, 1);\n```\n",
+    ),
     ("code/rand/Cargo.toml", "[package]\nname = \"rand\"\nedition = \"2024\"\n"),
     ("code/rand/src/lib.rs", "pub const TWO: u8 = 2;"),
     // The tool recognises its notebook by these two.
     ("code/tools/front/src/course.rs", ""),
     ("code/tools/pages/Cargo.toml", ""),
-    ("src/SUMMARY.md", "- [Good](good.md)\n- [Bad](<b ä d.md>)\n- [Glossary](glossary.md)\n"),
+    (
+        "src/SUMMARY.md",
+        "- [Good](good.md)\n- [Bad](<b ä d.md>)\n- [Glossary](glossary.md)\n- [Mine](mine.md)\n",
+    ),
     (
         "src/good.md",
-        "```rust\nassert!(distsys::ONE < rand::TWO);\n```\n\n{{#include good.md:no}}\n\n{{#run drawn}}\n",
+        "```rust\nassert!(distsys::ONE < rand::TWO);\n```\n\n<!-- {{#include good.md:no}} -->\n\n{{#run drawn}}\n",
     ),
     ("src/b ä d.md", "# Bad\n\n```rust\nassert_eq!(distsys::ONE, rand::TWO);\n```\n"),
     ("src/glossary.md", "\n{{#include good.md:no}}\n"),
 ];
 
-fn notebook() -> PathBuf {
-    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("chapters");
+fn notebook(name: &str) -> PathBuf {
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&root);
     let command = format!("'{}' preprocess", tool::TOOL.display());
     let book = format!(
-        "[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
+        "[rust]\nedition = '2021'\n[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
     );
     for (name, text) in FILES.into_iter().chain([("book.toml", &*book)]) {
         let path = root.join(name);
@@ -63,7 +73,7 @@ fn test(root: &Path, arguments: &[&str]) -> Option<(bool, String)> {
 #[test]
 #[ignore = "needs mdBook"]
 fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
-    let root = notebook();
+    let root = notebook("chapters");
     let (passes, said) = test(&root, &["--chapter", "Good"]).unwrap();
     assert!(passes, "{said}");
     assert!(!root.join("code/target").exists(), "the configured target folder is ignored");
@@ -76,4 +86,28 @@ fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     let (passes, said) = test(&root, &[]).unwrap();
     assert!(!passes && said.contains(bad) && said.contains(of_the_course), "{said}");
     assert_eq!(said.matches("fails its test").count(), 2, "{said}");
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn an_owner_s_page_gets_their_crate_their_edition_and_their_search_path() {
+    let root = notebook("own-chapter");
+    let mut rustc = front::project::Project::rustc();
+    shell::output_of(rustc.args(["helper.rs", "--crate-type=lib"]).current_dir(&root)).unwrap();
+    let mine = || test(&root, &["--chapter", "Mine", "-L", "."]).unwrap();
+    let (passes, said) = mine();
+    assert!(passes, "{said}");
+    assert!(
+        !test(&root, &["--chapter", "Mine"]).unwrap().0,
+        "the snippet with `helper` is not tested"
+    );
+    for wrong in ["2", "missing"] {
+        let code =
+            format!("pub const ONE: u8 = {wrong};\n#[test] fn it() {{ assert_eq!(ONE, 1) }}");
+        fs::write(root.join(OWN), code).unwrap();
+        let (passes, said) = mine();
+        assert!(!passes && said.contains("code/my_code: `cargo test` fails"), "{said}");
+    }
+    let (passes, said) = test(&root, &["--chapter", "Good"]).unwrap();
+    assert!(passes, "the broken crate fails a page that does not use it: {said}");
 }

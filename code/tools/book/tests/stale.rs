@@ -23,7 +23,8 @@ const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 /// The parts of the real notebook that its pages are made from.
 const REAL: &str = "LICENSE-MIT src/ch02-models/2.4-fifo-links.md src/glossary.md src/zoo/links.md src/zoo/runs \
     src/python/fifo-link.md src/lab/NOTICES.txt src/lab/generated/sources.txt code/src code/tests/golden code/python/distsys \
-    code/python/projects code/grader/templates code/zoo/originals.txt code/tools/pages/cards.json code/tools/snippets/recorded.json";
+    code/python/projects code/grader/templates code/zoo/originals.txt code/tools/pages/cards.json code/tools/pages/sources.txt \
+    code/my_code/src src/my-code.md code/tools/snippets/recorded.json";
 
 const OWN: [(&str, &str); 14] = [
     (
@@ -43,7 +44,7 @@ const OWN: [(&str, &str); 14] = [
     (
         "src/SUMMARY.md",
         "- [FIFO](ch02-models/2.4-fifo-links.md)\n- [A](n/a.md)\n- [B](n/b.md)\n- [R](n/run.md)\n- [C](n/c.md)\n\n\
-         [Zoo](zoo/links.md)\n[Python](python/fifo-link.md)\n[Review](review.md)\n[Glossary](glossary.md)\n",
+         [Zoo](zoo/links.md)\n[Python](python/fifo-link.md)\n[Mine](my-code.md)\n[Review](review.md)\n[Glossary](glossary.md)\n",
     ),
     (
         "src/n/a.md",
@@ -77,7 +78,7 @@ enum Edit {
 
 const HIDDEN: (&str, &str) = ("DISTSYS_SOLUTIONS", "hidden");
 
-const EDITS: [Edit; 23] = [
+const EDITS: [Edit; 26] = [
     Edit::Text(LESSON, "One of our shop", "Two of our shop"),
     Edit::Text(LESSON, "fifo.rs:receive}}", "fifo.rs:request}} "),
     Edit::Text("src/n/part.txt", "An old", "A  new"),
@@ -88,6 +89,13 @@ const EDITS: [Edit; 23] = [
     Edit::Text("src/n/b.md", "Exercise 31", "Exercise 32"),
     Edit::Text("own/cards.json", "\"one\"", "\"two\""),
     Edit::Text(FIFO, "self.next_received[from] += 1;", "self.next_received[from] += 2;"),
+    Edit::Text(
+        "code/src/algorithms/clock/vector.rs",
+        "count <= other.0[node]",
+        "other.0[node] >= count",
+    ),
+    Edit::Text("code/my_code/src/versions.rs", "old < new", "new > old"),
+    Edit::Text("src/SUMMARY.md", "[Zoo](zoo/links.md)", "[No zoo]()"),
     Edit::Text("code/examples/drawn.rs", "\"old ", "\"new "),
     Edit::Text("code/python/projects/fifo-link/starter.py", "class ", "class  "),
     Edit::Text("code/tests/golden/zoo-riddles.jsonl", "\"FIFO link\"", "\"Fifo link\""),

@@ -78,7 +78,10 @@ pub(crate) fn write(
     let source = git.map_or(Source::Path(code), Source::Git);
     let library = Library::read(&project.code())?;
     let files = files_of(template, &project.code(), &library, &package_name(folder), &source)?;
-    for (name, text) in files {
+    for (name, mut text) in files {
+        if name == "Cargo.toml" && !front::owner::modules_in_library(project).is_empty() {
+            text = text.replacen("default-features = false, ", "", 1);
+        }
         let path = folder.join(name);
         let parent = path.parent().unwrap_or(folder);
         let written = fs::create_dir_all(parent).and_then(|()| fs::write(&path, text));

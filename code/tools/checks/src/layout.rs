@@ -69,8 +69,38 @@ fn snippets_runs_examples_and_tests_share_one_build_of_the_library() {
         ("test", &["--no-run", "--example", "chandy_lamport"]),
         ("test", &["--no-run", "--test", "guarantees"]),
         ("test", &["--no-run", "--tests"]),
+        ("build", &[&LIBRARY[..], &["-p", "library", "-p", "my_code", "--lib"]].concat()),
     ] {
         assert_eq!(files(command, targets), of_snippets, "cargo {command} {targets:?}");
+    }
+}
+
+#[test]
+fn the_owner_s_crate_alone_needs_no_second_build() {
+    let compiled = |selection: &[&str]| {
+        let mut cargo = Project::find().unwrap().cargo("test");
+        cargo.args(["--no-run", "--tests", "--message-format=json"]).args(selection);
+        artifacts(&shell::output_of(&mut cargo).unwrap())
+    };
+    let shared = compiled(&[]);
+    for own in compiled(&["-p", "my_code"]) {
+        let same = Vec::from_iter(shared.iter().filter(|it| it["target"] == own["target"]));
+        assert!(
+            same.iter().any(|it| it["filenames"] == own["filenames"]),
+            "give {} the features {} in tools/shared_build/Cargo.toml; it has {}",
+            own["package_id"],
+            same[0]["features"],
+            own["features"]
+        );
+    }
+}
+
+#[test]
+fn no_package_depends_on_the_owner_s_crate() {
+    let metadata = metadata();
+    for package in metadata["packages"].as_array().unwrap() {
+        let dependencies = package["dependencies"].as_array().unwrap();
+        assert!(dependencies.iter().all(|it| it["name"] != "my_code"), "{}", package["name"]);
     }
 }
 

@@ -36,7 +36,6 @@ pub use summary::{CheckResult, Summary};
 
 use anyhow::Result;
 use crates::Compiled;
-use front::course::is_of_the_course;
 use front::project::Project;
 use notes::document::Document;
 use notes::include;
@@ -108,18 +107,29 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Compiles and runs the Rust on the pages, and the tests in an owner's modules.
+/// Compiles and runs the Rust on the pages, and the tests of an owner's crate and modules.
 fn check_rust(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
     let (marked, plain) = marked_and_plain(project, pages);
     plain.first().inspect(|first| println!("note: {first}"));
-    sum.add("snippets", || tested(project, &marked, compiled));
+    sum.add("snippets", || {
+        let edition = book::book_toml::edition(project)?;
+        let marked = marked.into_iter().map(|it| it.in_edition(edition.as_deref()));
+        let marked = Vec::from_iter(marked);
+        if marked.is_empty() {
+            return Ok(CheckResult::Counted(0, Vec::new()));
+        }
+        tested(project, &marked, compiled)
+    });
     sum.add("programs to edit", || edited_programs(project, pages, compiled));
     sum.add("Run buttons of a published copy", || {
         buttons::check(project, pages).map(|passed| CheckResult::Counted(passed, Vec::new()))
     });
+    sum.add("tests of your crate", || {
+        snippets::own_crate::test(project).map(result_of).map(if_any)
+    });
     if modules::have_tests(project) {
         sum.add("tests of your modules", || {
-            modules::test(project, &compiled.externs).map(CheckResult::from)
+            modules::test(project, &compiled.externs).map(CheckResult::from).map(if_any)
         });
     }
 }
@@ -173,10 +183,22 @@ fn marked_and_plain(project: &Project, pages: &[Page]) -> (Vec<Snippet>, Vec<Pro
 }
 
 fn tested(project: &Project, snippets: &[Snippet], compiled: &Compiled) -> Result<CheckResult> {
-    let snippets::Outcome { passed, problems, skipped } =
-        snippets::run(project, snippets, &compiled.externs.arguments())?;
+    snippets::run(project, snippets, &compiled.externs.arguments()).map(result_of)
+}
+
+fn result_of(snippets::Outcome { passed, problems, skipped }: snippets::Outcome) -> CheckResult {
     let skipped = skipped.into_iter().map(|it| Skip { test: it.file, reason: it.what }).collect();
-    Ok(CheckResult::Tested { passed, problems, skipped })
+    CheckResult::Tested { passed, problems, skipped }
+}
+
+/// Skips a check that has found no test to run, since an owner need not write any.
+fn if_any(result: CheckResult) -> CheckResult {
+    match result {
+        CheckResult::Tested { passed: 0, problems, .. } if problems.is_empty() => {
+            CheckResult::Skipped("there is no test to run".into())
+        }
+        other => other,
+    }
 }
 
 /// Checks that the pages show what their author meant them to.
@@ -216,19 +238,16 @@ pub fn run_only(compiled: &Compiled, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Whether every include names a file and an anchor that are there. On an owner's page, a mistake is only a warning.
+/// Whether every include names a file and an anchor that are there.
 fn includes(project: &Project, pages: &[Page]) -> CheckResult {
     let mut problems = Vec::new();
     let mut passed = 0;
     for page in pages {
-        let include::Expanded { included, problems: broken, .. } =
-            include::Expanded::of(project, page);
-        passed += included.len();
-        if is_of_the_course(&page.name) {
-            problems.extend(broken);
-        } else {
-            include::warn(&broken);
-        }
+        let includes = include::Expanded::of(project, page);
+        let include::Verdict { failures, warnings } = include::Verdict::of(page, &includes);
+        passed += includes.included.len();
+        problems.extend(failures);
+        include::warn(&warnings);
     }
     CheckResult::Counted(passed, problems)
 }
@@ -236,6 +255,7 @@ fn includes(project: &Project, pages: &[Page]) -> CheckResult {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use front::course::is_of_the_course;
     use notes::fixture::Fixture;
 
     #[test]
@@ -266,7 +286,7 @@ mod tests {
         };
         assert_eq!(passed, 1);
         let lines: Vec<_> = problems.iter().map(|problem| problem.line).collect();
-        assert_eq!(lines, [Some(5), Some(7), Some(9)]);
+        assert_eq!(lines, [Some(5), Some(7), Some(9), Some(1)]);
         assert!(
             problems[1]
                 .to_string()

@@ -26,6 +26,10 @@ pub(crate) fn test(project: &Project, externs: &Externs) -> Result<Report> {
     for (package, target) in with_tests(project)? {
         let mut cargo = project.cargo("test");
         cargo.args(["-p", &package, target]).env_remove("RUST_BACKTRACE");
+        // This package has no tests. With it, the other crates are those that have been compiled already.
+        if project.code().join("tools/shared_build").is_dir() {
+            cargo.args(["-p", "shared_build"]);
+        }
         let output = cargo.stdin(Stdio::null()).stderr(Stdio::inherit()).output();
         report.add(Report::of(&output.context("cannot start cargo")?));
     }

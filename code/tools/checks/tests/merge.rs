@@ -62,8 +62,12 @@ impl Repository {
         self.write(name, &self.read(name).replace(old, new));
     }
 
-    /// Runs git without the repository and the configuration of the person who runs the test.
     fn git(&self, arguments: &[&str]) -> String {
+        output_of(&mut self.command(arguments))
+    }
+
+    /// Returns git without the repository and the configuration of the person who runs the test.
+    fn command(&self, arguments: &[&str]) -> Command {
         let (mut git, root) = (Command::new("git"), self.0.project().root());
         for (name, _) in std::env::vars_os() {
             if name.to_string_lossy().starts_with("GIT_") {
@@ -76,7 +80,8 @@ impl Repository {
         {
             git.args(["-c", setting]);
         }
-        output_of(git.current_dir(root).args(arguments))
+        git.current_dir(root).args(arguments);
+        git
     }
 
     /// Does what `cargo book bless --tables` does, commits, and returns the files that have changed.
@@ -157,4 +162,58 @@ fn the_lines_around_an_owner_s_chapters_are_those_of_the_last_release() {
     let pages = front::course::listed_pages(&project).unwrap();
     let has_own = pages.iter().any(|page| !is_of_the_course(&format!("src/{page}")));
     assert!(has_own || summary.contains(&format!("{LAST}\n# Study and reference\n")));
+}
+
+#[test]
+#[ignore = "needs git and mdBook"]
+fn both_sides_may_add_a_dependency() {
+    let notebook = Repository::new();
+    let cargo = |command: &str, arguments: &[&str]| {
+        output_of(notebook.0.project().cargo(command).args(arguments))
+    };
+    let commit = || [&["add", "--all"], &["commit", "--message=Work"]].map(|it| notebook.git(it));
+    // A package beside the notebook gets its entry in the lock file as one from a registry does.
+    let add = |name: &str, package: &str| {
+        notebook.write(
+            &format!("{name}/Cargo.toml"),
+            &format!("[package]\nname = '{name}'\nedition = '2024'\n"),
+        );
+        notebook.write(&format!("{name}/src/lib.rs"), "");
+        cargo(
+            "add",
+            &["-p", package, "--path", notebook.0.project().root().join(name).to_str().unwrap()],
+        );
+        commit();
+    };
+    commit();
+    notebook.git(&["branch", "newer"]);
+    notebook.git(&["branch", "owner"]);
+    // The entries of the second pair are neighbours, so they conflict.
+    for (ours, theirs, conflicts) in [("aaa", "zzz", ""), ("qqa", "qqb", "code/Cargo.lock\n")] {
+        notebook.git(&["checkout", "newer"]);
+        add(ours, "distsys");
+        notebook.git(&["checkout", "owner"]);
+        add(theirs, "my_code");
+        notebook.command(&["pull", "--no-rebase", "--no-commit", ".", "newer"]).output().unwrap();
+        assert_eq!(notebook.git(&["diff", "--name-only", "--diff-filter=U"]), conflicts);
+        if !conflicts.is_empty() {
+            notebook.git(&["checkout", "FETCH_HEAD", "--", "code/Cargo.lock"]);
+        }
+        let tree = cargo("tree", &["-p", "my_code", "--depth=2"]);
+        assert!([ours, theirs].iter().all(|name| tree.contains(&format!(" {name} v"))), "{tree}");
+        commit();
+    }
+}
+
+/// An owner may have changed any line of these, so a change by the course could conflict.
+#[test]
+fn the_owner_s_files_are_as_they_were_released() {
+    let (project, mut files) = (Project::find().unwrap(), Vec::new());
+    ["code/my_code", "src/my-code.md"]
+        .iter()
+        .for_each(|it| list_files(&project.root().join(it), &mut files));
+    files.sort();
+    let texts =
+        files.iter().map(|(path, ..)| project.name_of(path) + &shell::read_text(path).unwrap());
+    assert_eq!(notes::hash::sha256(String::from_iter(texts), 16), "9adfff29c0974a13");
 }

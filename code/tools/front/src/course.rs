@@ -18,7 +18,7 @@ pub use exercises::{Exercise, Exercises};
 pub use runs::RUNS;
 pub use shipped::{
     EXERCISES_OF_THE_COURSE, LESSONS, PROBLEMS, SUMMARIES, is_for_study, is_lesson,
-    is_of_the_course, section_of_lesson,
+    is_of_the_course, pages_of_the_course, section_of_lesson,
 };
 pub use stated::Stated;
 pub use summary::{item_in, listed_pages};

@@ -1,8 +1,9 @@
-//! The Cargo examples in `code/examples`: the course's exercises, and an owner's algorithms.
+//! The Cargo examples in `code/examples` and in the owner's crate: the course's exercises, and an owner's algorithms.
 
 use std::fs;
 use std::path::PathBuf;
 
+use crate::owner;
 use crate::project::Project;
 
 /// The program that holds the course's exercises, each as a module.
@@ -14,7 +15,9 @@ const DESIGNS: &str = include_str!("../../../tests/designs.rs");
 /// Returns the name and the main file of each example, sorted by name. As for cargo, an example is
 /// a file `NAME.rs` or a folder `NAME` with a `main.rs`.
 pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
-    let entries = fs::read_dir(project.code().join("examples")).into_iter().flatten().flatten();
+    let folders = [project.code(), project.root().join(owner::FOLDER)];
+    let entries =
+        folders.iter().flat_map(|it| fs::read_dir(it.join("examples"))).flatten().flatten();
     let example = |entry: fs::DirEntry| {
         let name = entry.file_name().into_string().ok().filter(|name| !name.starts_with('.'))?;
         let (name, file) = match name.strip_suffix(".rs") {
@@ -28,15 +31,26 @@ pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
     examples
 }
 
+/// Fails if two examples have this name, because Cargo would write both programs to one file.
+pub fn check_unique(project: &Project, name: &str) -> Result<(), String> {
+    let files = all(project).into_iter().filter(|(other, _)| other == name);
+    match &Vec::from_iter(files.map(|(_, file)| project.name_of(&file)))[..] {
+        [first, second, ..] => Err(format!("{second} has the same name as {first}: rename it")),
+        _ => Ok(()),
+    }
+}
+
 /// Returns whether the example is one of the course's exercises.
 pub fn is_of_the_course(name: &str) -> bool {
     EXERCISES.contains(&format!(" mod {name};"))
 }
 
-/// Returns the names of the examples that an owner has added.
+/// Returns the names of the examples that an owner has added to `code/examples`.
 pub fn own(project: &Project) -> Vec<String> {
-    let names = all(project).into_iter().map(|(name, _)| name);
-    names
+    let folder = project.code().join("examples");
+    all(project)
+        .into_iter()
+        .filter_map(|(name, file)| file.starts_with(&folder).then_some(name))
         .filter(|name| !is_of_the_course(name) && !DESIGNS.contains(&format!(" mod {name};")))
         .collect()
 }

@@ -8,6 +8,7 @@ use crate::compile::{compile, print};
 use crate::course::{Exercises, RUNS};
 use crate::examples;
 use crate::list;
+use crate::owner;
 use crate::project::Project;
 use crate::seed::seed;
 
@@ -45,13 +46,10 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
             process::exit(print(program)?)
         }
         [] => Err(format!(
-            "exercise {number} (src/{}:{}) has no program; to give it one, write code/examples/ex{number}_NAME.rs",
+            "exercise {number} (src/{}:{}) has no program; to give it one, write code/my_code/examples/ex{number}_NAME.rs",
             exercise.page, exercise.line
         )),
-        all => Err(format!(
-            "exercise {number} has several programs in code/examples: {}",
-            all.join(", ")
-        )),
+        all => Err(format!("exercise {number} has several programs: {}", all.join(", "))),
     }
 }
 
@@ -90,6 +88,8 @@ fn compile_quickly(
     variables: &[(&str, OsString)],
 ) -> Result<PathBuf, String> {
     let quickly = ["--profile", "quick", "-p", "exercises", "--no-default-features"];
+    let more = if owner::modules_in_library(project).is_empty() { "" } else { ",distsys/all" };
+    let features = &format!("{features}{more}");
     compile(
         project,
         &[&quickly[..], &["--bin", program, "--features", features]].concat(),

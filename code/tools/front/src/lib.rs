@@ -9,6 +9,7 @@ pub mod exercise;
 mod help;
 mod list;
 pub mod names;
+pub mod owner;
 pub mod programs;
 pub mod project;
 // Only this file, because every command would wait for a dependency on `templates`.

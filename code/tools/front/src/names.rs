@@ -88,7 +88,7 @@ pub fn runs(project: &Project) -> Names {
 }
 
 /// Returns the scenarios. One that an owner has added is not in the list yet, but its name is in the sources.
-fn scenarios(project: &Project) -> Names {
+pub fn scenarios(project: &Project) -> Names {
     Names {
         further: sources(project, "src/scenarios"),
         ..Names::new("scenario", SCENARIOS.lines())

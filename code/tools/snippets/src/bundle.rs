@@ -3,6 +3,7 @@
 //! A published page sends the reader's snippet there with this text below it, so that
 //! `distsys::link::Fifo` means the same as here.
 
+mod gates;
 mod graph;
 mod impls;
 mod items;
@@ -10,6 +11,7 @@ mod names;
 mod needs;
 mod reach;
 pub mod tokens;
+mod uses;
 mod widen;
 mod write;
 
@@ -18,7 +20,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use notes::page::files_below;
+use front::owner;
+use front::project::{Project, list_files};
 
 use graph::Graph;
 pub use items::Tree;
@@ -26,30 +29,65 @@ use items::{Id, Kind, ROOT};
 use needs::{Needs, Reader};
 use reach::Reach;
 use tokens::{Token, tokens};
+pub use uses::Uses;
 use write::Texts;
 pub(crate) use write::{derive_without_serde, names_serde};
+
+/// The last line of a bundle that has the owner's crate.
+pub(crate) const OWN_IMPORT: &str = "#[allow(unused)] use distsys::my_code;\n";
 
 /// The texts of all sources.
 pub struct Sources {
     folder: PathBuf,
     texts: BTreeMap<PathBuf, String>,
+    /// The names and the root files of the crates that use the library.
+    further: Vec<(&'static str, PathBuf)>,
 }
 
 impl Sources {
     /// Reads the sources of the library in `crate_dir`.
     pub fn read(crate_dir: &Path) -> Result<Self> {
-        let folder = crate_dir.join("src");
-        let mut texts = BTreeMap::new();
-        for path in files_below(&folder, "rs")? {
-            let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-            texts.insert(path, text.trim_start_matches('\u{feff}').to_owned());
-        }
-        Ok(Self { folder, texts })
+        let mut sources =
+            Self { folder: crate_dir.join("src"), texts: BTreeMap::new(), further: Vec::new() };
+        sources.add_files(&crate_dir.join("src"))?;
+        Ok(sources)
     }
 
-    /// Parses the sources into a tree of items.
+    /// Adds a crate that uses the library. One that no other crate imports needs no name.
+    pub fn add_crate(&mut self, name: &'static str, root: &Path) -> Result<()> {
+        self.further.push((name, root.to_owned()));
+        if self.texts.contains_key(root) {
+            Ok(())
+        } else {
+            self.add_files(&root.with_file_name(""))
+        }
+    }
+
+    /// Adds the owner's crate.
+    pub fn add_own_crate(&mut self, project: &Project) -> Result<()> {
+        self.add_crate(owner::CRATE, &project.root().join(owner::FOLDER).join("src/lib.rs"))
+    }
+
+    fn add_files(&mut self, folder: &Path) -> Result<()> {
+        let mut files = Vec::new();
+        list_files(folder, &mut files);
+        for (path, ..) in
+            files.into_iter().filter(|(path, ..)| path.extension() == Some("rs".as_ref()))
+        {
+            let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
+            self.texts.insert(path, text.trim_start_matches('\u{feff}').to_owned());
+        }
+        Ok(())
+    }
+
+    /// Parses the sources into a tree of the items that bundles may have.
     pub fn tree(&self) -> Result<Tree<'_>> {
-        Tree::read(&self.folder, &self.texts)
+        Tree::read(self, &gates::WITHOUT)
+    }
+
+    /// Parses the sources with all their features.
+    pub fn whole_tree(&self) -> Result<Tree<'_>> {
+        Tree::read(self, &[])
     }
 }
 
@@ -71,7 +109,7 @@ impl<'t, 'a> Library<'t, 'a> {
         let tokens = tokens(program).context("a snippet is not Rust")?;
         let mut reach = Reach::new(&self.graph);
         let mut needs = Needs::default();
-        if tokens.iter().any(|token| token.is("distsys")) {
+        if tokens.iter().any(|token| token.is("distsys") || token.is(owner::CRATE)) {
             needs = self.needs(&tokens);
             reach.has_serde = names_serde(&tokens);
             reach.extend(&needs);

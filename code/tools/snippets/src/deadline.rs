@@ -1,46 +1,131 @@
-//! Runs a program from a page, and stops it if it hangs.
+//! Runs a program or the tests from a page, and stops them if they hang.
 
-use std::fs::File;
-use std::io::Read as _;
+mod descendants;
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::num::NonZero;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
+use std::{env, thread};
 
 use anyhow::{Context as _, Result};
 
-/// The time after which a program is stopped.
-const LIMIT: Duration = Duration::from_secs(60);
+/// The environment variable that gives a program or a test more seconds than [`MINUTE`].
+const VARIABLE: &str = "DISTSYS_TEST_TIMEOUT";
+
+/// The time after which Rust's test harness prints [`OVERDUE`].
+const MINUTE: Duration = Duration::from_secs(60);
+const OVERDUE: &str = " has been running for over 60 seconds";
 
 /// A program that prints more bytes than this is stopped, too.
 const MOST_OUTPUT: u64 = 64 << 20;
 
-/// The number of bytes of its output that are kept.
-const KEPT: u64 = 1 << 20;
+/// The number of bytes of a program's output that are kept.
+const KEPT: usize = 1 << 20;
 
 /// A program that has ended, or has been stopped.
 pub(crate) struct Ended {
     pub(crate) has_passed: bool,
-    /// Both its outputs, and why it was stopped.
+    /// Why it was stopped, and both its outputs.
     pub(crate) said: String,
+    /// The name of the test that has taken too long.
+    pub(crate) hanging: Option<String>,
 }
 
-/// Runs a program without input. Its output goes to a file in `folder`, because a child of it might keep a pipe open.
+fn limit() -> Result<Duration> {
+    let Ok(text) = env::var(VARIABLE) else { return Ok(MINUTE) };
+    let seconds = text.trim().parse();
+    let seconds =
+        seconds.with_context(|| format!("{VARIABLE} is a number of seconds, not {text:?}"))?;
+    Ok(Duration::from_secs(seconds).max(MINUTE))
+}
+
+/// Returns the message for something that has taken too long.
+pub(crate) fn too_long(what: &str) -> Result<String> {
+    let seconds = limit()?.as_secs();
+    Ok(format!(
+        "{what} was stopped after {seconds} s: does it hang? If not, set {VARIABLE} to more seconds."
+    ))
+}
+
+/// Runs a program without input.
 pub(crate) fn output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
-    let (path, start) = (folder.join("output.txt"), Instant::now());
+    let (start, limit) = (Instant::now(), limit()?);
+    let mut ended =
+        watched(program, folder, |_| (start.elapsed() > limit).then(|| "it".to_owned()))?;
+    ended.said = ended.said.chars().take(KEPT).collect();
+    Ok(ended)
+}
+
+/// Runs a command that runs Rust's test harness. Each test has its own time, and compiling them does not count.
+pub(crate) fn tests_in_time(tests: &mut Command, folder: &Path) -> Result<Ended> {
+    // With a single thread, the harness does not notice that a test takes long.
+    let threads = thread::available_parallelism().map_or(2, NonZero::get).max(2);
+    if env::var_os("RUST_TEST_THREADS").is_none() {
+        tests.env("RUST_TEST_THREADS", threads.to_string());
+    }
+    let (grace, mut noticed) = (limit()?.saturating_sub(MINUTE), BTreeMap::new());
+    watched(tests, folder, |said| {
+        let mut late = overdue(said).map(str::to_owned);
+        late.find(|test| {
+            noticed.entry(test.clone()).or_insert_with(Instant::now).elapsed() >= grace
+        })
+    })
+}
+
+/// Returns the tests that have taken more than a minute, and have no result yet.
+fn overdue(said: &str) -> impl Iterator<Item = &str> {
+    let late = said.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix(OVERDUE));
+    late.filter(|test| {
+        let start = format!("test {test} ");
+        said.lines().rfind(|line| line.starts_with(&start)).is_some_and(|it| it.ends_with(OVERDUE))
+    })
+}
+
+/// Runs a program until it ends, or until `what_hangs` names something in its output so far. The output goes to a file in
+/// `folder`, because a child of the program might keep a pipe open.
+fn watched(
+    program: &mut Command,
+    folder: &Path,
+    mut what_hangs: impl FnMut(&str) -> Option<String>,
+) -> Result<Ended> {
+    let path = folder.join("output.txt");
     let file = File::create(&path).with_context(|| path.display().to_string())?;
+    let output = || fs::read(&path).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
     program.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file.try_clone()?);
-    let mut child = program.spawn().context("cannot start the program")?;
-    let mut stopped = String::new();
-    while stopped.is_empty() && child.try_wait()?.is_none() {
-        std::thread::sleep(Duration::from_millis(5));
-        if start.elapsed() > LIMIT {
-            stopped = format!("it was stopped after {} s: does it hang?\n", LIMIT.as_secs());
-        } else if file.metadata()?.len() > MOST_OUTPUT {
-            stopped = format!("it was stopped after printing {} MB\n", MOST_OUTPUT >> 20);
+    let child = program.env_remove("RUST_BACKTRACE").spawn();
+    let mut child =
+        child.with_context(|| format!("cannot start {}", program.get_program().display()))?;
+    let (mut stopped, mut hanging, mut looked) = (None, None, Instant::now());
+    while stopped.is_none() && child.try_wait()?.is_none() {
+        thread::sleep(Duration::from_millis(5));
+        if file.metadata()?.len() > MOST_OUTPUT {
+            stopped = Some(format!("it was stopped after printing {} MB", MOST_OUTPUT >> 20));
+        } else if looked.elapsed() > Duration::from_secs(1) {
+            (hanging, looked) = (what_hangs(&output()?), Instant::now());
+            stopped = hanging.as_deref().map(too_long).transpose()?;
         }
     }
-    child.kill()?;
-    let (has_passed, mut said) = (child.wait()?.success(), Vec::new());
-    File::open(&path)?.take(KEPT).read_to_end(&mut said)?;
-    Ok(Ended { has_passed, said: stopped + &String::from_utf8_lossy(&said) })
+    if stopped.is_some() {
+        descendants::kill(child.id());
+        child.kill()?;
+    }
+    let has_passed = child.wait()?.success();
+    let said = stopped.map(|why| why + "\n").unwrap_or_default() + &output()?;
+    Ok(Ended { has_passed, said, hanging })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slow_test_that_has_ended_does_not_hang() {
+        let said = format!(
+            "test a{OVERDUE}\ntest b{OVERDUE}\ntest a - should panic ... ok\ntest bc ... ok\n"
+        );
+        assert_eq!(Vec::from_iter(overdue(&said)), ["b"]);
+    }
 }

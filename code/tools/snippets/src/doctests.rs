@@ -15,8 +15,11 @@ use std::process::{self, Command};
 use anyhow::{Context as _, Result, bail};
 pub use blocks::{Snippet, snippets_of};
 use front::project::Project;
+pub use harness::left_to_their_crates;
 use notes::page::Page;
 use notes::problem::Problem;
+
+use crate::deadline::{Ended, tests_in_time, too_long};
 
 /// The file that rustdoc gets. It is Markdown, as in a stock book: in a crate, some blocks would be read differently.
 const FILE: &str = "snippets.md";
@@ -47,9 +50,7 @@ pub fn test<'a>(
 pub fn run(project: &Project, snippets: &[Snippet], crates: &[String]) -> Result<Outcome> {
     // `mdbook test` and `cargo book test` may run at the same time.
     let dir = project.target().join("doctests").join(process::id().to_string());
-    let text: String = snippets.iter().enumerate().map(|(i, it)| section(i, it)).collect();
-    let written = fs::create_dir_all(&dir).and_then(|()| fs::write(dir.join(FILE), text));
-    written.with_context(|| dir.display().to_string())?;
+    fs::create_dir_all(&dir).with_context(|| dir.display().to_string())?;
     let outcome = run_in(&dir, snippets, crates).and_then(|mut outcome| {
         harness::Harness { project, dir: &dir, crates }.run(snippets, &mut outcome)?;
         Ok(outcome)
@@ -59,36 +60,34 @@ pub fn run(project: &Project, snippets: &[Snippet], crates: &[String]) -> Result
     outcome
 }
 
-/// Runs the snippets that have been written to `dir`.
+/// Runs the snippets in `dir`. If one hangs, the others are run again without it.
 fn run_in(dir: &Path, snippets: &[Snippet], crates: &[String]) -> Result<Outcome> {
-    let (has_passed, report) = rustdoc(dir, crates)?;
-    let passed = report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
-    let passed = passed.filter_map(number_in).count();
-    let problems = failures(&report, snippets);
-    if !has_passed && problems.is_empty() {
-        bail!("rustdoc failed:\n{report}");
+    let (mut left, mut problems) = (snippets.to_vec(), Vec::new());
+    loop {
+        let Ended { has_passed, said: report, hanging } = rustdoc(dir, &left, crates)?;
+        if let Some(number) = hanging.as_deref().and_then(number_in) {
+            let Snippet { page, line, .. } = left.remove(number);
+            problems.push(Problem::at(&page, line, too_long("this snippet")?));
+            continue;
+        }
+        let passed =
+            report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
+        let (passed, failed) = (passed.filter_map(number_in).count(), failures(&report, &left));
+        if !has_passed && failed.is_empty() {
+            bail!("rustdoc failed:\n{report}");
+        }
+        return Ok(Outcome { passed, problems: [failed, problems].concat(), skipped: Vec::new() });
     }
-    Ok(Outcome { passed, problems, skipped: Vec::new() })
 }
 
-/// Returns a snippet as Markdown. rustdoc names its test after the heading.
-fn section(number: usize, Snippet { info, code, .. }: &Snippet) -> String {
-    let longest = code.split(|c| c != '~').map(str::len).max().unwrap_or(0);
-    let fence = "~".repeat(longest + 3);
-    format!("# snippet_{number}\n{fence} {info}\n{code}{fence}\n")
-}
-
-/// Returns whether all snippets in `dir` pass, and rustdoc's output.
-fn rustdoc(dir: &Path, crates: &[String]) -> Result<(bool, String)> {
-    let output = Command::new(Project::rustdoc())
-        .current_dir(dir)
-        .args([FILE, "--test", "--edition", "2024"])
-        .args(crates)
-        .env_remove("RUST_BACKTRACE")
-        .output()
-        .context("cannot start rustdoc")?;
-    let report = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-    Ok((output.status.success(), report.into_owned()))
+fn rustdoc(dir: &Path, snippets: &[Snippet], crates: &[String]) -> Result<Ended> {
+    // rustdoc names a test after its heading.
+    let section = |(number, it): (usize, &Snippet)| format!("# snippet_{number}\n{}", it.block());
+    fs::write(dir.join(FILE), String::from_iter(snippets.iter().enumerate().map(section)))
+        .context(FILE)?;
+    let mut rustdoc = Command::new(Project::rustdoc());
+    rustdoc.current_dir(dir).args([FILE, "--test", "--edition", "2024"]).args(crates);
+    tests_in_time(&mut rustdoc, dir)
 }
 
 /// Returns the failed snippets in rustdoc's report, each with the compiler's or the program's output.

@@ -1,5 +1,5 @@
-//! The compiled crates that a snippet may use: `distsys` and its dependencies, by their exact files, since a
-//! search path alone finds several once a feature, a profile or the compiler changed. All paths come from cargo's
+//! The compiled crates that a snippet may use: `distsys`, the owner's crate and their dependencies, by their exact files,
+//! since a search path alone finds several once a feature, a profile or the compiler changed. All paths come from cargo's
 //! messages.
 
 mod dependency;
@@ -12,6 +12,7 @@ use std::process::Stdio;
 
 use anyhow::{Context as _, Result, bail};
 pub(crate) use dependency::Dependency;
+use front::owner;
 use front::project::Project;
 use notes::page::Page;
 use serde_json::Value;
@@ -19,7 +20,7 @@ use serde_json::Value;
 use crate::editable::{Program, editors};
 
 /// The arguments of `cargo build` for the one build of the library that all commands share. Further targets may follow,
-/// but no `-p`.
+/// but no `-p` without that of the owner's crate, which selects the same features.
 pub const LIBRARY: [&str; 2] = ["--example", "library_for_snippets"];
 
 /// Arguments with which `rustc` and `rustdoc` find the crates.
@@ -32,19 +33,31 @@ pub struct Externs {
 }
 
 impl Externs {
-    /// Builds the crates, showing cargo's progress, and asks cargo where they are.
+    /// Builds the crates, showing cargo's progress, and asks cargo where they are. The owner's crate is left out while it
+    /// does not compile, so that the course's snippets still run.
     pub fn build(project: &Project) -> Result<Self> {
-        // With this program comes the crate `notebook`, which needs the zoo and takes a minute more.
-        let more = if uses_notebook(project) { &["--bin", "scenario"][..] } else { &[] };
-        let artifacts = compile(project, &[&LIBRARY, more].concat())?;
-        let mut library = Self::default().with("distsys", &artifacts)?;
-        for dependency in Dependency::all(project)? {
-            let files = dependency.find(&artifacts).map(library_files);
-            library.crates.extend(files.map(|files| (dependency.name, files)));
+        // The crate `notebook` needs the zoo, and takes a minute more.
+        let [package, program]: [&[&str]; 2] = if uses_notebook(project) {
+            [&["-p", "notebook"], &["--bin", "scenario"]]
+        } else {
+            [&[], &[]]
+        };
+        let own = [&LIBRARY[..], &["-p", "library", "-p", owner::CRATE, "--lib"], package].concat();
+        match owner::has_crate(project).then(|| compile(project, &own)) {
+            Some(Ok(artifacts)) => Self::of(project, &artifacts)?.with(owner::CRATE, &artifacts),
+            _ => Self::of(project, &compile(project, &[&LIBRARY, program].concat())?),
         }
-        // This `rand` has the features of the Playground. It is compiled by itself, so that the simulator does not get
-        // them. Both have the same traits (`rand_core`).
-        library.with("rand", &compile(project, &["-p", "playground"])?)
+    }
+
+    /// Picks `distsys` and the dependencies that snippets may name out of cargo's artifacts.
+    fn of(project: &Project, artifacts: &[Value]) -> Result<Self> {
+        let mut library = Self::default().with("distsys", artifacts)?;
+        for dependency in Dependency::all(project)? {
+            if let Some(artifact) = dependency.find(artifacts) {
+                library.crates.insert(dependency.name_of(artifact), library_files(artifact));
+            }
+        }
+        Ok(library)
     }
 
     /// Adds the crate `name` from cargo's artifacts, in the place of an earlier one of this name. If there are several,
@@ -120,6 +133,14 @@ pub fn compile(project: &Project, arguments: &[&str]) -> Result<Vec<Value>> {
 pub fn artifacts(messages: &str) -> Vec<Value> {
     let messages = messages.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     messages.filter(|message| message["reason"] == "compiler-artifact").collect()
+}
+
+/// Returns the name and the version of an artifact's package, as in `rand@0.10.4`.
+pub fn package_of(artifact: &Value) -> Option<String> {
+    let (source, package) = artifact["package_id"].as_str()?.rsplit_once('#')?;
+    // Cargo leaves out a name that is that of the package's folder.
+    let folder = source.split('?').next()?.rsplit('/').next()?;
+    Some(if package.contains('@') { package.to_owned() } else { format!("{folder}@{package}") })
 }
 
 /// Returns the version in `registry+https://…#rand@0.10.4`.

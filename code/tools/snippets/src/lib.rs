@@ -6,9 +6,10 @@ mod deadline;
 mod doctests;
 pub mod editable;
 pub mod externs;
+pub mod own_crate;
 pub mod playground;
 mod program;
 pub mod recorded;
 pub mod run_buttons;
 
-pub use doctests::{Outcome, Snippet, run, snippets_of, test};
+pub use doctests::{Outcome, Snippet, left_to_their_crates, run, snippets_of, test};

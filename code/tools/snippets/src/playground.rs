@@ -2,12 +2,13 @@
 //!
 //! The verdicts are stored among the build results, from where the preprocessor puts them on the pages.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, Result};
 use front::course::is_of_the_course;
+use front::owner;
 use front::project::Project;
 use notes::problem::Problem;
 
@@ -99,7 +100,7 @@ impl Judge<'_> {
     /// Returns a word for each crate that the Playground must have, or why the snippet cannot run there.
     fn verdict(&mut self, code: &str, bundle: &str) -> Result<Result<String, String>> {
         let (own, bundled) = (tokens_of_piece(code), tokens_of_piece(bundle));
-        let mut words = String::new();
+        let mut needed = BTreeSet::new();
         // A bundle always has the `rand` of the Playground.
         for Dependency { name, is_published, .. } in
             self.dependencies.iter().filter(|it| it.name != "rand")
@@ -109,19 +110,21 @@ impl Judge<'_> {
                 if !is_published {
                     return Ok(Err(format!("it lacks the crate `{name}`")));
                 }
-                words += &format!(",needs-{name}");
+                needed.insert(format!(",needs-{name}"));
             }
         }
         let error = if bundle.is_empty() { None } else { self.first_error(code, bundle)? };
-        Ok(error.map_or(Ok(words), |it| {
-            Err(format!("the part of `distsys` that is sent with it fails with {it}"))
+        Ok(error.map_or(Ok(String::from_iter(needed)), |it| {
+            Err(format!("the code that is sent with it fails with {it}"))
         }))
     }
 
     fn first_error(&mut self, code: &str, bundle: &str) -> Result<Option<String>> {
         let externs = match &mut self.externs {
             Some(externs) => externs,
-            none => none.insert(Externs::build(self.project)?.without("distsys")),
+            none => {
+                none.insert(Externs::build(self.project)?.without("distsys").without(owner::CRATE))
+            }
         };
         let source = file(self.project).with_file_name("snippet.rs");
         fs::write(&source, for_playground(code, bundle)).context("cannot write a snippet")?;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::bundle::OWN_IMPORT;
 use crate::bundle::tokens::{Token, tokens, tokens_of_piece};
 
 /// Returns a snippet as it is compiled: rustdoc hides the lines that begin with a hash and a space, and two
@@ -47,6 +48,18 @@ fn has_main(code: &str) -> bool {
 
 /// Blanks the statements outside functions, so that only items remain. No line moves.
 pub(crate) fn without_statements(code: &str) -> String {
+    items(code, |name| name == "thread_local")
+}
+
+/// Like [`without_statements`], but keeps all calls of macros that are not known to be statements.
+pub(crate) fn with_unknown_macros(code: &str) -> String {
+    const STATEMENTS: [&str; 8] =
+        ["assert", "dbg", "debug_assert", "eprint", "panic", "print", "todo", "write"];
+    items(code, |name| !STATEMENTS.iter().any(|start| name.starts_with(start)))
+}
+
+/// Blanks all but the items, and the calls in parentheses of each macro that `makes_items`.
+fn items(code: &str, makes_items: fn(&str) -> bool) -> String {
     const ITEMS: &str =
         "async const enum extern fn impl macro_rules mod pub static struct trait type union use";
     let (tokens, mut kept) = (tokens(code).unwrap_or_default(), code.as_bytes().to_vec());
@@ -61,7 +74,12 @@ pub(crate) fn without_statements(code: &str) -> String {
         while is(at, "# ! [ unsafe") {
             at = after(at);
         }
-        let is_item = is(at, ITEMS);
+        let mut name = at;
+        while is(name + 1, ":") && is(name + 2, ":") {
+            name += 3;
+        }
+        let is_call = is(name + 1, "!") && is(name + 2, "( [") && is(after(name + 2), ";");
+        let is_item = is(at, ITEMS) || is_call && makes_items(tokens[name].text);
         let ends =
             if is(at, "const let static type use") && !is(at + 1, "fn") { ";" } else { "; {" };
         while at < tokens.len() && !is(at, ends) {
@@ -82,10 +100,13 @@ pub(crate) fn without_statements(code: &str) -> String {
 
 /// Returns the program that `run.js` sends to the Playground.
 pub(crate) fn for_playground(code: &str, bundle: &str) -> String {
-    let mut code = code.replace("extern crate distsys;", "use {};");
-    // `distsys` is a module there, so each module of the snippet must import it.
+    let mut code = code
+        .replace("extern crate distsys;", "use {};")
+        .replace("extern crate my_code;", "use {};");
+    // The crates are modules there, so each module of the snippet must import them.
+    let crates = if bundle.ends_with(OWN_IMPORT) { "{distsys, my_code}" } else { "distsys" };
     for end in ends_of_modules(&code).into_iter().rev().filter(|_| !bundle.is_empty()) {
-        code.insert_str(end, "#[allow(unused)] use crate::distsys; ");
+        code.insert_str(end, &format!("#[allow(unused)] use crate::{crates}; "));
     }
     if has_main(&code) || has_only_tests(&code) {
         return format!("{code}\n{bundle}");
@@ -119,6 +140,7 @@ mod tests {
             "struct S(u8);\n",
             "const fn f() {}\n",
             "a::m! { b }\n",
+            "std::thread_local!(static A: u8 = 1);\n",
         ];
         let statements = [
             "let ü = S { a: \"}\" }.b();\n",

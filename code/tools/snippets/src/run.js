@@ -172,16 +172,17 @@
         if (!navigator.onLine) return `You are offline. ${ADVICE}`;
         if (words?.includes("local-only")) return `${LOCAL_ONLY} ${ADVICE}`;
         let bundle = "";
-        if (words !== null && /\bdistsys\b/.test(masked(code))) {
+        const crate = /\bdistsys\b|\bmy_code(?=::)/.exec(masked(code))?.[0];
+        if (words !== null && crate) {
             const name = /\blibrary-(\w+)/.exec(words)?.[1];
-            if (edition !== "2024") return `On the Rust Playground, \`distsys\` needs the edition 2024. ${ADVICE}`;
-            if (!name) return `This snippet was published without \`distsys\`. ${ADVICE}`;
+            if (edition !== "2024") return `On the Rust Playground, \`${crate}\` needs the edition 2024. ${ADVICE}`;
+            if (!name) return `This snippet was published without \`${crate}\`. ${ADVICE}`;
             bundle = await load(name);
             if (!bundle) return `The part of \`distsys\` that this snippet uses cannot be loaded: reload the page.`;
         }
         const lost = `The Rust Playground cannot be reached. ${ADVICE}`;
         // Appended, so that the snippet's own lines keep their numbers.
-        const whole = bundle ? `${withModule(code)}\n${bundle}` : code;
+        const whole = bundle ? `${withModules(code, bundle)}\n${bundle}` : code;
         if (new Blob([whole]).size > MOST) return `This snippet is too long for the Rust Playground. ${ADVICE}`;
         const said = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
         const lacks = bundle && /error\[E0432\]|could not find `\w+` in `|not found in `|`[^`]*(Ser|Deser)ialize.*not satisfied/.test(said);
@@ -282,16 +283,17 @@
         }
     }
 
-    /** Adapts code to a `distsys` that is a module instead of a crate, as `program.rs` does. @param {string} code */
-    function withModule(code) {
-        const plain = code.replaceAll("extern crate distsys;", "use {};");
+    /** Adapts code to a bundle, whose crates are modules, as `program.rs` does. @param {string} code @param {string} bundle */
+    function withModules(code, bundle) {
+        const crates = bundle.endsWith("use distsys::my_code;\n") ? "{distsys, my_code}" : "distsys";
+        const plain = code.replaceAll(/extern crate (distsys|my_code);/g, "use {};");
         const [opensModule, parts] = [[], []];
         let copied = 0;
         for (const { 0: brace, index } of masked(plain).matchAll(/\bmod\s+[^\s;{]+\s*\{|[{}]/g)) {
             if (brace !== "}") opensModule.push(brace !== "{");
             else if (opensModule.pop()) parts.push(plain.slice(copied, (copied = index)));
         }
-        return [...parts, plain.slice(copied)].join("#[allow(unused)] use crate::distsys; ");
+        return [...parts, plain.slice(copied)].join(`#[allow(unused)] use crate::${crates}; `);
     }
 
     /** Returns whether the code has tests but no `main`. @param {string} code */

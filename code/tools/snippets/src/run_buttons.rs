@@ -9,6 +9,7 @@ use std::path::PathBuf;
 
 use anyhow::{Result, anyhow};
 use front::course::is_of_the_course;
+use front::owner;
 use front::project::Project;
 use notes::document::{Document, Edits, Fence};
 use notes::hash::sha256;
@@ -76,7 +77,8 @@ pub struct Buttons<'a> {
     project: &'a Project,
     secrets: Secrets,
     secrets_hash: String,
-    library: OnceCell<Result<Library<'static, 'static>>>,
+    /// The library without and with the owner's crate, so that a mistake in that spoils no snippet of the course.
+    libraries: [OnceCell<Result<Library<'static, 'static>>>; 2],
     recordings: OnceCell<Result<Recordings>>,
     verdicts: OnceCell<Verdicts>,
 }
@@ -84,8 +86,8 @@ pub struct Buttons<'a> {
 impl<'a> Buttons<'a> {
     /// Creates a generator that has read nothing yet.
     pub fn new(project: &'a Project) -> Self {
-        let (secrets, secrets_hash, library, recordings, verdicts) = Default::default();
-        Self { project, secrets, secrets_hash, library, recordings, verdicts }
+        let (secrets, secrets_hash, libraries, recordings, verdicts) = Default::default();
+        Self { project, secrets, secrets_hash, libraries, recordings, verdicts }
     }
 
     /// Keeps these lines out of all bundles. A snippet that needs one of them cannot run on the Playground.
@@ -105,7 +107,7 @@ impl<'a> Buttons<'a> {
 
     /// Returns whether the button of a snippet depends on the library's sources.
     pub fn needs_library(code: &str) -> bool {
-        code.contains("distsys")
+        code.contains("distsys") || code.contains(owner::CRATE)
     }
 
     /// Returns the button of a snippet, as it is compiled, on the page with this name.
@@ -182,15 +184,21 @@ impl<'a> Buttons<'a> {
 
     /// Returns what a program reaches of the library, if it uses it.
     fn reached(&self, code: &str) -> Result<Option<Bundle<'_, 'static, 'static>>, String> {
+        let has_own = code.contains(owner::CRATE);
         let read = || {
             // The library borrows both for the rest of the build, with which the process ends.
             let sources = Box::leak(Box::new(Sources::read(&self.project.code())?));
+            if has_own {
+                sources.add_own_crate(self.project)?;
+            }
             Ok(Library::new(Box::leak(Box::new(sources.tree()?))))
         };
-        match Self::needs_library(code).then(|| self.library.get_or_init(read)) {
+        match Self::needs_library(code)
+            .then(|| self.libraries[usize::from(has_own)].get_or_init(read))
+        {
             // Code that is not Rust goes to the compiler alone, which says what is wrong with it.
             Some(Ok(library)) => Ok(library.bundle(code).ok()),
-            Some(Err(error)) => Err(format!("`distsys` cannot be sent with it: {error:#}")),
+            Some(Err(error)) => Err(format!("its code cannot be sent with it: {error:#}")),
             None => Ok(None),
         }
     }

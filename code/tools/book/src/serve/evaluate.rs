@@ -132,6 +132,10 @@ impl Evaluator {
             self.library.rebuild();
             crates = self.library.arguments(deadline)?;
         }
+        anyhow::ensure!(
+            !question.code.contains("my_code::") || crates.concat().contains("--extern=my_code="),
+            "Your crate my_code does not compile: the server's terminal has the errors."
+        );
         let _turn = self.wait_for_turn(deadline)?;
         let answer = deadline.saturating_duration_since(Instant::now());
         let Question { code, edition, optimize, tests } = question;

@@ -1,6 +1,6 @@
 //! The pages that come with the notebook. The house rules apply to them, and to no other page.
 
-use crate::python::python_project_of;
+use crate::python::{python_names, python_project_of};
 
 /// The number of the course's last exercise.
 pub const EXERCISES_OF_THE_COURSE: u32 = 22;
@@ -88,6 +88,7 @@ const OTHERS: &[&str] = &[
     "introduction.md",
     "manual/commands.md",
     "manual/teachers.md",
+    "my-code.md",
     "python/start.md",
     "reading.md",
     "review.md",
@@ -107,6 +108,13 @@ const OTHERS: &[&str] = &[
     "zoo/shared-data.md",
     "zoo/transactions.md",
 ];
+
+/// Returns all pages that come with the notebook, below `src/`.
+pub fn pages_of_the_course() -> impl Iterator<Item = String> {
+    let written =
+        [LESSONS, SUMMARIES, &[CRAFT], PROBLEMS, OTHERS].concat().into_iter().map(str::to_owned);
+    written.chain(python_names().into_iter().map(|name| format!("python/{name}.md")))
+}
 
 /// Returns whether a page, such as `src/glossary.md`, comes with the notebook. Every other page is
 /// the owner's, whatever its name and folder.

@@ -8,19 +8,19 @@
 //! as one program, and leaves their results for the later jobs.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 use std::{env, fs, process, slice};
 
 use anyhow::{Context as _, Result, anyhow};
-use front::course::is_of_the_course;
+use front::owner;
 use front::project::Project;
 use notes::document::Document;
-use notes::include::warn;
+use notes::include::{Verdict, warn};
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
-use snippets::{editable, snippets_of};
+use snippets::{Snippet, editable, own_crate, snippets_of};
 
 use crate::steps::diagrams;
 use crate::steps::runs;
@@ -28,8 +28,22 @@ use crate::steps::runs;
 /// The environment variable by which a chapter's test passes on its job.
 const JOB: &str = "DISTSYS_TEST_JOB";
 
-/// The messages about each page that has been tested, by its name.
+/// The messages about each page that has been tested, by its name, and those about the owner's crate, by its folder.
 type Results = BTreeMap<String, Vec<String>>;
+
+/// The order to report on one page.
+struct Job {
+    /// That page, and all that follow it.
+    pages: Vec<String>,
+    /// The compiler's arguments that name the crates.
+    crates: Vec<String>,
+    /// The `[rust] edition` of book.toml.
+    edition: Option<String>,
+    /// Whether the page answers for the tests of the owner's crate.
+    has_own_crate: bool,
+    /// The file of the results that all jobs share.
+    results: PathBuf,
+}
 
 /// Returns the text that mdBook tests in the place of each of the `pages`. `crates` are the compiler's arguments that
 /// name the crates.
@@ -37,28 +51,54 @@ pub(crate) fn stand_ins(
     project: &Project,
     pages: &[Page],
     crates: &[String],
+    edition: Option<&str>,
 ) -> Result<Vec<String>> {
     let program = env::current_exe().context("cannot find this program")?;
     // mdBook runs the tests in a temporary folder, which it deletes. No other run uses this name.
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let results = format!("results-{}-{}.json", process::id(), now.as_nanos());
-    let stand_in = |(i, page): (usize, &Page)| {
-        let whole = page.with_includes(project);
-        if !is_of_the_course(&page.name) {
-            warn(broken_includes(&whole));
-        }
-        if snippets_of(&whole).is_empty()
+    let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
+    let is_own_crate_unused = !whole.iter().any(uses_own_crate);
+    let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
+        warn(&includes(page, whole).warnings);
+        // mdBook shows nothing of a test that passes, so this cannot wait for the job.
+        warn(&snippets::left_to_their_crates(project, &snippets_of(whole)));
+        let has_own_crate =
+            owner::has_crate(project) && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
+        if !has_own_crate
+            && snippets_of(whole).is_empty()
             && whole.directives("run").is_empty()
             && whole.directives(editable::DIRECTIVE).is_empty()
-            && mistakes(&whole).is_empty()
+            && mistakes(page, whole).is_empty()
         {
             return String::new();
         }
         let names: Vec<_> = pages[i..].iter().map(|page| &page.name).collect();
-        let job = json!({ "pages": names, "crates": crates, "results": results });
-        starter(&program, &project.code().join("tools/pages"), &job.to_string())
+        let job = json!({
+            "pages": names, "crates": crates, "edition": edition, "own": has_own_crate, "results": results,
+        });
+        for_mdbook(whole, crates)
+            + &starter(&program, &project.code().join("tools/pages"), &job.to_string())
     };
-    Ok(pages.iter().enumerate().map(stand_in).collect())
+    Ok(pages.iter().zip(&whole).enumerate().map(stand_in).collect())
+}
+
+/// Returns whether a page includes a file of the owner's crate, or has a snippet that names it.
+fn uses_own_crate(page: &Document) -> bool {
+    let mut files = page.includes().into_iter().flat_map(|it| &it.read);
+    files.any(|file| Path::new(file).starts_with(owner::FOLDER))
+        || snippets_of(page).iter().any(|snippet| snippet.code.contains(owner::CRATE))
+}
+
+/// Returns the snippets that mdBook must test itself, each at its line, because only mdBook knows its option `-L`.
+fn for_mdbook(page: &Document, crates: &[String]) -> String {
+    let (mut snippets, mut text) = (snippets_of(page), String::new());
+    snippets.retain(|snippet| snippet.needs_search_path(crates));
+    for snippet in &snippets {
+        text += &"\n".repeat(snippet.line.saturating_sub(text.lines().count() + 1));
+        text += &snippet.block();
+    }
+    text + &String::from_iter(snippets.iter().filter_map(Snippet::block_of_tests))
 }
 
 /// Returns a test that starts `program` as mdBook has started it, but with a job. `package` leads it to the notebook.
@@ -80,52 +120,68 @@ fn starter(program: &Path, package: &Path, job: &str) -> String {
 pub(crate) fn run_job(project: &Project) -> Option<Result<()>> {
     let job: Value = serde_json::from_str(&env::var(JOB).ok()?).ok()?;
     let list = |key: &str| serde_json::from_value::<Vec<String>>(job[key].clone()).ok();
-    let results = env::current_dir().ok()?.join(job["results"].as_str()?);
+    let job = Job {
+        pages: list("pages")?,
+        crates: list("crates")?,
+        edition: job["edition"].as_str().map(str::to_owned),
+        has_own_crate: job["own"] == true,
+        results: env::current_dir().ok()?.join(job["results"].as_str()?),
+    };
     // Cargo looks for its configuration from the current folder upwards, and mdBook has chosen a temporary one.
     env::set_current_dir(project.root()).ok()?;
-    Some(report(project, &list("pages")?, &list("crates")?, &results))
+    Some(job.report(project))
 }
 
-/// Prints the problems of the first of the `pages`, and fails if it has any.
-fn report(project: &Project, pages: &[String], crates: &[String], file: &Path) -> Result<()> {
-    let page = pages.first().context("a job needs a page")?;
-    let earlier =
-        fs::read(file).ok().and_then(|text| serde_json::from_slice::<Results>(&text).ok());
-    let results = match earlier {
-        None => tested(project, slice::from_ref(page), crates)?,
-        Some(results) if results.contains_key(page) => results,
-        Some(_) => tested(project, pages, crates)?,
-    };
-    // Without the file, each job runs its own page.
-    let _ = fs::write(file, json!(results).to_string());
-    match results[page].as_slice() {
-        [] => Ok(()),
-        messages => Err(anyhow!("{page} fails its test:\n{}", messages.join("\n"))),
+impl Job {
+    /// Prints the problems of its page, and fails if that has any.
+    fn report(&self, project: &Project) -> Result<()> {
+        let page = self.pages.first().context("a job needs a page")?;
+        let earlier = fs::read(&self.results).unwrap_or_default();
+        let mut results: Results = serde_json::from_slice(&earlier).unwrap_or_default();
+        if !results.contains_key(page) {
+            let names = if results.is_empty() { slice::from_ref(page) } else { &self.pages };
+            results.extend(self.tested(project, names)?);
+        }
+        let mut messages = results[page].clone();
+        if self.has_own_crate && !results.contains_key(owner::FOLDER) {
+            let failures =
+                Vec::from_iter(own_crate::test(project)?.problems.iter().map(Problem::to_string));
+            messages.extend(failures.clone());
+            results.insert(owner::FOLDER.into(), failures);
+        }
+        // Without the file, each job runs its own page.
+        let _ = fs::write(&self.results, json!(results).to_string());
+        match messages.as_slice() {
+            [] => Ok(()),
+            messages => Err(anyhow!("{page} fails its test:\n{}", messages.join("\n"))),
+        }
+    }
+
+    /// Runs the snippets of the pages with these names.
+    fn tested(&self, project: &Project, names: &[String]) -> Result<Results> {
+        let read = |name: &String| Page::read(project, &project.root().join(name));
+        let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
+        let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
+        let ours =
+            whole.iter().flat_map(snippets_of).filter(|it| !it.needs_search_path(&self.crates));
+        let ours = Vec::from_iter(ours.map(|it| it.in_edition(self.edition.as_deref())));
+        let mut failures = snippets::run(project, &ours, &self.crates)?.problems;
+        failures.extend(editable::test(project, &whole, &self.crates, &|_, _| true)?.problems);
+        let messages = |(page, whole): (&Page, &Document)| {
+            let mut mistakes = mistakes(page, whole);
+            mistakes.extend(runs::check(project, slice::from_ref(page)).1);
+            let failures = failures.iter().filter(|failure| failure.file == page.name);
+            mistakes.iter().chain(failures).map(Problem::to_string).collect()
+        };
+        Ok(names.iter().cloned().zip(pages.iter().zip(&whole).map(messages)).collect())
     }
 }
 
-/// Runs the snippets of the pages with these names.
-fn tested(project: &Project, names: &[String], crates: &[String]) -> Result<Results> {
-    let read = |name: &String| Page::read(project, &project.root().join(name));
-    let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let mut failures = snippets::test(project, &pages, crates)?.problems;
-    let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
-    failures.extend(editable::test(project, &whole, crates, &|_, _| true)?.problems);
-    let result = |(name, page): (&String, &Page)| {
-        let mut mistakes = mistakes(&page.with_includes(project));
-        mistakes.extend(runs::check(project, slice::from_ref(page)).1);
-        let failures = failures.iter().filter(|failure| failure.file == page.name);
-        (name.clone(), mistakes.iter().chain(failures).map(Problem::to_string).collect())
-    };
-    Ok(names.iter().zip(&pages).map(result).collect())
-}
-
 /// Returns the mistakes of a page that fail its test without any compiling.
-fn mistakes(page: &Document) -> Vec<Problem> {
-    let includes = if is_of_the_course(page.name()) { broken_includes(page) } else { &[] };
-    [includes, &diagrams::check(page).1].concat()
+fn mistakes(page: &Page, whole: &Document) -> Vec<Problem> {
+    [includes(page, whole).failures, diagrams::check(whole).1].concat()
 }
 
-fn broken_includes(page: &Document) -> &[Problem] {
-    page.includes().map_or(&[], |it| &it.problems)
+fn includes(page: &Page, whole: &Document) -> Verdict {
+    whole.includes().map(|includes| Verdict::of(page, includes)).unwrap_or_default()
 }

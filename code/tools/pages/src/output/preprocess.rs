@@ -46,7 +46,7 @@ pub fn run(project: &Project) -> Result<()> {
         );
     }
     let contents = match context["renderer"].as_str() {
-        Some("test") => test(project, &mut book)?,
+        Some("test") => test(project, &context["config"], &mut book)?,
         _ => prepare(project, &context["config"], &mut book)?,
     };
     match io::stdout().write_all(with_contents(book, &contents)?.as_bytes()) {
@@ -97,7 +97,7 @@ fn each_chapter(
 }
 
 /// Returns the tests that stand in for the pages, as JSON.
-fn test(project: &Project, book: &mut Value) -> Result<Vec<String>> {
+fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
     let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
@@ -109,7 +109,8 @@ fn test(project: &Project, book: &mut Value) -> Result<Vec<String>> {
         pages.iter().flat_map(|page| runs::mistyped(project, &page.document())),
     ));
     let crates = Externs::build(project)?.arguments();
-    let mut stand_ins = chapters::stand_ins(project, &pages, &crates)?;
+    let mut stand_ins =
+        chapters::stand_ins(project, &pages, &crates, config["rust"]["edition"].as_str())?;
     stand_ins.resize(pages.len(), String::new());
     Ok(stand_ins.iter().map(|text| json!(text).to_string()).collect())
 }

@@ -66,7 +66,12 @@ impl<'t, 'a> Graph<'t, 'a> {
         }
         for token in self.tree.tokens_of(id) {
             let found = Search::new(self.tree, item.home).first(item.home, token.text);
-            let types = found.into_iter().filter(|id| self.tree.items[*id].kind == Kind::Type);
+            let tree = self.tree;
+            // Otherwise a type would reach into each crate that uses the library.
+            let is_near =
+                |it: Id| tree.is_of_the_library(id) || tree.crate_of(it) == tree.crate_of(id);
+            let types =
+                found.into_iter().filter(|&it| tree.items[it].kind == Kind::Type && is_near(it));
             types.for_each(|item| self.calls.entry(item).or_default().push(id));
         }
     }

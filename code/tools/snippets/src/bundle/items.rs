@@ -4,10 +4,13 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::slice;
 
 use anyhow::{Context, Result};
+use front::owner;
+use front::project::clean;
 
+use super::Sources;
+use super::gates::is_gate;
 use super::tokens::{Kind as Sort, Token, tokens};
 
 /// The index of an item.
@@ -74,7 +77,11 @@ pub struct Tree<'a> {
     pub(super) targets: Vec<OnceCell<Vec<Id>>>,
     texts: &'a BTreeMap<PathBuf, String>,
     /// The path of each file.
-    paths: Vec<&'a Path>,
+    pub(super) paths: Vec<&'a Path>,
+    /// The features that are off.
+    pub(super) lacks: &'static [&'static str],
+    /// The number of the items of `distsys`, which come before those of further crates.
+    pub(super) of_library: usize,
 }
 
 /// The location from which items are read.
@@ -86,10 +93,23 @@ struct Place<'p> {
 }
 
 impl<'a> Tree<'a> {
-    /// Reads the facade, `lib.rs` in `folder`, and the crates below it.
-    pub(super) fn read(folder: &Path, texts: &'a BTreeMap<PathBuf, String>) -> Result<Self> {
+    /// Reads the facade, the crates below it, and the further ones.
+    pub(super) fn read(sources: &'a Sources, lacks: &'static [&'static str]) -> Result<Self> {
+        let Sources { folder, texts, further } = sources;
         let (items, files, names, made, crates, found, targets, paths) = Default::default();
-        let mut tree = Tree { items, files, names, made, crates, found, targets, texts, paths };
+        let mut tree = Tree {
+            items,
+            files,
+            names,
+            made,
+            crates,
+            found,
+            targets,
+            texts,
+            paths,
+            lacks,
+            of_library: 0,
+        };
         let root = Item {
             kind: Kind::Module,
             name: "distsys",
@@ -103,7 +123,8 @@ impl<'a> Tree<'a> {
         };
         tree.items.push(root.clone());
         tree.read_file(&folder.join("lib.rs"), ROOT, folder)?;
-        for path in texts.keys().filter(|path| path.ends_with("lib.rs")) {
+        for path in texts.keys().filter(|path| path.ends_with("lib.rs") && path.starts_with(folder))
+        {
             let Some(home) = path.parent().filter(|home| *home != folder) else { continue };
             let name = home.file_name().and_then(|name| name.to_str()).unwrap_or_default();
             // Skips the crates that the facade names only with features that a bundle lacks.
@@ -114,6 +135,12 @@ impl<'a> Tree<'a> {
                 tree.crates.push(id);
                 tree.read_file(path, id, home)?;
             }
+        }
+        tree.of_library = tree.items.len();
+        for (name, path) in further {
+            let id = tree.add(Item { name, ..root.clone() });
+            tree.crates.push(id);
+            tree.read_file(path, id, &path.with_file_name(""))?;
         }
         tree.targets.resize_with(tree.items.len(), OnceCell::new);
         tree.note_what_macros_make();
@@ -137,7 +164,7 @@ impl<'a> Tree<'a> {
     fn read_items(&mut self, place: &Place<'_>, range: Range<usize>) -> Result<()> {
         let mut at = range.start;
         while at < range.end {
-            let head = Head::read(&self.files[place.file], at);
+            let head = Head::read(&self.files[place.file], at, self.lacks);
             at = head.end;
             match self.files[place.file].get(head.keyword) {
                 _ if head.is_gated => {}
@@ -167,8 +194,14 @@ impl<'a> Tree<'a> {
         let brace = head.brace.filter(|_| has_parts);
         let item = Item { kind, name, brace, ..head.item(place) };
         let is_exported = tokens[head.start..head.keyword].iter().any(|it| it.is("macro_export"));
-        if is_exported && self.crate_of(place.home) == ROOT {
-            self.export(item);
+        let path = tokens[head.start..head.keyword]
+            .windows(3)
+            .find(|it| it[0].is("path") && it[1].is("="));
+        let path = path
+            .map(|it| clean(&self.paths[place.file].with_file_name(it[2].text.trim_matches('"'))));
+        let root = self.crate_of(place.home);
+        if is_exported && (root == ROOT || self.items[root].name == owner::CRATE) {
+            self.export(item, root);
             return Ok(());
         }
         let id = self.add(item);
@@ -180,6 +213,9 @@ impl<'a> Tree<'a> {
                 self.read_items(&Place { home: id, file: place.file, folder }, inside)
             }
             None if is_module => {
+                if let Some(path) = path {
+                    return self.read_file(&path, id, &path.with_file_name(""));
+                }
                 let alone = place.folder.join(format!("{name}.rs"));
                 let is_alone = self.texts.contains_key(&alone);
                 let path = if is_alone { alone } else { folder.join("mod.rs") };
@@ -189,10 +225,10 @@ impl<'a> Tree<'a> {
         }
     }
 
-    /// Moves a macro to the top of the facade, without its attributes: `macro_export` would put it beside the snippet.
-    fn export(&mut self, item: Item<'a>) {
-        self.add(Item { home: ROOT, is_public: true, start: item.tokens.start, ..item });
-        self.items[ROOT].parts.rotate_right(1);
+    /// Moves a macro to the top of its crate, without its attributes: `macro_export` would put it beside the snippet.
+    fn export(&mut self, item: Item<'a>, root: Id) {
+        self.add(Item { home: root, is_public: true, start: item.tokens.start, ..item });
+        self.items[root].parts.rotate_right(1);
     }
 
     fn read_use(&mut self, place: &Place<'_>, head: &Head) {
@@ -316,11 +352,11 @@ struct Head {
 }
 
 impl Head {
-    fn read(tokens: &[Token<'_>], start: usize) -> Self {
+    fn read(tokens: &[Token<'_>], start: usize, lacks: &[&str]) -> Self {
         let is = |index: usize, text: &str| tokens.get(index).is_some_and(|it| it.is(text));
         let (mut at, mut is_gated) = (start, false);
         while let Some(attribute) = attribute(tokens, at) {
-            is_gated |= is_gate(&tokens[attribute.clone()]);
+            is_gated |= is_gate(&tokens[attribute.clone()], lacks);
             at = attribute.end;
         }
         let is_public = is(at, "pub");
@@ -369,42 +405,6 @@ pub(super) fn attribute(tokens: &[Token<'_>], at: usize) -> Option<Range<usize>>
     let open = if tokens.get(at + 1)?.is("!") { at + 2 } else { at + 1 };
     let bracket = tokens.get(open)?;
     bracket.is("[").then_some(at..bracket.close + 1)
-}
-
-/// Features that bundles lack, most because of their crates. All other features are topics, and a snippet gets the part of them that
-/// it reaches.
-const WITHOUT: [&str; 7] =
-    ["\"with_options\"", "\"auth\"", "\"check\"", "\"formats\"", "\"lines\"", "\"par\"", "\"txn\""];
-
-/// Returns whether a bundle leaves out the item with this attribute.
-pub(super) fn is_gate(attribute: &[Token<'_>]) -> bool {
-    attribute.get(2).is_some_and(|token| token.is("cfg")) && !holds(&mut attribute[2..].iter())
-}
-
-/// Reads a condition of `cfg`, and returns whether it holds in a bundle.
-fn holds(tokens: &mut slice::Iter<'_, Token<'_>>) -> bool {
-    let next_is = |tokens: &slice::Iter<'_, Token<'_>>, text| {
-        tokens.as_slice().first().is_some_and(|it| it.is(text))
-    };
-    let name = tokens.next().map_or("", |token| token.text);
-    if next_is(tokens, "=") {
-        return tokens.nth(1).is_some_and(|value| !WITHOUT.contains(&value.text));
-    }
-    if !next_is(tokens, "(") {
-        return !["test", "doc"].contains(&name);
-    }
-    let mut parts = Vec::new();
-    // Each part follows the opening bracket or a comma.
-    while tokens.next().is_some_and(|token| !token.is(")")) {
-        if !next_is(tokens, ")") {
-            parts.push(holds(tokens));
-        }
-    }
-    match name {
-        "not" => parts != [true],
-        "any" => parts.contains(&true),
-        _ => !parts.contains(&false),
-    }
 }
 
 /// Returns the end of the item, list element, arm or statement that begins at `at`.

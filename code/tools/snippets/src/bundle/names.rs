@@ -2,6 +2,8 @@
 
 use std::mem;
 
+use front::owner;
+
 use super::items::{Id, Kind, ROOT, Tree};
 
 /// A name lookup that records the `use` lines that it follows.
@@ -197,11 +199,19 @@ impl<'a> Tree<'a> {
         }
     }
 
-    /// Returns whether an item is in a module that an owner has added to the facade. The guesses that keep a bundle
-    /// small are tested only on the course's code.
+    /// Returns whether an item belongs to `distsys`, rather than to a crate that uses it.
+    pub(super) fn is_of_the_library(&self, id: Id) -> bool {
+        id < self.of_library
+    }
+
+    /// Returns whether an item is in the owner's crate, or in a module that they have added to the facade. The guesses that
+    /// keep a bundle small are tested only on the course's code.
     pub(super) fn is_an_owners(&self, id: Id) -> bool {
         let is_old = |module| self.is_inside(id, module);
-        self.crate_of(id) == ROOT && !self.named(ROOT, "old_names").any(is_old)
+        match self.crate_of(id) {
+            ROOT => !self.named(ROOT, "old_names").any(is_old),
+            other => self.items[other].name == owner::CRATE,
+        }
     }
 
     /// Returns the module that an item is in, or the item itself if it is one.

@@ -3,7 +3,8 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
-use super::items::{Id, Kind, ROOT, Tree, attribute, end_of_part, is_gate, read_leaves};
+use super::gates::is_gate;
+use super::items::{Id, Kind, ROOT, Tree, attribute, end_of_part, read_leaves};
 use super::names::Search;
 use super::tokens::{Kind as Sort, Token};
 
@@ -58,7 +59,7 @@ impl<'t, 'a> Reader<'t, 'a> {
         while at < range.end {
             let token = &tokens[at];
             if let Some(attribute) = attribute(tokens, at) {
-                let is_gate = is_gate(&tokens[attribute.clone()]);
+                let is_gate = is_gate(&tokens[attribute.clone()], self.tree.lacks);
                 at = if is_gate { end_of_part(tokens, attribute.end) } else { attribute.end };
                 continue;
             }

@@ -28,6 +28,8 @@ pub(super) struct Reach<'g, 't, 'a> {
     called: HashSet<&'a str>,
     /// Whether the code that is kept uses serde.
     pub(super) has_serde: bool,
+    /// Whether unknown code may call any function of a trait, as the simulator calls the handlers of a node.
+    pub(super) is_generous: bool,
 }
 
 impl<'g, 't, 'a> Reach<'g, 't, 'a> {
@@ -35,7 +37,17 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
     pub(super) fn new(graph: &'g Graph<'t, 'a>) -> Self {
         let (open, functions, of_type, readers, called, has_serde) = Default::default();
         let kept = vec![false; graph.tree.items.len()];
-        Reach { graph, kept, open, functions, of_type, readers, called, has_serde }
+        Reach {
+            graph,
+            kept,
+            open,
+            functions,
+            of_type,
+            readers,
+            called,
+            has_serde,
+            is_generous: false,
+        }
     }
 
     /// Adds all items that are reached from a piece of code.
@@ -131,7 +143,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
 
     /// Keeps an item that extends a type: at once, or when something is parsed.
     fn keep_addition(&mut self, id: Id) {
-        if self.graph.readers.contains(&id) && !self.called.contains(PARSE) {
+        if self.graph.readers.contains(&id) && !self.called.contains(PARSE) && !self.is_generous {
             self.readers.push(id);
         } else {
             self.keep(id);
@@ -157,7 +169,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
             Some((Interface::Own, Some(owner))) => {
                 self.functions.contains(item.name) || self.of_type.contains(&(owner, item.name))
             }
-            _ => item.kind != Kind::Value || self.called.contains(item.name),
+            _ => self.is_generous || item.kind != Kind::Value || self.called.contains(item.name),
         };
         if is_wanted {
             self.keep(id);

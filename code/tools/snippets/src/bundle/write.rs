@@ -4,7 +4,11 @@
 use std::cell::OnceCell;
 use std::fmt::Write as _;
 
-use super::items::{Id, Item, Kind, ROOT, Tree, attribute, end_of_part, is_gate};
+use front::owner;
+
+use super::OWN_IMPORT;
+use super::gates::is_gate;
+use super::items::{Id, Item, Kind, ROOT, Tree, attribute, end_of_part};
 use super::names::Search;
 use super::tokens::Token;
 
@@ -47,7 +51,9 @@ impl<'t, 'a> Texts<'t, 'a> {
         let kept = self.with_exports(kept);
         let mut writer = Writer { texts: self, kept, has_serde, code: String::new() };
         writer.write_parts(ROOT);
-        format!("#[allow(warnings)]\nmod distsys {{{}\n}}\n", writer.code)
+        let has_own = self.tree.crate_named(owner::CRATE).is_some_and(|id| writer.kept[id]);
+        let import = if has_own { OWN_IMPORT } else { "" };
+        format!("#[allow(warnings)]\nmod distsys {{{}\n}}\n{import}", writer.code)
     }
 
     /// Adds each `pub use` of a kept item, so that an edit finds the item under all its public paths.
@@ -130,6 +136,10 @@ fn text_of(tree: &Tree<'_>, item: &Item<'_>, has_serde: bool) -> String {
 fn absolute(tree: &Tree<'_>, module: Id, word: &str) -> Option<String> {
     let root = match word {
         "crate" => tree.crate_of(module),
+        // To the owner's crate, a word such as `search` is not a crate.
+        _ if !tree.is_of_the_library(module) => {
+            tree.crate_named(word).filter(|root| *root == ROOT)?
+        }
         _ => tree.crate_named(word).filter(|root| *root != ROOT)?,
     };
     Some(match root {
@@ -149,7 +159,7 @@ fn source_of(tree: &Tree<'_>, item: &Item<'_>, has_serde: bool) -> String {
         let token = &tokens[at];
         if let Some(attribute) = attribute(tokens, at) {
             at = attribute.end;
-            if is_gate(&tokens[attribute.clone()]) {
+            if is_gate(&tokens[attribute.clone()], tree.lacks) {
                 at = end_of_part(tokens, at);
             }
             write_attribute(&tokens[attribute], has_serde, &mut text);

@@ -1,10 +1,14 @@
 //! The blocks of code on a page that rustdoc takes for Rust.
 
+use front::course::is_of_the_course;
 use notes::document::Document;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
+use crate::bundle::tokens::tokens_of_piece;
+use crate::program::{count_tests, unhidden, without_statements};
+
 /// A piece of Rust on a page, with the includes in their places.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Snippet {
     /// The name of its page.
     pub page: String,
@@ -16,6 +20,49 @@ pub struct Snippet {
     pub code: String,
     /// The file and the line from which each line of the code comes.
     pub(super) origins: Vec<(String, usize)>,
+}
+
+impl Snippet {
+    /// Gives an owner's snippet the `[rust] edition` of book.toml, unless it names its own. Without that key, the edition is
+    /// 2015, as in a stock book. The course's snippets keep the one that they were written for.
+    pub fn in_edition(mut self, of_book: Option<&str>) -> Self {
+        if !is_of_the_course(&self.page) && !self.info.contains("edition") {
+            self.info = format!("{},edition{}", self.info, of_book.unwrap_or("2015"));
+        }
+        self
+    }
+
+    /// Returns whether it has an `extern crate` that only a search path can provide. `crates` are the compiler's arguments.
+    pub fn needs_search_path(&self, crates: &[String]) -> bool {
+        let is_known = |name: &str| {
+            ["alloc", "core", "proc_macro", "self", "std", "test"].contains(&name)
+                || crates.iter().any(|it| it.starts_with(&format!("--extern={name}=")))
+        };
+        let tokens = tokens_of_piece(&self.code);
+        tokens.windows(3).any(|it| it[0].is("extern") && it[1].is("crate") && !is_known(it[2].text))
+    }
+
+    /// Returns it as Markdown.
+    pub fn block(&self) -> String {
+        let Self { info, code, .. } = self;
+        let longest = code.split(|c| c != '~').map(str::len).max().unwrap_or(0);
+        let fence = "~".repeat(longest + 3);
+        format!("{fence} {info}\n{code}{fence}\n")
+    }
+
+    /// Returns a block with which rustdoc runs its `#[test]` functions, if it has any.
+    pub fn block_of_tests(&self) -> Option<String> {
+        let code = without_statements(&unhidden(&self.code));
+        let is_wanted = count_tests(&code) > 0 && self.is_meant_to_pass();
+        is_wanted.then(|| {
+            Self { info: format!("{},test_harness", self.info), code, ..self.clone() }.block()
+        })
+    }
+
+    /// Returns whether its tests should pass, and rustdoc would not run them by itself.
+    pub(super) fn is_meant_to_pass(&self) -> bool {
+        !["compile_fail", "no_run", "test_harness"].iter().any(|it| self.info.contains(it))
+    }
 }
 
 /// Returns the blocks of a page that may have to be compiled.

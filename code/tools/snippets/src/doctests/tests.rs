@@ -210,9 +210,37 @@ fn a_test_that_cannot_run_does_not_pass_in_silence() {
     let page =
         "```rust\nfn main() { #[test] fn inner() {} }\n```\n```rust\n{{#include x.rs:1}}\n```\n";
     let part = "fn f() {}\n#[test] fn it() { crate::elsewhere() }\n";
-    let outcome = tested(&Fixture::new(&[("src/p.md", page), ("src/x.rs", part)]));
-    assert_eq!((outcome.problems[0].line, outcome.skipped[0].line), (Some(1), Some(4)));
-    assert!(outcome.skipped[0].what.contains("`elsewhere`"), "{outcome:?}");
+    let beside = |file| tested(&Fixture::new(&[("src/p.md", page), ("src/x.rs", part), file]));
+    let alone = beside(("src/other.rs", "")).problems;
+    assert_eq!((alone[0].line, alone[1].line), (Some(1), Some(4)));
+    assert!(alone[1].what.contains("--> src/x.rs:2:"), "{alone:?}");
+    for rest_of_crate in [("src/Cargo.toml", ""), ("src/main.rs", "mod x;")] {
+        let outcome = beside(rest_of_crate);
+        assert_eq!((outcome.problems.len(), outcome.skipped[0].line), (1, Some(4)));
+        assert!(outcome.skipped[0].what.contains("`elsewhere`"), "{outcome:?}");
+    }
+}
+
+#[test]
+fn tests_see_the_items_that_macros_make() {
+    let page = "```rust\nthread_local!(static TERM: u32 = 1);\nmacro_rules! say { () => { println!() } }\nsay!();\n\
+        #[test] fn it() { TERM.with(|_| ()); }\n```\n\
+        ```rust\nmacro_rules! make { ($name:ident) => { fn $name() {} } }\nmake!(f);\nprintln!();\n#[test] fn it() { f() }\n```\n";
+    let outcome = tested(&Fixture::new(&[("src/p.md", page)]));
+    assert_eq!((outcome.passed, outcome.problems), (4, Vec::new()));
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn a_snippet_that_hangs_is_stopped_and_the_others_are_judged() {
+    let page =
+        "```rust\nloop { std::thread::park(); }\n```\n```rust\npanic!();\n```\n```rust\n```\n";
+    let Outcome { passed, problems, .. } = tested(&Fixture::new(&[("src/p.md", page)]));
+    assert_eq!((passed, problems[0].line), (1, Some(4)));
+    assert!(
+        problems[1].to_string().starts_with("src/p.md:1: this snippet was stopped"),
+        "{problems:?}"
+    );
 }
 
 #[test]

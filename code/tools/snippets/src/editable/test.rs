@@ -81,7 +81,7 @@ impl Tester<'_> {
         let compiled = self.compile(Path::new(main), "--emit=link");
         compiled.map_err(|said| format!("{main} does not compile:\n{said}"))?;
         let mut program = Command::new(self.folder.join("program.exe"));
-        program.current_dir(self.folder).env_remove("RUST_BACKTRACE");
+        program.current_dir(self.folder);
         let ended = output_in_time(&mut program, self.folder)
             .map_err(|error| format!("{main}: {error:#}"))?;
         if ended.has_passed { Ok(()) } else { Err(format!("{main} fails:\n{}", ended.said)) }

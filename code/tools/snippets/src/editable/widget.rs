@@ -12,7 +12,7 @@ use crate::run_buttons::{Breadth, Button, Buttons};
 pub struct Widget {
     /// One line of HTML.
     pub html: String,
-    /// The names and texts of the files in `src/bundles`.
+    /// The names and texts of the files in `src/bundles`: the program, and then its bundle.
     pub files: Vec<(String, String)>,
 }
 

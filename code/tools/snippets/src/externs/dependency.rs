@@ -1,8 +1,9 @@
-//! The dependencies of `distsys` that a snippet may name.
+//! The dependencies of `distsys` and of the owner's crate that a snippet may name.
 
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
+use front::owner;
 use front::project::Project;
 use serde_json::Value;
 
@@ -18,20 +19,21 @@ pub(crate) struct Dependency {
 }
 
 impl Dependency {
-    /// Returns them all, apart from the crates in `code/src`, which `distsys` exports.
+    /// Returns them all, apart from the crates in `code/src`, which `distsys` exports. The course's come last, because
+    /// its snippets need its versions.
     pub(crate) fn all(project: &Project) -> Result<Vec<Self>> {
         let output = project.cargo("metadata").args(["--no-deps", "--format-version=1"]).output();
         let output = output.context("cannot start cargo")?;
         ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr).trim());
         let metadata: Value = serde_json::from_slice(&output.stdout)?;
         let packages = metadata["packages"].as_array().into_iter().flatten();
-        let lists = packages
-            .filter(|it| it["name"] == "distsys")
-            .filter_map(|it| it["dependencies"].as_array());
+        let list =
+            |name| packages.clone().find(|it| it["name"] == name)?["dependencies"].as_array();
+        let lists = [owner::CRATE, "distsys"].into_iter().filter_map(list);
         let is_exported =
             |path: &str| Path::new(path).parent().is_some_and(|it| it.ends_with("code/src"));
         let others = lists.flatten().filter(|it| !it["path"].as_str().is_some_and(is_exported));
-        Ok(others.filter_map(Self::read).collect())
+        Ok(others.filter_map(Self::read).filter(|it| it.name != "distsys").collect())
     }
 
     fn read(entry: &Value) -> Option<Self> {
@@ -45,14 +47,21 @@ impl Dependency {
         })
     }
 
+    /// Returns the name by which code knows its library, which need not be that of the package: `md-5` has `md5`.
+    pub(super) fn name_of(&self, artifact: &Value) -> String {
+        let is_renamed = self.name != self.package.replace('-', "_");
+        artifact["target"]["name"].as_str().filter(|_| !is_renamed).unwrap_or(&self.name).to_owned()
+    }
+
     /// Finds its library among cargo's artifacts, which may have other versions of it.
     pub(super) fn find<'a>(&self, artifacts: &'a [Value]) -> Option<&'a Value> {
-        let name = self.package.replace('-', "_");
+        let start = format!("{}@", self.package);
+        let is_its =
+            |artifact| super::package_of(artifact).is_some_and(|it| it.starts_with(&start));
         let wanted = self.requirement.trim_start_matches(['^', '~', '=']).split('.');
         let wanted = Vec::from_iter(wanted.filter_map(|number| number.parse::<u64>().ok()));
-        let libraries = artifacts
-            .iter()
-            .filter(|it| it["target"]["name"] == name && !super::library_files(it).is_empty());
+        let libraries =
+            artifacts.iter().filter(|it| is_its(it) && !super::library_files(it).is_empty());
         libraries.max_by_key(|artifact| {
             let version = super::version(artifact);
             (version.iter().zip(&wanted).take_while(|(a, b)| a == b).count(), version)

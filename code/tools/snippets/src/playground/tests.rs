@@ -21,6 +21,9 @@ const VOTES: &str = r#"pub struct Vote(pub u8);
     #[macro_export]
     macro_rules! vote { ($($n:expr),*) => { [$($crate::votes::Vote($n)),*] }; }"#;
 
+const OWN: &str = "use distsys::votes::Vote;\npub fn four() -> Vote { Vote(distsys::squares()[&crate::KEY]) }\n\
+    #[macro_export] macro_rules! key { () => { $crate::KEY } }";
+
 /// Returns a notebook whose library depends on a crate of the owner's.
 fn notebook() -> Fixture {
     let package = |name: &str, more: &str| {
@@ -29,15 +32,25 @@ fn notebook() -> Fixture {
     Fixture::new(&[
         (
             "code/Cargo.toml",
-            &package("distsys", "my-dice.path = 'dice'\n[workspace]\nmembers = ['playground']"),
+            &package(
+                "distsys",
+                "my-dice.path = 'dice'\n[workspace]\nmembers = ['library', 'my_code']",
+            ),
         ),
         ("code/src/lib.rs", LIBRARY),
         ("code/src/votes.rs", VOTES),
-        ("code/examples/library_for_snippets.rs", "fn main() {}"),
+        ("code/library/Cargo.toml", &package("library", "distsys.path = '..'")),
+        ("code/library/examples/library_for_snippets.rs", "fn main() {}"),
         ("code/dice/Cargo.toml", &package("my-dice", "")),
         ("code/dice/src/lib.rs", "pub fn roll() {}"),
-        ("code/playground/Cargo.toml", &package("playground", "[lib]\nname = 'rand'")),
-        ("code/playground/src/lib.rs", ""),
+        (
+            "code/my_code/Cargo.toml",
+            &package("my_code", "distsys.path = '..'\nmd-5.path = '../md5'"),
+        ),
+        ("code/my_code/src/lib.rs", "pub mod a;\npub const KEY: u8 = 2;"),
+        ("code/my_code/src/a.rs", OWN),
+        ("code/md5/Cargo.toml", &package("md-5", "[lib]\nname = 'md5'")),
+        ("code/md5/src/lib.rs", ""),
     ])
 }
 
@@ -55,6 +68,8 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
         ("distsys::votes::Vote(distsys::votes!());", true),
         ("distsys::manifest();", false),
         ("my_dice::roll();", false),
+        ("use my_code::a::four; assert_eq!(four().0, 2 * my_code::key!());", true),
+        ("extern crate my_code; mod m { pub const K: u8 = my_code::KEY; } fn main() {}", true),
     ];
     let fixture = notebook();
     let page = String::from_iter(snippets.map(|(code, _)| format!("```rust\n{code}\n```\n")));
@@ -62,6 +77,7 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
     fs::write(project.src().join("mine.md"), &page).unwrap();
     fs::write(project.src().join("SUMMARY.md"), "[Mine](mine.md)").unwrap();
     let crates = Externs::build(project).unwrap().arguments();
+    assert!(crates.iter().any(|it| it.starts_with("--extern=md5=")), "{crates:?}");
     assert_eq!(crate::test(project, &fixture.pages(), &crates).unwrap().problems, []);
 
     let blocks = Vec::from_iter(
@@ -69,7 +85,7 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
     );
     let (passed, problems) = judge(project, &blocks).unwrap();
     let lines = Vec::from_iter(problems.iter().filter_map(|it| it.line));
-    assert_eq!((passed, lines), (9, vec![28, 31]), "{problems:?}");
+    assert_eq!((passed, lines), (11, vec![28, 31]), "{problems:?}");
     assert!(problems[1].what.ends_with("lacks the crate `my_dice`"));
     for (code, runs) in snippets {
         let button = Buttons::new(project).of("src/mine.md", code, Breadth::Modules).unwrap();

@@ -1,0 +1,3 @@
+//! The code of my own pages.
+
+pub mod versions;

@@ -1,0 +1,92 @@
+//! Runs the tests of the owner's crate with Cargo, for `mdbook test` and for `cargo book test`.
+
+use std::{fs, process};
+
+use anyhow::{Context as _, Error, Result};
+use front::project::Project;
+use front::{examples, owner};
+use notes::problem::Problem;
+
+use crate::Outcome;
+use crate::deadline::{Ended, tests_in_time};
+
+/// Cargo cannot select the examples in the documentation together with other tests.
+const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];
+
+/// Runs all tests of the crate, including those of its examples and its documentation.
+pub fn test(project: &Project) -> Result<Outcome> {
+    for (name, _) in examples::all(project) {
+        examples::check_unique(project, &name).map_err(Error::msg)?;
+    }
+    let folder = project.target().join("own-crate").join(process::id().to_string());
+    fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
+    let mut outcome = Outcome::default();
+    for targets in TARGETS {
+        let mut cargo = project.cargo("test");
+        cargo.args(["-p", owner::CRATE, "--no-fail-fast", "--color=never"]).args(targets);
+        let Ended { has_passed, said, .. } = tests_in_time(&mut cargo, &folder)?;
+        count(&said, &mut outcome);
+        if !has_passed {
+            let what = format!("`cargo test` fails:\n    {}", complaints(&said).join("\n    "));
+            outcome.problems.push(Problem::new(owner::FOLDER, what));
+            break;
+        }
+    }
+    // A leftover folder does no harm.
+    let _ = fs::remove_dir_all(&folder);
+    Ok(outcome)
+}
+
+/// Counts the tests that have passed, and notes those that were ignored.
+fn count(said: &str, outcome: &mut Outcome) {
+    let results = said.lines().filter_map(|it| it.strip_prefix("test ")?.split_once(" ... "));
+    for (test, result) in results {
+        outcome.passed += usize::from(result == "ok");
+        if result.starts_with("ignored") {
+            outcome.skipped.push(Problem::new(test, format!("it is {result}")));
+        }
+    }
+}
+
+/// Returns Cargo's output without its progress and without the tests that have passed.
+fn complaints(said: &str) -> Vec<&str> {
+    const PROGRESS: [&str; 6] =
+        ["Compiling ", "Finished ", "Running ", "running ", "Blocking ", "test result: ok"];
+    let is_progress = |line: &str| PROGRESS.iter().any(|it| line.trim_start().starts_with(it));
+    said.lines()
+        .filter(|it| !it.is_empty() && !is_progress(it) && !it.ends_with("... ok"))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notes::fixture::Fixture;
+
+    #[test]
+    fn a_false_test_fails_with_its_place_wherever_cargo_finds_it() {
+        let files = [
+            ("code/Cargo.toml", "[workspace]\nmembers = ['my_code']\nresolver = '3'"),
+            ("code/my_code/Cargo.toml", "[package]\nname = 'my_code'\nedition = '2021'"),
+            ("code/my_code/src/lib.rs", "//! ```\n//! assert!(true);\n//! ```\nmod a;"),
+            (
+                "code/my_code/src/a.rs",
+                "#[test] fn it() { assert!(true) }\n#[test] #[ignore] fn later() {}",
+            ),
+            ("code/my_code/tests/b.rs", "#[test] fn it() { assert!(true) }"),
+            ("code/my_code/examples/c.rs", "fn main() {}\n#[test] fn it() { assert!(true) }"),
+        ];
+        let fixture = Fixture::new(&files);
+        let project = fixture.project();
+        let Outcome { passed, problems, skipped } = test(project).unwrap();
+        assert_eq!((passed, problems, skipped.len()), (4, Vec::new(), 1));
+        for ((file, text), wrong) in files[2..].iter().zip(["false", "missing", "false", "false"]) {
+            fs::write(project.root().join(file), text.replace("true", wrong)).unwrap();
+            let said = test(project).unwrap().problems[0].what.replace('\\', "/");
+            assert!(said.contains(&file["code/".len()..]), "{said}");
+            fs::write(project.root().join(file), text).unwrap();
+        }
+        fs::write(project.code().join("examples/c.rs"), "").unwrap();
+        assert!(test(project).unwrap_err().to_string().contains("rename"));
+    }
+}
