@@ -12,7 +12,7 @@ use front::programs::tool_arguments;
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
-use pages::index::originals;
+use pages::index::{originals, sources};
 use pages::steps::runs;
 use snippets::externs::Externs;
 use snippets::recorded;
@@ -56,10 +56,13 @@ fn modules(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Declares the library to be the original. This comes first, because the zoo leaves out the mutants of edited files.
+/// Declares the library to be the original, and maps its users. This comes first, because the zoo leaves out the mutants of edited files.
 fn stamp(project: &Project) -> Result<()> {
     if originals::bless(project)? {
         println!("{} rewritten", originals::FILE);
+    }
+    if sources::derive::bless(project, &Page::all(project)?)? {
+        println!("{} rewritten", sources::FILE);
     }
     Ok(())
 }

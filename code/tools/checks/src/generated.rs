@@ -7,6 +7,7 @@ use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
+use pages::index::sources::{self, SourceMap};
 use pages::steps::runs::recorded;
 
 use crate::{CheckResult, Summary, downloads, stamps, tables};
@@ -21,6 +22,12 @@ pub fn run(project: &Project) -> Result<()> {
         _ => Ok(CheckResult::Skipped("a stale module fails only `cargo book labs --check`".into())),
     });
     check_recordings_and_tables(project, &mut summary);
+    summary.add("map of the sources", || {
+        let stale = Problem::new(sources::FILE, "is out of date: run `cargo book bless --outputs`");
+        let is_stale =
+            SourceMap::read(project) != sources::derive::current(project, &Page::all(project)?)?;
+        anyhow::Ok(CheckResult::Checked(Vec::from_iter(is_stale.then_some(stale))))
+    });
     summary.add("times of the cards", || downloads::check_card_times(project));
     println!(
         "left out: golden files and the outputs of snippets, which `cargo book test --all` compares"

@@ -57,6 +57,10 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
                         Ok(Some(_))
                     )
             };
+            // Readers get only the text of such a link.
+            if vault.is_dropped(page.below_src(), &link.target) {
+                continue;
+            }
             match follow(project, &page.path, &link.target, &ids) {
                 Err(_) if is_redirected() || is_left_out(&link.target) => passed += 1,
                 Ok(()) => passed += 1,

@@ -1,34 +1,51 @@
 //! The stamps of the compiled modules that are committed.
 //!
-//! A stamp lists every file that went into a module and every file that the build wrote, each with its hash. Only a
+//! A stamp lists every file and package that a module uses and every file that the build wrote, each with its hash. Only a
 //! build writes one (`tools/maintenance/src/labs/inputs.rs` finds the files). Checking it needs no compiler.
+
+mod manifests;
 
 use std::collections::BTreeSet;
 use std::fs;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
+use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::code_hash;
+use pages::index::sources::{Key, derive};
 use pages::steps::edited_labs;
+
+use manifests::Packages;
+
+/// The start of an input that is not a file, as in `package serde@1.0.228`.
+pub const PACKAGE: &str = "package ";
+
+const ABSENT: &str = "absent";
 
 /// A module, or several that are compiled together.
 pub struct Module {
     /// Its file or folder, from the root of the notebook.
     pub path: &'static str,
     stamp: &'static str,
+    key: Key<'static>,
     /// The arguments of the `cargo book` command that compiles it.
     pub command: &'static str,
 }
 
 /// The engines of the labs.
-pub const LABS: Module =
-    Module { path: "src/lab/generated", stamp: edited_labs::STAMP, command: "labs" };
+pub const LABS: Module = Module {
+    path: "src/lab/generated",
+    stamp: edited_labs::STAMP,
+    key: Key::Module("labs"),
+    command: "labs",
+};
 
 /// The grader for Python.
 pub const PYTHON: Module = Module {
     path: "code/python/distsys/grader.wasm.gz",
     stamp: "code/python/bridge/sources.txt",
+    key: Key::Module("python"),
     command: "labs --python",
 };
 
@@ -39,9 +56,18 @@ pub const MODULES: [Module; 2] = [LABS, PYTHON];
 const NAMED: usize = 5;
 
 impl Module {
-    /// Stamps the module with these files as they are now. Their paths start at the root of the notebook.
-    pub fn write_stamp(&self, project: &Project, files: &BTreeSet<String>) -> Result<()> {
-        let lines: String = lines(project, files).into_iter().map(|line| line + "\n").collect();
+    /// Stamps the module with those of the `compiled` inputs that it runs. Paths start at the root of the notebook.
+    pub fn write_stamp(&self, project: &Project, compiled: &BTreeSet<String>) -> Result<()> {
+        let unused = derive::current(project, &Page::all(project)?)?.unused_by(self.key);
+        self.write(project, &(compiled - &unused))
+    }
+
+    fn write(&self, project: &Project, inputs: &BTreeSet<String>) -> Result<()> {
+        // The standard library is compiled, too, and has a lock file of its own.
+        let is_foreign = |line: &String| line.starts_with(PACKAGE) && line.ends_with(ABSENT);
+        let own = lines(project, inputs).into_iter().filter(|line| !is_foreign(line));
+        let own = own.map(|line| file_in(&line).to_owned()).collect();
+        let lines: String = lines(project, &own).into_iter().map(|line| line + "\n").collect();
         fs::write(project.root().join(self.stamp), self.header(&lines) + "\n" + &lines)
             .context(self.stamp)
     }
@@ -84,19 +110,31 @@ fn file_in(line: &str) -> &str {
     line.rsplit_once(' ').map_or(line, |(file, _)| file)
 }
 
-/// Returns a line with the path and the hash of each file.
-fn lines(project: &Project, files: &BTreeSet<String>) -> Vec<String> {
-    files.iter().map(|file| format!("{file} {}", hash(project, file))).collect()
+/// Returns a line with the name and the hash of each input.
+fn lines(project: &Project, inputs: &BTreeSet<String>) -> Vec<String> {
+    let packages = Packages(inputs.iter().filter_map(|it| it.strip_prefix(PACKAGE)).collect());
+    let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap_or_default();
+    let lock = lock.parse().unwrap_or_default();
+    let hash = |input: &str| match input.strip_prefix(PACKAGE) {
+        Some(package) => {
+            packages.locked(&lock, package).map_or(ABSENT.to_owned(), code_hash::of_bytes)
+        }
+        None => hash(project, input, &packages),
+    };
+    inputs.iter().map(|input| format!("{input} {}", hash(input))).collect()
 }
 
 /// Returns the hash of a file. Comments do not count in Rust and TOML; any other file is data, and is embedded whole.
-fn hash(project: &Project, file: &str) -> String {
-    let Ok(bytes) = fs::read(project.root().join(file)) else { return "absent".to_owned() };
+fn hash(project: &Project, file: &str, packages: &Packages<'_>) -> String {
+    let Ok(bytes) = fs::read(project.root().join(file)) else { return ABSENT.to_owned() };
     let text = String::from_utf8_lossy(&bytes);
     match file.rsplit('.').next() {
         Some("rs") => code_hash::of_rust(&text),
-        Some("toml" | "lock") => match text.parse::<toml::Table>() {
-            Ok(table) => code_hash::of_bytes(serde_json::json!(table).to_string()),
+        Some("toml") => match text.parse::<toml::Table>() {
+            Ok(mut table) => {
+                packages.trim(&mut table);
+                code_hash::of_bytes(serde_json::json!(table).to_string())
+            }
             Err(_) => code_hash::of_bytes(&bytes),
         },
         _ => code_hash::of_bytes(&bytes),

@@ -50,6 +50,10 @@ impl<'a> Cache<'a> {
         Self { store: store(), ..Self::none(project) }
     }
 
+    pub(crate) fn keeps_results(&self) -> bool {
+        self.store.is_some()
+    }
+
     pub(crate) fn project(&self) -> &'a Project {
         self.inputs.project
     }
@@ -58,6 +62,23 @@ impl<'a> Cache<'a> {
     pub(crate) fn depend_on(&self, paths: &[impl AsRef<str>]) {
         let inputs = paths.iter().map(|path| Input::Files(path.as_ref().into()));
         self.inputs.asked.borrow_mut().extend(inputs);
+    }
+
+    /// Says that the result depends on what is now in a folder, apart from these files or folders.
+    pub(crate) fn depend_on_all_but(&self, folder: &str, others: &BTreeSet<String>) {
+        let inside = format!("{folder}/");
+        if others.iter().any(|path| path.starts_with(&inside)) {
+            for entry in
+                fs::read_dir(self.project().root().join(folder)).into_iter().flatten().flatten()
+            {
+                let name = entry.file_name().to_string_lossy().into_owned();
+                if name != "target" && !name.starts_with('.') {
+                    self.depend_on_all_but(&(inside.clone() + &name), others);
+                }
+            }
+        } else if !others.contains(folder) {
+            self.depend_on(&[folder]);
+        }
     }
 
     /// Returns the result with this `name`, which `make` computes from the `arguments` and from its inputs. Each name

@@ -7,5 +7,6 @@ pub(crate) mod opening;
 pub mod originals;
 pub mod outline;
 pub(crate) mod questions;
+pub mod sources;
 pub(crate) mod withheld;
 pub mod zoo;

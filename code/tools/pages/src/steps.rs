@@ -4,6 +4,7 @@ mod age;
 pub mod buttons;
 mod dedent;
 pub mod diagrams;
+mod dropped;
 pub mod edited_labs;
 mod editions;
 mod editors;
@@ -18,6 +19,7 @@ mod why;
 use std::collections::BTreeMap;
 
 use anyhow::{Error, Result, bail};
+use front::course::pages_of_the_course;
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::problem::Problem;
@@ -25,8 +27,8 @@ use serde_json::json;
 use snippets::run_buttons::Buttons;
 
 use crate::cache::kept;
-use crate::index::originals;
 use crate::index::outline::Outline;
+use crate::index::sources::SourceMap;
 use crate::index::withheld::Withheld;
 use crate::index::zoo::Zoo;
 use crate::paths::GLOSSARY;
@@ -58,8 +60,10 @@ pub(crate) struct Steps<'a> {
     settings: String,
     runs: Runs<'a>,
     buttons: Buttons<'a>,
-    /// The names of the library's files that are newer than the course's recordings.
-    edited: Option<String>,
+    map: SourceMap,
+    edited: age::Edited,
+    /// Whether SUMMARY.md lists all pages of the course.
+    is_complete: bool,
 }
 
 impl<'a> Steps<'a> {
@@ -69,10 +73,10 @@ impl<'a> Steps<'a> {
         let (outline, cache, path) = (self.outline, self.outline.cache(), page.below_src());
         Ok(vec![
             slides::edits(page),
-            age::edits(page, self.edited.as_deref()),
+            age::edits(page, &self.edited, &self.map, cache),
             self.all_drawn(page, diagrams::edits(page, &|html| self.translated(page, html)))?,
             why::edits(page, &self.zoo.changes),
-            edited_labs::edits(page, cache),
+            edited_labs::edits(page, &self.map, cache),
             riddles::edits(page, self.zoo, cache).map_err(Error::msg)?,
             without_tests(page),
             dedent::edits(page),
@@ -105,16 +109,15 @@ impl<'a> Steps<'a> {
     ) -> Self {
         let cache = outline.cache();
         let mutants = String::from_iter(zoo.variants().flat_map(|(name, _)| [name, " "]));
-        let edited = cache.get("edited files", &[], || {
-            cache.depend_on(&originals::INPUTS);
-            Ok(originals::named(&originals::edited(cache.project())))
-        });
-        let edited = edited.unwrap_or_default();
+        let map = SourceMap::read(cache.project());
+        let edited = age::Edited::read(cache, &map);
+        let is_complete = pages_of_the_course().all(|page| outline.pages.contains_key(&page));
         let buttons = Buttons::new(cache.project()).withholding(withheld.rust(cache.project()));
         let (mermaid, secrets) = (outline.reader.vault.draws_mermaid, buttons.secrets_hash());
-        let settings = format!("{seed} {mermaid} {mutants} {edited:?} {secrets}");
+        let settings =
+            format!("{seed} {mermaid} {mutants} {:?} {secrets} {is_complete}", edited.engine);
         let runs = Runs::new(cache);
-        Self { outline, zoo, withheld, seed, settings, runs, buttons, edited }
+        Self { outline, zoo, withheld, seed, settings, runs, buttons, map, edited, is_complete }
     }
 
     /// Prepares the `content` that mdBook has for the page with this path below `src/`, and returns it as JSON. Prints
@@ -138,7 +141,10 @@ impl<'a> Steps<'a> {
             all.add(edits);
         }
         warnings.extend(all.problems(&page));
-        let finished = page.edited(&all);
+        let mut finished = page.edited(&all);
+        if !self.is_complete {
+            finished = finished.edited(&dropped::edits(&finished, &self.outline.reader.vault));
+        }
         if !self.outline.reader.shows_solutions {
             solutions::refuse_any(&finished)?;
         }

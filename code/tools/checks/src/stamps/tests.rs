@@ -4,6 +4,8 @@ use notes::fixture::Fixture;
 
 use super::*;
 
+const LOCK: &str = "code/Cargo.lock";
+
 /// A copy of a module and its real inputs, with a fresh stamp: the committed one may be stale during a change.
 struct Built(Fixture, Module);
 
@@ -12,14 +14,14 @@ impl Built {
         let (project, copy) = (Project::find().unwrap(), Fixture::new(&[(module.stamp, "")]));
         let stamp = fs::read_to_string(project.root().join(module.stamp)).unwrap();
         let files = BTreeSet::from_iter(stamp.lines().skip(1).map(|it| file_in(it).to_owned()));
-        for file in &files {
+        for file in files.iter().map(String::as_str).chain([LOCK]) {
             let to = copy.project().root().join(file);
             fs::create_dir_all(to.parent().unwrap()).unwrap();
             if let Ok(bytes) = fs::read(project.root().join(file)) {
                 fs::write(to, bytes).unwrap();
             }
         }
-        module.write_stamp(copy.project(), &files).unwrap();
+        module.write(copy.project(), &files).unwrap();
         Self(copy, module)
     }
 
@@ -44,7 +46,7 @@ impl Built {
     fn assert_notices(&self, files: &[&str]) {
         let edit = |file: &str, text: &str| match file.rsplit('.').next().unwrap() {
             "rs" => format!("{text}const EDITED: u8 = 1;\n"),
-            "toml" | "lock" => format!("edited = 1\n{text}"),
+            "toml" => format!("edited = 1\n{text}"),
             _ => text.lines().take(1).collect(),
         };
         for files in files.chunks(NAMED) {
@@ -55,13 +57,12 @@ impl Built {
 }
 
 /// Inputs of both modules: code, embedded data, manifests, a build script that may be added, and the compiler's flags.
-const OF_BOTH: [&str; 10] = [
+const OF_BOTH: [&str; 9] = [
     "code/src/algorithms/link/retransmit.rs",
     "code/src/histories/history/linearizability/search.rs",
     "code/src/figures/transcript.rs",
     "code/src/figures/svg/looks.css",
     "code/src/search/guided/injection.rs",
-    "code/Cargo.lock",
     "code/Cargo.toml",
     "code/src/simulator/Cargo.toml",
     "code/src/simulator/build.rs",
@@ -82,6 +83,32 @@ fn the_grader_for_python_is_stale_after_an_edit_of_any_input_or_of_itself() {
 }
 
 #[test]
+fn only_the_packages_and_profiles_of_a_module_make_it_stale() {
+    for built in MODULES.map(Built::new) {
+        let after = |file, old: &str, new: &str| {
+            built.after(&[file], |_, text| {
+                assert!(text.contains(old), "{old}");
+                text.replace(old, new)
+            })
+        };
+        let updated = |name: &str| {
+            let entry = format!("name = \"{name}\"\nversion = \"");
+            after(LOCK, &entry, &format!("{entry}9"))
+        };
+        assert!(updated("serde").contains("package serde@"));
+        assert_eq!(updated("criterion"), "");
+        assert_eq!(after("code/Cargo.toml", "walkdir = \"", "walkdir = \"9"), "");
+        assert_eq!(
+            after("code/Cargo.toml", "[profile.quick]", "[profile.quick]\nrpath = true"),
+            ""
+        );
+        assert_ne!(after("code/Cargo.toml", "[profile.lab]", "[profile.lab]\nrpath = true"), "");
+        assert_ne!(after("code/Cargo.toml", "serde_json = \"", "serde_json = \"9"), "");
+        assert!(!built.0.project().code().join("src/algorithms/generals/oral.rs").exists());
+    }
+}
+
+#[test]
 fn comments_and_line_endings_make_nothing_stale() {
     let comment = |file: &str, text: &str| match file.ends_with(".rs") {
         true => format!("//! New.\n{} // new", text.replacen("{\n", "{ /* new */\n", 1)),
@@ -96,7 +123,7 @@ fn comments_and_line_endings_make_nothing_stale() {
 #[test]
 fn a_stamp_that_no_build_has_written_is_refused() {
     let fixture = Fixture::new(&[("a.rs", ""), ("b.rs", ""), (LABS.stamp, "")]);
-    LABS.write_stamp(fixture.project(), &["a.rs".into(), "b.rs".into()].into()).unwrap();
+    LABS.write(fixture.project(), &["a.rs".into(), "b.rs".into()].into()).unwrap();
     let built = Built(fixture, LABS);
     assert_eq!(built.after(&[], |_, _| String::new()), "");
     for lines in [0, 1, 2] {

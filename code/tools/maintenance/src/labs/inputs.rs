@@ -6,22 +6,23 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use anyhow::{Context as _, Result, ensure};
+use checks::stamps::PACKAGE;
 use front::project::{Project, clean};
 use serde_json::Value;
+use snippets::externs::package_of;
 use walkdir::WalkDir;
 
-/// Inputs of every module of which Cargo reports nothing: the versions of other crates, the profiles and the flags.
-const UNREPORTED: [&str; 7] = [
+/// Inputs of every module of which Cargo reports nothing: the profiles and the flags.
+const UNREPORTED: [&str; 6] = [
     ".cargo/config.toml",
     "code/.cargo/config.toml",
-    "code/Cargo.lock",
     "code/Cargo.toml",
     "code/tools/maintenance/src/labs/build.rs",
     "code/tools/maintenance/src/labs/toolchain.rs",
     "code/tools/maintenance/src/labs/wasm.rs",
 ];
 
-/// Returns the notebook's files from which Cargo has made these artifacts. `modules` are the files of the final ones,
+/// Returns the packages and the notebook's files from which Cargo has made these artifacts. `modules` are the files of the final ones,
 /// beside which it writes [dep-info](https://doc.rust-lang.org/cargo/reference/build-cache.html#dep-info-files).
 pub(super) fn of(
     project: &Project,
@@ -53,6 +54,9 @@ pub(super) fn of(
             .extend([manifest, &manifest.with_file_name("build.rs")].map(|it| project.name_of(it)));
     }
     files.extend(UNREPORTED.map(str::to_owned));
+    files.extend(
+        artifacts.iter().filter_map(package_of).map(|package| format!("{PACKAGE}{package}")),
+    );
     Ok(files)
 }
 
@@ -105,7 +109,11 @@ mod tests {
         let output = project.cargo("build").arg("--message-format=json").output().unwrap();
         let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
         let module = artifacts.last().unwrap()["filenames"][0].as_str().unwrap();
-        let expected = used.map(|it| it.0).into_iter().chain(UNREPORTED).chain(["code/build.rs"]);
+        let expected = used.map(|it| it.0).into_iter().chain(UNREPORTED).chain([
+            "code/build.rs",
+            "package module@0.0.0",
+            "package part@0.0.0",
+        ]);
         let files = of(project, &artifacts, &[module.into()]).unwrap();
         assert_eq!(files, expected.map(str::to_owned).collect());
 

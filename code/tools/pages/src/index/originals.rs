@@ -33,6 +33,15 @@ pub fn bless(project: &Project) -> Result<bool> {
     fs::write(file, text).map(|()| true).context(FILE)
 }
 
+/// Returns the files of the course's library, from the root of the notebook.
+pub(crate) fn all(project: &Project) -> Vec<String> {
+    let stamp = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();
+    stamp
+        .lines()
+        .filter_map(|line| Some(format!("{LIBRARY}/{}", line.rsplit_once(' ')?.0)))
+        .collect()
+}
+
 /// Returns the files that differ from the stamp, from the root of the notebook. New files do not count.
 pub fn edited(project: &Project) -> Vec<String> {
     let stamp = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();

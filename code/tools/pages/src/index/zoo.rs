@@ -136,6 +136,13 @@ impl Zoo {
         ZOO.iter().any(|(known, _)| *known == page)
     }
 
+    /// Returns all mutants of a page below `src/`, including those that no longer fit.
+    pub(crate) fn mutants_of(page: &str) -> impl Iterator<Item = &'static mutants::Mutant> {
+        let topics =
+            ZOO.iter().find(|(known, _)| *known == page).map_or(&[][..], |(_, topics)| topics);
+        TOPICS.iter().filter(|topic| topics.contains(&topic.name)).flat_map(|topic| topic.mutants)
+    }
+
     /// Leaves out the mutants whose riddles would show the code or the picture of a hidden solution.
     pub(crate) fn withhold(&mut self, project: &Project, withheld: &mut Withheld) {
         let gives_away = |Patch { mutant, lines, .. }: &mut Patch| {

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use front::course::is_of_the_course;
 use front::project::Project;
 use notes::dialects::property;
 use notes::document::Document;
@@ -32,6 +33,13 @@ impl<'a> Vault<'a> {
     /// Returns whether SUMMARY.md lists a page.
     pub(super) fn lists(&self, page: &str) -> bool {
         self.cache.inputs.lists(page)
+    }
+
+    /// Returns whether a link on a page of the course leads to another one that an owner has dropped from SUMMARY.md.
+    pub fn is_dropped(&self, page: &str, target: &str) -> bool {
+        let path = target.split(['#', '?']).next().unwrap_or_default();
+        let file = beside(page, &path.replace(".html", ".md"));
+        [page, &file].iter().all(|it| is_of_the_course(&format!("src/{it}"))) && !self.lists(&file)
     }
 
     /// Returns whether there is a file with exactly this path.

@@ -1,7 +1,11 @@
 //! The Run buttons, whose data come from the package `snippets`.
 
+use std::collections::BTreeSet;
+
 use anyhow::Result;
+use front::course::is_of_the_course;
 use front::project::Project;
+use front::{names, owner};
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::page::Page;
@@ -15,25 +19,49 @@ kept!(Button { words, bundle, recorded });
 /// Makes the Run buttons of a page work. Each is kept by itself, so that an edit of the prose bundles nothing.
 pub(super) fn edits(page: &Document, buttons: &Buttons<'_>, cache: &Cache<'_>) -> Result<Edits> {
     let mut count = 0;
-    run_buttons::edits(page, &mut |code| {
+    let mut edits = run_buttons::edits(page, &mut |code| {
         count += 1;
         cache.get(
             &format!("snippet {count} of {}", page.name()),
             &[code, buttons.secrets_hash()],
             || {
-                depend_on_inputs(cache, code);
-                buttons.of(page.name(), code, Breadth::Modules)
+                let button = buttons.of(page.name(), code, Breadth::Modules)?;
+                depend_on_inputs(cache, code, button.bundle.as_ref().map(|(_, text)| &**text));
+                Ok(button)
             },
         )
-    })
+    })?;
+    // mdBook would give the course's snippets whatever edition an owner has chosen for theirs.
+    for fence in run_buttons::runnable(page) {
+        if is_of_the_course(page.name()) && !fence.info.contains("edition") {
+            let opening = page.text()[fence.bytes.clone()].lines().next().unwrap_or_default();
+            edits.insert(fence.bytes.start + opening.len(), ",edition2024");
+        }
+    }
+    Ok(edits)
 }
 
-/// Names the files from which the button of this code is made.
-pub(super) fn depend_on_inputs(cache: &Cache<'_>, code: &str) {
-    cache
-        .depend_on(&[recorded::FILE, &cache.project().name_of(&playground::file(cache.project()))]);
+/// Names the files from which the button of this code is made. `sent` is the text of its bundle, if it has one. A topic or
+/// an owner's module counts as a whole, if either names it.
+pub(super) fn depend_on_inputs(cache: &Cache<'_>, code: &str, sent: Option<&str>) {
+    let project = cache.project();
+    cache.depend_on(&[recorded::FILE, &project.name_of(&playground::file(project))]);
+    if code.contains(owner::CRATE) {
+        cache.depend_on(&[format!("{}/src", owner::FOLDER)]);
+    }
     if Buttons::needs_library(code) {
-        cache.depend_on(&["code/src"]);
+        let modules = sent.map(|text| {
+            BTreeSet::from_iter(text.split("mod ").filter_map(|it| it.split(' ').next()))
+        });
+        let is_unused = |name: &String| {
+            !code.contains(&format!("{name}::"))
+                && modules.as_ref().is_some_and(|all| !all.contains(&**name))
+        };
+        let topics = names::topics(project).known.into_iter().filter(is_unused);
+        let own = owner::modules_in_library(project).into_iter().filter(is_unused);
+        let own = own.flat_map(|name| [format!("code/src/{name}.rs"), format!("code/src/{name}")]);
+        let unused = topics.map(|name| format!("code/src/algorithms/{name}")).chain(own);
+        cache.depend_on_all_but("code/src", &unused.collect());
     }
 }
 

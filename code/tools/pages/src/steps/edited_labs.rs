@@ -2,7 +2,6 @@
 //!
 //! The stamp of the labs has a hash of each source file from which they were compiled.
 
-use std::collections::BTreeSet;
 use std::fs;
 
 use front::project::Project;
@@ -11,6 +10,7 @@ use snippets::bundle::tokens::without_comments;
 
 use crate::cache::Cache;
 use crate::index::code_hash;
+use crate::index::sources::{self, Files, Key, SourceMap};
 
 /// The stamp of the labs, from the root of the notebook.
 pub const STAMP: &str = "src/lab/generated/sources.txt";
@@ -18,91 +18,42 @@ pub const STAMP: &str = "src/lab/generated/sources.txt";
 /// The folder of the algorithms, from the root of the notebook.
 const ALGORITHMS: &str = "code/src/algorithms";
 
-/// Each lab, the scenario that it plays, and the modules of its layers, from the top. The `mod.rs` beside a module
-/// counts, too. The algorithms that a reader can put beside a lab's own do not.
-const LABS: [(&str, Option<&str>, &str); 21] = [
-    ("two-generals", None, "generals/two generals/strategy"),
-    ("happens-before", Some("vector-clock"), "clock/vector clock/logical"),
-    ("lamport-clock", Some("lamport-clock"), "clock/lamport clock/logical"),
-    ("vector-clock", Some("vector-clock"), "clock/vector clock/logical"),
-    ("reliable-link", Some("reliable-link"), "link/retransmit"),
-    ("fifo-link", Some("fifo-link"), "link/fifo link/retransmit"),
-    ("failure-detector", Some("failure-detector"), "detector/heartbeat link/direct"),
-    ("leap-second", None, "clock/smear"),
-    ("clock-sync", None, "clock/discipline clock/quartz"),
-    ("reliable-broadcast", Some("eager-reliable-broadcast"), "broadcast/eager link/retransmit"),
-    ("gossip", Some("gossip"), "broadcast/gossip"),
-    (
-        "causal-broadcast",
-        Some("causal-broadcast"),
-        "broadcast/causal broadcast/eager link/retransmit",
-    ),
-    (
-        "lamport-total-order",
-        Some("lamport-total-order"),
-        "broadcast/lamport_order broadcast/fifo broadcast/eager link/fifo link/retransmit",
-    ),
-    ("quorums", None, "quorum/availability"),
-    ("quorum", Some("quorum"), "quorum/read_write quorum/replica"),
-    (
-        "raft",
-        Some("raft"),
-        "raft/course/election raft/course/log raft/course/messages raft/course/stable",
-    ),
-    ("two-phase-commit", Some("two-phase-commit"), "commit/two_phase commit/workspace"),
-    ("map-crdt", Some("operation-map"), "crdt/operation_map broadcast/eager link/retransmit"),
-    (
-        "transformation",
-        Some("transformation"),
-        "transform/server_order transform/operation broadcast/lamport_order broadcast/fifo broadcast/eager link/retransmit",
-    ),
-    (
-        "text",
-        Some("text"),
-        "crdt/text crdt/fraction broadcast/causal broadcast/eager link/retransmit",
-    ),
-    (
-        "commit-wait",
-        Some("commit-wait"),
-        "spanner/commit_wait spanner/commands spanner/versions link/retransmit",
-    ),
-];
-
-/// Returns the files of these modules, with the `mod.rs` of their folders.
-fn files(modules: &str) -> BTreeSet<String> {
-    let folder =
-        |module: &str| module.rsplit_once('/').map(|(folder, _)| format!("{folder}/mod.rs"));
-    let both = modules.split(' ').flat_map(|module| [Some(format!("{module}.rs")), folder(module)]);
-    both.flatten().collect()
-}
-
-/// Returns whether an algorithm's file differs from the stamp. A new module in its folder does not count.
-fn is_edited(project: &Project, stamp: &str, file: &str) -> bool {
-    let path = format!("{ALGORITHMS}/{file}");
-    let text = fs::read_to_string(project.root().join(&path)).unwrap_or_default();
+/// Returns whether a file differs from the stamp. A new module in its folder does not count.
+fn is_edited(project: &Project, stamp: &str, path: &str) -> bool {
+    let text = fs::read_to_string(project.root().join(path)).unwrap_or_default();
     !stamp.contains(&format!("{path} {}", code_hash::of_items(&without_comments(&text))))
 }
 
-/// Puts a notice before each lab of a page that runs an edited file.
-pub(super) fn edits(page: &Document, cache: &Cache<'_>) -> Edits {
+/// Puts a notice before each lab of a page that runs an edited algorithm.
+pub(super) fn edits(page: &Document, map: &SourceMap, cache: &Cache<'_>) -> Edits {
     let (project, mut edits) = (cache.project(), Edits::default());
     for lab in page.divs("lab") {
-        let name = lab.tag.attribute("id").and_then(|id| id.strip_prefix("lab-"));
-        let Some((_, scenario, modules)) = LABS.into_iter().find(|it| Some(it.0) == name) else {
+        let Some(id) = lab.tag.attribute("id").filter(|id| id.starts_with("lab-")) else {
             continue;
         };
-        cache.depend_on(&[STAMP]);
+        let used = map.used_by(Key::Recording(id));
+        cache.depend_on(&[STAMP, sources::FILE]);
+        cache.depend_on(&Vec::from_iter(&used));
         let Ok(stamp) = fs::read_to_string(project.root().join(STAMP)) else { break };
-        cache.depend_on(&Vec::from_iter(
-            files(modules).iter().map(|file| format!("{ALGORITHMS}/{file}")),
-        ));
-        let edited = files(modules).into_iter().filter(|file| is_edited(project, &stamp, file));
-        let edited: Vec<_> = edited.map(|file| format!("<code>{file}</code>")).collect();
+        let mut edited = used.clone();
+        edited.retain(|file| file.starts_with(ALGORITHMS) && is_edited(project, &stamp, file));
+        let names = Vec::from_iter(
+            edited.iter().map(|it| format!("<code>{}</code>", &it[ALGORITHMS.len() + 1..])),
+        );
         if !edited.is_empty() {
-            edits.insert(lab.open.start, notice(&edited, scenario));
+            edits.insert(lab.open.start, notice(&names, scenario_for(map, id, &used, &edited)));
         }
     }
     edits
+}
+
+/// Returns a scenario of the lab that runs an `edited` file: the one with the lab's name, or else the smallest.
+fn scenario_for<'a>(map: &'a SourceMap, id: &str, used: &Files, edited: &Files) -> Option<&'a str> {
+    let files = |name| map.used_by(Key::Scenario(name));
+    let fitting = map
+        .scenarios()
+        .filter(|name| files(name).is_subset(used) && !files(name).is_disjoint(edited));
+    fitting.min_by_key(|name| (!id.ends_with(name), files(name).len()))
 }
 
 fn notice(files: &[String], scenario: Option<&str>) -> String {
@@ -152,8 +103,7 @@ mod tests {
 
     impl Notebook {
         fn published() -> Self {
-            let paths = LABS.iter().flat_map(|lab| files(lab.2));
-            let paths: Vec<String> = paths.map(|file| format!("{ALGORITHMS}/{file}")).collect();
+            let paths = SourceMap::read(&Project::find().unwrap()).topics();
             let code = paths
                 .iter()
                 .map(|path| (path.as_str(), "fn next(n: u64) -> u64 {\n    n + 1\n}\n"));
@@ -175,7 +125,8 @@ mod tests {
 
         fn shown(&self) -> String {
             let page = Document::of(&self.1);
-            page.edited(&edits(&page, &Cache::none(self.0.project()))).text().to_owned()
+            let map = SourceMap::read(&Project::find().unwrap());
+            page.edited(&edits(&page, &map, &Cache::none(self.0.project()))).text().to_owned()
         }
 
         /// Returns the labs that follow a notice.
@@ -189,11 +140,14 @@ mod tests {
     }
 
     #[test]
-    fn exactly_the_labs_that_run_an_edited_file_say_so_until_they_are_compiled() {
+    fn the_labs_that_run_an_edited_file_say_so_until_they_are_compiled() {
         let notebook = Notebook::published();
         assert_eq!(notebook.shown(), notebook.1);
+        notebook.edit("generals/two.rs", |code| code.replace("+ 1", "+ 2"));
+        assert_eq!(notebook.noticed(), ["two-generals"]);
         notebook.edit("link/fifo.rs", |code| code.replace("+ 1", "+ 2"));
-        assert_eq!(notebook.noticed(), ["fifo-link", "lamport-total-order"]);
+        let says_so = |lab: &str| notebook.noticed().contains(&lab.to_owned());
+        assert_eq!(["fifo-link", "lamport-total-order", "raft"].map(says_so), [true, true, false]);
         let page = notebook.shown();
         assert!(page.contains(
             "changes to <code>link/fifo.rs</code>; write <code>&#123;&#123;#run fifo-link&#125;"
@@ -221,21 +175,5 @@ mod tests {
         notebook
             .edit("link/mod.rs", |code| format!("pub mod own;\npub use own::{{A, B}};\n{code}"));
         assert!(notebook.noticed().is_empty());
-    }
-
-    #[test]
-    fn every_lab_that_runs_an_algorithm_is_listed() {
-        let labs = golden(&Project::find().unwrap());
-        assert!(labs.len() >= LABS.len());
-        let algorithms = Project::find().unwrap().root().join(ALGORITHMS);
-        for file in LABS.iter().flat_map(|lab| files(lab.2)) {
-            assert!(algorithms.join(&file).is_file(), "LABS names {file}");
-        }
-        for path in labs {
-            let html = fs::read_to_string(&path).unwrap();
-            let is_listed =
-                LABS.iter().any(|(lab, ..)| html.contains(&format!(" id=\"lab-{lab}\"")));
-            assert!(is_listed || html.contains("data-puzzle"), "add {} to LABS", path.display());
-        }
     }
 }

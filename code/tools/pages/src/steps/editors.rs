@@ -36,11 +36,10 @@ pub(super) fn edits(
                 });
                 Ok(match read {
                     Ok((program, editor)) => {
-                        buttons::depend_on_inputs(cache, &program.joined());
-                        Made {
-                            widget: editable::widget(&editor, &program, page.name(), buttons)?,
-                            mistake: None,
-                        }
+                        let widget = editable::widget(&editor, &program, page.name(), buttons)?;
+                        let bundle = widget.files.get(1).map(|(_, text)| &**text);
+                        buttons::depend_on_inputs(cache, &program.joined(), bundle);
+                        Made { widget, mistake: None }
                     }
                     Err(what) => {
                         let html = format!(

@@ -91,7 +91,10 @@ pub(super) fn edits(page: &Document, zoo: &Zoo, cache: &Cache<'_>) -> Result<Edi
     if !Zoo::has_riddles(page.below_src()) {
         return Ok(edits);
     }
-    cache.depend_on(&["code/src/algorithms", TEXTS, pictures::PUBLIC, pictures::STORED]);
+    let modules =
+        Zoo::mutants_of(page.below_src()).map(|it| format!("code/src/algorithms/{}", it.module));
+    cache.depend_on(&Vec::from_iter(modules));
+    cache.depend_on(&[TEXTS, pictures::PUBLIC, pictures::STORED]);
     let mut scenarios: Vec<(String, String)> = Vec::new();
     let (all, mut counts) = (Texts::read(project)?, BTreeMap::new());
     for change in zoo.riddles(page.below_src()) {

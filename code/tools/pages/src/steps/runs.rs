@@ -17,6 +17,8 @@ use notes::page::Page;
 use notes::problem::Problem;
 
 use crate::cache::{Cache, kept};
+use crate::index::originals;
+use crate::index::sources::{self, derive};
 use program::Drawn;
 use recorded::{Recordings, Unchanged};
 
@@ -45,11 +47,17 @@ impl<'a> Runs<'a> {
         let (cache, project) = (self.cache, self.cache.project());
         let code = if is_for_study(page.below_src()) { Unchanged::Example } else { Unchanged::All };
         let draw = |id: &str, run: &str| {
-            cache.depend_on(&recorded::INPUTS);
+            cache.depend_on(&[recorded::FILE, sources::FILE, originals::FILE]);
             if let Some(drawn) = self.recordings.find(id, run, code) {
+                cache.depend_on(&self.recordings.sources(run, code)?);
                 return Ok(drawn);
             }
-            cache.depend_on(&["code", ".cargo"]);
+            if cache.keeps_results() {
+                // If the sources cannot be read, all of them count.
+                let unused = derive::unused_by_run(project, run, program::example_in(project, run));
+                cache.depend_on_all_but("code", &unused.unwrap_or_default());
+                cache.depend_on(&[".cargo"]);
+            }
             self.has_new_dates.get_or_init(|| dates::renew(project));
             program::draw(project, id, run)
         };

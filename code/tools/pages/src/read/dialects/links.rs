@@ -108,7 +108,9 @@ pub fn redirected(
     let (path, query) = path.split_at(path.find('?').unwrap_or(path.len()));
     let is_on_a_disk =
         path.starts_with("file:") || path.get(1..3).is_some_and(|it| it == ":\\" || it == ":/");
-    if (path.contains(':') || path.starts_with("//")) && !is_on_a_disk {
+    if (path.contains(':') || path.starts_with("//")) && !is_on_a_disk
+        || vault.is_dropped(page, target)
+    {
         return Ok(None);
     }
     let (name, neighbour) = (decoded(path), beside(page, "a.md"));

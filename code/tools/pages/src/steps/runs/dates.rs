@@ -17,7 +17,7 @@ pub(super) fn renew(project: &Project) {
     let (known, last) =
         (BTreeSet::from_iter(old.lines()), fs::metadata(&record).and_then(|it| it.modified()).ok());
     let mut files = Vec::new();
-    ["src", "examples"]
+    ["src", "examples", front::owner::CRATE]
         .iter()
         .for_each(|folder| list_files(&project.code().join(folder), &mut files));
     for (file, date, _) in files {

@@ -55,7 +55,10 @@ pub fn command(project: &Project, run: &str) -> Result<Command> {
     let words = shlex::split(run).context("a quotation mark is not closed")?;
     let (name, options) = words.split_first().context("name an example or a scenario")?;
     let mut command = match example(project, name) {
-        Some((name, _)) => Command::new(compile(project, &name, &["--example", &name])?),
+        Some((name, _)) => {
+            examples::check_unique(project, &name).map_err(Error::msg)?;
+            Command::new(compile(project, &name, &["--example", &name])?)
+        }
         None => {
             let mut command = Command::new(scenario(project, name)?);
             command.arg(name);
@@ -85,9 +88,14 @@ fn scenario(project: &Project, name: &str) -> Result<PathBuf> {
     shared
 }
 
+/// Returns the example with whose name the words of a directive begin.
+pub(super) fn example_in(project: &Project, run: &str) -> Option<(String, PathBuf)> {
+    example(project, run.split_whitespace().next()?)
+}
+
 /// Returns the name and the main file of the example that a directive names, with or without `.rs`, and with
 /// hyphens or underscores.
-pub(super) fn example(project: &Project, name: &str) -> Option<(String, PathBuf)> {
+fn example(project: &Project, name: &str) -> Option<(String, PathBuf)> {
     let name = name.strip_suffix(".rs").unwrap_or(name);
     let all = examples::all(project);
     let is_alike = |example: &String| example.replace('-', "_") == name.replace('-', "_");

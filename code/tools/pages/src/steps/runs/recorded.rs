@@ -5,9 +5,9 @@
 //! and run instead. On the pages for study, only an edit of the example has this effect: they have so many runs that
 //! every edit of an algorithm would otherwise wait for all of them. `cargo book bless` writes the file.
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, bail};
 use front::course::is_of_the_course;
@@ -18,21 +18,16 @@ use serde_json::{Map, Value, json};
 use snippets::bundle::tokens::without_comments;
 
 use super::program::{self, Drawn};
-use crate::index::code_hash;
+use crate::index::sources::{Key, SourceMap};
+use crate::index::{code_hash, originals};
 
 /// The file of the recordings, from the root of the notebook.
 pub const FILE: &str = "code/tools/pages/runs.json";
 
-/// The folders below `code/` whose sources decide every picture.
-const SOURCES: [&str; 2] = ["src", "examples/notebook"];
-
-/// All that [`Recordings::find`] reads.
-pub(super) const INPUTS: [&str; 3] = [FILE, "code/src", "code/examples"];
-
 /// The code that must be unchanged for a recording to be used.
 #[derive(Clone, Copy)]
 pub(super) enum Unchanged {
-    /// The example and the library.
+    /// The example and all that it runs.
     All,
     /// The example.
     Example,
@@ -48,17 +43,17 @@ impl Unchanged {
     }
 }
 
-/// The file and the library, each read when it is first needed.
+/// The file and the sources, each read when it is first needed.
 pub(super) struct Recordings<'a> {
     project: &'a Project,
     file: OnceCell<Value>,
-    /// The code of the library, without comments.
-    library: OnceCell<String>,
+    /// The hash of each source, without its comments.
+    hashes: RefCell<BTreeMap<String, String>>,
 }
 
 impl<'a> Recordings<'a> {
     pub(super) fn new(project: &'a Project) -> Self {
-        Self { project, file: OnceCell::new(), library: OnceCell::new() }
+        Self { project, file: OnceCell::new(), hashes: RefCell::default() }
     }
 
     /// Returns the recorded picture with this id, if that `code` is unchanged.
@@ -83,29 +78,36 @@ impl<'a> Recordings<'a> {
         Ok(recording)
     }
 
-    /// Returns a hash of the example that the words of a directive name, and of the library if that counts.
+    /// Returns the file of the example that the words of a directive name, and those that it runs if they count.
+    pub(super) fn sources(&self, run: &str, code: Unchanged) -> Result<Vec<String>> {
+        let (project, example) = (self.project, program::example_in(self.project, run));
+        let mut files = Vec::from_iter(example.iter().map(|(_, file)| project.name_of(file)));
+        let key = match (&example, code) {
+            (Some(_), Unchanged::Example) => return Ok(files),
+            (Some((name, _)), Unchanged::All) => Key::Example(name),
+            // A scenario of the course has all its code in the library.
+            (None, _) => Key::Scenario(run.split_whitespace().next().unwrap_or_default()),
+        };
+        let unused = SourceMap::read(project).unused_by(key);
+        files.extend(originals::all(project).into_iter().filter(|file| !unused.contains(file)));
+        files.extend(
+            sources_below(&project.code().join("examples/notebook"))?
+                .iter()
+                .map(|it| project.name_of(it)),
+        );
+        Ok(files)
+    }
+
     fn hash_of_sources(&self, run: &str, code: Unchanged) -> Result<String> {
-        let name = run.split_whitespace().next().unwrap_or_default();
-        let example = Vec::from_iter(program::example(self.project, name).map(|it| it.1));
-        let mut all = code_in(&example)?;
-        // A scenario of the course has all its code in the library.
-        if matches!(code, Unchanged::All) || example.is_empty() {
-            if self.library.get().is_none() {
-                let folders = SOURCES.iter().map(|it| sources_below(&self.project.code().join(it)));
-                let library = code_in(&folders.collect::<Result<Vec<_>>>()?.concat())?;
-                self.library.get_or_init(|| library);
-            }
-            all.extend(self.library.get().map(String::as_str));
+        let (mut hashes, mut all) = (self.hashes.borrow_mut(), String::new());
+        for file in self.sources(run, code)? {
+            all += hashes.entry(file).or_insert_with_key(|file| {
+                let text = fs::read_to_string(self.project.root().join(file)).unwrap_or_default();
+                code_hash::of_bytes(without_comments(&text))
+            });
         }
         Ok(code_hash::of_bytes(all))
     }
-}
-
-/// Returns the code of these files without comments.
-fn code_in(files: &[PathBuf]) -> Result<String> {
-    let read =
-        |file: &PathBuf| fs::read_to_string(file).with_context(|| file.display().to_string());
-    files.iter().map(|file| read(file).map(|text| without_comments(&text))).collect()
 }
 
 /// Draws the runs of the notebook's own pages anew. Returns whether that has changed the file.
@@ -151,18 +153,31 @@ mod tests {
 
     #[test]
     fn a_recording_is_shown_only_while_its_code_is_unchanged() {
-        let sources = ["code/src/a.rs", "code/examples/notebook/lib.rs", "code/examples/mine.rs"];
-        let others = ["code/examples/other.rs", FILE];
+        let sources = [
+            "code/src/a.rs",
+            "code/src/used.rs",
+            "code/examples/notebook/lib.rs",
+            "code/examples/mine.rs",
+        ];
+        let others = [
+            "code/examples/other.rs",
+            "code/src/unused.rs",
+            "code/src/own.rs",
+            FILE,
+            originals::FILE,
+        ];
         let files: Vec<_> = sources.iter().chain(&others).map(|name| (*name, "")).collect();
         let fixture = Fixture::new(&files);
         let (project, run) = (fixture.project(), "mine --seed 3");
         let write = |name: &str, text: &str| fs::write(project.root().join(name), text).unwrap();
+        write(originals::FILE, "a.rs 0\nunused.rs 0\nused.rs 0\n");
+        write(crate::index::sources::FILE, "example mine: used.rs\ntopics: unused.rs used.rs\n");
         let drawn = Drawn { html: "<svg>\n</svg>\n".into(), has_lab: true };
         write(
             FILE,
             &json!({ "id": Recordings::new(project).entry(run, &drawn).unwrap() }).to_string(),
         );
-        write(others[0], "edited");
+        others[..3].iter().for_each(|other| write(other, "edited"));
         for source in sources {
             write(source, "// A comment.\n");
         }

@@ -2,72 +2,17 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use std::collections::BTreeMap;
-use std::path::PathBuf;
-use std::process::Command;
+mod copy;
+mod sources;
+
 use std::{env, fs};
 
+use copy::{Copy, TURN, files, target};
 use front::course::LESSONS;
-use front::project::{Project, list_files};
-use notes::fixture::Fixture;
 use notes::page::sources_below;
 use notes::stock::shuffled;
 
 const FIFO: &str = "code/src/algorithms/link/fifo.rs";
-
-struct Copy(Fixture);
-
-impl Copy {
-    fn new() -> Self {
-        let (real, copy) = (Project::find().unwrap(), Self(Fixture::new(&[])));
-        for (name, bytes) in files(&real) {
-            fs::create_dir_all(copy.path(&name).with_file_name("")).unwrap();
-            fs::write(copy.path(&name), bytes).unwrap();
-        }
-        copy
-    }
-
-    fn path(&self, name: &str) -> PathBuf {
-        self.0.project().root().join(name)
-    }
-
-    fn edit(&self, name: &str, edit: impl FnOnce(String) -> String) {
-        let text = fs::read_to_string(self.path(name)).unwrap_or_default();
-        fs::write(self.path(name), edit(text)).unwrap();
-    }
-
-    /// Types `cargo book …`, expects this exit status, and returns the output.
-    fn book(&self, arguments: &str, status: i32) -> String {
-        let mut cargo = Command::new(env!("CARGO"));
-        cargo.arg("book").args(arguments.split(' ')).current_dir(self.path(""));
-        let output = cargo
-            .env("CARGO_TARGET_DIR", target())
-            .env("DISTSYS_PYODIDE", "none")
-            .output()
-            .unwrap();
-        let said = String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into_owned();
-        assert_eq!(output.status.code(), Some(status), "cargo book {arguments}:\n{said}");
-        said
-    }
-}
-
-fn target() -> PathBuf {
-    Project::find().unwrap().target().join("owner")
-}
-
-/// Returns the course's files, without those that every build writes.
-fn files(project: &Project) -> BTreeMap<String, Vec<u8>> {
-    let mut files = Vec::new();
-    for part in
-        ".cargo LICENSE-APACHE LICENSE-CC-BY-SA LICENSE-MIT README.md book.toml code src".split(' ')
-    {
-        list_files(&project.root().join(part), &mut files);
-    }
-    let files = files.iter().map(|(path, ..)| (project.name_of(path), fs::read(path).unwrap()));
-    files
-        .filter(|(name, _)| !name.starts_with("src/bundles/") && !name.ends_with("head.hbs"))
-        .collect()
-}
 
 /// Adds notes that break the house rules before a heading of each lesson, and to a summary.
 fn annotate(copy: &Copy, seed: u64) {
@@ -129,30 +74,44 @@ fn refactor(copy: &Copy, seed: u64) {
     });
 }
 
-/// Follows the manual's example of a module, and puts its algorithm into a snippet.
+/// Follows the manual's examples of a module and an algorithm, both in the owner's crate and in the places of earlier releases.
 fn extend(copy: &Copy) {
-    let mut add = copy.0.project().cargo("add");
-    assert!(add.args(["-p", "distsys", "itertools"]).status().unwrap().success());
-    copy.edit("code/src/lib.rs", |text| text + "pub mod voting;\n");
-    fs::create_dir(copy.path("code/src/voting")).unwrap();
-    copy.edit("code/src/voting/mod.rs", |_| include_str!("edits/voting.rs").into());
+    for (folder, package) in [("code", "distsys"), ("code/my_code", "my_code")] {
+        assert!(
+            copy.cargo(folder, &format!("add -p {package} itertools")).status().unwrap().success()
+        );
+        copy.edit(&format!("{folder}/src/lib.rs"), |text| text + "pub mod voting;\n");
+        copy.edit(&format!("{folder}/src/voting/mod.rs"), |_| include_str!("voting.rs").into());
+    }
+    copy.edit("code/src/voting/mod.rs", |text| {
+        text + "/// ```text\n/// a -> b\n/// ```\npub use crate::clock::VectorTime;\n"
+    });
+    copy.edit("code/examples/timeout.rs", |_| "fn main() { rand::random_range(150..300); }".into());
+    let algorithm = fs::read_to_string(copy.path("code/examples/chandy_lamport.rs")).unwrap();
+    copy.edit("code/my_code/examples/snapshot.rs", |_| algorithm);
+    copy.edit("src/SUMMARY.md", |text| {
+        text.split_inclusive('\n').filter(|it| !it.contains("(python/")).collect()
+    });
     copy.edit("src/SUMMARY.md", |text| {
         text.replace("# Study and", "- [Mine](mine.md)\n\n# Study and")
     });
-    let page = "# Mine\n```rust\nitertools::max(distsys::voting::majorities(5));\n```\n\
-        ```rust\n{{#include ../code/examples/chandy_lamport.rs}}\n```\n";
+    let page = "# Mine\n```rust\nitertools::max(distsys::voting::majorities(5)); my_code::voting::majorities(3);\n```\n\
+        ```rust\n{{#include ../code/examples/chandy_lamport.rs}}\n```\n{{#run snapshot}}\n";
     copy.edit("src/mine.md", |_| page.into());
 }
 
 #[test]
 #[ignore = "needs --thorough"]
 fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_test() {
+    let _turn = TURN.lock();
     let (copy, seed) = (Copy::new(), env::var("DISTSYS_EDITS").map_or(1, |it| it.parse().unwrap()));
     annotate(&copy, seed);
     refactor(&copy, seed);
     extend(&copy);
     let before = files(copy.0.project());
-    let said = ["test", "bless --own", "build"].map(|command| copy.book(command, 0)).concat();
+    let said = ["test", "bless --own", "build", "exercise 4"]
+        .map(|command| copy.book(command, 0))
+        .concat();
     assert!(said.contains("skipped ex11") && !said.contains("cargo book bless"), "{said}");
     assert!(
         said.contains("src/mine.md:5: on a published page") && !said.contains("src/mine.md:2"),
@@ -168,8 +127,13 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
     }
 
     copy.edit(FIFO, |text| text.replace("while let", "if let"));
-    copy.edit("code/src/voting/mod.rs", |text| text.replace("n / 2 + 1", "n / 2"));
+    for folder in ["code", "code/my_code"] {
+        copy.edit(&format!("{folder}/src/voting/mod.rs"), |text| {
+            text.replace("n / 2 + 1", "n / 2")
+        });
+    }
     let said = copy.book("test", 1);
     assert!(said.contains("panicked at src/voting/mod.rs:"), "{said}");
+    assert!(said.contains("panicked at my_code/src/voting/mod.rs:"), "{said}");
     assert!(said.contains("FAILED  tests:") && said.contains("reliable_link::delivery"), "{said}");
 }
