@@ -3,11 +3,13 @@
 //! The program clones the repository into a temporary folder, gives cargo an empty home there, and then does the same
 //! as a reader, in the same order. Crates are downloaded before the clock starts. With `--tests`, it times `cargo book
 //! test` after an edit as well. With `--first-minute`, it measures only the first commands, and with
-//! `--first-test` the first `cargo book test`. With `--saving`, it measures what saving a page costs.
+//! `--first-test` the first `cargo book test`. With `--saving`, it measures what saving a page costs, and with
+//! `--own-code` what an edit of code costs beside that.
 //! Linux only: it reads the processor time of child processes from `/proc`.
 
 mod clone;
 mod first_minute;
+mod own_code;
 mod saving;
 
 use benches::{Figure, Section};
@@ -28,6 +30,9 @@ fn main() -> Result<(), String> {
     }
     if std::env::args().any(|argument| argument == "--saving") {
         return saving::measure();
+    }
+    if std::env::args().any(|argument| argument == "--own-code") {
+        return own_code::measure();
     }
     further_commands()
 }

@@ -15,7 +15,7 @@ import { testReviewFromDisk } from "./review.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
 /** Of these pages, the first snippet is run where not all are. */
-const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft"];
+const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft", "my-code"];
 
 /** Builds the notebook, and returns its folder. @param {string} root */
 function build(root) {

@@ -12,6 +12,7 @@ const SWEEPS = [
     [/Tab leads through/, /5\.2-quorums/],
     [/^review: fresh-/, /fresh-lamport/],
     [/has short lines, large labels/, /4\.1-logical-time|6\.2-raft /],
+    [/^an owner's site /, / with folded chapters/],
     [/^no figure of a lesson scrolls/],
 ];
 

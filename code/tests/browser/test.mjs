@@ -22,6 +22,7 @@ import { testFigures } from "./figures.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
 import { testKeyboard } from "./keyboard.mjs";
 import { testLabs } from "./labs.mjs";
+import { testOwnSite } from "./own-site.mjs";
 import { testPace } from "./pace.mjs";
 import { testPlaying } from "./playing.mjs";
 import { testPrinting } from "./printing.mjs";
@@ -377,6 +378,7 @@ await testServedRuns({ open, test });
 
 server.stop();
 if (isWanted("published")) await testPublished({ root: ROOT, all: ALL, browser, test });
+await testOwnSite({ root: ROOT, browser, test });
 await browser.close();
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed === 0 && passed > 0 ? 0 : 1);
