@@ -15,6 +15,7 @@ class Review {
         ];
         // Questions follow the order of the course; generated questions come last on their page.
         const pages = notebookCards.sections.flatMap(({ pages }) => pages.map((page) => page.replace(/\.html$/, "")));
+        this.all = this.all.filter(({ page, fresh }) => !fresh || pages.includes(page));
         this.all.sort((a, b) => pages.indexOf(a.page) - pages.indexOf(b.page));
         this.box = make("section", { class: "review-box", "aria-label": "Question" });
         this.message = make("p", { class: "review-message", role: "status" });

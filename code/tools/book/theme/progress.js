@@ -315,6 +315,8 @@ const notebookProgress = (() => {
         const challenges = Object.values(notebookProgress.challenges()).flat().length;
         const exercises = Object.keys(solved).length;
         const parts = [];
+        // An owner may have dropped the review.
+        const hasReview = document.querySelector(".sidebar a[href$='review.html']") !== null;
         const at = last ? lessons.findIndex((link) => pageOf(link.href) === last.page) : -1;
         if (last && at >= 0) {
             // A reader who has reached the questions of a section continues with the next one.
@@ -336,9 +338,9 @@ const notebookProgress = (() => {
             const review = document.createElement("a");
             review.href = new URL("review.html", root).href;
             review.textContent = next !== null && next <= Date.now() ? "The review has questions for you." : "Review";
-            parts.push(element("p", "", `${counts.join(", ")}. `, review));
+            parts.push(element("p", "", `${counts.join(", ")}. `, hasReview ? review : ""));
         }
-        if (notebookProgress.needsSaving()) {
+        if (hasReview && notebookProgress.needsSaving()) {
             const save = document.createElement("a");
             save.href = new URL("review.html", root).href;
             save.textContent = "Save your progress to a file";

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use front::course::{Course, Section};
+use front::course::{Course, EXERCISES_OF_THE_COURSE, Section};
 use notes::document::{Document, Fold};
 use notes::problem::Problem;
 
@@ -117,6 +117,9 @@ impl<'a> Questions<'a> {
             };
             match question() {
                 Some(it) => on_exercises.entry(&it.section.page).or_default().push(it),
+                // An owner has dropped the lesson of this exercise.
+                None if (1..=EXERCISES_OF_THE_COURSE)
+                    .any(|it| written.question.starts_with(&format!("Exercise {it}:"))) => {}
                 None => questions.unreadable.push(problem.clone()),
             }
         }
