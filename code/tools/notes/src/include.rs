@@ -75,7 +75,7 @@ impl Expanded {
         let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
         let folder = page.path.parent().unwrap_or(Path::new(""));
         writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
-        for line in lines.iter().filter(|line| line.text.contains("{{")) {
+        for line in lines.iter().filter(|line| line.text.contains('{')) {
             if let Some(advice) = mistyped::advice(&line.text, text) {
                 writer.report(line.number, advice);
             }

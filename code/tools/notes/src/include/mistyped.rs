@@ -1,4 +1,4 @@
-//! Finds the directives whose names are one slip away from a known one. mdBook would publish them as text.
+//! Finds the directives that lack a brace, or whose names are one slip away from a known one. mdBook would publish them as text.
 
 /// The directives of mdBook and of this notebook.
 const KNOWN: [&str; 6] = ["include", "rustdoc_include", "playground", "title", "run", "edit"];
@@ -6,6 +6,9 @@ const KNOWN: [&str; 6] = ["include", "rustdoc_include", "playground", "title", "
 /// Returns the advice for the first mistyped directive in a line of this `page`.
 pub(super) fn advice(line: &str, page: &str) -> Option<String> {
     let unescaped = line.split("\\{{").next()?;
+    if let Some(name) = KNOWN[..3].iter().find(|name| lacks_brace(unescaped, name, page)) {
+        return Some(["a brace is missing: write `{{#", name, " …}}`"].concat());
+    }
     unescaped.split("{{").skip(1).find_map(|rest| {
         let (typed, arguments) = rest.split_once("}}")?.0.trim().split_once(char::is_whitespace)?;
         let meant = match typed.strip_prefix('#') {
@@ -22,6 +25,19 @@ pub(super) fn advice(line: &str, page: &str) -> Option<String> {
                 .concat(),
         )
     })
+}
+
+/// Returns whether a line has this directive of mdBook without its two braces on each side. It may end in a later line.
+fn lacks_brace(line: &str, name: &str, page: &str) -> bool {
+    let Some(start) = line.find(&["{#", name, " "].concat()) else { return false };
+    let rest = page
+        .find(line)
+        .filter(|_| !line[start..].contains('}'))
+        .map_or(&line[start..], |at| &page[at + start..]);
+    let is_closed = rest
+        .split_once('}')
+        .is_some_and(|(inside, after)| after.starts_with('}') && !inside.contains("{{"));
+    !line[..start].ends_with('{') || !is_closed
 }
 
 /// Returns whether two words differ by at most one letter, or by the order of two neighbours.
@@ -51,6 +67,17 @@ mod tests {
             assert!(said.ends_with("did you mean `{{#include …}}`?"), "{said}");
         }
         assert!(advice("{{#rustdoc-include a}}", "").unwrap().contains("#rustdoc_include"));
+    }
+
+    #[test]
+    fn a_missing_brace_is_named() {
+        for line in ["{{#include a}", "{#include a}}", "{#include a}", "{{#include a"] {
+            assert!(
+                advice(line, &[line, "\n{{#include b}}"].concat()).unwrap().contains("brace"),
+                "{line}"
+            );
+        }
+        assert_eq!(advice("{{#include a", "{{#include a\n}}"), None);
     }
 
     #[test]

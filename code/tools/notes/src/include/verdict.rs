@@ -36,12 +36,12 @@ impl Verdict {
     }
 }
 
-/// Returns the numbers of the lines that have a `{{` outside comments and inline code.
+/// Returns the numbers of the lines that have a brace outside comments and inline code.
 fn lines_with_directives(page: &Document) -> Vec<usize> {
     let code = page.events().iter().filter(|(event, _)| matches!(event, Event::Code(_)));
     let quoted: Vec<&Range<usize>> =
         code.map(|(_, bytes)| bytes).chain(page.comments().map(|(_, bytes)| bytes)).collect();
-    let starts = page.text().match_indices("{{").map(|(at, _)| at);
+    let starts = page.text().match_indices('{').map(|(at, _)| at);
     let meant = starts.filter(|at| !quoted.iter().any(|bytes| bytes.contains(at)));
     meant.map(|at| page.origin(at).line).collect()
 }
