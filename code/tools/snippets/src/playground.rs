@@ -134,8 +134,10 @@ impl Judge<'_> {
         let output = rustc.args(has_only_tests(code).then_some("--test")).output();
         let output = output.context("cannot start rustc")?;
         let said = String::from_utf8_lossy(&output.stderr);
-        Ok((!output.status.success())
-            .then(|| said.lines().next().unwrap_or("no message").to_owned()))
+        // The first lines quote the code, by which its author can find it.
+        let beginning =
+            said.lines().take_while(|it| !it.is_empty()).take(5).filter(|it| !it.contains("--> "));
+        Ok((!output.status.success()).then(|| Vec::from_iter(beginning).join("\n")))
     }
 }
 

@@ -66,6 +66,16 @@ fn a_bundle_has_what_the_snippet_reaches_as_it_is_written() {
 }
 
 #[test]
+fn a_path_in_an_attribute_of_serde_leads_into_the_bundle() {
+    let source = "pub struct A { #[serde(default = \"crate::one\")] a: u8 }\nfn one() -> u8 { 1 }";
+    let bundle = bundle_from(source, "serde_json::from_str::<distsys::sim::A>(\"{}\");");
+    assert!(
+        bundle.contains("\"crate::distsys::simulator::one\"") && bundle.contains("fn one"),
+        "{bundle}"
+    );
+}
+
+#[test]
 fn a_page_gets_the_widest_bundle_that_has_no_secret() {
     let fixture = Fixture::new(&CRATE);
     let has = |breadth, file: &str, line| {

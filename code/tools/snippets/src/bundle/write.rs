@@ -162,7 +162,12 @@ fn source_of(tree: &Tree<'_>, item: &Item<'_>, has_serde: bool) -> String {
             if is_gate(&tokens[attribute.clone()], tree.lacks) {
                 at = end_of_part(tokens, at);
             }
-            write_attribute(&tokens[attribute], has_serde, &mut text);
+            write_attribute(
+                &tokens[attribute],
+                has_serde,
+                &|word| absolute(tree, module, word),
+                &mut text,
+            );
             continue;
         }
         text.push_str(if text.is_empty() { "\n" } else { token.gap });
@@ -182,12 +187,27 @@ fn source_of(tree: &Tree<'_>, item: &Item<'_>, has_serde: bool) -> String {
     text
 }
 
-fn write_attribute(tokens: &[Token<'_>], has_serde: bool, text: &mut String) {
+/// Appends an attribute. `absolute` translates the first word of a path.
+fn write_attribute(
+    tokens: &[Token<'_>],
+    has_serde: bool,
+    absolute: &dyn Fn(&str) -> Option<String>,
+    text: &mut String,
+) {
     let name =
         tokens.iter().find(|it| !["#", "!", "["].contains(&it.text)).map_or("", |it| it.text);
     match name {
         _ if SILENT.contains(&name) => {}
         "serde" if !has_serde => {}
+        // Its strings may be paths.
+        "serde" => {
+            for token in tokens {
+                let path = token.text.strip_prefix('"').and_then(|it| it.split_once("::"));
+                let moved =
+                    path.and_then(|(first, rest)| Some(format!("\"{}::{rest}", absolute(first)?)));
+                text.extend([token.gap, moved.as_deref().unwrap_or(token.text)]);
+            }
+        }
         "derive" if !has_serde => {
             let _ = write!(text, "\n{}", derive_without_serde(tokens));
         }
