@@ -65,10 +65,21 @@ fn log_of(command: &mut Command) -> String {
     command
         .env("PROBE_LOG", log.path())
         .env("RAYON_NUM_THREADS", "1")
+        .env("DISTSYS_QUICK", "1")
         .env_remove("DISTSYS_THOROUGH")
         .output()
         .unwrap();
     fs::read_to_string(log).unwrap()
+}
+
+/// Returns whether a function of this source compares a golden file, or calls another of its functions that does.
+fn may_record(source: &str, function: &str) -> bool {
+    let items = syntax::parse(source).unwrap();
+    let body = |item: &syntax::Item| &source[item.range.clone()];
+    let recording =
+        Vec::from_iter(syntax::functions(&items).filter(|it| body(it).contains("golden::check")));
+    let mut named = syntax::functions(&items).filter(|it| it.name == function);
+    named.any(|it| recording.iter().any(|other| body(it).contains(&other.name)))
 }
 
 /// Returns a command for each test of a program that may make a recording.
@@ -82,9 +93,8 @@ fn recording_tests(program: &Value) -> Vec<Command> {
             .map(|(module, _)| root.with_file_name(module.replace("::", "/")));
         let sources =
             module.map_or(vec![root.into()], |it| vec![it.with_extension("rs"), it.join("mod.rs")]);
-        sources
-            .iter()
-            .any(|it| fs::read_to_string(it).is_ok_and(|text| text.contains("golden::check")))
+        let name = test.rsplit("::").next().unwrap();
+        sources.iter().any(|it| fs::read_to_string(it).is_ok_and(|text| may_record(&text, name)))
     };
     let command = |test: &str| {
         let mut command = Command::new(file);
@@ -99,17 +109,15 @@ fn recording_tests(program: &Value) -> Vec<Command> {
         .collect()
 }
 
-/// Returns the files that have run for each recording in a log: since the one before it, or else those of that one.
+/// Returns each recording in a log, with the files that have run since the one before it.
 fn recordings_in(log: &str) -> Vec<(&str, Files)> {
-    let (mut all, mut files, mut is_recorded) = (Vec::new(), Files::new(), false);
+    let (mut all, mut files) = (Vec::new(), Files::new());
     for (what, name) in log.lines().map(|line| line.split_once(' ').unwrap()) {
         if what == "recorded" {
-            all.push((name.rsplit_once('.').unwrap().0, files.clone()));
+            all.push((name.rsplit_once('.').unwrap().0, std::mem::take(&mut files)));
         } else {
-            files.retain(|_| !is_recorded);
             files.insert(name.to_owned());
         }
-        is_recorded = what == "recorded";
     }
     all
 }
