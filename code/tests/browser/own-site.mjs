@@ -13,7 +13,7 @@ const SITES = {
         options: { "fold.enable": true, "no-section-label": true, "print.page-break": false },
     },
     "without the course": {
-        dropped: /\((ch0|practice|introduction|reading)|^# The course/,
+        dropped: /\((ch0|practice)|^# The course/,
         options: {
             "print.enable": false, "search.enable": false, "playground.editable": false, "playground.copy-js": false,
             "hash-files": false, "sidebar-header-nav": false, "smart-punctuation": false, "definition-lists": false,

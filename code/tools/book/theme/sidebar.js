@@ -11,7 +11,7 @@
     arrows.forEach((arrow) => arrow.remove());
     const current = box.querySelector("a.active");
     // mdBook copies the first page to index.html, where its links lead nowhere if it has come from a folder.
-    const own = current instanceof HTMLAnchorElement ? current.href : location.href;
+    const own = [...box.querySelectorAll("a")].find((link) => link.href)?.href ?? location.href;
     if (!path_to_root && /\/(index\.html)?$/.test(location.pathname) && new URL(".", own).href !== new URL(".", location.href).href) {
         location.replace(own + location.hash);
     }

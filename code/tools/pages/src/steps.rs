@@ -62,7 +62,7 @@ pub(crate) struct Steps<'a> {
     buttons: Buttons<'a>,
     map: SourceMap,
     edited: age::Edited,
-    /// Whether SUMMARY.md lists all pages of the course.
+    /// Whether the site has all pages of the course.
     is_complete: bool,
 }
 
@@ -111,11 +111,15 @@ impl<'a> Steps<'a> {
         let mutants = String::from_iter(zoo.variants().flat_map(|(name, _)| [name, " "]));
         let map = SourceMap::read(cache.project());
         let edited = age::Edited::read(cache, &map);
-        let is_complete = pages_of_the_course().all(|page| outline.pages.contains_key(&page));
+        let prints = outline.reader.vault.has_print_page;
+        let is_complete =
+            prints && pages_of_the_course().all(|page| outline.pages.contains_key(&page));
         let buttons = Buttons::new(cache.project()).withholding(withheld.rust(cache.project()));
         let (mermaid, secrets) = (outline.reader.vault.draws_mermaid, buttons.secrets_hash());
-        let settings =
-            format!("{seed} {mermaid} {mutants} {:?} {secrets} {is_complete}", edited.engine);
+        let settings = format!(
+            "{seed} {mermaid} {mutants} {:?} {secrets} {prints} {is_complete}",
+            edited.engine
+        );
         let runs = Runs::new(cache);
         Self { outline, zoo, withheld, seed, settings, runs, buttons, map, edited, is_complete }
     }

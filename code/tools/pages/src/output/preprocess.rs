@@ -121,6 +121,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let mut outline = Outline::kept(project, !settings.hides_solutions)?;
     outline.reader.vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
+    outline.reader.vault.has_print_page = config["output"]["html"]["print"]["enable"] != false;
     let (zoo, withheld) = outline.zoo_and_withheld()?;
     if settings.hides_solutions {
         refusals::check(project, config, &withheld)?;

@@ -16,6 +16,8 @@ pub struct Vault<'a> {
     pub(crate) cache: Cache<'a>,
     /// Whether another preprocessor draws the blocks of Mermaid.
     pub(crate) draws_mermaid: bool,
+    /// Whether mdBook writes print.html.
+    pub(crate) has_print_page: bool,
     /// The ids of the headings and blocks of each page, by their [`key`].
     places: RefCell<BTreeMap<String, BTreeMap<String, String>>>,
 }
@@ -27,7 +29,7 @@ impl<'a> Vault<'a> {
     }
 
     pub(super) fn with(cache: Cache<'a>) -> Self {
-        Self { cache, draws_mermaid: false, places: RefCell::default() }
+        Self { cache, draws_mermaid: false, has_print_page: true, places: RefCell::default() }
     }
 
     /// Returns whether SUMMARY.md lists a page.
@@ -35,11 +37,13 @@ impl<'a> Vault<'a> {
         self.cache.inputs.lists(page)
     }
 
-    /// Returns whether a link on a page of the course leads to another one that an owner has dropped from SUMMARY.md.
+    /// Returns whether a link on a page of the course leads to another one that an owner has dropped.
     pub fn is_dropped(&self, page: &str, target: &str) -> bool {
         let path = target.split(['#', '?']).next().unwrap_or_default();
         let file = beside(page, &path.replace(".html", ".md"));
-        [page, &file].iter().all(|it| is_of_the_course(&format!("src/{it}"))) && !self.lists(&file)
+        let is_ours = |page: &str| is_of_the_course(&format!("src/{page}"));
+        is_ours(page)
+            && (is_ours(&file) && !self.lists(&file) || file == "print.md" && !self.has_print_page)
     }
 
     /// Returns whether there is a file with exactly this path.

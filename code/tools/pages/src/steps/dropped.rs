@@ -19,6 +19,11 @@ pub(super) fn edits(page: &Document, vault: &Vault<'_>) -> Edits {
     for link in
         page.elements("a").into_iter().filter(|it| it.tag.attribute("href").is_some_and(is_dropped))
     {
+        // A card of the front page's gallery is of no use without its lab.
+        if let Some(card) = link.outer().filter(|it| page.text()[it.clone()].contains("<svg")) {
+            edits.replace(card, "<!-- dropped -->");
+            continue;
+        }
         edits.replace(link.open, "<span>");
         link.close.into_iter().for_each(|close| edits.replace(close, "</span>"));
     }
