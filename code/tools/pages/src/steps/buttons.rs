@@ -9,7 +9,7 @@ use front::{names, owner};
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::page::Page;
-use snippets::run_buttons::{self, Breadth, Button, Buttons};
+use snippets::run_buttons::{self, Breadth, Button, Buttons, Runnable};
 use snippets::{playground, recorded};
 
 use crate::cache::{Cache, kept};
@@ -73,12 +73,28 @@ pub fn check(project: &Project, pages: &[Page]) -> Result<usize> {
         let programs = run_buttons::programs(project, &page.with_includes(project));
         blocks.extend(programs.into_iter().map(|program| (&*page.name, program)));
     }
-    let (passed, problems) = playground::judge(project, &blocks)?;
+    let (all, mut recorded) = (blocks.len(), are_recorded(project, &blocks)?.into_iter());
+    blocks.retain(|_| recorded.next() == Some(false));
+    let (_, problems) = playground::judge(project, &blocks)?;
     warn(&problems);
     if !problems.is_empty() {
         eprintln!(
             "The page says so too. To do without a Run button, mark the block `rust,noplayground`."
         );
     }
-    Ok(passed)
+    Ok(all - problems.len())
+}
+
+/// Returns whether each program has a recording. Finding out bundles them all, so the answer is kept.
+fn are_recorded(project: &Project, programs: &[(&str, Runnable)]) -> Result<Vec<bool>> {
+    let cache = Cache::open(project, true);
+    let texts = Vec::from_iter(programs.iter().flat_map(|(page, program)| [*page, &program.code]));
+    cache.get("recorded programs", &texts, || {
+        cache.depend_on(&[recorded::FILE, "code/src", owner::FOLDER]);
+        let buttons = Buttons::new(project);
+        Ok(programs
+            .iter()
+            .map(|(page, program)| buttons.is_recorded(page, &program.code))
+            .collect())
+    })
 }

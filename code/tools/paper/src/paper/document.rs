@@ -43,7 +43,10 @@ pub(super) struct Links {
 impl Links {
     /// Looks the files up in mdBook's page, because their names may contain a hash.
     pub(super) fn of(html: &str) -> Self {
-        let hrefs = notes::html::attributes(html, &["href", "src"]);
+        // The megabytes in between are the pages.
+        let (before, rest) = html.split_once("<main>").unwrap_or((html, ""));
+        let frame = [before, rest.rsplit("</main>").next().unwrap_or_default()].concat();
+        let hrefs = notes::html::attributes(&frame, &["href", "src"]);
         let file = |start: &'static str, end: &'static str| {
             hrefs.iter().find(move |href| href.starts_with(start) && href.ends_with(end)).cloned()
         };
