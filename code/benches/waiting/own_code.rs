@@ -49,6 +49,10 @@ pub(crate) fn measure() -> Result<(), String> {
         "CPU s",
         verdicts[1..].to_vec(),
     ));
+    section(figures).finish("own-code")
+}
+
+fn section(figures: Vec<Figure>) -> Section {
     let mut section = Section::new(
         "One statement is added to a file while `mdbook serve` runs, and the site is built again. No page has a \
          `run` of these files.",
@@ -63,5 +67,5 @@ pub(crate) fn measure() -> Result<(), String> {
             Wanted::AtMost(2.0),
         );
     }
-    section.finish("own-code")
+    section
 }
