@@ -57,6 +57,9 @@ impl<'t, 'a> Graph<'t, 'a> {
 
     /// Records the types for which a macro call may generate an `impl`.
     fn add_call(&mut self, id: Id) {
+        if self.tree.is_an_owners(id) {
+            self.add_owners_call(id);
+        }
         if self.tree.made.values().any(|made| *made == id) {
             return;
         }
@@ -73,6 +76,19 @@ impl<'t, 'a> Graph<'t, 'a> {
             let types =
                 found.into_iter().filter(|&it| tree.items[it].kind == Kind::Type && is_near(it));
             types.for_each(|item| self.calls.entry(item).or_default().push(id));
+        }
+    }
+
+    /// Records an owner's traits and types that a macro names, because its call may implement them in a module that nothing uses.
+    fn add_owners_call(&mut self, id: Id) {
+        let (tree, item) = (self.tree, &self.tree.items[id]);
+        let is_theirs = |it: &Id| {
+            tree.is_an_owners(*it) && matches!(tree.items[*it].kind, Kind::Trait | Kind::Type)
+        };
+        let mut reader = Reader::new(tree, tree.module_of(id), None);
+        reader.read(&tree.files[item.file], item.tokens.clone());
+        for named in reader.needs().items.into_iter().filter(is_theirs) {
+            self.calls.entry(named).or_default().push(id);
         }
     }
 

@@ -47,6 +47,8 @@ pub(super) struct Item<'a> {
     /// The enclosing item.
     pub(super) home: Id,
     pub(super) is_public: bool,
+    /// Whether it is a module with `#[macro_use]`.
+    pub(super) shares_macros: bool,
     /// The index of the item's file.
     pub(super) file: usize,
     /// The item without its attributes and without `pub`.
@@ -82,6 +84,8 @@ pub struct Tree<'a> {
     pub(super) lacks: &'static [&'static str],
     /// The number of the items of `distsys`, which come before those of further crates.
     pub(super) of_library: usize,
+    /// The macros that an owner has defined.
+    pub(super) owners_macros: Vec<Id>,
 }
 
 /// The location from which items are read.
@@ -109,18 +113,10 @@ impl<'a> Tree<'a> {
             paths,
             lacks,
             of_library: 0,
+            owners_macros: Vec::new(),
         };
-        let root = Item {
-            kind: Kind::Module,
-            name: "distsys",
-            home: ROOT,
-            is_public: true,
-            file: 0,
-            tokens: 0..0,
-            start: 0,
-            brace: None,
-            parts: Vec::new(),
-        };
+        let root = Head::default().item(&Place { home: ROOT, file: 0, folder });
+        let root = Item { kind: Kind::Module, name: "distsys", is_public: true, ..root };
         tree.items.push(root.clone());
         tree.read_file(&folder.join("lib.rs"), ROOT, folder)?;
         for path in texts.keys().filter(|path| path.ends_with("lib.rs") && path.starts_with(folder))
@@ -143,6 +139,8 @@ impl<'a> Tree<'a> {
             tree.read_file(path, id, &path.with_file_name(""))?;
         }
         tree.targets.resize_with(tree.items.len(), OnceCell::new);
+        let is_theirs = |id: &Id| tree.items[*id].kind == Kind::Macro && tree.is_an_owners(*id);
+        tree.owners_macros = (0..tree.items.len()).filter(is_theirs).collect();
         tree.note_what_macros_make();
         Ok(tree)
     }
@@ -192,13 +190,10 @@ impl<'a> Tree<'a> {
         let has_parts = matches!(kind, Kind::Module | Kind::Impl | Kind::Trait);
         let is_module = kind == Kind::Module;
         let brace = head.brace.filter(|_| has_parts);
-        let item = Item { kind, name, brace, ..head.item(place) };
-        let is_exported = tokens[head.start..head.keyword].iter().any(|it| it.is("macro_export"));
-        let path = tokens[head.start..head.keyword]
-            .windows(3)
-            .find(|it| it[0].is("path") && it[1].is("="));
-        let path = path
-            .map(|it| clean(&self.paths[place.file].with_file_name(it[2].text.trim_matches('"'))));
+        let [shares_macros, is_exported] =
+            ["macro_use", "macro_export"].map(|it| head.has(tokens, it));
+        let item = Item { kind, name, brace, shares_macros, ..head.item(place) };
+        let path = head.path(tokens).map(|it| clean(&self.paths[place.file].with_file_name(it)));
         let root = self.crate_of(place.home);
         if is_exported && (root == ROOT || self.items[root].name == owner::CRATE) {
             self.export(item, root);
@@ -381,6 +376,18 @@ impl Head {
         Head { start, is_gated, is_public, keyword, brace, end: end.min(tokens.len()) }
     }
 
+    fn has(&self, tokens: &[Token<'_>], attribute: &str) -> bool {
+        tokens[self.start..self.keyword].iter().any(|it| it.is(attribute))
+    }
+
+    /// Returns the file in its `#[path = "…"]`.
+    fn path<'a>(&self, tokens: &[Token<'a>]) -> Option<&'a str> {
+        let found = tokens[self.start..self.keyword]
+            .windows(3)
+            .find(|it| it[0].is("path") && it[1].is("="))?;
+        Some(found[2].text.trim_matches('"'))
+    }
+
     /// Makes the item, without the details that depend on its keyword.
     fn item<'a>(&self, place: &Place<'_>) -> Item<'a> {
         Item {
@@ -388,6 +395,7 @@ impl Head {
             name: "",
             home: place.home,
             is_public: self.is_public,
+            shares_macros: false,
             file: place.file,
             tokens: self.keyword..self.end,
             start: self.start,

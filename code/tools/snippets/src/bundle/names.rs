@@ -178,7 +178,11 @@ impl<'a> Tree<'a> {
             above = if id == ROOT { None } else { Some(self.items[id].home) };
         }
         let mut search = Search::new(self, module);
-        let found = search.path(module, path).0.into_iter().find(is_macro)?;
+        // An owner may have brought it in with `#[macro_use]`.
+        let is_theirs =
+            |id: &Id| path == [self.items[*id].name] && self.crate_of(*id) == self.crate_of(module);
+        let found = search.path(module, path).0.into_iter().find(is_macro);
+        let found = found.or_else(|| self.owners_macros.iter().copied().find(is_theirs))?;
         Some((found, search.ways))
     }
 

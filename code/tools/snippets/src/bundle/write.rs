@@ -113,6 +113,7 @@ impl Writer<'_, '_> {
 fn text_of(tree: &Tree<'_>, item: &Item<'_>, has_serde: bool) -> String {
     let (name, visibility) = (item.name, if item.is_public { "pub " } else { "" });
     match &item.kind {
+        Kind::Module if item.shares_macros => format!("\n#[macro_use] {visibility}mod {name} {{"),
         Kind::Module => format!("\n{visibility}mod {name} {{"),
         Kind::Use(path) => {
             let first = absolute(tree, item.home, path[0]);

@@ -21,6 +21,10 @@ const VOTES: &str = r#"pub struct Vote(pub u8);
     #[macro_export]
     macro_rules! vote { ($($n:expr),*) => { [$($crate::votes::Vote($n)),*] }; }"#;
 
+const OWN_ROOT: &str = "pub mod a;\npub const KEY: u8 = 2;\npub trait Merge { fn merge(self) -> u8; }\n\
+    #[macro_use] mod macros { macro_rules! merge { ($t:ty) => { impl $crate::Merge for $t { fn merge(self) -> u8 { 1 } } } } }\n\
+    mod impls { merge!(u64); }";
+
 const OWN: &str = "use distsys::votes::Vote;\npub fn four() -> Vote { Vote(distsys::squares()[&crate::KEY]) }\n\
     #[macro_export] macro_rules! key { () => { $crate::KEY } }";
 
@@ -47,7 +51,7 @@ fn notebook() -> Fixture {
             "code/my_code/Cargo.toml",
             &package("my_code", "distsys.path = '..'\nmd-5.path = '../md5'"),
         ),
-        ("code/my_code/src/lib.rs", "pub mod a;\npub const KEY: u8 = 2;"),
+        ("code/my_code/src/lib.rs", OWN_ROOT),
         ("code/my_code/src/a.rs", OWN),
         ("code/md5/Cargo.toml", &package("md-5", "[lib]\nname = 'md5'")),
         ("code/md5/src/lib.rs", ""),
@@ -68,6 +72,7 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
         ("distsys::votes::Vote(distsys::votes!());", true),
         ("distsys::manifest();", false),
         ("my_dice::roll();", false),
+        ("use my_code::Merge; 1_u64.merge();", true),
         ("use my_code::a::four; assert_eq!(four().0, 2 * my_code::key!());", true),
         ("extern crate my_code; mod m { pub const K: u8 = my_code::KEY; } fn main() {}", true),
     ];
@@ -85,7 +90,7 @@ fn a_snippet_that_passes_its_test_compiles_as_a_bundle_or_is_named_and_marked() 
     );
     let (passed, problems) = judge(project, &blocks).unwrap();
     let lines = Vec::from_iter(problems.iter().filter_map(|it| it.line));
-    assert_eq!((passed, lines), (11, vec![28, 31]), "{problems:?}");
+    assert_eq!((passed, lines), (12, vec![28, 31]), "{problems:?}");
     assert!(problems[1].what.ends_with("lacks the crate `my_dice`"));
     for (code, runs) in snippets {
         let button = Buttons::new(project).of("src/mine.md", code, Breadth::Modules).unwrap();
