@@ -1,8 +1,8 @@
-//! The work done by the `raft` crate (TiKV's), as its documentation says to drive it: step, then
-//! everything that is ready, then advance. Its log is its own storage in memory.
+//! The work done by the `raft` crate (TiKV's), driven as in its example `five_mem_node`: a node takes all packets and
+//! proposals that wait for it, and only then handles one `Ready`. Its log is its own storage in memory.
 
-use crate::workload::Cluster;
-use raft::prelude::{ConfState, Message};
+use crate::workload::{Cluster, count, entry};
+use raft::prelude::{ConfState, Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
 use std::collections::VecDeque;
@@ -12,6 +12,7 @@ pub struct RaftRs {
     nodes: Vec<RawNode<MemStorage>>,
     delivered: Vec<u64>,
     packets: VecDeque<Message>,
+    arrived: u64,
 }
 
 impl RaftRs {
@@ -32,9 +33,8 @@ impl RaftRs {
         };
         let nodes: Vec<_> = (1..=nodes).map(node).collect();
         let delivered = vec![0; nodes.len()];
-        let mut cluster = RaftRs { nodes, delivered, packets: VecDeque::new() };
+        let mut cluster = RaftRs { nodes, delivered, packets: VecDeque::new(), arrived: 0 };
         cluster.nodes[0].campaign().expect("nobody leads yet");
-        cluster.handle(0);
         while cluster.step() {}
         assert_eq!(cluster.nodes[0].raft.leader_id, 1, "the first node leads");
         cluster
@@ -63,30 +63,31 @@ impl RaftRs {
     }
 }
 
-/// Counts entries, which hold their own numbers. A new leader's first entry is empty.
-fn deliver(delivered: &mut u64, entries: Vec<raft::prelude::Entry>) {
-    for entry in entries {
-        if let Ok(number) = entry.data[..].try_into() {
-            assert_eq!(u64::from_le_bytes(number), *delivered, "in order");
-            *delivered += 1;
-        }
-    }
+/// Counts entries, apart from the empty one with which a new leader begins.
+fn deliver(delivered: &mut u64, entries: Vec<Entry>) {
+    entries.iter().filter(|it| !it.data.is_empty()).for_each(|it| count(delivered, &it.data));
 }
 
 impl Cluster for RaftRs {
+    /// `RawNode::propose` builds the same message for a single entry, and the leader would then broadcast each one.
     fn propose(&mut self, entries: std::ops::Range<u64>) {
-        for entry in entries {
-            let data = entry.to_le_bytes().to_vec();
-            self.nodes[0].propose(vec![], data).expect("it leads");
-        }
-        self.handle(0);
+        let entries =
+            entries.map(|number| Entry { data: entry(number), ..Entry::default() }).collect();
+        let proposal =
+            Message { msg_type: MessageType::MsgPropose, from: 1, entries, ..Message::default() };
+        self.nodes[0].step(proposal).expect("it leads");
     }
     fn step(&mut self) -> bool {
-        let Some(packet) = self.packets.pop_front() else { return false };
-        let index = packet.to as usize - 1;
-        self.nodes[index].step(packet).expect("a packet of a peer");
-        self.handle(index);
-        true
+        (0..self.nodes.len()).for_each(|index| self.handle(index));
+        let waiting = self.packets.len();
+        for packet in self.packets.drain(..) {
+            self.nodes[packet.to as usize - 1].step(packet).expect("a packet of a peer");
+        }
+        self.arrived += waiting as u64;
+        waiting > 0
+    }
+    fn packets(&self) -> u64 {
+        self.arrived
     }
     fn delivered(&self) -> Vec<u64> {
         self.delivered.clone()
