@@ -192,7 +192,7 @@ impl<'a> Tree<'a> {
         let brace = head.brace.filter(|_| has_parts);
         let [shares_macros, is_exported] =
             ["macro_use", "macro_export"].map(|it| head.has(tokens, it));
-        let item = Item { kind, name, brace, shares_macros, ..head.item(place) };
+        let item = Item { kind, name, shares_macros, brace, ..head.item(place) };
         let path = head.path(tokens).map(|it| clean(&self.paths[place.file].with_file_name(it)));
         let root = self.crate_of(place.home);
         if is_exported && (root == ROOT || self.items[root].name == owner::CRATE) {
