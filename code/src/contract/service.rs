@@ -115,6 +115,10 @@ impl AtLeast<FailureDetector> for FailureDetector {
 /// The two functions translate between the requests and indications of the two services. They do
 /// nothing if the types are the same. The relation is not transitive by itself: [`hierarchy`] lists
 /// every pair.
+///
+/// Every service of the library implements this trait for itself, and so does `Interface` in `distsys::harness`, the
+/// service with request and indication types of your choice. If you implement [`Service`] yourself, also implement
+/// `AtLeast<Self>` with two functions that return their argument.
 #[diagnostic::on_unimplemented(
     message = "the service `{Self}` is too weak: the layer above needs `{S}`",
     label = "the service below this layer is too weak",
@@ -290,6 +294,14 @@ pub struct RemoteCall<C, T>(PhantomData<(C, T)>);
 impl<C: Value, T: Value> Service for RemoteCall<C, T> {
     type Request = Call<C>;
     type Indication = CallEvent<C, T>;
+}
+impl<C: Value, T: Value> AtLeast<RemoteCall<C, T>> for RemoteCall<C, T> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }
 
 macro_rules! exchanges {

@@ -1,6 +1,7 @@
 //! What the guarantees of an algorithm read: the requests, indications and crashes of a run, as typed values.
 
 use contract::layer::{NodeId, Service, Time, Value};
+use contract::service::AtLeast;
 use properties::{Kind, Verdict, Violation};
 use simulator::erased::ServiceTerms;
 use simulator::{Trace, What};
@@ -13,6 +14,14 @@ pub struct Interface<R, I>(PhantomData<(R, I)>);
 impl<R: Value, I: Value> Service for Interface<R, I> {
     type Request = R;
     type Indication = I;
+}
+impl<R: Value, I: Value> AtLeast<Interface<R, I>> for Interface<R, I> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }
 
 /// An event at a node, as the application sees it.

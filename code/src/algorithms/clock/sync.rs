@@ -54,6 +54,14 @@ impl Service for ClockSync {
     type Request = ReadClock;
     type Indication = ClockReport;
 }
+impl AtLeast<ClockSync> for ClockSync {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}
 
 /// The correction of a skew.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

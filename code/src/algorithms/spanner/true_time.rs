@@ -57,6 +57,14 @@ impl Service for Intervals {
     type Request = ReadClock;
     type Indication = Reading;
 }
+impl AtLeast<Intervals> for Intervals {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}
 
 // ANCHOR: true_time
 /// A clock that tells an interval in which true time lies.

@@ -2,6 +2,7 @@
 
 use crate::layer::Service;
 use crate::node::NodeId;
+use crate::service::AtLeast;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -66,4 +67,12 @@ pub struct AtomicCommit;
 impl Service for AtomicCommit {
     type Request = CommitRequest;
     type Indication = CommitEvent;
+}
+impl AtLeast<AtomicCommit> for AtomicCommit {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }

@@ -2,6 +2,7 @@
 
 use crate::layer::Service;
 use crate::node::NodeId;
+use crate::service::AtLeast;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -55,4 +56,12 @@ pub struct Likes;
 impl Service for Likes {
     type Request = Act;
     type Indication = LikesEvent;
+}
+impl AtLeast<Likes> for Likes {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }

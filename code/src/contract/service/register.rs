@@ -78,3 +78,11 @@ impl<V: Value> Service for SwapRegisters<V> {
     type Request = Invoke<SwapOp<V>>;
     type Indication = Return<SwapResult<V>>;
 }
+impl<V: Value> AtLeast<SwapRegisters<V>> for SwapRegisters<V> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}

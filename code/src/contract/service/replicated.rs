@@ -68,6 +68,14 @@ impl<O: Object> Service for Operations<O> {
     type Request = Invoke<O::Change>;
     type Indication = Return<O::Return>;
 }
+impl<O: Object> AtLeast<Operations<O>> for Operations<O> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}
 
 /// A transaction that takes time to execute.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -98,4 +106,12 @@ pub struct ReplicatedDatabase;
 impl Service for ReplicatedDatabase {
     type Request = Work;
     type Indication = DatabaseEvent;
+}
+impl AtLeast<ReplicatedDatabase> for ReplicatedDatabase {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }

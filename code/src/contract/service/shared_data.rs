@@ -1,6 +1,7 @@
 //! Shared data: each node has a copy, changes it at once, and receives the changes of the other nodes.
 
 use crate::layer::{Service, Value};
+use crate::service::AtLeast;
 use serde::{Deserialize, Serialize};
 use std::marker::PhantomData;
 
@@ -37,6 +38,14 @@ impl<K: Value, V: Value> Service for SharedMap<K, V> {
     type Request = MapRequest<K, V>;
     type Indication = Holds<K, V>;
 }
+impl<K: Value, V: Value> AtLeast<SharedMap<K, V>> for SharedMap<K, V> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}
 
 /// Request to change a shared text. Positions count characters from 0 in the text that the node shows. An edit at a
 /// position outside the text changes nothing.
@@ -69,4 +78,12 @@ pub struct SharedText;
 impl Service for SharedText {
     type Request = Edit;
     type Indication = Shows;
+}
+impl AtLeast<SharedText> for SharedText {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
 }

@@ -75,6 +75,14 @@ impl<M: Value> Service for Shards<M> {
     type Request = (Shard, Broadcast<M>);
     type Indication = (Shard, Deliver<M>);
 }
+impl<M: Value> AtLeast<Shards<M>> for Shards<M> {
+    fn request(request: Self::Request) -> Self::Request {
+        request
+    }
+    fn indication(indication: Self::Indication) -> Self::Indication {
+        indication
+    }
+}
 impl<M, A, B> AtLeast<Shards<M>> for Both<A, B>
 where
     M: Value,
