@@ -212,6 +212,18 @@ pub enum Failure {
     Unreadable(String),
 }
 
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Failure::TimedOut => f.write_str("no response arrived in time"),
+            Failure::Unknown => f.write_str("the server does not know the result of the call"),
+            Failure::Unreadable(why) => write!(f, "a message could not be decoded: {why}"),
+        }
+    }
+}
+
+impl std::error::Error for Failure {}
+
 /// Request to call a procedure on the node `to`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Call<C> {

@@ -247,6 +247,16 @@ impl<V: Terms> Trace<V> {
     pub fn new(nodes: u32) -> Self {
         Trace { version: VERSION, nodes, records: Vec::new() }
     }
+    /// Returns the indications that `node` gave to its application, in order.
+    pub fn indications(&self, node: NodeId) -> Vec<V::Indication> {
+        let of_node = self.records.iter().filter(|record| record.node == node);
+        of_node
+            .filter_map(|record| match &record.what {
+                What::Deliver { indication } => Some(indication.clone()),
+                _ => None,
+            })
+            .collect()
+    }
     /// Returns the messages delivered at `node` with their senders, in order.
     pub fn delivered<M: Value>(&self, node: NodeId) -> Vec<(NodeId, M)>
     where

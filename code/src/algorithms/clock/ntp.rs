@@ -76,7 +76,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 // ANCHOR: exchange
 /// The four timestamps of a request and its answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Exchange {
     /// When the client sent the request, by the client's clock.
     pub t1: Time,

@@ -51,8 +51,8 @@ use std::marker::PhantomData;
 pub struct VectorTime(pub PerNode<u64>);
 
 impl VectorTime {
-    /// Takes over each entry of `other` that is greater than its own.
-    fn merge(&mut self, other: &VectorTime) {
+    /// Adopts each entry of `other` that is greater than its own.
+    pub fn merge(&mut self, other: &VectorTime) {
         for node in other.0.nodes() {
             self.0[node] = self.0[node].max(other.0[node]);
         }

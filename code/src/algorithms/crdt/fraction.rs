@@ -1,12 +1,13 @@
 //! Exact fractions between 0 and 1, as many binary digits as it takes.
 
+use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// An exact number from 0 to 1 with finitely many binary digits.
 ///
 /// Halving intervals leads to such numbers only. A float would run out of digits after 52
 /// characters typed one after the other.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Fraction {
     /// The digit before the point, and those after it, without zeros at the end: so the order of the numbers is the order of
     /// the lists.

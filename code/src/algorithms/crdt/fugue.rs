@@ -56,13 +56,14 @@ ANCHOR_END: pseudocode
 
 use crate::layer::*;
 use crate::service::{CausalBroadcast, Deliver, Edit, SharedText, Shows};
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of a character: the node that inserted it, and the number of this insertion.
 pub type Id = (NodeId, u64);
 
 /// The side of another character on which a character hangs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Side {
     /// The character comes before its parent.
     Left,
@@ -71,7 +72,7 @@ pub enum Side {
 }
 
 /// A change of the text, as it is broadcast.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum TreeChange {
     /// A character is inserted. It hangs on its parent, or on the beginning of the text.
     Insert {

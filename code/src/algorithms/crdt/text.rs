@@ -71,6 +71,7 @@ ANCHOR_END: pseudocode_between
 use crate::crdt::Fraction;
 use crate::layer::*;
 use crate::service::{CausalBroadcast, Deliver, Edit, SharedText, Shows};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The node that inserted a character, and the number of this insertion. `None` for the first text.
@@ -80,7 +81,7 @@ pub type Inserted = Option<(NodeId, u64)>;
 pub type Position = Vec<(Fraction, Inserted)>;
 
 /// A change of the text, as it is broadcast.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum TextChange {
     /// Insert a character at this position.
     Insert(Position, char),

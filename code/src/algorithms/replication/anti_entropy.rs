@@ -267,7 +267,7 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
 }
 
 /// The records on stable storage.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Records<K: Ord, R>(BTreeMap<K, R>);
 
 impl<K: Ord, R> Default for Records<K, R> {

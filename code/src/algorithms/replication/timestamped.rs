@@ -125,6 +125,20 @@ fn is_less(one: &Vector, other: &Vector) -> bool {
 }
 // ANCHOR_END: multi_value
 
+/// Writes the siblings as a list of pairs, because a key in JSON cannot be a vector.
+impl<V: Serialize> Serialize for MultiValue<V> {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(&self.siblings)
+    }
+}
+
+impl<'de, V: Deserialize<'de>> Deserialize<'de> for MultiValue<V> {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let pairs = Vec::<(Vector, Option<V>)>::deserialize(deserializer)?;
+        Ok(MultiValue { siblings: pairs.into_iter().collect() })
+    }
+}
+
 impl<V> Default for MultiValue<V> {
     fn default() -> Self {
         MultiValue { siblings: BTreeMap::new() }
@@ -132,7 +146,7 @@ impl<V> Default for MultiValue<V> {
 }
 
 /// Last writer wins by the time of day, which may be wrong: the greatest clock reading survives.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ByTimeOfDay<V> {
     stamp: (Time, NodeId),
     value: Option<V>,

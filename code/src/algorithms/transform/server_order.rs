@@ -54,10 +54,11 @@ ANCHOR_END: pseudocode
 use crate::layer::*;
 use crate::service::{Deliver, Edit, FifoTotalOrderBroadcast, SharedText, Shows};
 use crate::transform::{Operation, transform};
+use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 /// An edit, with its place in the text that its author showed at that time.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Edited {
     op: Operation,
     /// How many edits of other nodes were delivered to its author since the author's last edit.
@@ -87,6 +88,10 @@ impl ServerOrder {
     pub fn holding(n: u32, text: &str) -> Self {
         let (text, pending) = (text.chars().collect(), VecDeque::new());
         ServerOrder { text, pending, news: 0, unseen: PerNode::new(n, VecDeque::new()) }
+    }
+    /// Returns the text.
+    pub fn text(&self) -> String {
+        self.text.iter().collect()
     }
 }
 
@@ -149,7 +154,7 @@ impl ServerOrder {
     /// Applies an edit to the text, and shows the result.
     fn show(&mut self, op: Operation, ctx: &mut Context<Self>) {
         op.apply(&mut self.text);
-        ctx.indicate(Shows { text: self.text.iter().collect() });
+        ctx.indicate(Shows { text: self.text() });
     }
 }
 
