@@ -130,14 +130,15 @@ impl<M: Value + Serialize> Layer for Authenticated<M> {
         Model { links: Links::Arbitrary, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
     // ANCHOR: handlers
-    /// Numbers a message, seals it and sends it.
+    /// Numbers a message, seals it and sends it. Panics if it cannot be sealed.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
         self.last_sent[to] += 1;
         let number = self.last_sent[to];
-        if let Some(mac) = self.key.over(ctx.me, to, number, &msg) {
-            let seal = Seal(mac.finalize().into_bytes().into());
-            ctx.send(to, Sealed { number, seal, msg });
-        }
+        let Some(mac) = self.key.over(ctx.me, to, number, &msg) else {
+            panic!("{msg:?} cannot be sealed, because it cannot be written as JSON");
+        };
+        let seal = Seal(mac.finalize().into_bytes().into());
+        ctx.send(to, Sealed { number, seal, msg });
     }
 
     /// Checks a message that claims to come from `from`, and delivers it if it is genuine and new.

@@ -141,24 +141,28 @@ impl<M: Value, F: Format<M, Wire = String>> Layer for Framed<M, F> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    /// The layer above sends a message. Its frame is appended to the stream, unless the
-    /// message is too long.
+    /// The layer above sends a message, whose frame is appended to the stream.
+    ///
+    /// Panics if the message is longer than [`LONGEST`], because a FIFO link must not skip it.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
-        if let Some(frame) = frame(F::marshal(&msg).as_bytes()) {
-            if self.written[to].is_empty() {
-                ctx.set_timer(Flush(to), 0..5 * MILLIS);
-            }
-            self.written[to].extend(frame);
+        let text = F::marshal(&msg);
+        let Some(frame) = frame(text.as_bytes()) else {
+            panic!("a message has {} bytes, but a frame holds only {LONGEST}", text.len());
+        };
+        if self.written[to].is_empty() {
+            ctx.set_timer(Flush(to), 0..5 * MILLIS);
         }
+        self.written[to].extend(frame);
     }
 
     /// After a while, the network takes the bytes, and cuts them into pieces anywhere.
     fn on_timeout(&mut self, Flush(to): Flush, ctx: &mut Context<Self>) {
-        let mut rest = std::mem::take(&mut self.written[to]);
+        let written = std::mem::take(&mut self.written[to]);
+        let mut rest = written.as_slice();
         while !rest.is_empty() {
             let length = 1 + ctx.choose(self.longest_piece) as usize;
-            let tail = rest.split_off(length.min(rest.len()));
-            ctx.send(to, rest);
+            let (piece, tail) = rest.split_at(length.min(rest.len()));
+            ctx.send(to, piece.to_vec());
             rest = tail;
         }
     }
@@ -183,5 +187,11 @@ impl<M: Value, F: Format<M, Wire = String>> Layer for Framed<M, F> {
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
         fresh
+    }
+
+    /// The nodes whose streams were closed, so that a trace shows why their messages are missing.
+    fn facts(&self) -> Vec<Fact> {
+        let closed = self.incoming.iter().filter(|(_, decoder)| decoder.is_none());
+        closed.map(|(node, _)| Fact::text("unreadable stream from", node.to_string())).collect()
     }
 }
