@@ -107,15 +107,26 @@ impl<T> PerNode<T> {
 
 impl<T> Index<NodeId> for PerNode<T> {
     type Output = T;
+    #[track_caller]
     fn index(&self, node: NodeId) -> &T {
-        &self.0[node.0 as usize]
+        let Some(entry) = self.0.get(node.0 as usize) else { no_entry(node, self.0.len()) };
+        entry
     }
 }
 
 impl<T> IndexMut<NodeId> for PerNode<T> {
+    #[track_caller]
     fn index_mut(&mut self, node: NodeId) -> &mut T {
-        &mut self.0[node.0 as usize]
+        let n = self.0.len();
+        let Some(entry) = self.0.get_mut(node.0 as usize) else { no_entry(node, n) };
+        entry
     }
+}
+
+#[cold]
+#[track_caller]
+fn no_entry(node: NodeId, n: usize) -> ! {
+    panic!("there is no entry for node {node}, because this layer was built for n = {n} nodes")
 }
 
 /// Formats a time in milliseconds, for explanations.

@@ -74,7 +74,7 @@ pub struct Tally {
 }
 
 impl Plans {
-    /// For these senders.
+    /// For these senders. Panics if they are so many that a strategy does not fit a `u64`.
     pub fn new(senders: &[NodeId]) -> Self {
         let k = senders.len() as u32;
         let mut plans = Plans {
@@ -94,6 +94,7 @@ impl Plans {
         plans.sends.dedup();
         plans.attacks.sort();
         plans.attacks.dedup();
+        assert!(plans.bits() <= 64, "a strategy for {k} messages has more than 64 bits");
         plans.runs = played.iter().map(|(come, views)| plans.run(*come, views)).collect();
         plans
     }

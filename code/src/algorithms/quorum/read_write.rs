@@ -144,14 +144,17 @@ impl<V: Value> Quorum<V> {
     /// `patience`.
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let replicas: BTreeSet<_> = replicas.into_iter().collect();
+        assert!(!replicas.is_empty(), "a register needs at least one replica");
         let enough = majority(replicas.len());
         let phases = BTreeMap::new();
         let (write, read, replica) = (enough, enough, Replica::empty());
         Quorum { replicas, write, read, patience, repairs: false, phases, clock: 0, replica }
     }
 
-    /// A set waits for `w` replicas, and a get for `r`.
+    /// A set waits for `w` replicas, and a get for `r`. Panics if there are fewer replicas.
     pub fn with_quorums(self, w: usize, r: usize) -> Self {
+        let n = self.replicas.len();
+        assert!(w <= n && r <= n, "quorums of w = {w} and r = {r} need more than {n} replicas");
         Quorum { write: w, read: r, ..self }
     }
 

@@ -142,6 +142,7 @@ pub struct Waited;
 impl CommitWait {
     /// Makes a node of a system of `nodes` nodes.
     pub fn new(nodes: u32) -> Self {
+        assert!(nodes > 0, "the keys need at least one node");
         let (versions, queue) = (Versions::default(), VecDeque::new());
         let (parked, reading, future) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         CommitWait { nodes, versions, last: 0, queue, committing: None, parked, reading, future }

@@ -43,10 +43,11 @@ impl<M> Command<M> {
 }
 
 impl<M: Value, S: Value> Extended<M, S> {
-    /// Returns the same node with these members at first.
+    /// Returns the same node with these members at first. Panics if none of them exists.
     pub fn with_members(mut self, members: impl IntoIterator<Item = NodeId>) -> Self {
         let all: BTreeSet<_> = self.raft.sent_length.nodes().collect();
         let members = &all & &members.into_iter().collect();
+        assert!(!members.is_empty(), "Raft needs at least one member among the nodes {all:?}");
         self.raft.beyond.beginning.members = Some(members);
         self.note_members();
         self
