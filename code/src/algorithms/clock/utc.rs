@@ -93,16 +93,31 @@ impl fmt::Display for Utc {
 impl FromStr for Utc {
     type Err = String;
     /// Reads `2021-11-09T09:50:17+00:00`, with any offset from UTC; `Z` stands for
-    /// none.
+    /// none. A fraction of a second is rounded down.
     fn from_str(text: &str) -> Result<Self, String> {
-        read(text).ok_or_else(|| {
-            format!("{text:?} is no time in ISO 8601 such as 2021-11-09T09:50:17+00:00")
-        })
+        let Some(utc) = read(text) else {
+            let form = "2021-11-09T09:50:17+00:00";
+            return Err(format!("{text:?} is not a valid time in the ISO 8601 form {form}"));
+        };
+        let ends_month = i64::from(utc.day) == days_in(utc.year, utc.month);
+        if utc.second == 60 && !(ends_month && (utc.hour, utc.minute) == (23, 59)) {
+            return Err(format!(
+                "{text:?} has a leap second, which only the end of a month in UTC can have"
+            ));
+        }
+        Ok(utc)
     }
 }
 
+/// Skips a decimal sign and its digits, of which there must be at least one.
+fn after_fraction(text: &str) -> Option<&str> {
+    let Some(digits) = text.strip_prefix(['.', ',']) else { return Some(text) };
+    let rest = digits.trim_start_matches(|it: char| it.is_ascii_digit());
+    (rest.len() < digits.len()).then_some(rest)
+}
+
 fn read(text: &str) -> Option<Utc> {
-    let (fields, zone) = (text.get(..19)?, text.get(19..)?);
+    let (fields, zone) = (text.get(..19)?, after_fraction(text.get(19..)?)?);
     let separators = [(4, b'-'), (7, b'-'), (10, b'T'), (13, b':'), (16, b':')];
     if separators.iter().any(|&(place, separator)| fields.as_bytes()[place] != separator) {
         return None;
