@@ -179,8 +179,20 @@ where
     Ok(())
 }
 
+/// Returns whether faults lasted for 30 s or more, after which a client may ask only every 64 s, and the run ended
+/// before it had to.
+fn is_poll_pending<V: Terms>(trace: &Trace<V>) -> bool {
+    let is_repair = |record: &&Record<V>| {
+        matches!(record.what, What::Heal { .. } | What::Recover | What::Resume | What::Clock { .. })
+    };
+    let repaired = trace.records.iter().rfind(is_repair).map_or(0, |record| record.at);
+    let end = trace.records.last().map_or(0, |record| record.at);
+    repaired >= 30 * SECONDS && end < repaired + 64 * SECONDS
+}
+
 /// Corrected in the end: a node that was asked for the time corrects its clock before the run
-/// ends, if it is up then, and a majority of the other nodes is up and has right clocks.
+/// ends, if it is up then, and a majority of the other nodes is up and has right clocks. After a long
+/// outage it may wait for its next poll.
 ///
 /// A liveness property: check it only when faults have stopped and the run has ended.
 pub fn corrected_in_the_end<V>(trace: &Trace<V>) -> Verdict
@@ -209,7 +221,8 @@ where
     }
     let promised = |node: NodeId| {
         let servers = clocks.right(node, last).filter(|server| up.contains(server)).count();
-        up.contains(&node) && !corrected.contains(&node) && 2 * servers >= trace.nodes as usize
+        let has_majority = 2 * servers >= trace.nodes as usize;
+        up.contains(&node) && !corrected.contains(&node) && has_majority && !is_poll_pending(trace)
     };
     match waiting.into_iter().find(|&(node, _)| promised(node)) {
         None => Ok(()),

@@ -61,8 +61,10 @@ on timeout of End
     if agreeing includes more than half of the servers
         report time_of_day() + the average of their skews
         start timer Poll          -- expires after 64 s
-    else
+    else if fewer than 60 rounds in a row have failed
         begin_round()
+    else
+        start timer Poll
 ANCHOR_END: pseudocode_rounds
 */
 
@@ -143,6 +145,8 @@ const GAP: Time = 100 * MILLIS;
 const PATIENCE: Time = 500 * MILLIS;
 /// From the end of a round to the next.
 const POLL: Time = 64 * SECONDS;
+/// After this many failed rounds in a row, the client waits as long as after a successful one.
+const ATTEMPTS: u32 = 60;
 /// A quartz clock drifts by at most 50 parts per million; this is a little more.
 pub const DRIFT_PPM: u64 = 51;
 
@@ -158,6 +162,8 @@ pub struct Ntp {
     asked: BTreeSet<(NodeId, Time)>,
     /// How many more requests each server gets in this round.
     left: u32,
+    /// How many rounds in a row have failed and were repeated at once.
+    repeated: u32,
     /// The answers of this round.
     samples: Vec<Sample>,
     /// The requests that this node still has to answer: the client and t1, with
@@ -175,6 +181,7 @@ impl Ntp {
             work: 0,
             asked: BTreeSet::new(),
             left: 0,
+            repeated: 0,
             samples: Vec::new(),
             to_answer: BTreeMap::new(),
         }
@@ -222,11 +229,17 @@ impl Ntp {
         self.samples.push(Sample { server, offset: difference(time, taken), error, taken });
     }
 
-    /// Ends the round. If too few servers have answered, asks all of them again.
+    /// Ends the round. If too few servers have answered, asks all of them again: at once, unless
+    /// that has failed too often.
     fn end_round(&mut self, ctx: &mut Context<Self>) {
         match combine(&self.samples, self.servers.len()) {
-            None => self.begin_round(ctx),
+            None if self.repeated + 1 < ATTEMPTS => {
+                self.repeated += 1;
+                self.begin_round(ctx);
+            }
+            None => ctx.set_timer(Timer::Poll, POLL..POLL + 1),
             Some(combined) => {
+                self.repeated = 0;
                 ctx.indicate(Estimated::Round(combined));
                 ctx.set_timer(Timer::Poll, POLL..POLL + 1);
             }

@@ -36,8 +36,10 @@ const MUTANTS: &[Mutant] = mutants! {
             - "combine(&self.samples, self.servers.len())"
             + "combine(&self.samples[..self.samples.len().min(1)], 1)";
         "ntp-gives-up" breaks "clock_sync::corrected_in_the_end": "the client waits for answers that were lost, and never asks again",
-            - "            None => self.begin_round(ctx),"
-            + "            None => {}";
+            - "                self.repeated += 1;
+                self.begin_round(ctx);
+"
+            + "";
     }
     in "clock/discipline.rs" of "ntp" {
         "discipline-wrong-sign" breaks "clock_sync::error_is_bounded": "the node corrects its clock in the wrong direction, so a clock that is behind falls even further behind",
