@@ -111,7 +111,7 @@ fn one_message_costs_what_the_formulas_say() {
 }
 
 #[test]
-fn with_eager_broadcast_each_node_receives_each_message_n_minus_1_times() {
+fn recorded_with_eager_broadcast_each_node_receives_each_message_n_minus_1_times() {
     for n in [2_u32, 3, 5, 8] {
         let mut world = World::new(1, vec![eager::<char>(n); n as usize]);
         world.request(B, Broadcast { msg: 'x' });

@@ -107,7 +107,7 @@ const STRICT: [(&str, &str, &str, &str); 6] = [
 ];
 
 #[test]
-fn the_smallest_executions_that_show_each_inclusion_to_be_strict_are_drawn() {
+fn recorded_the_smallest_executions_that_show_each_inclusion_to_be_strict_are_drawn() {
     for (number, weaker, stronger, caption) in STRICT {
         let mut first = None;
         all(|execution| {

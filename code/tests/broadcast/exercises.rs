@@ -4,7 +4,7 @@ use tests::golden;
 use tests::programs::{run, text};
 
 #[test]
-fn exercise_15_confirms_every_arrow_and_draws_what_shows_it_to_be_strict() {
+fn recorded_exercise_15_confirms_every_arrow_and_draws_what_shows_it_to_be_strict() {
     let output = run("ex15_which_implies_which", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     golden::check("ex15.txt", &text(&output));
@@ -23,7 +23,7 @@ fn exercise_15_confirms_every_arrow_and_draws_what_shows_it_to_be_strict() {
 }
 
 #[test]
-fn exercise_16_plays_three_scenes_and_keeps_its_guarantees() {
+fn recorded_exercise_16_plays_three_scenes_and_keeps_its_guarantees() {
     let output = run("ex16_lamport_total_order", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     golden::check("ex16.txt", &text(&output));
@@ -37,7 +37,7 @@ fn exercise_16_plays_three_scenes_and_keeps_its_guarantees() {
 }
 
 #[test]
-fn mutants_are_shown_by_exercise_16_with_their_broken_guarantee_and_status_1() {
+fn recorded_mutants_are_shown_by_exercise_16_with_their_broken_guarantee_and_status_1() {
     for name in ["lamport-order-ties-by-arrival", "causal-only-own-entry", "eager-no-relay"] {
         let mutant = zoo::Mutant::named(name).unwrap();
         let output = run("ex16_lamport_total_order", &["--zoo", name]);

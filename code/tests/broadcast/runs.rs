@@ -48,7 +48,7 @@ where
 }
 
 #[test]
-fn r4_3_is_allowed_by_fifo_broadcast_and_not_by_causal_broadcast() {
+fn recorded_r4_3_is_allowed_by_fifo_broadcast_and_not_by_causal_broadcast() {
     let trace = drawn::fifo();
     assert_eq!(
         deliveries(&trace),
@@ -68,7 +68,7 @@ fn r4_3_is_allowed_by_fifo_broadcast_and_not_by_causal_broadcast() {
 
 /// R4.3 with every order of the deliveries at C; the broadcasts stay the same.
 #[test]
-fn of_the_six_orders_at_c_fifo_broadcast_allows_three_in_r4_3_and_causal_broadcast_two() {
+fn recorded_of_the_six_orders_at_c_fifo_broadcast_allows_three_in_r4_3_and_causal_broadcast_two() {
     let (mut fifo, mut causal) = (Vec::new(), Vec::new());
     for order in ["123", "132", "213", "231", "312", "321"] {
         let mut trace = drawn::fifo();
@@ -97,7 +97,7 @@ fn of_the_six_orders_at_c_fifo_broadcast_allows_three_in_r4_3_and_causal_broadca
 }
 
 #[test]
-fn r4_4_is_allowed_by_causal_broadcast_and_by_no_total_order() {
+fn recorded_r4_4_is_allowed_by_causal_broadcast_and_by_no_total_order() {
     let trace = drawn::causal();
     assert_eq!(
         deliveries(&trace),
@@ -115,7 +115,7 @@ fn r4_4_is_allowed_by_causal_broadcast_and_by_no_total_order() {
 }
 
 #[test]
-fn r4_5_and_r4_6_are_allowed_by_every_broadcast() {
+fn recorded_r4_5_and_r4_6_are_allowed_by_every_broadcast() {
     let first = drawn::m2_first();
     assert_eq!(
         deliveries(&first),
@@ -140,7 +140,7 @@ fn r4_5_and_r4_6_are_allowed_by_every_broadcast() {
 }
 
 #[test]
-fn r4_7_breaks_agreement_and_no_guarantee_of_direct_broadcast() {
+fn recorded_r4_7_breaks_agreement_and_no_guarantee_of_direct_broadcast() {
     let trace = drawn::sender_crashes();
     assert_eq!(deliveries(&trace), [vec![(0, "m1")], vec![], vec![(8, "m1")]]);
     assert!(reliable_broadcast::agreement(&trace).is_err());
@@ -162,7 +162,7 @@ fn sends<V: Terms>(trace: &Trace<V>) -> Vec<(NodeId, NodeId)> {
 }
 
 #[test]
-fn r4_8_sends_six_packets_and_all_deliver() {
+fn recorded_r4_8_sends_six_packets_and_all_deliver() {
     let trace = drawn::eager();
     assert_eq!(deliveries(&trace), [vec![(0, "m1")], vec![(11, "m1")], vec![(8, "m1")]]);
     assert_eq!(reliable_broadcast::agreement(&trace), Ok(()));
@@ -175,7 +175,7 @@ fn r4_8_sends_six_packets_and_all_deliver() {
 }
 
 #[test]
-fn r4_9_tells_1_3_6_10_6_4_0_nodes_in_its_rounds_with_90_packets() {
+fn recorded_r4_9_tells_1_3_6_10_6_4_0_nodes_in_its_rounds_with_90_packets() {
     let trace = drawn::gossip();
     let told = drawn::told_in_rounds(&trace);
     let new: Vec<usize> = told.iter().map(Vec::len).collect();
@@ -203,7 +203,7 @@ fn r4_9_tells_1_3_6_10_6_4_0_nodes_in_its_rounds_with_90_packets() {
 }
 
 #[test]
-fn acknowledgements_let_a_message_go_where_nobody_else_has_anything_to_say() {
+fn recorded_acknowledgements_let_a_message_go_where_nobody_else_has_anything_to_say() {
     let lower = || NobodyCrashes::new().over(Direct::new(3).over(link::Direct::new()));
     let node = LamportOrder::new(3).over(Fifo::new(3).over(lower()));
     let script = arrivals(&[(A, B, 1, Some(8)), (A, C, 1, Some(14))]);

@@ -168,7 +168,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
 /// The algorithm exactly as in the notes: a node can stay undecided without any fault, and one
 /// false suspicion can make the outcomes differ.
 #[test]
-fn votes_that_are_dropped_before_the_prepare_are_found_missing() {
+fn recorded_votes_that_are_dropped_before_the_prepare_are_found_missing() {
     let system = |n, doubts: &Doubts| {
         let new = literal::FaultTolerantCommit::new;
         let nodes = fault_tolerant::<_, literal::Packet, literal::Vote, _>(n, new, doubts);

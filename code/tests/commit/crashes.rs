@@ -136,7 +136,7 @@ fn effects(report: &Report, done: u32) -> String {
 }
 
 #[test]
-fn a_participant_in_doubt_stays_so_as_long_as_the_coordinator_is_away() {
+fn recorded_a_participant_in_doubt_stays_so_as_long_as_the_coordinator_is_away() {
     use distsys::lectures::commit::{drawn, two_phase_with};
     // The coordinator crashes while both votes are in flight.
     let gone = two_phase_with(&[(55, Fault::Crash(B))]);

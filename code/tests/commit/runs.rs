@@ -11,7 +11,7 @@ use distsys::spec::atomic_commit;
 const T1: Transaction = Transaction(1);
 
 #[test]
-fn r7_1_prepares_in_one_round_and_commits_in_another() {
+fn recorded_r7_1_prepares_in_one_round_and_commits_in_another() {
     let trace = two_phase();
     let told = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { indication } => Some((record.at / MILLIS, record.node, *indication)),

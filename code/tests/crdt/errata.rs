@@ -68,7 +68,7 @@ const USED_AGAIN: [Request; 4] = [
 ];
 
 #[test]
-fn an_identifier_that_is_used_again_makes_two_texts_of_one() {
+fn recorded_an_identifier_that_is_used_again_makes_two_texts_of_one() {
     let script = arrivals(&[
         (A, B, 1, Some(11)),
         (A, B, 2, Some(32)),
@@ -86,7 +86,7 @@ fn an_identifier_that_is_used_again_makes_two_texts_of_one() {
 }
 
 #[test]
-fn between_two_equal_positions_one_delete_removes_two_characters() {
+fn recorded_between_two_equal_positions_one_delete_removes_two_characters() {
     let requests = [
         (A, 1, insert(0, 'a')),
         (B, 1, insert(0, 'b')),
@@ -125,7 +125,7 @@ fn explored<N: Explorable + Layer<Implements = SharedText>>(node: N) -> Explored
 }
 
 #[test]
-fn the_checker_finds_the_identifier_that_is_used_again_and_nothing_in_the_repaired_text() {
+fn recorded_the_checker_finds_the_identifier_that_is_used_again_and_nothing_in_the_repaired_text() {
     let run = explored(literal::Text::new().over(causal!())).shortest("convergence");
     // After two steps the texts differ at the end, even if every later step is in order.
     assert_eq!(run.expect("two texts of one").len(), 2);

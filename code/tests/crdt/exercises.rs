@@ -4,7 +4,7 @@ use tests::golden;
 use tests::programs::{run, text};
 
 #[test]
-fn exercise_21_finds_that_the_map_converges_and_its_mutants_do_not() {
+fn recorded_exercise_21_finds_that_the_map_converges_and_its_mutants_do_not() {
     let output = run("ex21_map_converges", &[]);
     assert!(output.status.success(), "{}", text(&output));
     golden::check("ex21.txt", &text(&output));
@@ -20,7 +20,7 @@ fn exercise_21_finds_that_the_map_converges_and_its_mutants_do_not() {
 }
 
 #[test]
-fn exercise_22_keeps_concurrent_values_and_its_guarantees() {
+fn recorded_exercise_22_keeps_concurrent_values_and_its_guarantees() {
     let output = run("ex22_multi_value_map", &["--full"]);
     assert!(output.status.success(), "{}", text(&output));
     assert_eq!(text(&output).matches("C holds  ").count(), 3);

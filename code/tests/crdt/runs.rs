@@ -19,7 +19,7 @@ fn indications<S: Service>(trace: &TraceOf<S>, node: NodeId) -> Vec<(u64, S::Ind
 }
 
 #[test]
-fn r8_1_ends_with_both_changes_at_both_nodes() {
+fn recorded_r8_1_ends_with_both_changes_at_both_nodes() {
     let trace = drawn::calendar();
     let holds = |at, key, value| (at, Holds { key, values: vec![value] });
     let finally = [
@@ -44,7 +44,7 @@ fn texts(shown: &[(u64, &str)]) -> Vec<(u64, String)> {
 }
 
 #[test]
-fn r8_2_diverges() {
+fn recorded_r8_2_diverges() {
     let trace = drawn::by_index();
     let expected = [texts(&[(10, "ABC"), (43, "ABDC")]), texts(&[(13, "BCD"), (40, "ABCD")])];
     assert_eq!(shown(&trace), expected);
@@ -53,7 +53,7 @@ fn r8_2_diverges() {
 }
 
 #[test]
-fn r8_3_and_r8_4_end_with_one_text() {
+fn recorded_r8_3_and_r8_4_end_with_one_text() {
     let expected = [texts(&[(10, "ABC"), (43, "ABCD")]), texts(&[(13, "BCD"), (40, "ABCD")])];
     assert_eq!(shown(&drawn::transformed()), expected);
     assert_eq!(shown(&drawn::positions()), expected);
@@ -62,7 +62,7 @@ fn r8_3_and_r8_4_end_with_one_text() {
 }
 
 #[test]
-fn r8_4_has_the_positions_of_the_lecture() {
+fn recorded_r8_4_has_the_positions_of_the_lecture() {
     let text = drawn::positions().text().to_string();
     for position in ["0.25", "0.875"] {
         assert!(text.contains(position), "{position} is missing:\n{text}");

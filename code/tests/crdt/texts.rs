@@ -184,7 +184,7 @@ fn two_words_typed_at_one_place_stand_one_after_the_other_in_a_sequence() {
 }
 
 #[test]
-fn two_words_typed_at_one_place_are_mixed_by_positions() {
+fn recorded_two_words_typed_at_one_place_are_mixed_by_positions() {
     let word = |node: NodeId, word: &str| {
         let (mut before, end) = (vec![(Fraction::ZERO, None)], vec![(Fraction::one(), None)]);
         let mut placed = Vec::new();

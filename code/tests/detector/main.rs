@@ -112,7 +112,7 @@ fn row<N: Node<Implements = FailureDetector>>(
 }
 
 #[test]
-fn a_timeout_that_grows_ends_false_suspicions() {
+fn recorded_a_timeout_that_grows_ends_false_suspicions() {
     let timeout = 900 * MILLIS;
     let fixed = zoo::broken::detector_fixed_timeout::Heartbeats::new(2, PERIOD, timeout);
     let (fixed, fixed_row) = row("stays at 900 ms", &fixed.over(Direct::new()), 240);

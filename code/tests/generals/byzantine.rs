@@ -18,7 +18,7 @@ type General = Stack<OralMessages, Direct<Report>>;
 // Scripts.
 
 #[test]
-fn the_third_general_sees_the_same_whoever_lies() {
+fn recorded_the_third_general_sees_the_same_whoever_lies() {
     let (one, other) = (second_lies(), first_lies());
     assert_eq!(view(&one, C), view(&other, C));
     assert_ne!(view(&one, B), view(&other, B));
@@ -128,7 +128,7 @@ fn four_generals_agree_whatever_one_traitor_says() {
 }
 
 #[test]
-fn three_generals_do_not() {
+fn recorded_three_generals_do_not() {
     let runs = with_one_traitor(3);
     let broken = |(order, lies): &&(Plan, Lies)| !holds(&play(oral(3, 1), 3, *order, lies.clone()));
     let failures: Vec<_> = runs.iter().filter(broken).cloned().collect();

@@ -71,7 +71,7 @@ fn if_the_payments_service_stops_goods_are_still_paid() {
 }
 
 #[test]
-fn the_check_rejects_a_shop_that_forgets_charges_again_or_gives_up() {
+fn recorded_the_check_rejects_a_shop_that_forgets_charges_again_or_gives_up() {
     use sale_charges_again::Trade as ChargesAgain;
     use sale_forgets_the_refund::Trade as Forgets;
     use sale_just_gives_up::Trade as GivesUp;

@@ -14,7 +14,7 @@ use tests::golden;
 // Scripts.
 
 #[test]
-fn the_first_general_sees_the_same_whether_question_or_answer_is_lost() {
+fn recorded_the_first_general_sees_the_same_whether_question_or_answer_is_lost() {
     let (one, other) = (answer_lost(), question_lost());
     assert_eq!(view(&one, A), view(&other, A));
     assert_ne!(view(&one, B), view(&other, B));

@@ -245,7 +245,7 @@ fn the_authenticated_link_delivers_nothing_twice_whatever_the_network_repeats() 
 }
 
 #[test]
-fn the_check_rejects_a_link_that_does_not_look_at_the_number() {
+fn recorded_the_check_rejects_a_link_that_does_not_look_at_the_number() {
     use zoo::broken::authenticated_no_number::Authenticated;
     let key = zoo::broken::authenticated_no_number::Key::new([7; 32]);
     let report = three_letters(vec![Authenticated::new(2, key); 2]);
@@ -291,7 +291,7 @@ fn the_authenticated_link_creates_nothing_whatever_an_adversary_makes_of_a_packe
 }
 
 #[test]
-fn the_check_rejects_a_seal_that_leaves_the_sender_out() {
+fn recorded_the_check_rejects_a_seal_that_leaves_the_sender_out() {
     use zoo::broken::authenticated_any_sender::{Authenticated, Key};
     let report = two_letters(Authenticated::new(3, Key::new([7; 32])));
     assert!(report.broken.contains_key("no creation"), "{report}");

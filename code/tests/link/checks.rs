@@ -26,7 +26,7 @@ macro_rules! shortest_of_mutant {
 }
 
 #[test]
-fn mutants_of_the_fifo_link_die_in_the_exhaustive_search() {
+fn recorded_mutants_of_the_fifo_link_die_in_the_exhaustive_search() {
     assert_eq!(shortest_of_mutant!(fifo_higher_number, "order"), 3);
     assert_eq!(shortest_of_mutant!(fifo_on_arrival, "order"), 3);
     assert_eq!(shortest_of_mutant!(fifo_early_dropped, "delivery"), 3);

@@ -41,7 +41,7 @@ where
 }
 
 #[test]
-fn messages_overtake_each_other_on_a_reliable_link() {
+fn recorded_messages_overtake_each_other_on_a_reliable_link() {
     let late = fates([(packet(A, B, 1), Fate::After(vec![20 * MILLIS]))]);
     let trace = a_to_b(Direct::new(), &["m1", "m2", "m3"], late);
     assert_eq!(trace.delivered(B), [(A, "m2"), (A, "m3"), (A, "m1")]);
@@ -60,7 +60,7 @@ fn fifo_link_holds_back_what_comes_early() {
 }
 
 #[test]
-fn a_short_run_has_the_usual_signs_in_its_picture() {
+fn recorded_a_short_run_has_the_usual_signs_in_its_picture() {
     let script = Script {
         faults: Some(vec![(80 * MILLIS, Fault::Crash(B))]),
         ..fates([(packet(A, B, 1), Fate::Lost)])

@@ -13,12 +13,12 @@ fn broken() -> Vec<Scenario> {
 
 #[test]
 #[should_panic(expected = "breaks")]
-fn a_broken_variant_does_not_survive_random_runs() {
+fn recorded_a_broken_variant_does_not_survive_random_runs() {
     Trial { scenarios: broken, ..Trial::USUAL }.with_faults();
 }
 
 #[test]
 #[should_panic(expected = "breaks")]
-fn a_broken_variant_does_not_survive_small_changes() {
+fn recorded_a_broken_variant_does_not_survive_small_changes() {
     Trial { scenarios: broken, ..Trial::USUAL }.with_small_changes();
 }

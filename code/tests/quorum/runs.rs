@@ -27,7 +27,7 @@ fn got(value: Word) -> RegisterResult<Word> {
 }
 
 #[test]
-fn r5_7_loses_sight_of_what_was_set() {
+fn recorded_r5_7_loses_sight_of_what_was_set() {
     let trace = any_one_will_do();
     assert_eq!(results(&trace), [(13, RegisterResult::Done), (32, got("v0"))]);
     let stale = read_after_write(&trace).unwrap_err();
@@ -35,14 +35,14 @@ fn r5_7_loses_sight_of_what_was_set() {
 }
 
 #[test]
-fn r5_8_reads_what_it_has_written() {
+fn recorded_r5_8_reads_what_it_has_written() {
     let trace = two_of_three();
     assert_eq!(results(&trace), [(23, RegisterResult::Done), (47, got("v1"))]);
     assert_eq!(read_after_write(&trace), Ok(()));
 }
 
 #[test]
-fn r5_9_repairs_with_the_original_timestamp() {
+fn recorded_r5_9_repairs_with_the_original_timestamp() {
     let trace = read_repair();
     assert_eq!(results(&trace), [(23, got("v1"))]);
     let arrived = trace.records.iter().filter_map(|record| match &record.what {

@@ -56,7 +56,7 @@ fn a_late_set() -> [(NodeId, NodeId, u64, Option<u64>); 13] {
 }
 
 #[test]
-fn quorums_are_not_linearizable() {
+fn recorded_quorums_are_not_linearizable() {
     // A get may return the value of a set that is in flight, and a later get of another client the
     // old value.
     use distsys::lectures::arrivals;

@@ -174,7 +174,7 @@ where
 /// Stateright's example of Raft follows these notes too, and keeps the vote in memory. Stateright's
 /// own search finds two leaders in one term, and so does this one.
 #[test]
-fn a_vote_that_is_lost_in_a_crash_makes_two_leaders() {
+fn recorded_a_vote_that_is_lost_in_a_crash_makes_two_leaders() {
     let kept = from_a_leader(vec![Raft::new(3); 3]);
     assert!(kept.holds(), "{kept}");
     let lost = from_a_leader(vec![raft_vote_in_memory::Raft::new(3); 3]);

@@ -97,7 +97,7 @@ fn receive(run: &mut Run, from: NodeId, to: NodeId, text: &str) {
 }
 
 #[test]
-fn a_leader_repairs_a_log() {
+fn recorded_a_leader_repairs_a_log() {
     let mut run = conflicting_logs();
     run.time_out(A, "Heartbeat").unwrap();
     receive(&mut run, A, C, "term: 4, prefix_len: 2, prefix_term: 3, leader_commit: 1, suffix: []");
@@ -123,7 +123,7 @@ fn a_leader_repairs_a_log() {
 }
 
 #[test]
-fn an_entry_spreads_only_together_with_its_prefix() {
+fn recorded_an_entry_spreads_only_together_with_its_prefix() {
     let mut run = Run::new(world(3, &[(A, "a"), (A, "b"), (B, "c"), (C, "d")]));
     win(&mut run, A, &[B]);
     append(&mut run, 0, A, &[B, C]);
@@ -155,7 +155,7 @@ fn an_entry_spreads_only_together_with_its_prefix() {
 }
 
 #[test]
-fn every_later_leader_has_a_committed_entry() {
+fn recorded_every_later_leader_has_a_committed_entry() {
     let mut run = Run::new(world(5, &[(D, "x"), (D, "y"), (A, "e"), (C, "f")]));
     win(&mut run, D, &[A, B, C, E]);
     append(&mut run, 0, D, &[]);
@@ -190,7 +190,7 @@ fn every_later_leader_has_a_committed_entry() {
 }
 
 #[test]
-fn a_majority_protects_only_an_entry_of_the_current_term() {
+fn recorded_a_majority_protects_only_an_entry_of_the_current_term() {
     let mut run = Run::new(world(3, &[(A, "x"), (C, "y"), (A, "z")]));
     win(&mut run, A, &[B, C]);
     append(&mut run, 0, A, &[]);
@@ -248,7 +248,7 @@ where
 }
 
 #[test]
-fn an_inherited_entry_waits_for_an_entry_of_the_new_term() {
+fn recorded_an_inherited_entry_waits_for_an_entry_of_the_new_term() {
     let mut run = inherit(Raft::new(3));
     assert_eq!(role(&run, B), "leader");
     step(&run, &["| b1"; 3], "");
@@ -261,7 +261,7 @@ fn an_inherited_entry_waits_for_an_entry_of_the_new_term() {
 }
 
 #[test]
-fn a_no_op_commits_an_inherited_entry() {
+fn recorded_a_no_op_commits_an_inherited_entry() {
     let options = Options { no_op: Some("no-op"), ..Options::default() };
     for log in &logs(&inherit(distsys::raft::Raft::new(3).with(options)))[1..] {
         assert_eq!((&*log.entries[1].0, log.commit_length), ("b", Some(3)));
@@ -269,7 +269,7 @@ fn a_no_op_commits_an_inherited_entry() {
 }
 
 #[test]
-fn equal_timeouts_can_prevent_every_election() {
+fn recorded_equal_timeouts_can_prevent_every_election() {
     let mut world = world(3, &[]);
     world.run_until(10 * SECONDS).unwrap();
     for node in world.nodes() {
@@ -279,7 +279,7 @@ fn equal_timeouts_can_prevent_every_election() {
 }
 
 #[test]
-fn a_retransmitted_request_is_rejected_twice() {
+fn recorded_a_retransmitted_request_is_rejected_twice() {
     let mut run = conflicting_logs();
     (0..2).for_each(|_| run.time_out(A, "Heartbeat").unwrap());
     (0..2).for_each(|_| receive(&mut run, A, C, "prefix_len: 2"));
@@ -443,14 +443,14 @@ fn has_stale_read(trouble: Trouble, rules: Rules) -> bool {
 }
 
 #[test]
-fn a_new_leader_with_a_lease_reads_stale_data_until_it_has_committed() {
+fn recorded_a_new_leader_with_a_lease_reads_stale_data_until_it_has_committed() {
     assert!(has_stale_read(crash_after_commit, Rules { commits_first: false, ..BOTH }));
     assert!(!has_stale_read(crash_after_commit, BOTH));
     assert!(local_reads(0, crash_after_commit, BOTH).len() > 50, "the new leader serves reads");
 }
 
 #[test]
-fn a_promise_that_a_restart_erases_allows_stale_reads() {
+fn recorded_a_promise_that_a_restart_erases_allows_stale_reads() {
     assert!(has_stale_read(restart_of_a_voter, Rules { waits_after_restart: false, ..BOTH }));
     assert!(!has_stale_read(restart_of_a_voter, BOTH));
 }

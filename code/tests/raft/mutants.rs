@@ -6,7 +6,7 @@ use zoo::{HARMLESS, Mutant};
 
 /// A test that rejects one of these is too strict. The runs must stay random: see the zoo.
 #[test]
-fn harmless_changes_keep_every_guarantee() {
+fn recorded_harmless_changes_keep_every_guarantee() {
     let seeds = if effort::thorough() { 30 } else { 1 };
     let mutants = HARMLESS.iter().flat_map(|topic| topic.mutants);
     for mutant in mutants.filter(|mutant| mutant.scenario == "raft") {
@@ -25,7 +25,7 @@ fn harmless_changes_keep_every_guarantee() {
 /// In some runs, only cut links decide which node can lead. These runs reach the famous situations
 /// however a solution sets its timers, and however soon it forwards messages.
 #[test]
-fn links_alone_bring_famous_slips_to_light() {
+fn recorded_links_alone_bring_famous_slips_to_light() {
     let names =
         ["raft-commits-old-terms", "raft-compares-lengths-only", "raft-prefix-term-not-checked"];
     for mutant in names.map(|name| Mutant::named(name).unwrap()) {

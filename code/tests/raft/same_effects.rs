@@ -9,7 +9,7 @@ use tests::effort;
 /// Stored runs and seeds of `raft` come from the type with options, and must give the same traces
 /// with the other. The comparison includes the texts of packets, timers, writes and facts.
 #[test]
-fn without_options_both_have_the_same_effects_in_the_same_order() {
+fn recorded_without_options_both_have_the_same_effects_in_the_same_order() {
     let seeds = effort::seeds(4, 60);
     let course = replicated("raft", course::Raft::new);
     let with_options = replicated("raft", raft::Raft::new);

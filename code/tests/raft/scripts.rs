@@ -154,7 +154,7 @@ fn logs_at(scenario: &Scenario, run: &Run, millis: u64) -> Vec<Log> {
 /// The logs just before A crashes, when its entry of term 1 is on four nodes, and after E has
 /// become the leader of term 4.
 #[test]
-fn figure_8_of_the_paper() {
+fn recorded_figure_8_of_the_paper() {
     let raft = mutants::scenario("raft");
     let run = runs::figure_8(&raft);
     let before = logs_at(&raft, &run, 1_479);

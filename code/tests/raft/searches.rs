@@ -24,7 +24,7 @@ fn in_rounds(scenario: &Scenario, events: u64) -> Option<Vec<&'static str>> {
 }
 
 #[test]
-fn the_search_in_rounds_finds_a_wrong_quorum_only_in_the_mutant() {
+fn recorded_the_search_in_rounds_finds_a_wrong_quorum_only_in_the_mutant() {
     let events = if effort::thorough() { 2_000_000 } else { 40_000 };
     assert_eq!(in_rounds(&mutants::scenario("raft-practical"), events), None);
     let mutant = Mutant::named("raft-old-members-commit").unwrap();
@@ -75,7 +75,7 @@ fn handover<N: Explorable + Layer<Implements = ReplicatedLog<char, ()>>>(node: N
 }
 
 #[test]
-fn the_model_checker_finds_a_wrong_quorum_only_in_the_mutant() {
+fn recorded_the_model_checker_finds_a_wrong_quorum_only_in_the_mutant() {
     let node = Extended::new(2).with_members([A]).with(Options::default());
     let report = handover(node).search_by(Order::BreadthFirst, 2);
     println!("{report}");

@@ -71,7 +71,7 @@ fn cost(differing: u32) -> (u64, u64) {
 }
 
 #[test]
-fn reconciling_costs_in_proportion_to_the_difference() {
+fn recorded_reconciling_costs_in_proportion_to_the_difference() {
     let all = u64::from(RECORDS) * RECORD as u64;
     let differing = [0, 1, 2, 4, 8, 16, 32, 64, 100, 150, 200, 300];
     let costs: Vec<_> = differing.iter().map(|&d| (d, cost(d))).collect();
@@ -104,7 +104,7 @@ fn reconciling_costs_in_proportion_to_the_difference() {
 
 /// Each level of the picture is a packet of the run, compared with the hashes of its receiver.
 #[test]
-fn one_missed_write_differs_along_one_path() {
+fn recorded_one_missed_write_differs_along_one_path() {
     let before = replicas(1);
     let mut levels = Vec::new();
     for record in &compared(before.clone()).trace().records {

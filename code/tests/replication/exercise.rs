@@ -4,7 +4,7 @@ use tests::golden;
 use tests::programs::{run, text};
 
 #[test]
-fn exercise_17_loses_writes_by_physical_timestamps_and_none_by_logical_ones() {
+fn recorded_exercise_17_loses_writes_by_physical_timestamps_and_none_by_logical_ones() {
     let output = run("ex17_physical_timestamps", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     golden::check("ex17.txt", &text(&output));

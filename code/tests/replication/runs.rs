@@ -8,7 +8,7 @@ use distsys::sim::What;
 use distsys::spec::replicated_database::follows_leader;
 
 #[test]
-fn r5_10_commits_in_one_order_and_starts_in_another() {
+fn recorded_r5_10_commits_in_one_order_and_starts_in_another() {
     let trace = leader_database();
     let told = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { indication } => Some((record.at / MILLIS, record.node, indication)),

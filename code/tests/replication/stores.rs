@@ -74,7 +74,7 @@ fn posts(trace: &TraceOf<Likes>) -> Vec<(u64, u64, String)> {
 }
 
 #[test]
-fn r5_1_to_r5_3_end_as_in_the_lecture() {
+fn recorded_r5_1_to_r5_3_end_as_in_the_lecture() {
     let none = String::new;
     let retried = posts(&remote_state::retried_increment());
     assert_eq!(retried, [(4, 12_301, none()), (24, 12_302, none())]);
@@ -85,7 +85,7 @@ fn r5_1_to_r5_3_end_as_in_the_lecture() {
 }
 
 #[test]
-fn r5_4_to_r5_6_end_as_in_the_lecture() {
+fn recorded_r5_4_to_r5_6_end_as_in_the_lecture() {
     let last = |trace: &TraceOf<SharedMap<char, Option<&'static str>>>, node| {
         let mut told =
             trace.records.iter().filter(|it| it.node == node).filter_map(|it| match &it.what {

@@ -113,7 +113,7 @@ where
 }
 
 #[test]
-fn the_checker_rejects_the_broken_mutants() {
+fn recorded_the_checker_rejects_the_broken_mutants() {
     use zoo::broken::*;
     let once = "at most once";
     let steps = [

@@ -12,21 +12,21 @@ fn prints(program: &str, file: &str) -> String {
 }
 
 #[test]
-fn exercise_1_finds_the_messages_and_measures_who_waits() {
+fn recorded_exercise_1_finds_the_messages_and_measures_who_waits() {
     prints("ex01_shared_connection", "ex01.txt");
     let lossy = run("ex01_shared_connection", &["--loss", "40", "--seed", "9"]);
     assert!(lossy.status.success() && text(&lossy).contains("jam"));
 }
 
 #[test]
-fn exercise_2_shows_worlds_that_look_alike() {
+fn recorded_exercise_2_shows_worlds_that_look_alike() {
     let told = prints("ex02_remote_or_local", "ex02.txt");
     assert_eq!(told.matches("×   the same").count(), 6);
     assert_eq!(told.matches("something else").count(), 1);
 }
 
 #[test]
-fn exercise_3_executes_no_call_twice_with_a_table() {
+fn recorded_exercise_3_executes_no_call_twice_with_a_table() {
     let told = prints("ex03_deduplication", "ex03.txt");
     let with_table = told.split("Remote call, at most once").skip(1);
     for part in with_table {
@@ -41,7 +41,7 @@ fn exercise_3_executes_no_call_twice_with_a_table() {
 }
 
 #[test]
-fn options_that_make_no_sense_are_refused_with_status_2() {
+fn recorded_options_that_make_no_sense_are_refused_with_status_2() {
     for (program, options, says) in [
         ("ex01_shared_connection", ["--nodes", "3"], "exercise 1 takes"),
         ("ex02_remote_or_local", ["--slow", "5"], "--slow takes 40"),
@@ -57,7 +57,7 @@ fn options_that_make_no_sense_are_refused_with_status_2() {
 }
 
 #[test]
-fn a_mutant_is_shown_with_its_broken_guarantee() {
+fn recorded_a_mutant_is_shown_with_its_broken_guarantee() {
     let output = run("ex03_deduplication", &["--zoo", "dedup-table-in-memory"]);
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output).contains("BROKEN  rpc::at_most_once"));

@@ -129,7 +129,7 @@ fn a_server_that_cannot_read_a_request_answers_so_and_does_nothing() {
 }
 
 #[test]
-fn a_retry_charges_twice() {
+fn recorded_a_retry_charges_twice() {
     let trace = charge(stub().over(Rpc::new()), lost(&[packet(B, A, 1)]));
     assert_eq!(outcome(&trace), (2, vec![Ok(true)]));
     let caption = "The response is lost. The shop sends its request again, and the service charges the card a \
@@ -158,7 +158,7 @@ fn with_deduplication_a_retry_gets_the_first_answer() {
 }
 
 #[test]
-fn after_a_crash_in_the_middle_of_the_work_nobody_knows() {
+fn recorded_after_a_crash_in_the_middle_of_the_work_nobody_knows() {
     let node = stub().over(Dedup::new(8).over(Rpc::new()));
     let work = EventId::Timer { node: B, timer: "First(Work(1))".to_string(), ordinal: 1 };
     let script = Script {

@@ -35,19 +35,19 @@ fn done(id: &str) -> Vec<(distsys::layer::NodeId, String)> {
 }
 
 #[test]
-fn a_request_to_a_web_server_takes_25_ms() {
+fn recorded_a_request_to_a_web_server_takes_25_ms() {
     assert_eq!(packets("R1.1"), [(A, B, 0, 10), (B, A, 15, 25)]);
 }
 
 #[test]
-fn a_payment_takes_25_ms_and_ends_with_success() {
+fn recorded_a_payment_takes_25_ms_and_ends_with_success() {
     assert_eq!(packets("R1.2"), [(A, B, 0, 10), (B, A, 15, 25)]);
     let done = done("R1.2");
     assert_eq!(done, [(B, "charges the card".into()), (A, "success".into())]);
 }
 
 #[test]
-fn a_remote_call_is_two_messages_between_two_local_calls() {
+fn recorded_a_remote_call_is_two_messages_between_two_local_calls() {
     let way: Vec<_> = packets("R1.3").into_iter().map(|(from, to, ..)| (from, to)).collect();
     assert_eq!(way, [(A, B), (B, C), (C, D), (D, C), (C, B), (B, A)]);
     let done = done("R1.3");

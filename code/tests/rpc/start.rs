@@ -118,7 +118,7 @@ fn narration(trace: &Trace<Text>, charged: usize) -> Vec<(Time, String)> {
 }
 
 #[test]
-fn the_first_page_has_the_run_of_every_choice() {
+fn recorded_the_first_page_has_the_run_of_every_choice() {
     let plain = runs(&stub().over(Rpc::new()));
     let once = runs(&stub().over(Dedup::new(8).over(Rpc::new())));
     // Each attempt loses its request, its response, or neither.

@@ -6,7 +6,7 @@ use tests::{effort, golden};
 const PROMISE: &str = "transactions::strictly_serializable";
 
 #[test]
-fn the_checker_names_what_weaker_designs_allow() {
+fn recorded_the_checker_names_what_weaker_designs_allow() {
     let (mut table, mut runs) = (String::new(), 0);
     let mut names = std::collections::BTreeSet::new();
     let mutants = mutants::topic("transactions").mutants.iter();

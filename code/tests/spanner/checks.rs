@@ -98,7 +98,7 @@ fn commit_wait_follows_true_time_whatever_clocks_say_within_their_bounds() {
 }
 
 #[test]
-fn the_check_rejects_half_of_the_wait_and_the_simulator_agrees() {
+fn recorded_the_check_rejects_half_of_the_wait_and_the_simulator_agrees() {
     let node = zoo::broken::commit_half_the_wait::CommitWait::new(2).over(Direct::new());
     let asked = [(A, update(&[], &['x'], 1)), (B, update(&[], &['y'], 2))];
     let system = || in_time(asking(node.clone(), &asked), 7, [1, -1]);
@@ -156,7 +156,7 @@ fn the_small_spanner_is_strictly_serializable_whatever_comes_first() {
 }
 
 #[test]
-fn the_check_rejects_a_small_spanner_without_read_locks_and_one_that_does_not_wait_for_who_has_voted()
+fn recorded_the_check_rejects_a_small_spanner_without_read_locks_and_one_that_does_not_wait_for_who_has_voted()
  {
     use zoo::broken::{spanner_no_read_locks, spanner_snapshot_past_the_prepared};
     let skew = sharded!(spanner_no_read_locks::SmallSpanner::new());

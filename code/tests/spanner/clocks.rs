@@ -62,7 +62,7 @@ fn whatever_two_clocks_say_within_their_bounds_timestamps_follow_true_time() {
 }
 
 #[test]
-fn a_clock_outside_its_bound_is_found_out_and_drawn() {
+fn recorded_a_clock_outside_its_bound_is_found_out_and_drawn() {
     let scenario = scenario();
     let beyond = |seed| {
         let clock = |node, offset| {

@@ -21,14 +21,14 @@ fn stamps(trace: &TraceOf<Transactions>) -> Vec<(u32, u64, u64, u64)> {
 }
 
 #[test]
-fn skewed_clocks_give_timestamps_in_the_wrong_order() {
+fn recorded_skewed_clocks_give_timestamps_in_the_wrong_order() {
     let trace = drawn::through_a_person();
     assert_eq!(stamps(&trace), [(0, 10, 10, 10), (1, 14, 14, 8)]);
     assert!(external_consistency(&trace).is_err());
 }
 
 #[test]
-fn r8_6_waits_for_the_whole_interval() {
+fn recorded_r8_6_waits_for_the_whole_interval() {
     let trace = drawn::waits();
     // The intervals are [8, 16] and [18, 24], with waits of 8 ms and 6 ms.
     assert_eq!(stamps(&trace), [(0, 10, 18, 16), (1, 24, 30, 24)]);
@@ -36,7 +36,7 @@ fn r8_6_waits_for_the_whole_interval() {
 }
 
 #[test]
-fn r8_7_goes_up_to_7_ms_and_down_to_1() {
+fn recorded_r8_7_goes_up_to_7_ms_and_down_to_1() {
     let trace = drawn::sawtooth();
     assert_eq!(interval_holds_true_time(&trace), Ok(()));
     let told =

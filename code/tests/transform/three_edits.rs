@@ -72,7 +72,7 @@ fn play<N: Node + Layer<Implements = SharedText>>(node: N) -> (Trace<N>, [String
 }
 
 #[test]
-fn over_causal_broadcast_the_texts_diverge() {
+fn recorded_over_causal_broadcast_the_texts_diverge() {
     let causal = AsIfTotal(PhantomData).over(Causal::new(3).over(reliable!()));
     let (trace, texts) = play(ServerOrder::holding(3, "x").over(causal));
     assert_eq!(texts, ["ca", "ac", "ca"]);
@@ -91,7 +91,7 @@ fn over_total_order_broadcast_they_converge() {
 }
 
 #[test]
-fn the_three_edits_violate_tp2() {
+fn recorded_the_three_edits_violate_tp2() {
     let [a, delete, c] =
         [Operation::Insert(1, 'a', A), Operation::Delete(0), Operation::Insert(0, 'c', C)];
     let past = |first, second| transform(transform(a, first), transform(second, first));

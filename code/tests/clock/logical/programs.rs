@@ -9,7 +9,7 @@ fn complaint(output: &std::process::Output) -> String {
 }
 
 #[test]
-fn the_programs_print_what_the_pages_show() {
+fn recorded_the_programs_print_what_the_pages_show() {
     for (golden, program) in [
         ("ex08.txt", "ex08_strict_partial_order"),
         ("ex09.txt", "ex09_before_after_concurrent"),
@@ -31,7 +31,7 @@ fn the_programs_print_what_the_pages_show() {
 }
 
 #[test]
-fn how_far_the_programs_go_can_be_chosen() {
+fn recorded_how_far_the_programs_go_can_be_chosen() {
     let small = run("ex08_strict_partial_order", &["--nodes", "2", "--events", "4"]);
     assert!(small.status.success(), "{}", complaint(&small));
     assert!(text(&small).contains("In every execution with up to 2 nodes and 4 events"));
@@ -41,7 +41,7 @@ fn how_far_the_programs_go_can_be_chosen() {
 }
 
 #[test]
-fn the_run_with_its_timestamps_is_drawn_into_a_file() {
+fn recorded_the_run_with_its_timestamps_is_drawn_into_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("run.svg");
     let path = file.to_str().unwrap();

@@ -37,7 +37,7 @@ const RECEIVED: [(&str, NodeId, u64); 4] =
     [("m1", B, 12), ("m2", C, 20), ("m2", A, 21), ("m1", C, 25)];
 
 #[test]
-fn r3_2_c_receives_the_reply_before_what_it_replies_to() {
+fn recorded_r3_2_c_receives_the_reply_before_what_it_replies_to() {
     let trace = moon();
     assert_eq!(sendings(&trace), SENT);
     assert_eq!(arrivals(&trace, |msg: &&str| *msg), RECEIVED);
@@ -45,7 +45,7 @@ fn r3_2_c_receives_the_reply_before_what_it_replies_to() {
 }
 
 #[test]
-fn r3_3_physical_timestamps_contradict_causality() {
+fn recorded_r3_3_physical_timestamps_contradict_causality() {
     let trace = dated_moon();
     assert_eq!(sendings(&trace), SENT);
     assert_eq!(arrivals(&trace, |packet: &(Time, &str)| packet.1), RECEIVED);

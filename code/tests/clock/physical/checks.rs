@@ -57,7 +57,8 @@ fn an_estimate_is_wrong_by_half_its_delay_at_most_however_long_each_way_is() {
 }
 
 #[test]
-fn the_check_rejects_an_estimate_that_leaves_out_the_way_back_or_counts_all_of_the_delay() {
+fn recorded_the_check_rejects_an_estimate_that_leaves_out_the_way_back_or_counts_all_of_the_delay()
+{
     use zoo::broken::{ntp_no_delay, ntp_whole_delay};
     let no_delay = asking(
         ntp_no_delay::Ntp::new(vec![B], 1),

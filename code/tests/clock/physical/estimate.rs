@@ -27,7 +27,7 @@ fn estimated(trace: &TraceOf<TimeEstimates>) -> (Estimate, Vec<(NodeId, Time)>) 
 }
 
 #[test]
-fn r3_1_has_the_times_of_the_lecture_and_estimates_exactly() {
+fn recorded_r3_1_has_the_times_of_the_lecture_and_estimates_exactly() {
     let (estimate, moments) = estimated(&ntp_exchange(5 * MILLIS, 5 * MILLIS));
     assert_eq!(moments, [(A, 0), (B, 5 * MILLIS), (B, 10 * MILLIS), (A, 15 * MILLIS)]);
     assert_eq!((estimate.delay, estimate.skew), (10 * MILLIS, BEHIND as i64));

@@ -11,7 +11,7 @@ fn text(output: &Output) -> String {
 }
 
 #[test]
-fn exercise_6_shows_negative_latencies() {
+fn recorded_exercise_6_shows_negative_latencies() {
     let told = text(&run("ex06_smearing", &[]));
     golden::check("ex06.txt", &told);
     assert!(told.contains("-495.0"), "{told}");
@@ -19,7 +19,7 @@ fn exercise_6_shows_negative_latencies() {
 }
 
 #[test]
-fn exercise_7_finds_half_the_delay() {
+fn recorded_exercise_7_finds_half_the_delay() {
     let told = text(&run("ex07_ntp_error", &[]));
     golden::check("ex07.txt", &told);
     let other = text(&run("ex07_ntp_error", &["--delay", "7", "--splits", "2"]));
@@ -27,7 +27,7 @@ fn exercise_7_finds_half_the_delay() {
 }
 
 #[test]
-fn options_that_make_no_sense_are_refused_with_status_2() {
+fn recorded_options_that_make_no_sense_are_refused_with_status_2() {
     for (program, options, says) in [
         ("ex06_smearing", vec!["--at", "noon"], "--at takes"),
         ("ex06_smearing", vec!["--latency", "-1"], "--latency takes 0 to 100000"),

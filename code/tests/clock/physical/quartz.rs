@@ -65,7 +65,7 @@ fn a_week_alone_is_half_a_minute_and_with_a_server_a_few_milliseconds() {
 }
 
 #[test]
-fn the_pictures_of_clocks_over_days_are_as_on_the_page() {
+fn recorded_the_pictures_of_clocks_over_days_are_as_on_the_page() {
     let caption = "The lines show how far four clocks are ahead of true time over one week. The steeper the line, the \
                    greater the \
                    drift. One crystal is tuned for 25 °C, but the temperature swings between 5 °C and 45 °C every \

@@ -117,7 +117,7 @@ where
 
 /// The checker finds the violation without the script of R7.5.
 #[test]
-fn plain_quorums_are_not_linearizable_and_the_checker_finds_r7_5() {
+fn recorded_plain_quorums_are_not_linearizable_and_the_checker_finds_r7_5() {
     let nodes = vec![Quorum::new(NodeId::all(3), 1); 3];
     let system = || asking(nodes.clone(), &[(A, SET), (B, GET), (C, GET)]);
     // The search starts where a get has returned the new value.
@@ -142,7 +142,7 @@ fn plain_quorums_are_not_linearizable_and_the_checker_finds_r7_5() {
 
 /// Random runs hardly ever show this.
 #[test]
-fn the_checker_finds_that_abd_needs_its_write_back() {
+fn recorded_the_checker_finds_that_abd_needs_its_write_back() {
     let node = zoo::broken::abd_no_write_back::Abd::<u8>::new(NodeId::all(3), 1);
     let system = asking(vec![node; 3], &[(A, SET), (B, GET), (C, GET)]);
     let new = system.reach("1 is returned", one_is_returned, Goals::First).unwrap();

@@ -4,7 +4,7 @@ use tests::golden;
 use tests::programs::{run, text};
 
 #[test]
-fn exercise_19_is_linearizable_and_its_mutants_are_not() {
+fn recorded_exercise_19_is_linearizable_and_its_mutants_are_not() {
     let output = run("ex19_abd", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     assert!(!text(&output).contains("BROKEN"));
@@ -18,7 +18,7 @@ fn exercise_19_is_linearizable_and_its_mutants_are_not() {
 }
 
 #[test]
-fn exercise_20_finds_the_operation_that_cannot_be_placed() {
+fn recorded_exercise_20_finds_the_operation_that_cannot_be_placed() {
     let output = run("ex20_linearizable", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     golden::check("ex20.txt", &text(&output));

@@ -42,14 +42,14 @@ const V0: Option<&str> = Some("v0");
 const CLIENT_1: NodeId = NodeId(0);
 
 #[test]
-fn r7_2_is_a_set_and_a_get_of_two_out_of_three() {
+fn recorded_r7_2_is_a_set_and_a_get_of_two_out_of_three() {
     let trace = drawn::operations();
     assert_eq!(operations(&trace), [(CLIENT_1, 0, Some(23), None), (CLIENT_1, 31, Some(52), V1)]);
     assert!(is_linearizable(&trace));
 }
 
 #[test]
-fn r7_3_is_ordered_by_real_time_and_r7_4_is_not() {
+fn recorded_r7_3_is_ordered_by_real_time_and_r7_4_is_not() {
     let trace = drawn::real_time();
     let client_6 = NodeId(5);
     assert_eq!(
@@ -68,7 +68,7 @@ fn r7_3_is_ordered_by_real_time_and_r7_4_is_not() {
 
 /// In the lecture's drawing the set ends with the third acknowledgement, at 54 ms; two are enough.
 #[test]
-fn r7_5_is_not_linearizable_and_r7_7_is() {
+fn recorded_r7_5_is_not_linearizable_and_r7_7_is() {
     let (client_2, client_3) = (NodeId(4), NodeId(5));
     let plain = drawn::plain_quorums();
     let set = (CLIENT_1, 0, Some(51), None);
@@ -87,7 +87,7 @@ fn r7_5_is_not_linearizable_and_r7_7_is() {
 }
 
 #[test]
-fn r7_8_waits_or_is_stale() {
+fn recorded_r7_8_waits_or_is_stale() {
     let quorums = drawn::linearizable_store();
     let [a, b, c] = [0, 1, 2].map(NodeId);
     let early = [(a, 0, Some(15), None), (a, 22, Some(41), V1), (b, 22, Some(41), V1)];

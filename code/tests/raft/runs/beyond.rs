@@ -123,7 +123,7 @@ fn entries_sent(options: Options<Word>) -> usize {
 }
 
 #[test]
-fn options_save_what_they_are_for() {
+fn recorded_options_save_what_they_are_for() {
     let entries = [
         entries_sent(Options::default()),
         entries_sent(Options { window: 4, ..Options::default() }),

@@ -11,14 +11,14 @@ use tests::golden;
 use tests::programs::{run, text};
 
 #[test]
-fn exercise_18_is_answered() {
+fn recorded_exercise_18_is_answered() {
     let output = run("ex18_raft_logs", &[]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     golden::check("ex18.txt", &text(&output));
 }
 
 #[test]
-fn the_logs_of_exercise_18_are_reached() {
+fn recorded_the_logs_of_exercise_18_are_reached() {
     let past = puzzle::past().unwrap();
     assert!(puzzle::is_reached(&past));
     golden::check(
@@ -41,7 +41,7 @@ fn the_logs_of_exercise_18_are_reached() {
 }
 
 #[test]
-fn the_repair_takes_three_requests() {
+fn recorded_the_repair_takes_three_requests() {
     let of_term_4 = |packet: &str| {
         packet.contains("LogRequest { term: 4") || packet.contains("LogResponse { term: 4")
     };
@@ -65,7 +65,7 @@ fn the_repair_takes_three_requests() {
 }
 
 #[test]
-fn b_and_c_can_win_and_a_cannot() {
+fn recorded_b_and_c_can_win_and_a_cannot() {
     let elected = [A, B, C].map(|node| puzzle::is_elected(node).unwrap());
     assert_eq!(elected, [false, true, true]);
 }

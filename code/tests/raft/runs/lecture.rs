@@ -12,7 +12,7 @@ use distsys::sim::What;
 use tests::golden;
 
 #[test]
-fn r6_1_has_two_leaders_of_different_terms() {
+fn recorded_r6_1_has_two_leaders_of_different_terms() {
     let run = partitioned_leader().unwrap();
     let logs = puzzle::logs(&run);
     let state = |index: usize| (logs[index].role.as_deref(), logs[index].term);
@@ -23,7 +23,7 @@ fn r6_1_has_two_leaders_of_different_terms() {
 
 /// In the lecture's drawing, nodes take some time before they answer; here they answer at once.
 #[test]
-fn r6_2_asks_a_quorum_twice() {
+fn recorded_r6_2_asks_a_quorum_twice() {
     let trace = two_rounds();
     let delivered = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { .. } => Some((record.node, record.at / MILLIS - 554)),
@@ -51,7 +51,7 @@ fn no_election_ends_while_the_adversary_does_not_want_it() {
 }
 
 #[test]
-fn two_rounds_of_the_adversary_look_alike() {
+fn recorded_two_rounds_of_the_adversary_look_alike() {
     let (trace, _) = keep_electing(world(3, &[]), 2).unwrap();
     let caption = "Two elections fail in a row. All three nodes become candidates before they hear from each other. Each of \
                    them votes for itself, and so refuses to vote for the others. (These responses are not shown.) \

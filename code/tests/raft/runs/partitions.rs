@@ -67,7 +67,7 @@ fn a_leader_with_a_bare_quorum_stays() {
 }
 
 #[test]
-fn a_leader_that_steps_down_keeps_its_term_and_its_vote() {
+fn recorded_a_leader_that_steps_down_keeps_its_term_and_its_vote() {
     let faults = [A, B, C].map(Fault::Crash).to_vec();
     let mut world = world(0, pre_vote().with_check_quorum(), faults);
     world.run_until(CUT + 3 * SECONDS).unwrap();
@@ -96,7 +96,7 @@ fn draw(name: &str, node: Raft<Word>, faults: &[Fault], says: [&str; 2], cut: &s
 }
 
 #[test]
-fn a_leader_that_hears_nothing_must_step_down() {
+fn recorded_a_leader_that_hears_nothing_must_step_down() {
     let says = [
         "In basic Raft, D is still the leader. B's message b has reached no log.",
         "With the quorum check and pre-vote, D has stepped down, and its successor has committed b.",
@@ -106,7 +106,7 @@ fn a_leader_that_hears_nothing_must_step_down() {
 }
 
 #[test]
-fn pre_vote_protects_a_leader_without_a_quorum() {
+fn recorded_pre_vote_protects_a_leader_without_a_quorum() {
     let says = [
         "With pre-vote alone, no election starts, and b is stuck on two of the five nodes.",
         "With the quorum check as well, D has stepped down, and its successor has committed b.",

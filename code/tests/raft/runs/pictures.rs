@@ -19,13 +19,13 @@ fn log(entries: &[(&str, u64)]) -> Vec<(String, u64)> {
 }
 
 #[test]
-fn the_three_roles() {
+fn recorded_the_three_roles() {
     let caption = "In Raft, the chair is called the leader.";
     golden::check("raft-roles.html", &framed("raft-roles", &board::roles(&[]), caption));
 }
 
 #[test]
-fn three_messages_of_one_term() {
+fn recorded_three_messages_of_one_term() {
     let mut run = Run::new(world(3, &[(A, "m1"), (A, "m2"), (A, "m3")]));
     elect(&mut run, A, &[B]).unwrap();
     run.lose_all().unwrap();
@@ -94,7 +94,7 @@ fn elect_in(run: &mut Run, node: NodeId, term: u64, voters: &[NodeId]) {
 }
 
 #[test]
-fn figure_8_of_the_paper() {
+fn recorded_figure_8_of_the_paper() {
     let run = figure_8(&[(A, "m"), (A, "x"), (E, "y"), (A, "z")]);
     for node in [A, B, C] {
         assert_eq!(entries(&run, node), log(&[("m", 1), ("x", 2)]), "{node}");

@@ -46,7 +46,7 @@ fn draw(name: &str, caption: &str, trace: &Trace<Text>, told: &[Told]) -> Vec<Lo
 }
 
 #[test]
-fn figure_8_step_by_step() {
+fn recorded_figure_8_step_by_step() {
     let raft = mutants::scenario("raft");
     let trace = figure_8(&raft).report(&raft).unwrap().trace;
     let told: [Told; 4] = [
@@ -65,7 +65,7 @@ fn figure_8_step_by_step() {
 }
 
 #[test]
-fn bug_1_commits_two_entries_at_one_index() {
+fn recorded_bug_1_commits_two_entries_at_one_index() {
     let told: [Told; 4] = [
         (1_130, "C is the leader of term 2. It appends c3, but cannot replicate it.", &[]),
         (1_810, "A wins term 3, and commits a4 at the same index. C is cut off.", &[]),
@@ -86,7 +86,7 @@ fn bug_1_commits_two_entries_at_one_index() {
 }
 
 #[test]
-fn bug_2_replaces_a_committed_entry() {
+fn recorded_bug_2_replaces_a_committed_entry() {
     let told: [Told; 4] = [
         (
             1_030,
@@ -117,7 +117,7 @@ fn bug_2_replaces_a_committed_entry() {
 }
 
 #[test]
-fn bug_3_elects_no_leader() {
+fn recorded_bug_3_elects_no_leader() {
     let told: [Told; 4] = [
         (
             1_730,
@@ -143,7 +143,7 @@ fn bug_3_elects_no_leader() {
 }
 
 #[test]
-fn bug_4_never_forwards_a_message() {
+fn recorded_bug_4_never_forwards_a_message() {
     let told: [Told; 3] = [
         (60, "B is asked to broadcast b1. There is no leader yet, so B keeps the message.", &[]),
         (
@@ -165,7 +165,7 @@ fn bug_4_never_forwards_a_message() {
 }
 
 #[test]
-fn bug_5_deposes_a_working_leader() {
+fn recorded_bug_5_deposes_a_working_leader() {
     let told: [Told; 4] = [
         (525, "A and B are both candidates in term 1, and B wins.", &[]),
         (1_010, "A hears from B, and becomes a follower. Its election timer keeps running.", &[]),
