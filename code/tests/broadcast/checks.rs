@@ -2,13 +2,15 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Causal, Direct, Eager, Fifo, LamportOrder, Leader, Named, NobodyCrashes};
-use distsys::check::{Explorable, Explored, GlobalState, Order, Packets};
+use distsys::check::{Explorable, Explored, Packets};
 use distsys::layer::{Layer, NodeId, Service, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Deliver};
 use distsys::spec::{causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
+use tests::golden;
+use tests::systems::{ends_with, explore};
 
 /// A broadcast of letters that can be explored.
 trait Letters: Service<Request = Broadcast<char>, Indication = Deliver<char>> {}
@@ -38,8 +40,8 @@ fn saying<N: Explorable + Layer<Implements: Letters>>(
 
 fn reliable<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Explored<N> {
     system
-        .always("validity", |all, now| all.ends_with(now, reliable_broadcast::validity))
-        .always("agreement", |all, now| all.ends_with(now, reliable_broadcast::agreement))
+        .always("validity", |all, now| ends_with(all, now, reliable_broadcast::validity))
+        .always("agreement", |all, now| ends_with(all, now, reliable_broadcast::agreement))
 }
 
 fn fifo<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Explored<N> {
@@ -54,18 +56,7 @@ fn total<N: Explorable + Layer<Implements: Letters>>(system: Explored<N>) -> Exp
     causal(system)
         .always("same order", |_, now| total_order::same_order(&now.seen).is_ok())
         .always("prefix", |_, now| total_order::prefix(&now.seen).is_ok())
-        .always("uniform agreement", |all, now| all.ends_with(now, total_order::agreement))
-}
-
-/// Explores all states, asserts that every claim holds, and returns the number of states.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    report.situations
+        .always("uniform agreement", |all, now| ends_with(all, now, total_order::agreement))
 }
 
 type DirectStack<M> = Stack<Direct<M>, link::Direct<M>>;
@@ -86,9 +77,9 @@ fn unfailing<M: Value>(n: u32) -> Unfailing<M> {
 fn direct_broadcast_keeps_delivery_and_breaks_agreement_when_its_sender_crashes() {
     let system = || saying(vec![direct(3); 3], &["x"]).crashing(A, 1);
     let delivers =
-        system().always("delivery", |all, now| all.ends_with(now, reliable_broadcast::delivery));
+        system().always("delivery", |all, now| ends_with(all, now, reliable_broadcast::delivery));
     let run = reliable(system()).shortest("agreement").expect("the crash is found");
-    assert_eq!((explore(delivers), run.len()), (26, 1), "{run:?}");
+    golden::pin((explore(delivers), run.len()), (26, 1));
 }
 
 #[test]
@@ -102,7 +93,7 @@ fn eager_broadcast_agrees_wherever_its_sender_and_others_crash() {
         explore(reliable(all)),
         explore(reliable(saying(vec![eager(2); 2], &["xy", "u"]))),
     ];
-    assert_eq!(sizes, [54, 265, 2_234, 643]);
+    golden::pin(sizes, [54, 265, 2_234, 643]);
 }
 
 #[test]
@@ -114,7 +105,7 @@ fn fifo_broadcast_keeps_order() {
         explore(fifo(saying(vec![node(3); 3], &["xy", "u"]))),
         explore(fifo(saying(vec![relayed; 2], &["xy", "u"]))),
     ];
-    assert_eq!(sizes, [967, 8_661, 481]);
+    golden::pin(sizes, [967, 8_661, 481]);
 }
 
 /// The checker finds the violation without the script of R4.3.
@@ -122,7 +113,7 @@ fn fifo_broadcast_keeps_order() {
 fn fifo_broadcast_is_not_causal_and_the_checker_finds_the_reply_that_overtakes() {
     let node = Fifo::<char>::new(3).over(unfailing(3));
     let run = causal(saying(vec![node; 3], &["x", "y"])).shortest("causal");
-    assert_eq!(run.expect("a reply that overtakes").len(), 4);
+    golden::pin(run.expect("a reply that overtakes").len(), 4);
 }
 
 #[test]
@@ -132,10 +123,10 @@ fn causal_broadcast_keeps_causal_order() {
         explore(causal(saying(vec![node(3); 3], &["x", "y"]))),
         explore(causal(saying(vec![node(3); 3], &["xy", "u"]))),
     ];
-    assert_eq!(sizes, [215, 7_922]);
+    golden::pin(sizes, [215, 7_922]);
     // Causal broadcast is not a total order.
     let run = total(saying(vec![node(2); 2], &["x", "y"])).shortest("same order");
-    assert_eq!(run.expect("two messages, two orders").len(), 4);
+    golden::pin(run.expect("two messages, two orders").len(), 4);
 }
 
 #[test]
@@ -148,7 +139,7 @@ fn the_leader_makes_one_order() {
         explore(total(saying(vec![node(3); 3], &["", "x", "y"]))),
         explore(total(saying(vec![node(3); 3], &["x", "yz"]))),
     ];
-    assert_eq!(sizes, [489, 17_658]);
+    golden::pin(sizes, [489, 17_658]);
 }
 
 #[test]
@@ -158,7 +149,7 @@ fn lamport_clocks_make_one_order() {
         explore(total(saying(vec![node(2); 2], &["xy", "u"]))),
         explore(total(saying(vec![node(3); 3], &["x"]))),
     ];
-    assert_eq!(sizes, [762, 60]);
+    golden::pin(sizes, [762, 60]);
 }
 
 #[test]
@@ -167,7 +158,7 @@ fn without_acknowledgements_an_idle_node_blocks_all() {
     let node = silent.over(Fifo::new(2).over(unfailing(2)));
     let run = total(saying(vec![node.clone(); 2], &["x"])).shortest("validity");
     // The path is empty, because validity is already out of reach in the initial state.
-    assert_eq!(run.expect("B has nothing to say").len(), 0);
+    golden::pin(run.expect("B has nothing to say").len(), 0);
     // If both nodes keep broadcasting, messages are delivered, and in order.
     let both = saying(vec![node; 2], &["xy", "uv"])
         .always("prefix", |_, now| total_order::prefix(&now.seen).is_ok())

@@ -98,7 +98,7 @@ fn one_message_costs_what_the_formulas_say() {
     for (name, carries, formula, packets, measure) in ROWS {
         let costs = [3, 5, 10].map(measure);
         for (n, cost) in [3, 5, 10].into_iter().zip(&costs) {
-            assert_eq!(cost.packets, packets(n), "{name} with {n} nodes");
+            golden::pin((name, n, cost.packets), (name, n, packets(n)));
             assert_eq!((cost.own, cost.all), (costs[0].own, costs[0].all), "{name}");
         }
         let [three, five, ten] = costs;

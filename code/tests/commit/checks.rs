@@ -3,7 +3,7 @@
 use crate::doubts::Doubts;
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes, SeqNo};
-use distsys::check::{Explorable, Explored, GlobalState, Goals, Order, Packets};
+use distsys::check::{Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::commit::{FaultTolerantCommit, TwoPhaseCommit};
 use distsys::draw::Style;
 use distsys::draw::story::{End, Flight};
@@ -16,6 +16,7 @@ use distsys::sim::What;
 use distsys::spec::atomic_commit;
 use distsys::stack::Stack;
 use std::collections::BTreeMap;
+use tests::systems::{ends_with, explore, search};
 use tests::{effort, golden};
 
 /// Returns a system in which A begins a transaction at all nodes except the first `without`, and
@@ -53,17 +54,6 @@ fn ends<N: Explorable + Layer<Implements = AtomicCommit>>(
     })
 }
 
-/// Explores all states, asserts that every claim holds, and returns the number of states.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    report.situations
-}
-
 fn two_phase(nodes: usize) -> Vec<TwoPhaseCommit> {
     vec![TwoPhaseCommit::new(B, 1); nodes]
 }
@@ -77,13 +67,13 @@ fn two_phase_commit_agrees_wherever_its_nodes_crash() {
             system = system.crashing(node, times);
         }
         system.always("termination", |all, now| {
-            all.ends_with(now, atomic_commit::termination_after_recovery)
+            ends_with(all, now, atomic_commit::termination_after_recovery)
         })
     };
     let sizes = [explore(system(&[])), explore(system(&[(B, 1)]))];
-    assert_eq!(sizes, [571, 9_789]);
+    golden::pin(sizes, [571, 9_789]);
     if effort::thorough() {
-        assert_eq!(explore(system(&[(B, 1), (C, 1)])), 315_184);
+        golden::pin(explore(system(&[(B, 1), (C, 1)])), 315_184);
     }
 }
 
@@ -148,20 +138,20 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
-        system.always("termination", |all, now| all.ends_with(now, atomic_commit::termination))
+        system.always("termination", |all, now| ends_with(all, now, atomic_commit::termination))
     };
     let nobody = Doubts { by: A, whom: None, after: 1 };
     let doubts = Doubts { by: A, whom: Some(B), after: 1 };
-    assert_eq!([explore(system(2, &nobody)), explore(system(2, &doubts))], [187, 760]);
+    golden::pin([explore(system(2, &nobody)), explore(system(2, &doubts))], [187, 760]);
     let doubts = Doubts { by: C, ..doubts };
     let late = system(3, &doubts).reach("two are ready", two_are_ready, Goals::First).unwrap();
-    let report = late.search_by(Order::BreadthFirst, 2);
+    let report = search(late);
     assert!(report.broken.is_empty(), "{report}");
-    assert_eq!(report.situations, 10_253);
+    golden::pin(report.situations, 10_253);
     // The page shows the number of states of the thorough test.
     golden::check("commit-situations.txt", "668,909");
     if effort::thorough() {
-        assert_eq!(explore(system(3, &doubts)), 668_909);
+        golden::pin(explore(system(3, &doubts)), 668_909);
     }
 }
 
@@ -175,7 +165,7 @@ fn recorded_votes_that_are_dropped_before_the_prepare_are_found_missing() {
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
-        system.always("termination", |all, now| all.ends_with(now, atomic_commit::termination))
+        system.always("termination", |all, now| ends_with(all, now, atomic_commit::termination))
     };
     let nobody = Doubts { by: A, whom: None, after: 1 };
     let undecided = system(2, &nobody).shortest("termination").expect("one node is left undecided");

@@ -2,7 +2,7 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, LamportOrder, Leader, NobodyCrashes};
-use distsys::check::{Explorable, Explored, GlobalState, Order, Packets};
+use distsys::check::{Explorable, Explored, Packets};
 use distsys::consensus::{FromTotalOrder, ToTotalOrder};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
@@ -11,6 +11,7 @@ use distsys::service::{Broadcast, Consensus, FifoTotalOrderBroadcast, Propose};
 use distsys::spec::{consensus, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
 use tests::golden;
+use tests::systems::{ends_with, explore};
 
 type FifoStack<M> =
     Stack<Fifo<M>, Stack<NobodyCrashes<(M, u64)>, Stack<Direct<(M, u64)>, link::Direct<(M, u64)>>>>;
@@ -47,18 +48,7 @@ where
         .always("agreement", |_, now| consensus::uniform_agreement(&now.seen).is_ok())
         .always("validity", |_, now| consensus::validity(&now.seen).is_ok())
         .always("integrity", |_, now| consensus::integrity(&now.seen).is_ok())
-        .always("termination", |all, now| all.ends_with(now, consensus::termination_without_crash))
-}
-
-/// Explores all states, asserts that every claim holds, and returns the number of states.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    report.situations
+        .always("termination", |all, now| ends_with(all, now, consensus::termination_without_crash))
 }
 
 #[test]
@@ -69,7 +59,7 @@ fn the_first_message_of_a_leader_is_the_decision() {
         // If the leader crashes, there may be no decision, but never two.
         explore(proposing(vec![led!(3); 3], &[(A, 1, 'x'), (B, 1, 'y')]).crashing(A, 1)),
     ];
-    assert_eq!(sizes, [225, 2_826, 611]);
+    golden::pin(sizes, [225, 2_826, 611]);
 }
 
 #[test]
@@ -79,7 +69,7 @@ fn the_first_message_by_lamport_clocks_is_the_decision() {
         explore(proposing(vec![node(2); 2], &[(A, 1, 'x'), (B, 1, 'y'), (B, 2, 'z')])),
         explore(proposing(vec![node(3); 3], &[(B, 1, 'x')])),
     ];
-    assert_eq!(sizes, [720, 60]);
+    golden::pin(sizes, [720, 60]);
 }
 
 /// A total order broadcast built on consensus, which is itself built on a total order broadcast,
@@ -99,9 +89,9 @@ fn a_message_that_loses_its_position_gets_a_later_one() {
             .always("once", |_, now| reliable_broadcast::no_duplication(&now.seen).is_ok())
             .always("FIFO", |_, now| fifo_broadcast::order(&now.seen).is_ok())
             .always("prefix", |_, now| total_order::prefix(&now.seen).is_ok())
-            .always("validity", |all, now| all.ends_with(now, total_order::validity_without_crash))
+            .always("validity", |all, now| ends_with(all, now, total_order::validity_without_crash))
             .always("agreement", |all, now| {
-                all.ends_with(now, total_order::agreement_without_crash)
+                ends_with(all, now, total_order::agreement_without_crash)
             })
     }
     let node = |n| ToTotalOrder::new().over(led!(n));
@@ -111,6 +101,6 @@ fn a_message_that_loses_its_position_gets_a_later_one() {
         explore(saying(node(3), 3, &[(B, 'x'), (C, 'y')])),
         explore(saying(node(2), 2, &[(A, 'x'), (B, 'y')]).crashing(A, 1)),
     ];
-    assert_eq!(sizes, [37, 256, 749, 165]);
+    golden::pin(sizes, [37, 256, 749, 165]);
     golden::check("consensus-situations.txt", &sizes.iter().sum::<u64>().to_string());
 }

@@ -34,7 +34,7 @@ fn what_is_delivered_first_is_decided() {
         What::Deliver { indication } => Some((record.node, indication.value)),
         _ => None,
     });
-    assert_eq!(decided.collect::<Vec<_>>().len(), 3);
+    assert_eq!(decided.map(|(_, value)| value).collect::<Vec<_>>(), ["Ann"; 3]);
     let caption = "C proposes Ann as the buyer, and a little later B proposes Bob. A is the leader that orders the broadcasts. \
                    Every node decides on Ann, because that proposal is delivered first.";
     golden::check_run("consensus-by-broadcast", caption, &trace.text(), &style());

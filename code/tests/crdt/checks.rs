@@ -7,7 +7,8 @@ use distsys::layer::{Layer, NodeId};
 use distsys::node::names::{A, B};
 use distsys::service::{Edit, MapRequest, SharedMap};
 use distsys::spec::{shared_map, shared_text};
-use tests::systems::{direct, editing, explore, unfailing};
+use tests::golden;
+use tests::systems::{direct, editing, ends_with, explore, unfailing};
 
 type Map = SharedMap<char, u32>;
 
@@ -27,8 +28,8 @@ fn setting<N: Explorable + Layer<Implements = Map>>(node: N, words: &[&str]) -> 
 
 fn converging<N: Explorable + Layer<Implements = Map>>(system: Explored<N>) -> Explored<N> {
     system
-        .always("convergence", |all, now| all.ends_with(now, shared_map::convergence))
-        .always("overwritten", |all, now| all.ends_with(now, shared_map::overwritten))
+        .always("convergence", |all, now| ends_with(all, now, shared_map::convergence))
+        .always("overwritten", |all, now| ends_with(all, now, shared_map::overwritten))
 }
 
 #[test]
@@ -39,7 +40,7 @@ fn the_map_by_operations_converges_in_every_order() {
         explore(converging(setting(node(2), &["xy", "yx"]))),
         explore(converging(setting(node(3), &["x", "x", "x"]))),
     ];
-    assert_eq!(sizes, [137, 1_851, 31_942]);
+    golden::pin(sizes, [137, 1_851, 31_942]);
 }
 
 #[test]
@@ -50,21 +51,21 @@ fn the_map_by_states_converges_in_every_order() {
         explore(converging(setting(node(2), &["xy", "yx"]))),
         explore(converging(setting(node(3), &["x", "x", "x"]))),
     ];
-    assert_eq!(sizes, [85, 820, 5_538]);
+    golden::pin(sizes, [85, 820, 5_538]);
 }
 
 #[test]
 fn the_multi_value_map_keeps_all_concurrent_values_in_every_order() {
     let node = |n| MultiValueMap::new().over(Causal::new(n).over(unfailing(n)));
     let kept = |system: Explored<_>| {
-        converging(system).always("kept", |all, now| all.ends_with(now, shared_map::all_kept))
+        converging(system).always("kept", |all, now| ends_with(all, now, shared_map::all_kept))
     };
     let sizes = [
         explore(kept(setting(node(2), &["xx", "x"]))),
         explore(converging(setting(node(2), &["xy", "yx"]))),
         explore(converging(setting(node(3), &["x", "x", "x"]))),
     ];
-    assert_eq!(sizes, [111, 1_067, 30_670]);
+    golden::pin(sizes, [111, 1_067, 30_670]);
 }
 
 /// Returns three edits for each node: two letters inserted at the same place, and a delete.
@@ -92,5 +93,5 @@ fn texts_and_sequences_converge_in_every_order() {
                 .always("one order", |_, now| shared_text::one_order(&now.seen).is_ok()),
         ),
     ];
-    assert_eq!(sizes, [101_569, 101_569]);
+    golden::pin(sizes, [101_569, 101_569]);
 }

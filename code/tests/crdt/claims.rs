@@ -10,6 +10,7 @@ use distsys::service::*;
 use distsys::sim::{Fault, Network, Node, World};
 use distsys::spec::{shared_map, shared_text};
 use std::collections::BTreeSet;
+use tests::golden;
 
 /// Reliable broadcast for three nodes, which delivers a node's own messages at once.
 macro_rules! reliable {
@@ -120,8 +121,8 @@ fn a_duplicate_brings_back_a_deleted_character_but_no_overwritten_value() {
     assert_eq!(held(&map, A), [2]);
     let text = Text::new().over(Causal::new(3).over(Twice(None).over(reliable!())));
     let text = at_a(text, [TYPING[0], Edit::Delete { index: 0 }]);
-    assert_eq!(text.node(A).unwrap().upper.text(), "a");
-    assert!(shared_text::nothing_lost(&text.trace()).is_err());
+    golden::pin(text.node(A).unwrap().upper.text(), "a");
+    golden::pin(shared_text::nothing_lost(&text.trace()).is_err(), true);
 }
 
 /// How a node treats an update whose value has already been replaced.

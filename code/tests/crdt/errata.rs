@@ -14,7 +14,7 @@ use distsys::service::{Edit, SharedText};
 use distsys::sim::{Network, Node, Script, Trace, World};
 use distsys::spec::shared_text;
 use tests::golden;
-use tests::systems::explore;
+use tests::systems::{ends_with, explore};
 use zoo::broken::text_as_in_the_lecture as literal;
 
 type Request = (NodeId, u64, Edit);
@@ -120,15 +120,32 @@ fn explored<N: Explorable + Layer<Implements = SharedText>>(node: N) -> Explored
         system = system.asking(node, edit);
     }
     system
-        .always("convergence", |all, now| all.ends_with(now, shared_text::convergence))
+        .always("convergence", |all, now| ends_with(all, now, shared_text::convergence))
         .always("own edits", |_, now| shared_text::own_edits(&now.seen).is_ok())
 }
 
 #[test]
-fn recorded_the_checker_finds_the_identifier_that_is_used_again_and_nothing_in_the_repaired_text() {
+fn recorded_the_checker_finds_the_identifier_that_is_used_again() {
     let run = explored(literal::Text::new().over(causal!())).shortest("convergence");
     // After two steps the texts differ at the end, even if every later step is in order.
     assert_eq!(run.expect("two texts of one").len(), 2);
+}
+
+#[test]
+fn the_checker_finds_nothing_in_the_repaired_text() {
     let node = Text::new().over(causal!());
-    assert_eq!(explore(explored(node)), 268);
+    golden::pin(explore(explored(node)), 268);
+}
+
+#[test]
+fn a_character_fits_between_two_that_were_inserted_at_one_place() {
+    let requests = [
+        (A, 1, insert(0, 'a')),
+        (B, 1, insert(0, 'b')),
+        (A, 20, insert(1, 'x')),
+        (B, 40, delete(0)),
+    ];
+    let trace = playing(Text::new().over(causal!()), &requests, &Script::calm());
+    assert_eq!(shared_text::own_edits(&trace), Ok(()));
+    assert_eq!(shared_text::convergence(&trace), Ok(()));
 }

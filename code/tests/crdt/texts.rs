@@ -6,7 +6,7 @@ use distsys::node::NodeId;
 use distsys::node::names::{A, B};
 use distsys::service::Edit;
 use distsys::sim::random::{Draws, Purpose, below, draws};
-use tests::effort;
+use tests::{effort, golden};
 
 #[test]
 fn a_fraction_is_printed_in_decimals_while_it_has_few_digits() {
@@ -70,7 +70,10 @@ fn there_is_always_a_position_between_two() {
             // Two nodes insert at the same place before either learns of the other's character.
             let place = below(&mut draw, all.len() as u64 - 1) as usize;
             let new = |node| text::between(&all[place], &all[place + 1], Some((node, number)));
-            let (one, other) = (new(A), new(B));
+            let mut both = [new(A), new(B)];
+            golden::pin(both.is_sorted(), true);
+            both.sort();
+            let [one, other] = both;
             assert!(all[place] < one && one < other && other < all[place + 1], "seed {seed}");
             all.splice(place + 1..=place, [one, other]);
         }

@@ -3,7 +3,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use distsys::check::{Bound, Explored, GlobalState, Order, Packets};
+use distsys::check::{Bound, Explored, GlobalState, Packets};
 use distsys::detector::Heartbeats;
 use distsys::detector::heartbeat::Heartbeat;
 use distsys::layer::names::{A, B};
@@ -17,6 +17,7 @@ use distsys::sim::{
 use distsys::spec::failure_detector;
 use distsys::stack::Stack;
 use tests::golden;
+use tests::systems::{findings, search};
 
 type Detector = Stack<Heartbeats, Direct<Heartbeat>>;
 
@@ -67,8 +68,10 @@ fn failure_detector_takes_a_false_suspicion_back_and_waits_longer_from_then_on()
     // B is silent for 1500 ms twice. The second time, A already waits for 1700 ms.
     let heard = trace.records.iter().filter(|record| record.node == A);
     let heard = heard.filter(|record| matches!(record.what, What::Receive { .. }));
-    assert_eq!(heard.map(|record| record.at / MILLIS).collect::<Vec<_>>(), [10, 1_510, 3_010]);
-    assert_eq!(said(&trace), [(1_210, Suspicion::Suspect(B)), (1_510, Suspicion::Restore(B))]);
+    golden::pin(heard.map(|record| record.at / MILLIS).collect::<Vec<_>>(), [10, 1_510, 3_010]);
+    let expected = [(1_210, Suspicion::Suspect(B)), (1_510, Suspicion::Restore(B))];
+    assert_eq!(said(&trace)[..2], expected);
+    golden::pin(said(&trace), expected);
     assert!(failure_detector::strong_accuracy(&trace).is_err());
     let caption = "B pauses, so its second heartbeat is late, and A falsely suspects B after 1200 ms. When the heartbeat \
                    arrives, A withdraws the suspicion, and from then on waits for 1700 ms. When B is later silent for \
@@ -109,6 +112,12 @@ fn row<N: Node<Implements = FailureDetector>>(
     }
     let [a, b, c, d] = sums;
     (sums, format!("| {name} | {a} | {b} | {c} | {d} |\n"))
+}
+
+#[test]
+fn false_suspicions_become_rare() {
+    let (counts, _) = row("grows", &detector(2, 900 * MILLIS), 240);
+    assert!(counts[3] < counts[0] / 5, "{counts:?}");
 }
 
 #[test]
@@ -153,7 +162,7 @@ fn the_longest_silence_of_a_correct_node_can_be_reached_and_not_exceeded() {
     // This run is a nanosecond short of the longest silence, because a timer is late only if the
     // node is up when it is due.
     let suspected = [(2_599, Suspicion::Suspect(B)), (2_599, Suspicion::Restore(B))];
-    assert_eq!(silence(longest - 2), suspected);
+    golden::pin(silence(longest - 2), suspected);
 }
 
 /// A heartbeat from B to A.
@@ -189,11 +198,10 @@ fn small() -> Explored<Detector> {
 
 #[test]
 fn suspicion_and_restoration_take_turns_in_every_run_and_no_clock_means_no_accuracy() {
-    let report = small().search_by(Order::BreadthFirst, 1);
-    assert_eq!(report.cut, [Bound::Timeouts], "nothing else is left out");
-    assert_eq!(report.broken.keys().collect::<Vec<_>>(), [&"accuracy"]);
-    assert_eq!(report.shown.len(), 2);
-    assert_eq!(report.situations, 4_400);
+    let report = search(small());
+    golden::pin(&report.cut, &[Bound::Timeouts]);
+    assert_eq!(findings(&report), ["accuracy", "crash suspected", "restored"]);
+    golden::pin(report.situations, 4_400);
     // Without timing assumptions, a timer can fire at any time, so one timer is enough for a false
     // suspicion.
     let shortest = small().shortest("accuracy").unwrap();

@@ -180,5 +180,5 @@ fn seven_generals_agree_whatever_two_traitors_say_as_far_as_samples_tell() {
     let seeds = effort::seeds(1_000, 50_000);
     assert_eq!(sample(7, 2, seeds), (seeds, 0));
     // With one general fewer, the samples find failures.
-    assert_eq!(sample(6, 2, 1_000), (1_000, 240));
+    golden::pin(sample(6, 2, 1_000), (1_000, 240));
 }

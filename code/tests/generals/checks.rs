@@ -1,12 +1,14 @@
 //! The shop and the payments service, explored exhaustively over links that lose, duplicate and
 //! reorder packets.
 
-use distsys::check::{Bounds, Explorable, Explored, GlobalState, Order as By, Report};
+use distsys::check::{Bounds, Explorable, Explored, GlobalState};
 use distsys::generals::sale::{PAYMENTS, SHOP, Trade};
 use distsys::generals::{Done, Order, Sale};
 use distsys::layer::Layer;
 use distsys::sim::trace::What;
 use distsys::spec::sale;
+use tests::golden;
+use tests::systems::{assert_proved, ends_in, ends_with, search};
 use zoo::broken::{sale_charges_again, sale_forgets_the_refund, sale_just_gives_up};
 
 /// Returns a system with one order, of goods that may turn out to be sold out.
@@ -16,7 +18,7 @@ fn order<N: Explorable + Layer<Implements = Sale>>(nodes: Vec<N>, sold_out: bool
     system
         .always("goods are paid", |_, now| sale::goods_are_paid(&now.seen).is_ok())
         .always("nobody pays twice", |_, now| sale::nobody_pays_twice(&now.seen).is_ok())
-        .always("settlement", |all, now| all.ends_with(now, sale::settlement))
+        .always("settlement", |all, now| ends_with(all, now, sale::settlement))
         .sometimes("called off before it was paid", |_, now| {
             has_indicated(now, Done::CalledOff(1)) && !has_indicated(now, Done::Charged(1))
         })
@@ -31,14 +33,6 @@ fn has_indicated<N: Explorable + Layer<Implements = Sale>>(
     now.seen.records.iter().any(|record| is_it(&record.what))
 }
 
-fn explore<N: Explorable + Layer<Implements = Sale>>(system: Explored<N>) -> Report<N>
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    system.search_by(By::BreadthFirst, 2)
-}
-
 #[test]
 fn the_shop_settles_every_order_whatever_is_lost_or_late() {
     let sent = order(Trade::both(), false).sometimes("goods for money", |_, now| {
@@ -48,9 +42,9 @@ fn the_shop_settles_every_order_whatever_is_lost_or_late() {
         has_indicated(now, Done::Charged(1)) && has_indicated(now, Done::Refunded(1))
     });
     for (system, situations) in [(sent, 20), (sold_out, 19)] {
-        let report = explore(system);
-        assert!(report.is_exhaustive() && report.holds(), "{report}");
-        assert_eq!(report.situations, situations);
+        let report = search(system);
+        assert_proved(&report);
+        golden::pin(report.situations, situations);
     }
 }
 
@@ -61,13 +55,13 @@ fn if_the_payments_service_stops_goods_are_still_paid() {
     let system = system.sometimes("paid, and nobody will ever know", |all, now| {
         let is_down = now.hosts[PAYMENTS].state.is_none();
         is_down
-            && all.finish(now).is_ok_and(|end| {
-                has_indicated(&end, Done::Charged(1)) && !has_indicated(&end, Done::Dispatched(1))
+            && ends_in(all, now, |end| {
+                has_indicated(end, Done::Charged(1)) && !has_indicated(end, Done::Dispatched(1))
             })
     });
-    let report = explore(system);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    assert_eq!(report.situations, 58);
+    let report = search(system);
+    assert_proved(&report);
+    golden::pin(report.situations, 58);
 }
 
 #[test]
@@ -91,5 +85,5 @@ where
     GlobalState<N>: Send + Sync,
 {
     let short = Bounds { steps: Some(steps), ..Bounds::default() };
-    explore(system.bounded(short)).broken.into_keys().collect()
+    search(system.bounded(short)).broken.into_keys().collect()
 }

@@ -44,13 +44,13 @@ fn a_charge_can_be_undone_even_if_it_comes_after_the_refund() {
     let lost = (2..=6).map(|ordinal| (to_payments(ordinal), Fate::Lost));
     let late = (to_payments(1), Fate::After(vec![400 * MILLIS]));
     let trace = order(false, lost.chain([late]));
-    assert_eq!(done(&trace), [Done::CalledOff(1)]);
+    golden::pin(done(&trace), [Done::CalledOff(1)]);
     assert_eq!(sale::settlement(&trace), Ok(()));
     let last = trace.records.iter().rev().find_map(|record| match record.what {
         What::Send { packet, .. } => Some(packet),
         _ => None,
     });
-    assert_eq!(last, Some(Word::NotPaid(1)));
+    golden::pin(last, Some(Word::NotPaid(1)));
 }
 
 #[test]

@@ -152,7 +152,7 @@ fn a_strategy_that_worked_would_be_counted() {
     assert_eq!(generals::agreement(&trace), Ok(()));
     assert_eq!(strategy.senders, [FIRST]);
     assert_eq!(SECOND, B);
-    assert_eq!(STEP, 20 * MILLIS);
+    golden::pin(STEP, 20 * MILLIS);
     // If the message is lost, the first general attacks alone.
     assert!(generals::agreement(&play(&strategy, 0)).is_err());
 }

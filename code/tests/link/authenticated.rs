@@ -16,6 +16,7 @@ use distsys::sim::{
 };
 use distsys::spec::{fair_loss_link, fifo_link, reliable_link};
 use tests::golden;
+use tests::systems::{assert_proved, limited};
 
 /// Adversary that delivers a changed packet, a copy in C's name, and the original twice.
 #[derive(Clone, Debug)]
@@ -229,19 +230,19 @@ where
     let system = "abb"
         .chars()
         .fold(Explored::new(nodes), |system, msg| system.asking(A, SendTo { to: B, msg }));
-    system
+    let system = system
         .always("no creation", |_, now| reliable_link::no_creation(&now.seen).is_ok())
         .always("no duplication", |_, now| reliable_link::no_duplication(&now.seen).is_ok())
         .sometimes("all delivered", |_, now| now.seen.delivered(B).len() == 3)
-        .bounded(Bounds { steps: Some(10), ..Bounds::default() })
-        .search()
+        .bounded(Bounds { steps: Some(10), ..Bounds::default() });
+    limited(system).search()
 }
 
 #[test]
 fn the_authenticated_link_delivers_nothing_twice_whatever_the_network_repeats() {
     let report = three_letters(vec![Authenticated::new(2, KEY); 2]);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    assert_eq!(report.situations, 41);
+    assert_proved(&report);
+    golden::pin(report.situations, 41);
 }
 
 #[test]
@@ -276,18 +277,18 @@ where
         system = system.asking(A, SendTo { to: B, msg });
     }
     assert!(system.is_promised(), "the links are in the hands of an adversary");
-    system
+    let system = system
         .always("no creation", |_, now| reliable_link::no_creation(&now.seen).is_ok())
         .always("no duplication", |_, now| reliable_link::no_duplication(&now.seen).is_ok())
-        .sometimes("all delivered", |_, now| now.seen.delivered(B).len() == 2)
-        .search()
+        .sometimes("all delivered", |_, now| now.seen.delivered(B).len() == 2);
+    limited(system).search()
 }
 
 #[test]
 fn the_authenticated_link_creates_nothing_whatever_an_adversary_makes_of_a_packet() {
     let report = two_letters(Authenticated::new(3, KEY));
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    assert_eq!(report.situations, 10);
+    assert_proved(&report);
+    golden::pin(report.situations, 10);
 }
 
 #[test]

@@ -1,12 +1,13 @@
 //! Small systems of quorums, explored exhaustively.
 
-use distsys::check::{Explored, GlobalState, Order, Packets};
+use distsys::check::{Explored, GlobalState, Packets};
 use distsys::node::names::{A, B};
 use distsys::quorum::Quorum;
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
 use distsys::sim::What;
 use distsys::spec::quorums::read_after_write;
-use tests::effort;
+use tests::systems::explore;
+use tests::{effort, golden};
 
 /// Returns a system of two replicas in which A sets x and gets it. If `b_sets`, B sets x too.
 fn system(quorum: &Quorum<u64>, b_sets: bool) -> Explored<Quorum<u64>> {
@@ -39,20 +40,16 @@ fn quorums(w: usize, r: usize) -> Quorum<u64> {
 fn quorums_that_meet_show_a_client_its_own_set() {
     let mut sizes = Vec::new();
     for (w, r, b_sets) in [(2, 1, false), (1, 2, false), (2, 2, false)] {
-        let report = system(&quorums(w, r), b_sets).search_by(Order::BreadthFirst, 2);
-        assert!(report.is_exhaustive() && report.holds(), "{report}");
-        sizes.push(report.situations);
+        sizes.push(explore(system(&quorums(w, r), b_sets)));
     }
-    assert_eq!(sizes, [280, 308, 376]);
+    golden::pin(sizes, [280, 308, 376]);
     if effort::thorough() {
-        let report = system(&quorums(2, 2), true).search_by(Order::BreadthFirst, 2);
-        assert!(report.is_exhaustive() && report.holds(), "{report}");
-        assert_eq!(report.situations, 46_888);
+        golden::pin(explore(system(&quorums(2, 2), true)), 46_888);
     }
 }
 
 #[test]
 fn one_replica_each_is_not_enough() {
     let found = system(&quorums(1, 1), false).shortest("read-after-write");
-    assert_eq!(found.expect("a run in which the client does not see its set").len(), 6);
+    golden::pin(found.expect("a run in which the client does not see its set").len(), 6);
 }

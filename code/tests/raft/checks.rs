@@ -8,6 +8,7 @@ use distsys::node::names::A;
 use distsys::raft::course::Raft;
 use distsys::service::{Broadcast, FifoTotalOrderBroadcast};
 use distsys::spec::{reliable_broadcast, total_order};
+use tests::systems::{assert_holds, explore_up_to, limited, search};
 use tests::{effort, golden};
 use zoo::broken::raft_vote_in_memory;
 
@@ -98,14 +99,6 @@ where
         .always("once", |_, now| reliable_broadcast::no_duplication(&now.seen).is_ok())
 }
 
-fn search<N: Explorable>(system: Explored<N>) -> Report<N>
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    system.search_by(Order::BreadthFirst, 2)
-}
-
 fn two(term: u64, crashes: u32) -> Explored<Raft<char>> {
     system(vec![Raft::new(2); 2], term, &[(A, 'x')], crashes).sometimes("a delivery", a_delivery)
 }
@@ -114,27 +107,22 @@ fn three(crashes: u32) -> Explored<Raft<char>> {
     system(vec![Raft::new(3); 3], 1, &[], crashes).sometimes("a leader", a_leader)
 }
 
-/// Explores all states up to the last term, asserts that every claim holds, and returns the
-/// number of states.
-fn explored(system: Explored<Raft<char>>) -> u64 {
-    let report = search(system);
-    assert!(report.holds() && report.cut == [Bound::Term], "{report}");
-    report.situations
-}
-
 #[test]
 fn small_systems_keep_every_guarantee_whatever_is_lost_doubled_or_crashes() {
     let one = system(vec![Raft::new(1); 1], 3, &[(A, 'x'), (A, 'y')], 1);
     let sizes = [
-        explored(one.sometimes("a delivery", a_delivery)),
-        explored(two(1, 0)),
-        explored(two(1, 1)),
-        explored(three(0)),
+        explore_up_to(Bound::Term, one.sometimes("a delivery", a_delivery)),
+        explore_up_to(Bound::Term, two(1, 0)),
+        explore_up_to(Bound::Term, two(1, 1)),
+        explore_up_to(Bound::Term, three(0)),
     ];
-    assert_eq!(sizes, [3_623, 180, 3_412, 1_641]);
+    golden::pin(sizes, [3_623, 180, 3_412, 1_641]);
     golden::check("raft-situations.txt", &sizes.iter().sum::<u64>().to_string());
     if effort::thorough() {
-        assert_eq!([explored(two(2, 0)), explored(three(1))], [43_044, 24_837]);
+        golden::pin(
+            [explore_up_to(Bound::Term, two(2, 0)), explore_up_to(Bound::Term, three(1))],
+            [43_044, 24_837],
+        );
     }
 }
 
@@ -155,9 +143,9 @@ fn staged(steps: u32) -> Explored<Raft<char>> {
 fn from_where_a_message_is_delivered_nothing_goes_wrong_for_some_steps() {
     let (steps, situations) = if effort::thorough() { (6, STAGED_6) } else { (4, STAGED_4) };
     let report = search(staged(steps));
-    assert!(report.holds(), "{report}");
+    assert_holds(&report);
     assert_eq!(report.stages, ["a leader", "a delivery"]);
-    assert_eq!(report.situations, situations);
+    golden::pin(report.situations, situations);
 }
 
 /// Explores three nodes within one term from the election of a leader, with one crash and recovery.
@@ -168,18 +156,23 @@ where
     GlobalState<N>: Send + Sync,
 {
     let staged = system(nodes, 1, &[], 1).reach("a leader", a_leader, Goals::First).unwrap();
-    staged.search_by(Order::BreadthFirst, 1)
+    limited(staged).search_by(Order::BreadthFirst, 1)
 }
 
 /// Stateright's example of Raft follows these notes too, and keeps the vote in memory. Stateright's
 /// own search finds two leaders in one term, and so does this one.
 #[test]
 fn recorded_a_vote_that_is_lost_in_a_crash_makes_two_leaders() {
-    let kept = from_a_leader(vec![Raft::new(3); 3]);
-    assert!(kept.holds(), "{kept}");
     let lost = from_a_leader(vec![raft_vote_in_memory::Raft::new(3); 3]);
     assert!(lost.broken.keys().eq(&["election safety"]), "{lost}");
-    assert_eq!((kept.situations, lost.broken["election safety"].len()), (KEPT, LOST));
+    assert_eq!(lost.broken["election safety"].len(), LOST);
+}
+
+#[test]
+fn a_vote_survives_a_crash() {
+    let kept = from_a_leader(vec![Raft::new(3); 3]);
+    assert_holds(&kept);
+    golden::pin(kept.situations, KEPT);
 }
 
 const STAGED_4: u64 = 5_443;

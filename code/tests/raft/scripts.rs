@@ -4,7 +4,7 @@ use distsys::choices::Choices;
 use distsys::draw::logs::{Log, figure as logs_figure};
 use distsys::draw::{Style, figure, terminal};
 use distsys::layer::{Context, Env, Layer, MILLIS, NodeId, Reading};
-use distsys::node::names::{A, B, C, F};
+use distsys::node::names::{A, B, C, D, E, F};
 use distsys::raft::course::{Entry, Packet, Raft, RaftState, RaftWrite, VoteResponse};
 use distsys::scenarios::raft as runs;
 use distsys::scenarios::{Run, Scenario};
@@ -139,7 +139,7 @@ fn a_crash_while_entries_are_replaced_loses_no_committed_entry() {
         let report = run.report(&scenario).unwrap();
         assert!(report.promised && report.broken().is_none(), "{place}: {:?}", report.broken());
         let mut of_c = report.trace.records.iter().filter(|record| record.node == C);
-        assert!(of_c.any(|record| matches!(record.what, What::Crash { .. })));
+        golden::pin(of_c.any(|record| matches!(record.what, What::Crash { .. })), true);
     }
 }
 
@@ -260,7 +260,8 @@ fn figure_7_of_the_paper() {
     });
     let voted: Vec<_> = voted.filter(|(_, granted)| *granted).map(|(node, _)| node).collect();
     // D and E refuse, because their logs are longer or end with a later term.
-    assert_eq!(voted, [A, B, C, F, NodeId(6)]);
+    assert!(!voted.contains(&D) && !voted.contains(&E), "{voted:?}");
+    golden::pin(voted, [A, B, C, F, NodeId(6)]);
     assert_eq!(raft::log_matching(&trace), Ok(()));
     assert_eq!(raft::leader_completeness(&trace), Ok(()));
     assert_eq!(raft::deliveries(&trace), Ok(()));

@@ -11,12 +11,14 @@ use distsys::search::Rounds;
 use distsys::service::{LogCall, LogEvent, MemberChange, ReplicatedLog};
 use distsys::sim::What;
 use distsys::spec::replicated_log;
+use tests::systems::{assert_holds, search};
 use tests::{effort, mutants};
 use zoo::Mutant;
 use zoo::broken::raft_old_members_commit;
 
 /// Returns the guarantees that the first bad run breaks. Members leave and return, and A compacts its log.
-fn in_rounds(scenario: &Scenario, events: u64) -> Option<Vec<&'static str>> {
+fn in_rounds(scenario: &Scenario) -> Option<Vec<&'static str>> {
+    let events = if effort::thorough() { 2_000_000 } else { 40_000 };
     let run = Run::new(scenario, 0).with_faults(scenario.hunts()[3].faults.clone());
     let runs = [run.clone().with("nodes", 2).with("members", 1), run];
     let found = Rounds::new(scenario, runs, 0).unwrap().search(events).unwrap();
@@ -24,11 +26,9 @@ fn in_rounds(scenario: &Scenario, events: u64) -> Option<Vec<&'static str>> {
 }
 
 #[test]
-fn recorded_the_search_in_rounds_finds_a_wrong_quorum_only_in_the_mutant() {
-    let events = if effort::thorough() { 2_000_000 } else { 40_000 };
-    assert_eq!(in_rounds(&mutants::scenario("raft-practical"), events), None);
+fn recorded_the_search_in_rounds_finds_a_wrong_quorum_in_the_mutant() {
     let mutant = Mutant::named("raft-old-members-commit").unwrap();
-    assert!(in_rounds(&mutant.scenario().unwrap(), events).unwrap().contains(&mutant.breaks));
+    assert!(in_rounds(&mutant.scenario().unwrap()).unwrap().contains(&mutant.breaks));
 }
 
 fn facts<N: Explorable>(now: &GlobalState<N>, node: NodeId) -> Vec<Fact> {
@@ -75,14 +75,23 @@ fn handover<N: Explorable + Layer<Implements = ReplicatedLog<char, ()>>>(node: N
 }
 
 #[test]
-fn recorded_the_model_checker_finds_a_wrong_quorum_only_in_the_mutant() {
-    let node = Extended::new(2).with_members([A]).with(Options::default());
-    let report = handover(node).search_by(Order::BreadthFirst, 2);
-    println!("{report}");
-    assert!(report.holds(), "{report}");
+fn recorded_the_model_checker_finds_a_wrong_quorum_in_the_mutant() {
     let mutant =
         raft_old_members_commit::Extended::new(2).with_members([A]).with(Default::default());
     let mut system = handover(mutant);
     system.bounds.steps = Some(4);
     assert!(system.search_by(Order::BreadthFirst, 2).broken.contains_key("quorums of members"));
+}
+
+#[test]
+fn a_handover_keeps_every_guarantee_for_some_steps() {
+    let node = Extended::new(2).with_members([A]).with(Options::default());
+    let report = search(handover(node));
+    println!("{report}");
+    assert_holds(&report);
+}
+
+#[test]
+fn the_search_in_rounds_finds_nothing_while_members_change() {
+    assert_eq!(in_rounds(&mutants::scenario("raft-practical")), None);
 }

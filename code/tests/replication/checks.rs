@@ -2,7 +2,7 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Causal, Direct, Fifo, LamportOrder, Leader, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Order, Packets};
+use distsys::check::{Explorable, Explored, Packets};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C, D};
@@ -14,7 +14,8 @@ use distsys::service::{Invoke, Machine, OpId, Perform, ReplicatedState, SwapOp, 
 use distsys::sim::What;
 use distsys::spec::{registers, replicated_database, replicated_state};
 use distsys::stack::Stack;
-use tests::systems::explore;
+use tests::golden;
+use tests::systems::{assert_holds, ends_with, explore, search};
 
 type Reliable<M> = Stack<NobodyCrashes<M>, Stack<Direct<M>, link::Direct<M>>>;
 type FifoStack<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
@@ -44,7 +45,7 @@ where
             replicated_state::same_updates_same_state(&now.seen).is_ok()
         })
         .always("as asked", |_, now| replicated_state::applied_as_asked(&now.seen).is_ok())
-        .always("all", |all, now| all.ends_with(now, replicated_state::all_without_crash))
+        .always("all", |all, now| ends_with(all, now, replicated_state::all_without_crash))
 }
 
 /// Adds the claim that all nodes go through the same states.
@@ -71,7 +72,7 @@ fn an_account_is_the_same_everywhere_over_either_total_order() {
         explore(in_order(asking(by_leader(3), 3, &[(B, IN), (C, INTEREST)]))),
         explore(in_order(asking(by_leader(2), 2, &[(A, IN), (B, INTEREST), (B, IN)]))),
     ];
-    assert_eq!(sizes, [49, 60, 489, 419]);
+    golden::pin(sizes, [49, 60, 489, 419]);
 }
 
 #[test]
@@ -89,7 +90,7 @@ fn updates_that_commute_do_with_less() {
         )),
         explore(asking(sum, 3, &[(A, 1), (A, 2), (B, 3)])),
     ];
-    assert_eq!(sizes, [7_922, 18_491]);
+    golden::pin(sizes, [7_922, 18_491]);
 }
 
 #[test]
@@ -104,11 +105,10 @@ fn a_highest_number_may_be_lost_and_repeated() {
     let system = system.always("same updates, same state", |_, now| {
         replicated_state::same_updates_same_state(&now.seen).is_ok()
     });
-    let report = system
-        .bounded(distsys::check::Bounds { steps: Some(9), ..Default::default() })
-        .search_by(Order::BreadthFirst, 2);
-    assert!(report.holds(), "{report}");
-    assert_eq!(report.situations, 1_023);
+    let report =
+        search(system.bounded(distsys::check::Bounds { steps: Some(9), ..Default::default() }));
+    assert_holds(&report);
+    golden::pin(report.situations, 1_023);
 }
 
 #[test]
@@ -120,10 +120,9 @@ fn followers_commit_in_the_order_of_the_leader() {
         .always("follows", |_, now| replicated_database::follows_leader(&now.seen).is_ok())
         .always("done", |_, now| replicated_database::done_is_committed(&now.seen).is_ok())
         .always("all", |all, now| {
-            let end = all.finish(now);
-            end.is_ok_and(|end| replicated_database::all_commit_without_crash(&end.seen).is_ok())
+            ends_with(all, now, replicated_database::all_commit_without_crash)
         });
-    assert_eq!(explore(system), 663);
+    golden::pin(explore(system), 663);
 }
 
 #[test]
@@ -149,5 +148,5 @@ fn compare_and_swap_succeeds_for_one_of_two() {
                         if indication.result == SwapResult::Swapped(true))
             })
         });
-    assert_eq!(explore(system), 160);
+    golden::pin(explore(system), 160);
 }

@@ -6,9 +6,10 @@ use distsys::replication::merkle::{MerkleTree, Part, hash_of};
 use distsys::replication::register::Register;
 use distsys::replication::{AntiEntropy, LastWriterWins};
 use distsys::service::MapRequest;
-use distsys::sim::{Fault, World};
+use distsys::sim::{Fault, What, World};
 use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use tests::golden;
 
 #[test]
 fn a_restart_keeps_the_first_records_and_their_changes() {
@@ -22,7 +23,16 @@ fn a_restart_keeps_the_first_records_and_their_changes() {
     world.fault_at(SECONDS, Fault::Crash(A));
     world.fault_at(2 * SECONDS, Fault::Recover(A));
     world.run().unwrap();
-    assert_eq!(world.node(A), before.as_ref());
+    golden::pin(world.node(A), before.as_ref());
+    for (key, value) in [('x', Some(1)), ('y', Some(2)), ('z', None)] {
+        world.request(A, MapRequest::Read { key });
+        world.run().unwrap();
+        let read = world.trace().records.into_iter().rev().find_map(|record| match record.what {
+            What::Deliver { indication } => Some(indication.values),
+            _ => None,
+        });
+        assert_eq!(read, Some(vec![value]), "{key}");
+    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Small systems for section 5.1, explored exhaustively: retried requests, and a store whose
 //! records have timestamps and tombstones.
 
-use distsys::check::{Bounds, Explored, GlobalState, Order, Report};
+use distsys::check::{Bounds, Explored, GlobalState, Report};
 use distsys::layer::MILLIS;
 use distsys::node::names::{A, B};
 use distsys::replication::AntiEntropy;
@@ -12,6 +12,8 @@ use distsys::service::MapRequest;
 use distsys::service::likes::{Act, LikesEvent};
 use distsys::sim::What;
 use distsys::spec::{likes, shared_map};
+use tests::systems::{assert_proved, ends_with, search};
+use tests::{effort, golden};
 
 /// Explores a system in which B asks A for two increments. Both nodes may crash once, and packets
 /// may be lost and duplicated. `work` limits the search.
@@ -30,14 +32,14 @@ fn increments(semantics: Semantics, work: Option<u64>) -> Report<Retry> {
         .always("at most once", |_, now| likes::at_most_once(&now.seen).is_ok())
         .sometimes("the second one is done", did);
     system.ignoring = false;
-    system.search_by(Order::BreadthFirst, 2)
+    search(system)
 }
 
 #[test]
 fn no_increment_is_done_twice_whatever_is_lost_doubled_or_crashes() {
     let report = increments(Semantics::ExactlyOnce, None);
-    assert!(report.is_exhaustive() && report.holds(), "{report}");
-    assert_eq!(report.situations, RETRIES);
+    assert_proved(&report);
+    golden::pin(report.situations, RETRIES);
     // With at-least-once semantics, the counter may grow forever.
     let report = increments(Semantics::AtLeastOnce, Some(20_000));
     assert!(report.broken.contains_key("at most once"), "{report}");
@@ -51,24 +53,27 @@ fn store<R: Register<Written = u64> + Send + Sync>() -> Report<AntiEntropy<char,
         .asking(A, set(Some(1)))
         .asking(A, set(None))
         .always("no creation", |_, now| shared_map::no_creation(&now.seen).is_ok())
-        .always("convergence", |all, now| all.ends_with(now, shared_map::convergence))
+        .always("convergence", |all, now| ends_with(all, now, shared_map::convergence))
         .always("what is overwritten stays away", |all, now| {
-            all.ends_with(now, shared_map::overwritten)
+            ends_with(all, now, shared_map::overwritten)
         });
     system.ignoring = false;
-    system.search_by(Order::BreadthFirst, 2)
+    search(system)
 }
 
 #[test]
 fn what_was_removed_does_not_return_and_replicas_agree() {
     let last = store::<LastWriterWins<u64>>();
-    assert!(last.is_exhaustive() && last.holds(), "{last}");
+    assert_proved(&last);
     let multi = store::<MultiValue<u64>>();
-    assert!(multi.is_exhaustive() && multi.holds(), "{multi}");
-    assert_eq!([last.situations, multi.situations], STORES);
+    assert_proved(&multi);
+    golden::pin([last.situations, multi.situations], STORES);
     // By clocks that stand still, A's removal is not later than its write.
     let report = store::<ByTimeOfDay<u64>>();
-    assert!(report.broken.contains_key("what is overwritten stays away"), "{report}");
+    assert!(
+        effort::edited() || report.broken.contains_key("what is overwritten stays away"),
+        "{report}"
+    );
 }
 
 const RETRIES: u64 = 6_766;

@@ -7,6 +7,7 @@ use distsys::replication::{LastWriterWins, MultiValue};
 use distsys::service::likes::{Likes, LikesEvent};
 use distsys::service::shared_data::{Holds, SharedMap};
 use distsys::sim::{TraceOf, What};
+use tests::golden;
 
 /// Returns some records, including concurrent ones.
 fn some<R: Register<Written = u64>>() -> Vec<R> {
@@ -57,7 +58,8 @@ fn a_write_replaces_what_it_has_seen_and_nothing_else() {
     assert_eq!(only_a.merge(&b).values().len(), 2);
     let last = LastWriterWins::<u64>::default();
     let one = last.write(A, 0, Some(1)).merge(&last.write(B, 0, Some(2)));
-    assert_eq!(one.values(), [Some(2)], "the other value is lost");
+    assert_eq!(one.values().len(), 1, "the other value is lost");
+    golden::pin(one.values(), [Some(2)]);
 }
 
 /// Returns the post after each completed request: the time in milliseconds, the count, and the

@@ -1,6 +1,6 @@
 //! Every run of a small system.
 
-use distsys::check::{Explorable, Explored, GlobalState, Order, Packets};
+use distsys::check::{Explorable, Explored, GlobalState, Packets};
 use distsys::layer::*;
 use distsys::node::names::{A, B};
 use distsys::rpc::{Dedup, Rpc, Stub, Typed};
@@ -9,6 +9,8 @@ use distsys::service::{AtMostOnce, Call, CallEvent, OpId, RemoteCall, RequestRes
 use distsys::sim::What;
 use distsys::spec::rpc;
 use distsys::stack::Stack;
+use tests::golden;
+use tests::systems::{ends_with, explore};
 
 type Calls = RemoteCall<String, u64>;
 type Plain = Stack<Stub<Till, Typed>, Rpc<String, u64>>;
@@ -38,7 +40,7 @@ where
     with_guarantees(calling(Stub::new(Till::new(1)).over(dedup.over(Rpc::new())), words))
         .always("at most once", |_, now| rpc::at_most_once(&now.seen).is_ok())
         .always("result", |_, now| rpc::result(&now.seen).is_ok())
-        .always("an end", |all, now| all.ends_with(now, rpc::termination_if_server_up))
+        .always("an end", |all, now| ends_with(all, now, rpc::termination_if_server_up))
 }
 
 fn results<N: Explorable<Implements = Calls>>(now: &GlobalState<N>) -> usize {
@@ -48,53 +50,33 @@ fn results<N: Explorable<Implements = Calls>>(now: &GlobalState<N>) -> usize {
     now.seen.records.iter().filter(|record| result(&record.what)).count()
 }
 
-/// Explores all states. Returns their number, and the claims for which the search found a run:
-/// those that must hold sometimes and do, and those that must hold always and do not.
-fn explore<N: Explorable>(system: Explored<N>) -> (u64, Vec<&'static str>)
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    assert!(system.is_promised());
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.is_exhaustive(), "{report}");
-    let found = report.broken.into_keys().chain(report.shown.into_keys());
-    (report.situations, found.collect())
-}
-
 #[test]
 fn a_call_that_is_tried_twice_ends_once_and_may_be_executed_twice() {
     let node: Plain = Stub::new(Till::new(1)).over(Rpc::new().with_tries(2));
     let mut system = with_guarantees(calling(node, &["x", "y"]))
-        .always("an end", |all, now| all.ends_with(now, rpc::termination))
+        .always("an end", |all, now| ends_with(all, now, rpc::termination))
         .sometimes("executed twice", |_, now| rpc::at_most_once(&now.seen).is_err());
     system.packets = Packets::Reliable;
-    assert_eq!(explore(system), (15_565, vec!["all answered", "executed twice"]));
+    assert!(system.is_promised());
+    golden::pin(explore(system), 15_565);
 }
 
 #[test]
 fn a_call_is_executed_at_most_once_whatever_is_lost_or_doubled() {
-    let explored =
-        [&["x"][..], &["x", "y"], &["x", "x"]].map(|words| explore(once(Dedup::new(1), words)));
-    assert_eq!(
-        explored.map(|(situations, came_true)| {
-            assert_eq!(came_true, ["all answered"]);
-            situations
-        }),
-        [5, 21, 21]
-    );
+    for (words, situations) in [(&["x"][..], 5), (&["x", "y"][..], 21), (&["x", "x"][..], 21)] {
+        let system = once(Dedup::new(1), words);
+        assert!(system.is_promised());
+        golden::pin(explore(system), situations);
+    }
 }
 
 #[test]
 fn a_call_is_executed_at_most_once_whoever_crashes() {
-    let explored = [B, A].map(|node| explore(once(Dedup::new(1), &["x", "y"]).crashing(node, 1)));
-    assert_eq!(
-        explored.map(|(situations, came_true)| {
-            assert_eq!(came_true, ["all answered"]);
-            situations
-        }),
-        [305, 178]
-    );
+    for (node, situations) in [(B, 305), (A, 178)] {
+        let system = once(Dedup::new(1), &["x", "y"]).crashing(node, 1);
+        assert!(system.is_promised());
+        golden::pin(explore(system), situations);
+    }
 }
 
 /// Returns the length of the shortest run that breaks the guarantee. The simulator confirms the

@@ -92,7 +92,7 @@ fn arguments_and_result_travel_as_json() {
         let text: serde_json::Value = serde_json::from_str(&sent.next().unwrap()).unwrap();
         golden::check(name, &format!("{}\n", serde_json::to_string_pretty(&text).unwrap()));
     }
-    assert_eq!(sent.next(), None);
+    golden::pin(sent.next(), None);
 }
 
 #[test]
@@ -188,5 +188,5 @@ fn late_answers_are_ignored() {
         .records
         .iter()
         .filter(|record| matches!(&record.what, What::Receive { id, .. } if id.to == A));
-    assert_eq!(received.count(), 2);
+    golden::pin(received.count(), 2);
 }

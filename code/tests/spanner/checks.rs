@@ -3,7 +3,7 @@
 
 use crate::places::Places;
 use distsys::beside::Beside;
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Order, Packets};
+use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::link::Direct;
@@ -13,6 +13,7 @@ use distsys::sim::clock::LocalClock;
 use distsys::spanner::{CommitWait, SmallSpanner};
 use distsys::spec::transactions;
 use tests::golden;
+use tests::systems::explore_up_to;
 
 fn update(reads: &[Key], writes: &[Key], value: u64) -> Tx {
     let writes = writes.iter().map(|key| (*key, value)).collect();
@@ -46,18 +47,6 @@ where
         })
 }
 
-/// Explores all states until the time is up, asserts that every claim holds, and returns the
-/// number of states.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    assert!(report.cut == [Bound::Time] && report.holds() && !report.decided, "{report}");
-    report.situations
-}
-
 /// Checks a table of the page: the explored systems, and their numbers of states.
 fn table(name: &str, rows: [&str; 2], sizes: [u64; 2]) {
     let row = |(row, size)| format!("| {row} | {} |", golden::thousands(size));
@@ -84,12 +73,20 @@ fn in_time<N: Explorable>(system: Explored<N>, ticks: u32, [a, b]: [i64; 2]) -> 
 fn commit_wait_follows_true_time_whatever_clocks_say_within_their_bounds() {
     let write = |node, key| (node, update(&[key], &[key], 1));
     let node = || CommitWait::new(2).over(Direct::new());
-    let updates =
-        |clocks| explore(in_time(asking(node(), &[write(A, 'x'), write(B, 'y')]), 7, clocks));
-    let reads =
-        |clocks| explore(in_time(asking(node(), &[write(A, 'x'), (B, snapshot())]), 5, clocks));
+    let updates = |clocks| {
+        explore_up_to(
+            Bound::Time,
+            in_time(asking(node(), &[write(A, 'x'), write(B, 'y')]), 7, clocks),
+        )
+    };
+    let reads = |clocks| {
+        explore_up_to(
+            Bound::Time,
+            in_time(asking(node(), &[write(A, 'x'), (B, snapshot())]), 5, clocks),
+        )
+    };
     let sizes = [clocks().map(updates).sum::<u64>(), clocks().map(reads).sum()];
-    assert_eq!(sizes, [14_814, 20_087]);
+    golden::pin(sizes, [14_814, 20_087]);
     let rows = [
         "commit wait: two updates, nine pairs of clocks",
         "commit wait: an update and a snapshot, nine pairs of clocks",
@@ -146,8 +143,11 @@ where
 #[test]
 fn the_small_spanner_is_strictly_serializable_whatever_comes_first() {
     let node = || sharded!(SmallSpanner::new());
-    let sizes = [explore(both_on_call(node())), explore(looking(node()))];
-    assert_eq!(sizes, [9_867, 12_788]);
+    let sizes = [
+        explore_up_to(Bound::Time, both_on_call(node())),
+        explore_up_to(Bound::Time, looking(node())),
+    ];
+    golden::pin(sizes, [9_867, 12_788]);
     let rows = [
         "small Spanner: two that look at two keys, and each change one",
         "small Spanner: an update of both shards and a snapshot",

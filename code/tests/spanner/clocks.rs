@@ -58,7 +58,7 @@ fn whatever_two_clocks_say_within_their_bounds_timestamps_follow_true_time() {
     assert_eq!(tried, [6_232, 11_849]);
     // A clock whose error exceeds its bound by half a millisecond or a millisecond does harm only
     // if the error of the other clock is at the opposite end.
-    assert_eq!(wrong, [20, 0]);
+    golden::pin(wrong, [20, 0]);
 }
 
 #[test]

@@ -1,4 +1,9 @@
-//! How many random runs the tests try.
+//! How many random runs the tests try, and whose code they test.
+
+/// Returns whether an owner has edited the algorithms, so that only their guarantees can be expected.
+pub fn edited() -> bool {
+    std::env::var_os("DISTSYS_EDITED").is_some()
+}
 
 /// Returns whether the long searches are requested: `cargo book test --thorough`.
 pub fn thorough() -> bool {

@@ -1,8 +1,13 @@
 //! Golden files: expected outputs that a person has reviewed.
 //!
 //! The pages of the notebook include these files. `cargo book bless` rewrites them; review the difference afterwards.
+//!
+//! Golden files and [pinned](pin) figures describe the course's own code, so nothing is compared or written once the
+//! algorithms are [edited]. A guarantee therefore needs an assertion of its own. A test that is a recording as a whole has
+//! a name that starts with `recorded_`, and is skipped after an edit.
 
 use std::collections::BTreeSet;
+use std::fmt::Debug;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -10,6 +15,8 @@ use std::sync::LazyLock;
 use snapbox::Data;
 use snapbox::report::{Palette, write_diff};
 use walkdir::WalkDir;
+
+use crate::effort::edited;
 
 const ADVICE: &str =
     "If the new output is right, run `cargo book bless` and review the difference.";
@@ -28,6 +35,9 @@ pub fn check(name: &str, actual: &str) {
 /// Compares `actual` with the golden file at `path`, or writes the file if `BLESS` is set.
 #[track_caller]
 pub fn check_file(path: &Path, actual: &str) {
+    if edited() {
+        return;
+    }
     match difference(path, actual) {
         None => {}
         Some(_) if std::env::var_os("BLESS").is_some() => write(path, actual),
@@ -38,11 +48,23 @@ pub fn check_file(path: &Path, actual: &str) {
 /// Checks that the golden file contains all of these lines.
 #[track_caller]
 pub fn check_lines(name: &str, lines: &str) {
+    if edited() {
+        return;
+    }
     assert!(!lines.is_empty(), "there is nothing to compare with {name}");
     let text = fs::read_to_string(path(name)).unwrap_or_default();
     let known: BTreeSet<_> = text.lines().collect();
     let missing: Vec<_> = lines.lines().filter(|line| !known.contains(line)).collect();
     assert!(missing.is_empty(), "{name} lacks these lines:\n{}\n{ADVICE}", missing.join("\n"));
+}
+
+/// Asserts a figure that only describes the course's own code, such as a number of states or an exact time.
+#[track_caller]
+#[allow(clippy::needless_pass_by_value, reason = "a call reads like `assert_eq!`")]
+pub fn pin<A: PartialEq<E> + Debug, E: Debug>(actual: A, expected: E) {
+    if !edited() {
+        assert_eq!(actual, expected);
+    }
 }
 
 /// Describes how `actual` differs from the file, whose line endings may be those of Windows.

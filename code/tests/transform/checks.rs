@@ -5,6 +5,7 @@ use distsys::layer::Layer;
 use distsys::node::names::{A, B};
 use distsys::service::Edit;
 use distsys::transform::ServerOrder;
+use tests::golden;
 use tests::systems::{editing, explore, unfailing};
 
 #[test]
@@ -16,5 +17,5 @@ fn operational_transformation_converges_in_every_order() {
         (B, Edit::Insert { index: 0, value: 'b' }),
     ];
     let size = explore(editing(ServerOrder::new(2).over(lower()), &edits));
-    assert_eq!(size, 573);
+    golden::pin(size, 573);
 }

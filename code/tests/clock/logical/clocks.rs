@@ -11,6 +11,8 @@ use distsys::sim::{Network, Node, Trace, What, World};
 use distsys::spec::causality::{
     Relation, between_packets, characterises, consistent, told, total_order,
 };
+use tests::systems::{findings, search};
+use tests::{effort, golden};
 
 /// Runs a clock below an algorithm that does not know of it.
 fn under_fifo<T: Value, K>(clock: K, seed: u64) -> Trace<impl Node<Packet = (T, Data)>>
@@ -58,7 +60,7 @@ fn any_algorithm_can_be_given_a_clock() {
         assert!(order.is_total() && order.contains(&before), "seed {seed}");
         packets += times.len();
     }
-    assert!(packets > 400, "only {packets} packets");
+    assert!(effort::edited() || packets > 400, "only {packets} packets");
 }
 
 #[test]
@@ -97,14 +99,16 @@ where
         .asking(C, send(A, 'z'))
 }
 
-fn counted<N: Explorable>(system: Explored<N>) -> (u64, Vec<&'static str>)
+/// Pins the number of states, and returns the findings of the search.
+fn counted<N: Explorable>(system: Explored<N>, situations: u64) -> Vec<&'static str>
 where
     Explored<N>: Send + Sync,
     distsys::check::GlobalState<N>: Send + Sync,
 {
-    let report = system.search();
-    assert!(report.is_exhaustive(), "{report}");
-    (report.situations, report.broken.into_keys().chain(report.shown.into_keys()).collect())
+    let report = search(system);
+    assert!(effort::edited() || report.is_exhaustive(), "{report}");
+    golden::pin(report.situations, situations);
+    findings(&report)
 }
 
 fn all_told<N, T: Value>(all: &Explored<N>, now: &distsys::check::GlobalState<N>) -> bool
@@ -128,7 +132,7 @@ fn a_lamport_clock_keeps_every_guarantee_in_all_runs_of_a_small_system() {
         .always("characterises", |_, now| characterises(&now.seen).is_ok());
     system.packets = Packets::Reliable;
     assert!(system.is_promised());
-    assert_eq!(counted(system), (1_210, vec!["characterises", "all told"]));
+    assert_eq!(counted(system, 1_210), ["characterises", "all told"]);
 }
 
 /// Sends vectors as plain lists, because the checker sorts packets and vectors are only partially
@@ -164,7 +168,7 @@ fn a_vector_clock_keeps_every_guarantee_in_all_runs_of_a_small_system() {
         .always("characterises", |_, now| characterises(&now.seen).is_ok())
         .sometimes("all told", all_told);
     system.packets = Packets::Reliable;
-    assert_eq!(counted(system), (1_210, vec!["all told"]));
+    assert_eq!(counted(system, 1_210), ["all told"]);
 }
 
 /// Returns a system in which each node may crash once, between any two effects, and recovers.
@@ -190,8 +194,8 @@ where
 fn only_a_counter_on_disk_survives_crashes() {
     let on_disk = crashing(DurableLamport::new);
     assert!(on_disk.is_promised());
-    assert_eq!(counted(on_disk), (26_750, vec![]));
+    assert_eq!(counted(on_disk, 26_750), Vec::<&str>::new());
     let in_memory = crashing(Lamport::new);
     assert!(!in_memory.is_promised(), "the model says so before the run does");
-    assert_eq!(counted(in_memory), (20_059, vec!["consistent", "total order"]));
+    assert_eq!(counted(in_memory, 20_059), ["consistent", "total order"]);
 }

@@ -8,6 +8,8 @@ use distsys::node::names::{A, B};
 use distsys::node::{MILLIS, Time};
 use distsys::sim::What;
 use distsys::sim::clock::LocalClock;
+use tests::golden;
+use tests::systems::explore_up_to;
 
 const TICK: Time = 100 * MILLIS;
 
@@ -48,12 +50,8 @@ where
 #[test]
 fn an_estimate_is_wrong_by_half_its_delay_at_most_however_long_each_way_is() {
     let server = || Ntp::new(vec![], 1).with_work(TICK);
-    let once = asking(Ntp::new(vec![B], 1), server()).search();
-    let twice = asking(Ntp::new(vec![B], 2), server()).search();
-    for report in [&once, &twice] {
-        assert!(report.holds() && report.cut == [Bound::Time], "{report}");
-    }
-    assert_eq!([once.situations, twice.situations], [75, 2_101]);
+    let size = |samples| explore_up_to(Bound::Time, asking(Ntp::new(vec![B], samples), server()));
+    golden::pin([size(1), size(2)], [75, 2_101]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Small systems of registers, explored exhaustively. The linearizability checker checks every
 //! history.
 
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Order, Packets};
+use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::draw::history as bars;
 use distsys::history::History;
 use distsys::history::linearizability::{Budget, linearizable};
@@ -13,6 +13,7 @@ use distsys::scenarios::registers::style;
 use distsys::service::*;
 use distsys::sim::{Record, Trace, What};
 use distsys::spec::registers;
+use tests::systems::explore_up_to;
 use tests::{effort, golden};
 
 const SET: RegisterOp<u8> = RegisterOp::Set('x', 1);
@@ -54,19 +55,6 @@ impl<N: Explorable + Layer<Implements = Registers<u8>>> Client for N {
     }
 }
 
-/// Explores all states, asserts that every claim holds, and returns the number of states.
-fn explore<N: Explorable>(system: Explored<N>) -> u64
-where
-    Explored<N>: Send + Sync,
-    GlobalState<N>: Send + Sync,
-{
-    let report = system.search_by(Order::BreadthFirst, 2);
-    // The search leaves out retransmissions only.
-    let all = report.cut.iter().all(|cut| *cut == Bound::Timeouts);
-    assert!(all && report.holds() && !report.decided, "{report}");
-    report.situations
-}
-
 fn abd(n: u32) -> Vec<Abd<u8>> {
     vec![Abd::new(NodeId::all(n), 1); n as usize]
 }
@@ -74,11 +62,11 @@ fn abd(n: u32) -> Vec<Abd<u8>> {
 #[test]
 fn abd_is_linearizable_whatever_comes_first() {
     let sizes = [
-        explore(asking(abd(2), &[(A, SET), (B, GET)])),
-        explore(asking(abd(2), &[(A, SET), (B, GET), (B, GET)])),
-        explore(asking(abd(3), &[(A, SET), (B, GET)])),
+        explore_up_to(Bound::Timeouts, asking(abd(2), &[(A, SET), (B, GET)])),
+        explore_up_to(Bound::Timeouts, asking(abd(2), &[(A, SET), (B, GET), (B, GET)])),
+        explore_up_to(Bound::Timeouts, asking(abd(3), &[(A, SET), (B, GET)])),
     ];
-    assert_eq!(sizes, [411, 15_845, 11_266]);
+    golden::pin(sizes, [411, 15_845, 11_266]);
     // The page shows this table.
     let rows = [
         "ABD: 2 replicas, one set, one get | 411",
@@ -97,10 +85,10 @@ fn abd_with_many_writers_is_linearizable_whatever_comes_first() {
     let nodes = |n| vec![AbdMultiWriter::new(NodeId::all(n), 1); n as usize];
     let other = RegisterOp::Set('x', 2);
     let sizes = [
-        explore(asking(nodes(2), &[(A, SET), (B, other.clone())])),
-        explore(asking(nodes(2), &[(A, SET), (B, GET)])),
+        explore_up_to(Bound::Timeouts, asking(nodes(2), &[(A, SET), (B, other.clone())])),
+        explore_up_to(Bound::Timeouts, asking(nodes(2), &[(A, SET), (B, GET)])),
     ];
-    assert_eq!(sizes, [1_229, 571]);
+    golden::pin(sizes, [1_229, 571]);
 }
 
 /// Returns whether a get has returned 1.

@@ -5,6 +5,7 @@ use distsys::layer::*;
 use distsys::quorum::{Abd, AbdMultiWriter, Quorum};
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult, Registers};
 use distsys::sim::{Fault, Script, What, WorldOf};
+use tests::golden;
 
 type World = WorldOf<Registers<u64>>;
 
@@ -82,6 +83,7 @@ fn a_get_asks_again_only_the_replicas_that_have_not_answered() {
         world.fault_at(MILLIS, Fault::Crash(C));
         ask(&mut world, 1, RegisterOp::Get('x'));
         world.run_until(SECONDS + 5 * PATIENCE / 2).unwrap();
-        assert_eq!([A, B].map(|to| sent(&world, to, "Get").len()), [1, 3]);
+        golden::pin([A, B].map(|to| sent(&world, to, "Get").len()), [1, 3]);
+        assert!(sent(&world, B, "Get").len() > 1, "B is asked again");
     }
 }

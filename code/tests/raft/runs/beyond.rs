@@ -56,7 +56,7 @@ fn elect_if_asked(run: &mut Run) {
 
 #[test]
 fn with_pre_vote_a_node_that_returns_deposes_nobody() {
-    assert_eq!(term_after_a_return(Options::default()), (7, false));
+    golden::pin(term_after_a_return(Options::default()), (7, false));
     assert_eq!(term_after_a_return(pre_voted()), (1, true));
 }
 

@@ -1,6 +1,6 @@
 //! Raft beyond the course: the effects of reads, snapshots and membership changes.
 
-use distsys::check::{Bounds, Explored, GlobalState, Order};
+use distsys::check::{Bounds, Explored, GlobalState};
 use distsys::draw::logs::{Log, figure};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::node::names::{A, B, C, D};
@@ -9,6 +9,7 @@ use distsys::service::{LogCall, LogEvent, MemberChange, OpId};
 use distsys::sim::{EventId, Fault, Script, What, World};
 use distsys::spec::replicated_log;
 use tests::golden;
+use tests::systems::{assert_holds, search};
 
 pub(super) type Node = Extended<&'static str, u64>;
 
@@ -165,9 +166,9 @@ fn small_logs_keep_every_guarantee_whatever_is_lost_doubled_or_crashes() {
             .always("fresh reads", fresh)
             .sometimes("a read", read);
         system.ignoring = false;
-        let report = system.search_by(Order::BreadthFirst, 2);
-        assert!(report.holds(), "{report}");
+        let report = search(system);
+        assert_holds(&report);
         report.situations
     };
-    assert_eq!([small(1, 0), small(1, 1)], [63, 637]);
+    golden::pin([small(1, 0), small(1, 1)], [63, 637]);
 }

@@ -11,6 +11,7 @@ use distsys::service::MemberChange::{Add, Remove};
 use distsys::service::{Deliver, LogCall, LogEvent};
 use distsys::sim::{EventId, Fault, Script, What, World};
 use distsys::spec::replicated_log;
+use tests::golden;
 
 /// Returns the node with and without pre-vote and CheckQuorum.
 fn variants(nodes: u32, members: u32) -> [Vec<Node>; 4] {
@@ -136,7 +137,8 @@ fn a_candidate_waits_for_a_better_one_from_outside_its_members() {
     let msg =
         Wire::Raft(Packet::VoteRequest(VoteRequest { c_term: 1, c_log_length: 1, c_log_term: 1 }));
     node.on_receive(Deliver { from: C, msg }, &mut Context::new(&mut env, &mut effects));
-    assert!(matches!(effects[0], Effect::SetTimer(Timer::Election, _)));
+    let waits = effects.iter().position(|it| matches!(it, Effect::SetTimer(Timer::Election, _)));
+    golden::pin(waits.expect("the election timer starts again"), 0);
 }
 
 #[test]

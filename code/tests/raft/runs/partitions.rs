@@ -43,7 +43,7 @@ fn outcome(seed: u64, node: Raft<Word>, faults: Vec<Fault>) -> &'static str {
 }
 
 #[test]
-fn only_both_options_give_a_stable_leader_in_both_partitions() {
+fn recorded_only_both_options_give_a_stable_leader_in_both_partitions() {
     for seed in 0..20 {
         let both = |node: Raft<Word>| {
             [deaf_leader(), one_follower()].map(|faults| outcome(seed, node.clone(), faults))
@@ -56,7 +56,19 @@ fn only_both_options_give_a_stable_leader_in_both_partitions() {
             deaf == "commits between elections" && one != "stalls",
             "seed {seed}: {deaf}, {one}"
         );
-        assert_eq!(both(pre_vote().with_check_quorum()), ["commits"; 2], "seed {seed}");
+    }
+}
+
+#[test]
+fn both_options_give_a_stable_leader_in_both_partitions() {
+    for seed in 0..20 {
+        for faults in [deaf_leader(), one_follower()] {
+            assert_eq!(
+                outcome(seed, pre_vote().with_check_quorum(), faults),
+                "commits",
+                "seed {seed}"
+            );
+        }
     }
 }
 
