@@ -241,11 +241,11 @@ pub(crate) const LAMPORT: Template = Template {
         ("on_request", "Advance the clock, and broadcast the message with its timestamp."),
         (
             "on_receive",
-            "Set the clock beyond the received timestamp, and remember this as the sender's latest one. If it is a message, buffer it, and acknowledge it by a broadcast. Then deliver all messages whose turn has come.",
+            "Set the clock beyond the received timestamp, and remember this as the sender's latest one. If it is a message, buffer it, and acknowledge it by a broadcast. Then deliver all messages whose turn has come, by timestamp and then by node.",
         ),
         (
             "next",
-            "Find the first message in the buffer, by timestamp and then by node. Its turn has come if every node has sent a timestamp that is at least as great.",
+            "Take the messages with the lowest timestamp out of the buffer, if every node has sent a timestamp that is at least as great.",
         ),
     ],
     steps: &[

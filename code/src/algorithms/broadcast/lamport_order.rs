@@ -54,6 +54,7 @@ ANCHOR_END: pseudocode
 use crate::layer::*;
 use crate::service::{Broadcast, Deliver, FifoBroadcast, FifoTotalOrderBroadcast};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A Lamport timestamp.
 pub type Timestamp = u64;
@@ -68,8 +69,8 @@ pub struct LamportOrder<M> {
     time: Timestamp,
     /// The last timestamp received from each node.
     heard: PerNode<Timestamp>,
-    /// Buffered messages, each with its timestamp and its broadcaster.
-    buffer: Vec<(Timestamp, NodeId, M)>,
+    /// The buffered messages of each timestamp, with their broadcasters.
+    buffer: BTreeMap<Timestamp, Vec<(NodeId, M)>>,
 }
 
 /// A broadcast of this layer.
@@ -85,7 +86,12 @@ pub enum Stamped<M> {
 impl<M> LamportOrder<M> {
     /// For a system of `n` nodes.
     pub fn new(n: u32) -> Self {
-        LamportOrder { acknowledges: true, time: 0, heard: PerNode::new(n, 0), buffer: Vec::new() }
+        LamportOrder {
+            acknowledges: true,
+            time: 0,
+            heard: PerNode::new(n, 0),
+            buffer: BTreeMap::new(),
+        }
     }
     /// Sends no acknowledgements, so one idle node stops all deliveries.
     pub fn without_acknowledgements(self) -> Self {
@@ -119,15 +125,17 @@ impl<M: Value> Layer for LamportOrder<M> {
         self.time = self.time.max(stamp) + 1;
         self.heard[from] = stamp;
         if let Stamped::Message(stamp, msg) = stamped {
-            self.buffer.push((stamp, from, msg));
+            self.buffer.entry(stamp).or_default().push((from, msg));
             if self.acknowledges && from != ctx.me {
                 self.time += 1;
                 ctx.broadcast(Stamped::<M>::Ack(self.time));
             }
         }
-        while let Some(next) = self.next() {
-            let (_, sender, msg) = self.buffer.remove(next);
-            ctx.deliver(sender, msg);
+        while let Some(mut ready) = self.next() {
+            ready.sort_by_key(|(sender, _)| *sender);
+            for (sender, msg) in ready {
+                ctx.deliver(sender, msg);
+            }
         }
     }
     // ANCHOR_END: receive
@@ -140,11 +148,11 @@ impl<M: Value> Layer for LamportOrder<M> {
 
 impl<M> LamportOrder<M> {
     // ANCHOR: next
-    /// Finds the message with the lowest timestamp, if no earlier one can still arrive.
-    fn next(&self) -> Option<usize> {
-        let in_order = |(_, (stamp, sender, _)): &(_, &(Timestamp, NodeId, M))| (*stamp, *sender);
-        let (place, (first, ..)) = self.buffer.iter().enumerate().min_by_key(in_order)?;
-        self.heard.iter().all(|(_, heard)| heard >= first).then_some(place)
+    /// Removes the messages with the lowest timestamp, if no earlier one can still arrive.
+    fn next(&mut self) -> Option<Vec<(NodeId, M)>> {
+        let first = self.buffer.first_entry()?;
+        let is_due = self.heard.iter().all(|(_, heard)| heard >= first.key());
+        is_due.then(|| first.remove())
     }
     // ANCHOR_END: next
 }

@@ -223,8 +223,10 @@ impl Stable for RetryState {
             RetryWrite::Acknowledged(number, server) => {
                 if let Some((_, servers)) = self.open.get_mut(&number) {
                     servers.remove(&server);
+                    if servers.is_empty() {
+                        self.open.remove(&number);
+                    }
                 }
-                self.open.retain(|_, (_, servers)| !servers.is_empty());
             }
             RetryWrite::Did(client, number, act) => {
                 self.post.apply(act);

@@ -104,21 +104,24 @@ impl<P: Procedure> Connection<P> {
     }
 
     // ANCHOR: answer
-    /// Sends every response to this client that may be sent now.
-    fn answer(&mut self, client: NodeId, ctx: &mut Context<Self>) {
+    /// Sends every response to this client that may be sent, now that the job `done` has a result.
+    fn answer(&mut self, client: NodeId, done: u64, ctx: &mut Context<Self>) {
         let mut answered = Vec::new();
-        for (&id, job) in self.jobs.iter().filter(|(_, job)| job.client == client) {
+        let among =
+            if self.matching == Matching::ByOrder { 0..=self.last_job } else { done..=done };
+        for (&id, job) in self.jobs.range(among).filter(|(_, job)| job.client == client) {
             match &job.result {
                 Some(result) => {
                     ctx.send(client, Message::Response(job.number, result.clone()));
                     answered.push(id);
                 }
                 // The responses to all later requests must wait for this one.
-                None if self.matching == Matching::ByOrder => break,
-                None => {}
+                None => break,
             }
         }
-        self.jobs.retain(|id, _| !answered.contains(id));
+        for id in answered {
+            self.jobs.remove(&id);
+        }
     }
     // ANCHOR_END: answer
 
@@ -180,7 +183,7 @@ impl<P: Procedure> Layer for Connection<P> {
             let result = self.procedure.execute(&args);
             job.result = Some(result.clone());
             ctx.indicate(CallEvent::Executed { client, args, result });
-            self.answer(client, ctx);
+            self.answer(client, id, ctx);
         }
     }
 

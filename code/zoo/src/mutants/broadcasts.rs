@@ -187,18 +187,16 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "broadcast/lamport_order.rs" of "lamport-total-order" {
         "lamport-order-ties-by-arrival" breaks "total_order::same_order": "a node delivers messages with equal timestamps in the order in which they arrived",
-            - "(*stamp, *sender);"
-            + "{
-            let _ = sender;
-            *stamp
-        };";
+            - "            ready.sort_by_key(|(sender, _)| *sender);
+"
+            + "";
         "lamport-order-word-of-a-majority" breaks "total_order::same_order": "a node delivers a message when it has heard from a majority of the nodes, not from all of them",
-            - "        self.heard.iter().all(|(_, heard)| heard >= first).then_some(place)"
-            + "        let later = self.heard.iter().filter(|(_, heard)| *heard >= first).count();
-        (2 * later > self.heard.0.len()).then_some(place)";
+            - "        let is_due = self.heard.iter().all(|(_, heard)| heard >= first.key());"
+            + "        let later = self.heard.iter().filter(|(_, heard)| *heard >= first.key()).count();
+        let is_due = 2 * later > self.heard.0.len();";
         "lamport-order-on-arrival" breaks "total_order::prefix": "a node delivers the earliest message that has arrived, although an earlier one may still be in flight",
-            - "self.heard.iter().all(|(_, heard)| heard >= first).then_some(place)"
-            + "Some(*first).map(|_| place)";
+            - "self.heard.iter().all(|(_, heard)| heard >= first.key())"
+            + "true";
         "lamport-order-no-acknowledgement" breaks "total_order::validity_without_crash": "a node sends nothing unless it has a message to broadcast, so one idle node stops all deliveries",
             - "acknowledges: true,"
             + "acknowledges: false,";

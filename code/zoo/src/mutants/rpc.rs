@@ -113,9 +113,8 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "rpc/connection.rs" of "shared-connection-by-order" {
         "connection-as-they-come" breaks "rpc::no_creation": "the server sends each response as soon as it is ready, although the client matches responses by their order",
-            - "                None if self.matching == Matching::ByOrder => break,
-"
-            + "";
+            - "None => break,"
+            + "None => {}";
         "connection-one-at-a-time" breaks "rpc::termination_if_nobody_crashes": "the server sends only one response when some work is done, even if several are ready",
             - "                    answered.push(id);
 "
