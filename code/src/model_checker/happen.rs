@@ -111,9 +111,19 @@ impl<N: Explorable> Explored<N> {
         if crash.is_some() {
             host.crash(&mut news);
         }
-        now.hosts[node] = Shared::new(host);
+        now.hosts[node] = self.shared(host);
         now.endless = now.endless.or(env.endless.then_some(node));
         news.add_to(&mut now.seen);
+    }
+
+    /// Hashes a host. If time passes, its node's `Debug` text counts too, because the `Hash` of a
+    /// `Workspace` leaves out the times of its locks. No such node can be renamed for a symmetry.
+    fn shared(&self, host: Host<N>) -> Shared<Host<N>> {
+        if self.ticks.most == 0 || self.symmetry.is_some() || host.state.is_none() {
+            return Shared::new(host);
+        }
+        let text = format!("{:?}", host.state);
+        Shared::described(host, &text)
     }
 
     /// Crashes a node between two events.

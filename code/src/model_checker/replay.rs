@@ -50,6 +50,7 @@ impl<'a, N: Explorable> Replay<'a, N> {
         starts: &[Action<N>],
     ) -> Result<Self, String> {
         let mut world = World::new(seed, explored.nodes.clone()).with_network(Network::calm());
+        world.clocks_stand_still = explored.ticks.most == 0;
         for (node, &clock) in explored.clocks.iter() {
             world.set_clock(node, clock);
         }

@@ -24,6 +24,10 @@ impl<T: Hash> Shared<T> {
     pub fn new(value: T) -> Self {
         Shared(Arc::new(Hashed { hash: hash(&value), value }))
     }
+    /// Creates a shared value whose hash also covers a text, which must follow from the value.
+    pub(crate) fn described(value: T, text: &str) -> Self {
+        Shared(Arc::new(Hashed { hash: hash(&(&value, text)), value }))
+    }
 }
 impl<T> Deref for Shared<T> {
     type Target = T;

@@ -27,7 +27,8 @@ impl<N: Node> World<N> {
     ) {
         let host = &mut self.hosts[node.0 as usize];
         let Some(state) = &mut host.state else { return };
-        let mut env = Env::new(node, host.clock.read(self.now), choices);
+        let clock = host.clock.read(if self.clocks_stand_still { 0 } else { self.now });
+        let mut env = Env::new(node, clock, choices);
         step(state, event, &mut env, &mut self.effects);
         if self.stores_at_once {
             store_at_once(&mut env, &mut self.effects);

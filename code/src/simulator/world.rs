@@ -40,6 +40,8 @@ pub struct World<N: Node> {
     pub stores_at_once: bool,
     /// Nodes whose timers the script can make longer than they ask for.
     pub late_timers: Vec<NodeId>,
+    /// Whether the nodes always read their clocks as at time 0, as under a model checker without ticks.
+    pub clocks_stand_still: bool,
     pub(crate) hosts: Vec<Host<N>>,
     #[doc(hidden)]
     pub agenda: Agenda<Pending<N>>,
@@ -91,6 +93,7 @@ impl<N: Node> World<N> {
             script: Script::default(),
             stores_at_once: false,
             late_timers: Vec::new(),
+            clocks_stand_still: false,
             hosts: nodes.into_iter().map(Host::new).collect(),
             agenda,
             trace: Some(Trace::new(n)),

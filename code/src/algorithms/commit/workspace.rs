@@ -9,21 +9,15 @@ use std::hash::{Hash, Hasher};
 pub const LEASE: Time = 2 * SECONDS;
 
 /// The writes of transactions that are not over. Each key in them is locked.
-#[derive(Clone, Debug, Default, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Workspace {
     writes: BTreeMap<Transaction, Vec<Write>>,
     /// When each transaction got its locks, by the monotonic clock.
     locked_at: BTreeMap<Transaction, Time>,
 }
 
-/// Ignores the times, as does `Hash`: the model checker's clocks stand still while it compares its
-/// states with the simulator's, and recordings of clusters hold hashes of the writes alone.
-impl PartialEq for Workspace {
-    fn eq(&self, other: &Self) -> bool {
-        self.writes == other.writes
-    }
-}
-
+/// Leaves out the times, because recordings of clusters hold hashes of the writes alone. The model
+/// checker tells such states apart by their `Debug` text.
 impl Hash for Workspace {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.writes.hash(state);
