@@ -72,8 +72,12 @@ fn in_short(value: &Printed) -> Option<String> {
         _ => {}
     }
     let forwarded = value.find_struct("Forward")?.field("msg")?;
+    if let Some(node) = forwarded.inside("Remove") {
+        return Some(format!("remove {}", node.text()));
+    }
     Some(match forwarded.inside("Members").map(Printed::parts) {
         Some([node]) => format!("add {}", node.text()),
+        // Stored traces spell a removal like this.
         Some([node, _]) => format!("remove {}", node.text()),
         _ => format!("forward {}", message(forwarded)),
     })

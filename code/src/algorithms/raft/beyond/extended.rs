@@ -36,11 +36,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The messages in the log.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Command<M> {
     /// A message of the application.
     App(M),
-    /// From this entry on, these nodes are the members. Outside a log, it is a request for a change.
+    /// From this entry on, these nodes are the members. Outside a log, it is a [request](Command::requested).
     Members(BTreeSet<NodeId>),
     /// The first entry of a new leader that has no other message, or a change without an effect.
     NoOp,
@@ -57,7 +57,8 @@ pub enum Wire<M, S> {
     Read(OpId),
     /// The answer.
     Standing(OpId, Standing),
-    /// Requests a change at the receiver. Nodes do not send it, because each copy would count.
+    /// Requests a change at the receiver. Only nodes of the first releases send it.
+    #[doc(hidden)]
     Change(MemberChange),
 }
 

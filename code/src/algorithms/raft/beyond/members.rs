@@ -13,6 +13,7 @@ use super::{Packet, Raft, Role};
 use crate::layer::*;
 use crate::service::{LogEvent, MemberChange};
 use std::collections::BTreeSet;
+use std::fmt;
 
 /// A name that no node has.
 const NOBODY: NodeId = NodeId(u32::MAX);
@@ -35,10 +36,22 @@ impl<M> Command<M> {
     }
 
     /// The change that a command requests while it is on its way to the log.
-    fn requested(&self) -> Option<MemberChange> {
+    pub fn requested(&self) -> Option<MemberChange> {
         let Command::Members(nodes) = self else { return None };
         let change = if nodes.contains(&NOBODY) { MemberChange::Remove } else { MemberChange::Add };
         nodes.first().copied().map(change)
+    }
+}
+
+/// Prints a request to remove C as `Remove(C)`.
+impl<M: fmt::Debug> fmt::Debug for Command<M> {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        match (self, self.requested()) {
+            (_, Some(change @ MemberChange::Remove(_))) => change.fmt(f),
+            (Command::App(msg), _) => f.debug_tuple("App").field(msg).finish(),
+            (Command::Members(nodes), _) => f.debug_tuple("Members").field(nodes).finish(),
+            (Command::NoOp, _) => f.write_str("NoOp"),
+        }
     }
 }
 
