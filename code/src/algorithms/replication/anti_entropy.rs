@@ -59,16 +59,16 @@ function send_hashes(node, part)
     send Hashes(part, the hashes of its 16 subparts) to node
 
 on receiving Hashes(part, theirs) from sender
-    for each subpart p of part with hash_of(p) ≠ theirs[p]
+    for each subpart p of part whose hash here ≠ theirs[p]
         if p has at most 2 records here, or cannot be split
-            send Ours(p, records_in(p)) to sender
+            send Ours(p, the records in p) to sender
         else
             send_hashes(sender, p)
 
 on receiving Ours(part, received) from sender
     for each (key, record) in received
         store records[key] ← merge(records[key], record)
-    theirs ← those of records_in(part) that are not in received
+    theirs ← the records in part that are not in received
     if theirs ≠ {}
         send Theirs(theirs) to sender
 

@@ -35,8 +35,7 @@ impl Part {
 }
 // ANCHOR_END: part
 
-// ANCHOR: hash
-/// Returns the records of a part.
+/// Returns the records of a part, by a scan. [`MerkleTree::part`] looks them up.
 pub fn records_in<'a, K: Hash, R>(
     records: &'a BTreeMap<K, R>,
     part: &'a Part,
@@ -45,7 +44,7 @@ pub fn records_in<'a, K: Hash, R>(
 }
 
 /// Returns the hash of a part: of its records if they are few, and otherwise of the hashes of its
-/// smaller parts.
+/// smaller parts. [`MerkleTree::hashes_in`] gives the same hashes without reading all records.
 pub fn hash_of<K: Hash, R: Hash>(records: &BTreeMap<K, R>, part: &Part) -> u64 {
     let inside: Vec<_> = records_in(records, part).collect();
     if inside.len() <= FEW || part.is_smallest() {
@@ -68,8 +67,8 @@ fn tree<T: Hash>(records: &[(u64, &T)], part: &Part) -> u64 {
     });
     hash(&hashes.collect::<Vec<_>>())
 }
-// ANCHOR_END: hash
 
+// ANCHOR: tree
 /// Records with their tree of hashes. It is read, compared, printed and hashed like the map of
 /// its records.
 #[derive(Clone, Eq)]
@@ -80,6 +79,7 @@ pub struct MerkleTree<K, R> {
     /// The known results of `hashes_in`, by the number of digits and the least hash of the part.
     hashes: BTreeMap<(usize, u64), Vec<u64>>,
 }
+// ANCHOR_END: tree
 
 impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
     /// Builds the tree of these records.
@@ -95,6 +95,7 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
             self.insert(key, record);
         }
     }
+    // ANCHOR: hash
     /// Adds or replaces a record, and forgets the hashes on its path to the root.
     pub fn insert(&mut self, key: K, record: R) {
         let path = hash(&key);
@@ -136,6 +137,7 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
         self.hashes.insert(place, hashes.clone());
         hashes
     }
+    // ANCHOR_END: hash
     fn keys_in<'a>(&'a self, part: &Part) -> impl Iterator<Item = (u64, &'a K)> {
         let inside = self
             .keys
