@@ -17,6 +17,8 @@
 //! assert_eq!(model(&node).nodes, Nodes::CrashStop);
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 #[allow(unused_imports, reason = "without any topic, the crate is empty")]
 use contract::*;
 

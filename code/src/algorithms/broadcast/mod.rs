@@ -1,4 +1,22 @@
 //! Broadcasts: from best effort to one order for all.
+//!
+//! Each ordering is a layer over reliable broadcast. Here, B replies to A, and C delivers the question first:
+//!
+//! ```
+//! use distsys::broadcast::{Causal, Eager};
+//! use distsys::layer::{Layer, SECONDS, names::{A, B, C}};
+//! use distsys::link::Retransmit;
+//! use distsys::service::Broadcast;
+//! use distsys::sim::World;
+//!
+//! let node = Causal::new(3).over(Eager::new(3).over(Retransmit::new(3)));
+//! let mut world = World::new(1, vec![node; 3]);
+//! world.request(A, Broadcast { msg: "Lunch?" });
+//! world.request_at(SECONDS, B, Broadcast { msg: "Yes!" });
+//! world.run()?;
+//! assert_eq!(world.trace().delivered(C), [(A, "Lunch?"), (B, "Yes!")]);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
 
 pub mod causal;
 pub mod direct;

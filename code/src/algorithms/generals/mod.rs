@@ -1,5 +1,21 @@
 //! Generals who must act together: two whose messengers may be captured, and several, some of whom
 //! are traitors.
+//!
+//! Four generals tolerate one faulty general, here a silent one, and follow the commander's order:
+//!
+//! ```
+//! use distsys::generals::{Decide, OralMessages, Plan};
+//! use distsys::layer::{Layer, SECONDS, names::{A, B, D}};
+//! use distsys::link::Direct;
+//! use distsys::sim::{Fault, World};
+//!
+//! let mut world = World::new(1, vec![OralMessages::new(4, 1, SECONDS).over(Direct::new()); 4]);
+//! world.fault_at(0, Fault::Crash(D));
+//! world.request(A, Plan::Attack);
+//! world.run()?;
+//! assert_eq!(world.trace().indications(B), [Decide(Plan::Attack)]);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
 
 pub mod oral;
 pub mod rules;

@@ -1,4 +1,21 @@
 //! Links: from one that loses messages to one that keeps their order.
+//!
+//! A FIFO link keeps the order of messages on a network that loses and reorders packets:
+//!
+//! ```
+//! use distsys::layer::{Layer, names::{A, B}};
+//! use distsys::link::{Fifo, Retransmit};
+//! use distsys::service::SendTo;
+//! use distsys::sim::{Network, World};
+//!
+//! let node = Fifo::new(2).over(Retransmit::new(2));
+//! let mut world = World::new(1, vec![node; 2]).with_network(Network::fair_loss());
+//! world.request(A, SendTo { to: B, msg: "alfa" });
+//! world.request(A, SendTo { to: B, msg: "bravo" });
+//! world.run()?;
+//! assert_eq!(world.trace().delivered(B), [(A, "alfa"), (A, "bravo")]);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
 
 #[cfg(feature = "auth")]
 pub mod authenticated;

@@ -1,5 +1,23 @@
 //! Quorums: operations that wait for enough replicas, not for all.
 //!
+//! B reads the value that A has written, although one of three replicas is down:
+//!
+//! ```
+//! use distsys::layer::{MILLIS, SECONDS, names::{A, B, C}};
+//! use distsys::quorum::Quorum;
+//! use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
+//! use distsys::sim::{Fault, World};
+//!
+//! let mut world = World::new(1, vec![Quorum::new([A, B, C], 200 * MILLIS); 3]);
+//! let invoke = |client, call| Invoke { op: OpId { client, number: 0 }, call };
+//! world.fault_at(0, Fault::Crash(C));
+//! world.request(A, invoke(0, RegisterOp::Set('x', 7)));
+//! world.request_at(SECONDS, B, invoke(1, RegisterOp::Get('x')));
+//! world.run()?;
+//! assert_eq!(world.trace().indications(B)[0].result, RegisterResult::Got(Some(7)));
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
+//!
 //! The three registers share one replica. Each has its own types of packets and of stable storage, because stored runs
 //! and programs depend on their spelling.
 

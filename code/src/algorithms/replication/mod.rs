@@ -1,4 +1,22 @@
 //! Replication by broadcast: all replicas do the same, in the same order.
+//!
+//! B is down during a write, and anti-entropy brings it up to date:
+//!
+//! ```
+//! use distsys::layer::{SECONDS, names::{A, B}};
+//! use distsys::replication::{AntiEntropy, LastWriterWins};
+//! use distsys::service::{Holds, MapRequest};
+//! use distsys::sim::{Fault, World};
+//!
+//! let node = AntiEntropy::<char, LastWriterWins<u8>>::new([A, B], SECONDS);
+//! let mut world = World::new(1, vec![node; 2]);
+//! world.fault_at(0, Fault::Crash(B));
+//! world.request(A, MapRequest::Set { key: 'x', value: Some(7) });
+//! world.fault_at(SECONDS, Fault::Recover(B));
+//! world.run_until(10 * SECONDS)?;
+//! assert_eq!(world.trace().indications(B), [Holds { key: 'x', values: vec![Some(7)] }]);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
 
 pub mod anti_entropy;
 pub mod compare_and_swap;

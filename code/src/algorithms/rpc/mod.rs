@@ -1,4 +1,21 @@
 //! Remote procedure calls: from bytes on a connection to a call that is executed at most once.
+//!
+//! The server is slow, so the client repeats its request, but the card is charged only once:
+//!
+//! ```
+//! use distsys::layer::{Layer, SECONDS, names::{A, B}};
+//! use distsys::rpc::{Dedup, Payments, Rpc, Stub, Typed, payments::PaymentRequest};
+//! use distsys::service::{Call, OpId};
+//! use distsys::sim::World;
+//!
+//! let node = Stub::<_, Typed>::new(Payments::new(SECONDS)).over(Dedup::new(1).over(Rpc::new()));
+//! let mut world = World::new(1, vec![node; 2]);
+//! let op = OpId { client: 0, number: 0 };
+//! world.request(A, Call { op, to: B, args: PaymentRequest::example() });
+//! world.run()?;
+//! assert_eq!(world.node(B).unwrap().upper.procedure().charged().len(), 1);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
 
 pub mod call;
 pub mod connection;

@@ -32,7 +32,8 @@ pub struct Write {
 pub enum CommitRequest {
     /// Begin the transaction, once, with one or more participants and the writes of each.
     Begin(Transaction, BTreeMap<NodeId, Vec<Write>>),
-    /// Commit the transaction if possible. All its writes have been handed out.
+    /// Commit the transaction if possible. A participant that has not received its writes by then
+    /// votes no. Has no effect unless this node has begun the transaction since its last crash.
     Commit(Transaction),
 }
 
@@ -62,6 +63,9 @@ pub enum CommitEvent {
 }
 
 /// Transactions that either commit at all participants or abort at all of them.
+///
+/// The client learns the outcome only if it is the coordinator or a participant, which it can be with an empty list of
+/// writes. Transactions do not read, so the layer above must compute the new values.
 #[derive(Clone, Copy, Debug)]
 pub struct AtomicCommit;
 impl Service for AtomicCommit {
