@@ -7,6 +7,10 @@ use crate::pending::{CrashPoint, Pending};
 use crate::random::number_of;
 use contract::facts::Fact;
 use contract::node::{NodeId, Time};
+use std::collections::BTreeSet;
+
+/// The number of timers that are found faster by a scan than by their numbers.
+const FEW: usize = 32;
 
 /// One node of a world.
 #[derive(Clone, Debug)]
@@ -31,8 +35,10 @@ pub(crate) struct Host<N: Node> {
     facts: Vec<Fact>,
     /// The state that has these facts, if there are any.
     state_of_facts: Option<N>,
-    /// Oldest first. A long run can have thousands, so searches for running timers begin at the end.
+    /// Oldest first. A long run can have thousands.
     timers: Vec<Timer<N>>,
+    /// The number and the position of each timer after the first [`FEW`].
+    later_timers: BTreeSet<(u32, usize)>,
 }
 
 /// A timer that has been set at least once.
@@ -61,14 +67,17 @@ impl<N: Node> Host<N> {
             facts: Vec::new(),
             state_of_facts: None,
             timers: Vec::new(),
+            later_timers: BTreeSet::new(),
         }
     }
 
     /// Starts or restarts the timer. Returns its number for draws and how often it has been set.
     pub(crate) fn set_timer(&mut self, name: &N::Timer) -> (u32, u64) {
-        let position = self.timers.iter().position(|timer| timer.name == *name);
-        let position = position.unwrap_or_else(|| {
+        let position = self.position_of(name).unwrap_or_else(|| {
             let number = number_of(name);
+            if self.timers.len() >= FEW {
+                self.later_timers.insert((number, self.timers.len()));
+            }
             self.timers.push(Timer { name: name.clone(), number, ordinal: 0, running: false });
             self.timers.len() - 1
         });
@@ -80,15 +89,24 @@ impl<N: Node> Host<N> {
 
     /// Stops the timer. Returns whether it was running.
     pub(crate) fn stop_timer(&mut self, name: &N::Timer) -> bool {
-        let timer = self.timers.iter_mut().rfind(|timer| timer.name == *name);
+        let timer = self.position_of(name).map(|position| &mut self.timers[position]);
         timer.is_some_and(|timer| std::mem::take(&mut timer.running))
     }
 
     /// Returns whether the timer is running and has not been set again since.
     pub(crate) fn is_running(&self, name: &N::Timer, ordinal: u64) -> bool {
-        let is_it =
-            |timer: &Timer<N>| timer.running && timer.ordinal == ordinal && timer.name == *name;
-        self.timers.iter().rev().any(is_it)
+        let timer = self.position_of(name).map(|position| &self.timers[position]);
+        timer.is_some_and(|timer| timer.running && timer.ordinal == ordinal)
+    }
+
+    fn position_of(&self, name: &N::Timer) -> Option<usize> {
+        let early = self.timers.iter().take(FEW).position(|timer| timer.name == *name);
+        if early.is_some() || self.later_timers.is_empty() {
+            return early;
+        }
+        let number = number_of(name);
+        let candidates = self.later_timers.range((number, 0)..=(number, usize::MAX));
+        candidates.map(|&(_, position)| position).find(|&it| self.timers[it].name == *name)
     }
 
     /// Returns the facts about the node if they have changed since the last call.
