@@ -127,7 +127,7 @@ pub(crate) const FIFO: Template = Template {
     bodies: &[
         ("on_request", "Broadcast the message with its number, counted from 0."),
         ("on_receive", "Buffer the message, and deliver all messages whose turn has come."),
-        ("next", "Find a message in the buffer that is the next one of its sender."),
+        ("next", "Take a message out of the buffer that is the next one of its sender."),
     ],
     steps: &[
         DELIVERS,

@@ -41,6 +41,7 @@ ANCHOR_END: pseudocode
 use crate::broadcast::SeqNo;
 use crate::layer::*;
 use crate::service::{Broadcast, Deliver, FifoBroadcast, ReliableBroadcast};
+use std::collections::BTreeMap;
 
 /// FIFO broadcast: numbers the messages, and buffers those that arrive early.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,14 +50,14 @@ pub struct Fifo<M> {
     send_seq: SeqNo,
     /// How many messages of each node have been delivered.
     delivered: PerNode<SeqNo>,
-    /// Buffered messages: the broadcaster, the number that it gave, and the message.
-    buffer: Vec<(NodeId, SeqNo, M)>,
+    /// Buffered messages, by their broadcaster and the number that it gave.
+    buffer: BTreeMap<(NodeId, SeqNo), M>,
 }
 
 impl<M> Fifo<M> {
     /// For a system of `n` nodes.
     pub fn new(n: u32) -> Self {
-        Fifo { send_seq: 0, delivered: PerNode::new(n, 0), buffer: Vec::new() }
+        Fifo { send_seq: 0, delivered: PerNode::new(n, 0), buffer: BTreeMap::new() }
     }
 }
 
@@ -80,9 +81,8 @@ impl<M: Value> Layer for Fifo<M> {
         Deliver { from, msg: (msg, seq) }: Deliver<(M, SeqNo)>,
         ctx: &mut Context<Self>,
     ) {
-        self.buffer.push((from, seq, msg));
-        while let Some(next) = self.next() {
-            let (sender, _, msg) = self.buffer.remove(next);
+        self.buffer.insert((from, seq), msg);
+        while let Some((sender, msg)) = self.next() {
             ctx.deliver(sender, msg);
             self.delivered[sender] += 1;
         }
@@ -97,9 +97,14 @@ impl<M: Value> Layer for Fifo<M> {
 
 impl<M> Fifo<M> {
     // ANCHOR: next
-    /// Finds a buffered message that is the next one of its sender.
-    fn next(&self) -> Option<usize> {
-        self.buffer.iter().position(|(sender, seq, _)| *seq == self.delivered[*sender])
+    /// Removes a buffered message that is the next one of its sender.
+    fn next(&mut self) -> Option<(NodeId, M)> {
+        for sender in self.delivered.nodes() {
+            if let Some(msg) = self.buffer.remove(&(sender, self.delivered[sender])) {
+                return Some((sender, msg));
+            }
+        }
+        None
     }
     // ANCHOR_END: next
 }

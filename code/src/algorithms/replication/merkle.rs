@@ -108,7 +108,7 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
     }
     /// Returns the records of a part.
     pub fn part(&self, part: &Part) -> BTreeMap<&K, &R> {
-        self.keys_in(part).map(|(_, key)| (key, &self.records[key])).collect()
+        self.keys_in(part).map(|key| (key, &self.records[key])).collect()
     }
     /// Whether the part is not split, because it has few records or is one of the smallest.
     pub fn is_leaf(&self, part: &Part) -> bool {
@@ -120,16 +120,10 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
         if let Some(known) = self.hashes.get(&place) {
             return known.clone();
         }
-        let keys: Vec<_> = self.keys_in(part).map(|(path, key)| (path, key.clone())).collect();
-        let (mut rest, mut hashes) = (&keys[..], Vec::new());
+        let mut hashes = Vec::new();
         for part in part.parts() {
-            let inside;
-            (inside, rest) = rest.split_at(rest.partition_point(|(path, _)| part.contains(*path)));
-            hashes.push(if inside.len() <= FEW || part.is_smallest() {
-                let mut records =
-                    Vec::from_iter(inside.iter().map(|(_, key)| (key, &self.records[key])));
-                records.sort_by_key(|(key, _)| *key);
-                hash(&records)
+            hashes.push(if self.is_leaf(&part) {
+                hash(&Vec::from_iter(self.part(&part)))
             } else {
                 hash(&self.hashes_in(&part))
             });
@@ -138,12 +132,12 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
         hashes
     }
     // ANCHOR_END: hash
-    fn keys_in<'a>(&'a self, part: &Part) -> impl Iterator<Item = (u64, &'a K)> {
+    fn keys_in<'a>(&'a self, part: &Part) -> impl Iterator<Item = &'a K> {
         let inside = self
             .keys
             .range((least_hash(part), None)..)
             .take_while(|(path, _)| part.contains(*path));
-        inside.filter_map(|(path, key)| Some((*path, key.as_ref()?)))
+        inside.filter_map(|(_, key)| key.as_ref())
     }
 }
 

@@ -108,25 +108,22 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "broadcast/fifo.rs" of "fifo-broadcast" {
         "fifo-broadcast-on-arrival" breaks "fifo_broadcast::order": "the receiver delivers each message on arrival, and ignores the numbers",
-            - "self.buffer.iter().position(|(sender, seq, _)| *seq == self.delivered[*sender])"
-            + "if self.buffer.is_empty() { None } else { Some(0) }";
+            - "while let Some((sender, msg)) = self.next() {"
+            + "while let Some(((sender, _), msg)) = self.buffer.pop_first() {";
         "fifo-broadcast-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more are ready to be delivered",
-            - "while let Some(next) = self.next() {"
-            + "if let Some(next) = self.next() {";
+            - "while let Some((sender, msg)) = self.next() {"
+            + "if let Some((sender, msg)) = self.next() {";
         "fifo-broadcast-one-counter" breaks "reliable_broadcast::agreement": "the receiver has one counter for all broadcasters, and waits for numbers that no message has",
-            - "*seq == self.delivered[*sender]"
-            + "{
-            let _ = sender;
-            *seq == self.delivered.iter().map(|(_, number)| number).sum::<SeqNo>()
-        }";
+            - "(sender, self.delivered[sender])"
+            + "(sender, self.delivered.0.iter().sum())";
         "fifo-broadcast-own-at-once" breaks "reliable_broadcast::no_duplication": "the broadcaster delivers its message at once, and again when the message comes back to it",
             - "        ctx.broadcast((msg, self.send_seq));"
             + "        ctx.deliver(ctx.me, msg.clone());
         ctx.broadcast((msg, self.send_seq));";
         "fifo-broadcast-counts-on-receipt" breaks "fifo_broadcast::order": "the receiver counts a message as delivered as soon as it arrives",
-            - "        self.buffer.push((from, seq, msg));"
+            - "        self.buffer.insert((from, seq), msg);"
             + "        self.delivered[from] = self.delivered[from].max(seq);
-        self.buffer.push((from, seq, msg));";
+        self.buffer.insert((from, seq), msg);";
     }
     in "broadcast/causal.rs" of "causal-broadcast" {
         "causal-own-entry-delivered" breaks "fifo_broadcast::order": "the sender does not count its own undelivered messages, so the new message does not depend on them",
