@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 /// An account with interest. The order matters: a deposit before the interest earns interest.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Account {
-    /// The balance.
+    /// The balance, which stops growing at `u64::MAX`.
     pub pence: u64,
 }
 
@@ -20,10 +20,11 @@ impl Machine for Account {
     type Update = Banking;
     type Needs = TotalOrderBroadcast<Banking>;
     fn apply(&mut self, update: &Banking) {
-        match update {
-            Banking::Deposit(pence) => self.pence += pence,
-            Banking::Interest(percent) => self.pence += self.pence * percent / 100,
-        }
+        let gain = match update {
+            Banking::Deposit(pence) => u128::from(*pence),
+            Banking::Interest(percent) => u128::from(self.pence) * u128::from(*percent) / 100,
+        };
+        self.pence = u64::try_from(u128::from(self.pence) + gain).unwrap_or(u64::MAX);
     }
 }
 // ANCHOR_END: account
