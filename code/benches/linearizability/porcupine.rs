@@ -14,16 +14,14 @@ use std::process::Command;
 
 /// How often everything is measured.
 const ROUNDS: usize = 3;
-/// Histories for which Porcupine takes at least this long, in nanoseconds, are also compared one by one.
-const LONG: f64 = 1e6;
-/// After how long it gives up a history, in nanoseconds.
-const PATIENCE: f64 = 2e9;
 
 /// Porcupine, built.
 pub(crate) struct Porcupine {
     program: PathBuf,
     folder: PathBuf,
     checkout: PathBuf,
+    /// Its commit, and the version of Go.
+    versions: String,
 }
 
 /// A history in a file, with its measurements.
@@ -34,6 +32,8 @@ struct Compared {
     /// Of each round, in nanoseconds.
     ours: Vec<f64>,
     theirs: Vec<f64>,
+    /// Whether Porcupine has reached a verdict in every round.
+    is_decided: bool,
 }
 
 /// The verdict, none if the checker gave up, and its time in nanoseconds.
@@ -55,7 +55,13 @@ impl Porcupine {
         let program = folder.join(format!("porcupine{}", std::env::consts::EXE_SUFFIX));
         call(&folder, go, &["mod", "edit", &require, &replace])?;
         call(&folder, go, &["build", "-o", &program.to_string_lossy(), "."])?;
-        Ok(Porcupine { program, folder, checkout })
+        let commit =
+            printed(Command::new("git").args(["describe", "--always"]).current_dir(&checkout))?;
+        let versions = format!(
+            "{commit}, built with {}",
+            printed(Command::new(go).args(["env", "GOVERSION"]))?
+        );
+        Ok(Porcupine { program, folder, checkout, versions })
     }
 
     /// Measures both by turns.
@@ -73,9 +79,12 @@ impl Porcupine {
                 }
                 it.ours.push(ours);
                 it.theirs.push(cost);
+                it.is_decided &= expected.is_some();
             }
         }
-        Ok(section(&all))
+        let mut section = section(&all);
+        section.about += &format!(" Porcupine is at {}.", self.versions);
+        Ok(section)
     }
 
     /// All histories in files: ours, and those that come with Porcupine.
@@ -83,7 +92,7 @@ impl Porcupine {
         let mut all = Vec::new();
         let compared = |kind: &str, file| {
             let kind = kind.to_string();
-            Compared { kind, file, ours: Vec::new(), theirs: Vec::new() }
+            Compared { kind, file, ours: Vec::new(), theirs: Vec::new(), is_decided: true }
         };
         for Sample { name, kind, log } in samples {
             let (format, end) =
@@ -120,6 +129,10 @@ impl Porcupine {
         };
         Ok(String::from_utf8_lossy(&output.stdout).lines().filter_map(line).collect())
     }
+}
+
+fn printed(command: &mut Command) -> Result<String, String> {
+    Ok(String::from_utf8_lossy(&command.output().map_err(text)?.stdout).trim().to_owned())
 }
 
 fn call(folder: &Path, go: &Path, arguments: &[&str]) -> Result<(), String> {
@@ -169,12 +182,10 @@ fn repeat(act: impl Fn() -> Option<bool>) -> Checked {
 
 /// The results, as sums over the histories of each kind that Porcupine decided.
 fn section(all: &[Compared]) -> Section {
-    let (decided, given_up): (Vec<_>, Vec<_>) =
-        all.iter().partition(|it| it.theirs.iter().all(|nanos| *nanos < PATIENCE));
+    let (decided, given_up): (Vec<_>, Vec<_>) = all.iter().partition(|it| it.is_decided);
     let maps = [1, 10, 50].map(map_name);
     let mut kinds: Vec<(&str, Vec<&str>)> = vec![("registers", vec!["register"])];
     kinds.extend(maps.iter().map(|name| (name.as_str(), vec![name.as_str()])));
-    kinds.push(("all maps", maps.iter().map(String::as_str).collect()));
     kinds.push(("Porcupine's etcd logs", vec!["etcd"]));
     kinds.push(("Porcupine's kv logs", vec!["kv"]));
     let mut figures = Vec::new();
@@ -182,8 +193,7 @@ fn section(all: &[Compared]) -> Section {
         let these = decided.iter().filter(|it| of.contains(&it.kind.as_str()));
         figures.extend(pair(name, &these.copied().collect::<Vec<_>>()));
     }
-    let long = decided.iter().filter(|it| it.theirs.iter().all(|nanos| *nanos >= LONG));
-    let slowest = long.max_by(|a, b| slowness(a).total_cmp(&slowness(b)));
+    let slowest = decided.iter().max_by(|a, b| slowness(a).total_cmp(&slowness(b)));
     figures.extend(slowest.map(|it| pair(SLOWEST, &[*it])).into_iter().flatten());
     let mut section = Section::new(&about(&given_up), COMMAND, figures);
     let mut faster = |name: &str, wanted| {
@@ -191,13 +201,14 @@ fn section(all: &[Compared]) -> Section {
         section.claim(&format!("faster than Porcupine: {name}"), &of, &to, Wanted::AtLeast(wanted));
     };
     faster("registers", 50.0);
-    faster("all maps", 5.0);
+    faster("Porcupine's etcd logs", 5.0);
+    faster("Porcupine's kv logs", 5.0);
     for name in &maps {
         faster(name, 5.0);
     }
     if slowest.is_some() {
         let (of, to) = (format!("ours, {SLOWEST}"), format!("Porcupine, {SLOWEST}"));
-        let claim = "never much slower where Porcupine takes a millisecond or more";
+        let claim = "never much slower";
         section.claim(claim, &of, &to, Wanted::AtMost(1.2));
     }
     section

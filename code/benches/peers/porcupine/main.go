@@ -12,8 +12,10 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/anishathalye/porcupine"
@@ -27,6 +29,8 @@ const atLeast, mostRounds = 20 * time.Millisecond, 500
 
 func main() {
 	runtime.GOMAXPROCS(1)
+	// The collector shares the one thread, so it may use more memory and run less often.
+	debug.SetGCPercent(800)
 	for _, name := range os.Args[1:] {
 		model, events := mapModel, readMap
 		if strings.HasSuffix(name, ".log") {
@@ -35,14 +39,23 @@ func main() {
 		history := events(name)
 		runtime.GC()
 		verdict := porcupine.Unknown
-		rounds, start := 0, time.Now()
-		for rounds == 0 || (time.Since(start) < atLeast && rounds < mostRounds) {
+		rounds, start := 0, spent()
+		for rounds == 0 || (spent()-start < atLeast && rounds < mostRounds) {
 			verdict = porcupine.CheckEventsTimeout(model, history, patience)
 			rounds++
 		}
-		each := time.Since(start).Nanoseconds() / int64(rounds)
+		each := (spent() - start).Nanoseconds() / int64(rounds)
 		fmt.Println(name, verdict, each)
 	}
+}
+
+// Returns the processor time of this program so far.
+func spent() time.Duration {
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		panic(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
 type input struct {
@@ -143,7 +156,8 @@ func readRegister(name string) []porcupine.Event {
 			history.call(process, number{f: write, to: parse(values[0])})
 		case kind == "invoke":
 			history.call(process, number{f: cas, from: parse(values[0]), to: parse(values[1])})
-		case kind == "fail" && f == "read":
+		case f == "read" && kind != "ok":
+			// A read without a result constrains nothing, so it ends at once, as in Porcupine's own tests.
 			history.back(process, answer{unknown: true})
 		case kind == "info" || timedOut:
 			// It may take effect at any time: it returns at the end.

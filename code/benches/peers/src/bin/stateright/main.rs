@@ -1,10 +1,12 @@
 //! Unique states per second of processor time: our nodes under Stateright, and Stateright's own actors.
 //!
 //! Both explore single-decree Paxos with three servers and some clients (three, or the number in the first argument) to
-//! the end, over a network that neither loses nor duplicates. Both check in every state that the clients' history is
-//! linearizable. The number of states must be equal, which shows that both do the same work.
+//! the end, over a network that neither loses nor duplicates. Both keep the clients' history in every state, but do not
+//! judge it, because they would do so with different checkers. The number of states must be equal,
+//! which shows that both do the same work.
 
 mod actors;
+#[allow(dead_code, reason = "only the tests judge the history")]
 #[path = "../../../../../tests/crates/model_checker/nodes/paxos.rs"]
 mod paxos;
 
@@ -20,7 +22,7 @@ fn main() -> Result<(), String> {
     let ours = move || {
         let mut paxos = Explored::new(paxos::system(SERVERS, clients, true));
         (paxos.packets, paxos.ignoring) = (Packets::Reliable, false);
-        paxos.always("linearizable", |_, now| paxos::is_linearizable(&now.seen)).checker()
+        paxos.always("explored", |_, _| true).checker()
     };
     let theirs = move || actors::system(SERVERS as usize, clients as usize).checker();
     let states = states(ours().spawn_dfs());
@@ -40,7 +42,7 @@ fn main() -> Result<(), String> {
     );
     let about = format!(
         "Both programs explore the same protocol on one thread: Paxos for a single decision, with {SERVERS} servers \
-         and {clients} clients. It has {states} different states, and linearizability is checked in each of them. \
+         and {clients} clients. It has {states} different states with the clients' histories, which neither program judges. \
          The table shows how many states are explored in a second of processor time."
     );
     let command = "cd code/benches/peers && cargo run --release --features stateright --bin stateright -- 3 --record";

@@ -14,12 +14,13 @@ use yrs::{Doc, GetString, Text, Transact};
 type Replay = fn(&Recording) -> String;
 
 /// Their names and functions.
-pub const CONTESTANTS: [(&str, Replay); 6] = [
+pub const CONTESTANTS: [(&str, Replay); 7] = [
     ("ours", ours),
     ("ours, and a second node that applies the changes", two_nodes),
     ("loro 1.17", loro),
     ("diamond-types 1.0", diamond_types),
-    ("automerge 0.7", automerge),
+    ("diamond-types 1.0 with the text built only at the end", diamond_types_at_the_end),
+    ("automerge 0.12", automerge),
     ("yrs 0.28", yrs),
 ];
 
@@ -71,6 +72,24 @@ fn diamond_types(recording: &Recording) -> String {
             text.insert(me, at, come);
         }
     }
+    text.branch.content().to_string()
+}
+
+/// Appends all edits to the log and merges once, as its own benchmark `apply_push` does.
+fn diamond_types_at_the_end(recording: &Recording) -> String {
+    let mut text = ListCRDT::new();
+    let me = text.get_or_create_agent_id("me");
+    for (at, gone, come) in
+        [(0, 0, &*recording.start_content)].into_iter().chain(patches(recording))
+    {
+        if gone > 0 {
+            text.oplog.add_delete_without_content(me, at..at + gone);
+        }
+        if !come.is_empty() {
+            text.oplog.add_insert(me, at, come);
+        }
+    }
+    text.branch.merge(&text.oplog, text.oplog.local_version_ref());
     text.branch.content().to_string()
 }
 

@@ -36,8 +36,10 @@ fn main() -> Result<(), String> {
     );
     let command = "cd code/benches/peers && cargo run --release --features text --bin text -- --recording automerge-paper.json.gz --record";
     let mut section = Section::new(&about, command, figures);
-    let loro = "loro 1.17";
-    section.claim("takes no longer than loro", OURS, loro, Wanted::AtMost(1.0));
+    let peers = section.figures.iter().filter(|figure| !figure.name.starts_with(OURS));
+    let fastest =
+        peers.min_by(|a, b| a.median.total_cmp(&b.median)).ok_or("there is no peer")?.name.clone();
+    section.claim("takes no longer than the fastest peer", OURS, &fastest, Wanted::AtMost(1.0));
     section.finish("text")
 }
 
