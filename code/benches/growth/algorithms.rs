@@ -1,87 +1,157 @@
-//! Jobs of the algorithms, whose cost must grow in proportion to their size.
+//! Every scenario in two sizes: ten times the workload may cost at most 15 times as much, unless a lesson says why.
 
-use benches::{Section, Wanted, by_turns, nanos};
-use distsys::layer::names::{A, B};
-use distsys::layer::{Fact, Layer, MILLIS, NodeId, SECONDS};
-use distsys::raft::Extended;
-use distsys::replication::register::Register;
-use distsys::replication::{AntiEntropy, LastWriterWins};
-use distsys::service::LogCall;
-use distsys::sim::{Fault, Network, Node, World};
+use benches::{Figure, Section, by_turns, nanos};
+use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::scenarios::{Run, Scenario, scenarios};
+use distsys::sim::{Fault, Script};
+use std::collections::BTreeSet;
+use std::path::Path;
 
-/// Measures each job in two sizes.
+/// The names of the parameters that count requests. The first one that a scenario has is its size.
+const SIZES: [&str; 11] = [
+    "messages",
+    "calls",
+    "changes",
+    "instances",
+    "operations",
+    "orders",
+    "transactions",
+    "updates",
+    "writes",
+    "reads",
+    "requests",
+];
+const SMALL: u64 = 100;
+/// The size in its place if a run of that size takes more than [`SLOW`] nanoseconds.
+const TINY: u64 = 10;
+const SLOW: f64 = 50e6;
+/// The same for both sizes, because an outage ten times as long would be another factor of ten in retransmissions.
+const OUTAGE: u64 = 10 * SECONDS;
+const LIMIT: f64 = 15.0;
+/// The comment that follows a lesson's explanation, with the names of its rows, separated by semicolons.
+const EXPLAINED: &str = "<!-- explains the growth of: ";
+
+/// How the requests meet the nodes.
+#[derive(Clone, Copy, PartialEq)]
+enum Shape {
+    /// Far enough apart that no backlog builds up.
+    Steady,
+    /// All at once, if the scenario has a parameter for its pace.
+    Burst,
+    /// During an [`OUTAGE`] of the last node, which must then catch up.
+    Outage,
+}
+
+const SHAPES: [(&str, Shape); 3] =
+    [("steady", Shape::Steady), ("burst", Shape::Burst), ("outage", Shape::Outage)];
+
+/// Adds a row for each cost that a lesson explains, and for the worst other shape of each scenario.
 pub(crate) fn add_to(section: &mut Section) {
-    tenfold(section, "anti-entropy", (400, "stale keys"), repair);
-    tenfold(section, "a burst at a Raft follower", (1_000, "appends"), burst);
-    tenfold(section, "Raft with a dead follower", (500, "values of 4 kB"), stream);
+    let explained = explained(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src"));
+    for scenario in scenarios().into_iter().map(without_limits) {
+        let figures = SHAPES.iter().filter_map(|&(name, shape)| {
+            let name = format!("{}, {name}", scenario.name);
+            let figure = Figure::new(&name, "× the cost", growth(&scenario, shape)?);
+            eprintln!("{name}: {:.1}", figure.median);
+            Some(figure)
+        });
+        let (known, others): (Vec<_>, Vec<_>) =
+            figures.partition(|it| explained.contains(&it.name));
+        section.figures.extend(known);
+        if let Some(worst) = others.into_iter().max_by(|a, b| a.median.total_cmp(&b.median)) {
+            section.add_with_limit(worst, LIMIT);
+        }
+    }
 }
 
-/// Claims that a job of ten times the size costs at most 15 times as much.
-fn tenfold(section: &mut Section, name: &str, (size, unit): (u64, &str), job: fn(u64) -> f64) {
-    let [small, large] = [size, 10 * size].map(|size| format!("{name}, {size} {unit}"));
-    section.figures.extend(by_turns(
-        "ms",
-        5,
-        vec![(&small, Box::new(|| job(size))), (&large, Box::new(|| job(10 * size)))],
-    ));
-    let claim = format!("{name}: ten times the work costs at most 15 times as much");
-    section.claim(&claim, &large, &small, Wanted::AtMost(15.0));
+/// Returns the rows that the pages at this path explain.
+fn explained(path: &Path) -> BTreeSet<String> {
+    if let Ok(entries) = std::fs::read_dir(path) {
+        return entries.flatten().flat_map(|entry| explained(&entry.path())).collect();
+    }
+    let text = std::fs::read_to_string(path).unwrap_or_default();
+    let lists = text.lines().filter_map(|line| line.strip_prefix(EXPLAINED)?.strip_suffix(" -->"));
+    lists.flat_map(|list| list.split("; ")).map(String::from).collect()
 }
 
-/// Returns the milliseconds of processor time that this many further indications take.
-fn cost<N: Node>(mut world: World<N>, indications: u64) -> f64 {
-    let goal = world.delivered() + indications;
+/// Allows larger workloads than a reader may ask for.
+fn without_limits(mut scenario: Scenario) -> Scenario {
+    let parameters = scenario.parameters.to_vec().leak();
+    for parameter in parameters.iter_mut().filter(|it| it.most >= 50) {
+        parameter.most = parameter.most.max(10 * SMALL);
+    }
+    scenario.parameters = parameters;
+    scenario
+}
+
+/// Returns the ratio of the two costs in each round, or `None` if the scenario's model forbids this shape.
+fn growth(scenario: &Scenario, shape: Shape) -> Option<Vec<f64>> {
+    let size = if cost(scenario, &run(scenario, shape, SMALL)) > SLOW { TINY } else { SMALL };
+    let [small, large] = [size, 10 * size].map(|size| run(scenario, shape, size));
+    if scenario.model.links < large.model(nodes(scenario)).links {
+        return None;
+    }
+    let costs = by_turns(
+        "ns",
+        3,
+        vec![("", Box::new(|| cost(scenario, &small))), ("", Box::new(|| cost(scenario, &large)))],
+    );
+    Some(costs[1].runs.iter().zip(&costs[0].runs).map(|(large, small)| large / small).collect())
+}
+
+fn nodes(scenario: &Scenario) -> u32 {
+    scenario.parameters(&[].into()).expect("the defaults fit").nodes()
+}
+
+/// Returns a run of this size. A scenario without a size runs for that many seconds.
+fn run(scenario: &Scenario, shape: Shape, size: u64) -> Run {
+    let find = |name: &str| scenario.parameters.iter().find(|it| it.name == name);
+    let mut run = Run::new(scenario, 1);
+    match SIZES.into_iter().find_map(find) {
+        Some(parameter) => run = run.with(parameter.name, size),
+        None => run.faults.until = size * SECONDS,
+    }
+    if find("keys").is_some_and(|keys| keys.most >= 10 * SMALL) {
+        run = run.with("keys", size);
+    }
+    if let Some(pace) = find("gap").or(find("apart")) {
+        let millis = match shape {
+            Shape::Steady => 1_000,
+            Shape::Burst => 0,
+            Shape::Outage => OUTAGE / MILLIS / size,
+        };
+        run = run.with(pace.name, millis.max(pace.least));
+    }
+    if shape == Shape::Outage {
+        let last = vec![NodeId(nodes(scenario) - 1)];
+        let others = Vec::from_iter(NodeId::all(last[0].0));
+        let faults = [(&last, &others), (&others, &last)].map(|(from, to)| {
+            [
+                (0, Fault::Cut(from.clone(), to.clone())),
+                (OUTAGE, Fault::Heal(from.clone(), to.clone())),
+            ]
+        });
+        run.script = Script { faults: Some(faults.concat()), ..Script::default() };
+    }
+    run
+}
+
+/// Returns the processor time of a run without a trace.
+fn cost(scenario: &Scenario, run: &Run) -> f64 {
+    let mut any = scenario.open(run).expect("the run fits");
+    let mut end = any.planned().max(run.faults.until);
+    let world = any.simulator().expect("it is simulated");
+    world.trace = None;
+    // Some nodes indicate for ever, so the time after the last request is limited.
     let (time, ()) = nanos(|| {
-        while world.delivered() < goal {
-            let goes_on = world.step().expect("the run is valid");
-            assert!(goes_on && world.now() < 3_600 * SECONDS, "the job is never finished");
+        for _ in 0..1_000 {
+            let delivered = world.delivered();
+            end += 3 * SECONDS;
+            world.run_until(end).expect("the run is valid");
+            if world.delivered() == delivered {
+                break;
+            }
         }
     });
-    // The allocator would keep the pages of a small job, and return those of a large one. Now every job pays for new ones.
-    std::mem::forget(world);
-    time / 1e6
-}
-
-/// A compares its records with those of B, which are all newer.
-fn repair(keys: u64) -> f64 {
-    let replica = |(writer, every)| {
-        let record = |key| (key, LastWriterWins::default().write(writer, 0, Some(key)));
-        AntiEntropy::new([A, B], every).holding((0..keys).map(record).collect())
-    };
-    cost(World::new(1, [(A, SECONDS), (B, 0)].map(replica).into()).untraced(), keys)
-}
-
-/// Returns three nodes on a network whose random delays reorder packets, their leader, and a follower.
-fn elected() -> (World<Extended<Vec<u8>, ()>>, NodeId, NodeId) {
-    let mut world =
-        World::new(1, vec![Extended::new(3); 3]).with_network(Network::reliable()).untraced();
-    world.run_until(5 * SECONDS).expect("the run is valid");
-    let role = Fact::text("role", "leader");
-    let leads = |node: &NodeId| world.node(*node).is_some_and(|it| it.facts().contains(&role));
-    let leader = NodeId::all(3).find(leads).expect("a leader is elected");
-    (world, leader, if leader == A { B } else { A })
-}
-
-/// A follower is asked for all appends at once. The time grows faster than the instructions, probably because only the small
-/// job fits into the processor's cache.
-fn burst(appends: u64) -> f64 {
-    let (mut world, _, follower) = elected();
-    for number in 0..appends {
-        world.request(follower, LogCall::Append(number.to_le_bytes().into()));
-    }
-    cost(world, 3 * appends)
-}
-
-/// The leader appends a large value every 5 ms, while one follower is down.
-fn stream(appends: u64) -> f64 {
-    let (mut world, leader, follower) = elected();
-    world.fault_at(world.now(), Fault::Crash(follower));
-    for number in 0..appends {
-        world.request_at(
-            world.now() + number * 5 * MILLIS,
-            leader,
-            LogCall::Append(vec![1; 4_000]),
-        );
-    }
-    cost(world, 2 * appends)
+    time
 }

@@ -1,4 +1,4 @@
-//! How the costs of the simulator grow: with messages, nodes and records of a trace. And how those of some algorithms do.
+//! How the costs of the simulator grow: with messages, nodes and records of a trace. And how those of the algorithms do.
 
 mod algorithms;
 
@@ -7,8 +7,10 @@ use workloads::{bursts, ours};
 
 fn main() -> Result<(), String> {
     let mut section = Section::new(
-        "Three jobs of the algorithms in two sizes, and the same work as in the first table in growing amounts. Each \
-         point is the median of five runs, in time on one core.",
+        "The time on one core for 1,000 requests of each node, divided by that for 100, or a tenth of both if that is slow. The requests come steadily, in one \
+         burst, or during an outage of one node, which then catches up. The table has each cost that a lesson explains, and \
+         each scenario's worst other one. A scenario with a fixed workload runs ten times as long. The curves show the \
+         simulator alone, with the work of the first table.",
         "cargo bench --manifest-path code/Cargo.toml -p benches --bench growth -- --record",
         Vec::new(),
     );
