@@ -344,6 +344,13 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn recovers_from_a_slow_network() {
+    algorithm(Variant::Correct)
+        .faults("timing=partial:20ms@2s delay=400ms..500ms")
+        .assert_correct();
+}
+
+#[test]
 fn the_search_rejects_both_broken_variants() {
     algorithm(Variant::AdoptsFirst).assert_breaks("agreement");
     algorithm(Variant::ForgetsPromise).assert_breaks("agreement");

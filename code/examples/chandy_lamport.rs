@@ -129,4 +129,9 @@ fn main() -> ExitCode {
 fn keeps_its_guarantees() {
     algorithm().assert_correct();
 }
+
+#[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm().faults("delay=400ms..500ms").assert_correct();
+}
 // ANCHOR_END: main

@@ -223,6 +223,8 @@ mod tests {
     #[test]
     fn two_sets_keep_both_guarantees() {
         let node = |n| node::<Sets>(n, 9).over(reliable_links(n));
-        with_guarantees(Algorithm::new("Two sets", node, workload)).nodes(4).assert_correct();
+        let two_sets = || with_guarantees(Algorithm::new("Two sets", node, workload)).nodes(4);
+        two_sets().assert_correct();
+        two_sets().faults("delay=400ms..500ms").assert_correct();
     }
 }

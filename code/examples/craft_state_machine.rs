@@ -154,3 +154,8 @@ fn main() -> ExitCode {
 fn keeps_its_guarantees() {
     algorithm().assert_correct();
 }
+
+#[test]
+fn recovers_from_a_slow_network() {
+    algorithm().faults("timing=partial:20ms@2s delay=400ms..500ms").assert_correct();
+}

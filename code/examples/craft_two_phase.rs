@@ -307,6 +307,11 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm().faults("delay=400ms..500ms").assert_correct();
+}
+
+#[test]
 fn blocks_if_a_coordinator_never_recovers() {
     algorithm().faults("crashes=1").assert_breaks("every_call_returns");
 }

@@ -96,6 +96,7 @@ impl Layer for Node {
     type Uses = FairLossLink<Message>;
     type Timer = Retry;
     type Stable = ();
+    /// Safety needs no bound on delays, but progress needs round trips shorter than `LEASE`.
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
@@ -204,7 +205,10 @@ fn algorithm() -> Algorithm<Save, Report> {
         .faults("loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm")
         .safety("a worker relies on its lease only until the next is granted", one_holder_at_a_time)
         .safety("the store accepts writes in the order of the leases", writes_follow_the_leases)
-        .liveness("a worker saves its data, even if the other one crashes", every_worker_saves)
+        .liveness(
+            "a worker saves its data, if round trips are shorter than a lease",
+            every_worker_saves,
+        )
 }
 
 fn main() -> ExitCode {
@@ -214,6 +218,12 @@ fn main() -> ExitCode {
 #[test]
 fn keeps_its_guarantees() {
     algorithm().assert_correct();
+}
+
+#[test]
+fn a_worker_saves_only_once_a_round_trip_is_shorter_than_the_lease() {
+    algorithm().faults("delay=25ms..30ms").assert_breaks("every_worker_saves");
+    algorithm().faults("timing=partial:20ms@2s delay=400ms..500ms").assert_correct();
 }
 
 /// If `Done` named the value, each one would match, because a worker here always saves the same value.

@@ -58,6 +58,7 @@ impl Layer for Node {
     type Uses = FairLossLink<Message>;
     type Timer = Retry;
     type Stable = ();
+    /// Progress also needs round trips shorter than `LEASE`.
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
@@ -154,7 +155,10 @@ fn algorithm() -> Algorithm<Save, Report> {
         .faults("loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm")
         .safety("a worker relies on its lease only until the next is granted", one_holder_at_a_time)
         .safety("the store accepts writes in the order of the leases", writes_follow_the_leases)
-        .liveness("a worker saves its data, even if the other one crashes", every_worker_saves)
+        .liveness(
+            "a worker saves its data, if round trips are shorter than a lease",
+            every_worker_saves,
+        )
 }
 
 fn main() -> ExitCode {

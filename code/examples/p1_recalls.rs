@@ -238,6 +238,11 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm(3, 3).faults("delay=400ms..500ms").assert_correct();
+}
+
+#[test]
 fn keeps_them_with_other_quorums_that_intersect() {
     algorithm(1, 5).assert_correct();
     algorithm(2, 3).assert_breaks("recalled_stays_recalled");

@@ -206,6 +206,11 @@ fn keeps_its_guarantees() {
     algorithm().assert_correct();
 }
 
+#[test]
+fn recovers_from_a_slow_network() {
+    algorithm().faults("timing=partial:20ms@2s delay=400ms..500ms").assert_correct();
+}
+
 /// The designs that the answers and the mark scheme accept or penalise.
 #[cfg(test)]
 mod variants {

@@ -230,6 +230,11 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn recovers_from_a_slow_network() {
+    algorithm().faults("timing=partial:20ms@2s delay=400ms..500ms").assert_correct();
+}
+
+#[test]
 fn five_drones_survive_the_loss_of_two() {
     algorithm().nodes(5).faults("loss=10% crashes=2 until=200ms").assert_correct();
 }

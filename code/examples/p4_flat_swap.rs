@@ -265,6 +265,11 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm().faults("delay=400ms..500ms").assert_correct();
+}
+
+#[test]
 fn keeps_them_if_a_node_never_recovers() {
     algorithm().faults("loss=20% reorder=20% crashes=1 until=100ms").assert_correct();
 }

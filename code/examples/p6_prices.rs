@@ -267,6 +267,11 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm().faults("delay=400ms..500ms").assert_correct();
+}
+
+#[test]
 fn reads_locally_and_does_not_wait_needlessly() {
     // The first read fetches a lease, the second falls within it, and the change comes after it has expired.
     let calls = |_| {

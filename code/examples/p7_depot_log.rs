@@ -267,6 +267,11 @@ fn keeps_its_guarantees() {
     algorithm().assert_correct();
 }
 
+#[test]
+fn keeps_its_guarantees_on_a_slow_network() {
+    algorithm().faults("delay=400ms..500ms").assert_correct();
+}
+
 /// The other designs of the mark scheme, and that of part (e).
 #[cfg(test)]
 mod variants {
