@@ -1,5 +1,7 @@
 //! The swarm test: each seed draws the parameters, the faults and the ending of one run of a scenario.
 
+mod large;
+
 use distsys::draw::terminal;
 use distsys::scenarios::{AnyWorld, Heal, Parameter, Run, Scenario};
 use distsys::search::smallest;
@@ -20,6 +22,8 @@ const SEEDS: [&str; 3] = ["workload", "plan", "pattern"];
 const ALSO_ALONE: &str = "abd broadcast commit-wait copy gossip machine map quorum repair sequence swap text total-order transformation";
 /// Numbers of nodes for the scenarios that allow a whole alphabet of them, which would take too long.
 const SIZES: [u64; 10] = [1, 2, 2, 3, 3, 3, 3, 4, 5, 6];
+/// A run counts as at least this many records, because drawing and judging it takes time too.
+const OVERHEAD: usize = 2_000;
 /// Stands for a guarantee in [`Counts::broken`] if a node or a property panics.
 pub const PANIC: &str = "no panic";
 /// Stands for a guarantee in [`Counts::broken`] if the simulator cannot finish a run.
@@ -73,15 +77,18 @@ impl<'a> Swarm<'a> {
                 && self.scenario.open(run).is_ok()
                 && run.stays_within(self.scenario) == Ok(true)
         };
-        (0..1_000).map(|_| self.draw(seed, &mut draws)).find(fits).expect("some run fits")
+        (0..1_000).filter_map(|_| self.draw(seed, &mut draws)).find(fits).expect("some run fits")
     }
 
-    fn draw(&self, seed: u64, draws: &mut Draws) -> Run {
+    fn draw(&self, seed: u64, draws: &mut Draws) -> Option<Run> {
         let hunt = &self.hunts[below(draws, self.hunts.len() as u64) as usize];
         let mut run = hunt.with_seed(seed).with_faults(faults(&hunt.faults, draws));
         for parameter in self.scenario.parameters {
             let usual = hunt.parameters.get(parameter.name).unwrap_or(&parameter.default);
             run = run.with(parameter.name, value(parameter, *usual, draws));
+        }
+        if large::is_drawn_by(seed) {
+            run = large::enlarged(run, self.scenario, draws)?;
         }
         run.heal = if below(draws, 4) > 0 { Heal::Majority } else { Heal::All };
         let mut names = self.scenario.promises.iter().map(|guarantee| guarantee.name);
@@ -91,7 +98,7 @@ impl<'a> Swarm<'a> {
         // These two properties are defined only for messages that differ.
         let differ =
             names.any(|it| matches!(it, "fifo_link::at_most_once" | "fifo_link::at_least_once"));
-        if differ { run.with("words", 0) } else { run }
+        Some(if differ { run.with("words", 0) } else { run })
     }
 
     /// Plays the runs of these seeds.
@@ -105,6 +112,22 @@ impl<'a> Swarm<'a> {
             counts.runs += 1;
         }
         counts
+    }
+
+    /// Plays one seed after another until the traces have this many records together, and panics at the first run that
+    /// breaks a guarantee. A scenario with short runs therefore gets many seeds.
+    pub fn assert_kept_for(&self, records: usize) {
+        let (mut seed, mut played) = (0, 0);
+        while played < records {
+            let run = self.run(seed);
+            let mut world = self.scenario.open(&run).expect("the run fits");
+            let is_over = run.finish(&mut *world).is_ok();
+            if !is_over || world.verdicts(true).iter().any(|(_, violation)| violation.is_some()) {
+                self.assert_kept(&self.count([seed]));
+            }
+            (seed, played) = (seed + 1, played + world.records().max(OVERHEAD));
+        }
+        println!("{}: {seed} runs", self.scenario.name);
     }
 
     /// Counts the properties that excuse the run, and returns those that it breaks.
@@ -152,7 +175,8 @@ fn with_premise(mut run: Run, property: &str) -> Run {
         }
         // Most edits of an empty text miss it.
         "shared_text::nothing_lost" | "shared_text::nothing_lost_without_crash" => {
-            return run.with("changes", 5);
+            let changes = run.parameters["changes"].max(5);
+            return run.with("changes", changes);
         }
         "clock_sync::corrected_in_the_end" => {
             (run.heal, run.faults.clocks) = (Heal::All, Clocks::default());

@@ -97,7 +97,7 @@ where
 }
 
 /// Termination for a client that never gives up: a call ends if its client does not crash, and the
-/// server is up in the end.
+/// server is up in the end. So must be the servers of its earlier calls, for which it may wait.
 ///
 /// A liveness property.
 pub fn termination_if_server_up<V, C: Value, T: Value>(trace: &Trace<V>) -> Verdict
@@ -106,7 +106,10 @@ where
 {
     let calls = Calls::of(trace);
     ends_if(&calls, |call| {
-        calls.stays_up(call.place.node, call.place.record) && calls.is_up(call.to)
+        let mut so_far = calls.asked.iter().filter(|other| {
+            other.place.node == call.place.node && other.place.record <= call.place.record
+        });
+        calls.stays_up(call.place.node, call.place.record) && so_far.all(|it| calls.is_up(it.to))
     })
 }
 

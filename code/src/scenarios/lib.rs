@@ -14,6 +14,7 @@
 //! # Ok::<(), String>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
 #![cfg_attr(
     not(feature = "all"),
     allow(unused, reason = "one topic does not need what others share")
@@ -64,6 +65,7 @@ pub mod consensus;
 pub mod detectors;
 #[cfg(feature = "generals")]
 pub mod generals;
+mod letters;
 #[cfg(feature = "link")]
 pub mod links;
 #[cfg(feature = "clock")]

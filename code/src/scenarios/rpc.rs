@@ -249,6 +249,7 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(gap = 60 in 0..=10_000, "milliseconds between two calls of a client"),
     parameter!(takes = 1 in 0..=10_000, "milliseconds of work for each letter of a call"),
     parameter!(retry = 50 in 30..=10_000, "after how many milliseconds a client tries again"),
+    parameter!(servers = 1 in 1..=3, "how many nodes from B on take turns as the server of a client"),
 ];
 
 /// Maximum number of requests in a run.
@@ -269,7 +270,8 @@ fn workload(parameters: &Parameters) -> Result<Vec<(Time, NodeId, Call<Word>)>, 
             let args = links::word(number, parameters.get("words"));
             let op = OpId { client: client.0, number };
             let at = (1 + parameters.get("gap") * number + u64::from(client.0)) * MILLIS;
-            workload.push((at, client, Call { op, to: B, args }));
+            let to = NodeId((B.0 + (number % parameters.get("servers")) as u32) % n);
+            workload.push((at, client, Call { op, to, args }));
         }
     }
     Ok(workload)

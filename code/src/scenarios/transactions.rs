@@ -186,6 +186,7 @@ const PARAMETERS: &[Parameter] = &[
     parameter!(mixed = 0 in 0..=1_000, "1 or more: the seed from which the keys of transactions and the times of snapshots are drawn"),
     AHEAD,
     EMPTY,
+    parameter!(misdirected = 0 in 0..=10, "N: every Nth transaction goes to the next node, which lacks its keys; 0: none does"),
 ];
 pub(crate) const AHEAD: Parameter = parameter!(ahead = 0 in 0..=5_000, "how many milliseconds in the future every second snapshot reads");
 pub(crate) const EMPTY: Parameter =
@@ -219,6 +220,11 @@ fn workload(p: &Parameters) -> Vec<(Time, NodeId, Invoke<Tx>)> {
     if p.get("mixed") > 0 {
         for (at, node, Invoke { op, call }) in &mut workload {
             mix(call, u64::from(op.client), (*at, *node), p);
+        }
+    }
+    for (number, (_, node, _)) in (1_u64..).zip(&mut workload) {
+        if number.is_multiple_of(p.get("misdirected")) {
+            *node = NodeId((node.0 + 1) % p.nodes());
         }
     }
     add_edge_cases(&mut workload, p);

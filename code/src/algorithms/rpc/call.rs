@@ -16,6 +16,9 @@
 //! other number, because it belongs to an earlier call. A client that recovers from a
 //! crash begins a new incarnation, so that its numbers are new as well.
 //!
+//! Without a [limit on the attempts](Rpc::with_tries), a call to a server that stays down also
+//! blocks all later calls to other servers.
+//!
 //! **Source**: notes, section 1.3 (A01).
 //!
 //! **Departures**: the notes describe calls in prose. Numbers, incarnations, the

@@ -2,6 +2,7 @@
 
 use super::maps::{Changes, changes};
 use super::{DefaultStack, PARAMETERS, hunts, scenes};
+use crate::letters::letter;
 use crate::{Parameters, Property, Scenario};
 use contract::layer::Layer;
 use contract::service::{AtLeast, Edit, SharedText};
@@ -35,17 +36,14 @@ where
 /// character.
 fn workload(parameters: &Parameters) -> Result<Changes<Edit>, String> {
     const ROOM: u64 = 3;
+    let spread = parameters.get("spread");
     let changes_a_node = parameters.get("changes");
     changes(parameters, |node, i, draw| {
         let number = u64::from(node.0) * changes_a_node + i;
-        let value = match number {
-            0..26 => u64::from('a') + number,
-            _ => 0x4E00 + number,
-        };
-        let value = u32::try_from(value).ok().and_then(char::from_u32).unwrap_or('?');
+        let value = letter(number);
         match draw(5) {
-            0 | 1 => Edit::Delete { index: draw(2) },
-            _ => Edit::Insert { index: draw(ROOM), value },
+            0 | 1 => Edit::Delete { index: draw(2 + spread) },
+            _ => Edit::Insert { index: draw(ROOM + spread), value },
         }
     })
 }

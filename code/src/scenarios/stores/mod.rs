@@ -6,6 +6,7 @@ mod likes;
 
 pub use likes::{retry, retry_guarantees, style as likes_style};
 
+use crate::letters::letter;
 use crate::{Parameter, Parameters, Property, Run, Scenario};
 use algorithms::replication::retry::{Retry, Semantics};
 use algorithms::replication::{AntiEntropy, LastWriterWins, MultiValue};
@@ -100,9 +101,9 @@ pub fn style(names: &[&str]) -> Style {
 /// Parameters of a run of a store.
 const PARAMETERS: &[Parameter] = &[
     parameter!(nodes = 3 in 2..=9, "how many nodes"),
-    parameter!(writes = 3 in 1..=50, "how many writes each node is asked to perform"),
+    parameter!(writes = 3 in 1..=100, "how many writes each node is asked to perform"),
     parameter!(apart = 40 in 0..=10_000, "milliseconds between a node's writes"),
-    parameter!(keys = 1 in 1..=26, "how many keys there are"),
+    parameter!(keys = 1 in 1..=100, "how many keys there are"),
     parameter!(again = 0 in 0..=100_000, "after how many milliseconds B writes each key once more; 0: it does not"),
     parameter!(reads = 0 in 0..=100_000, "after how many milliseconds each node reads each key; 0: it does not"),
 ];
@@ -111,7 +112,7 @@ const PARAMETERS: &[Parameter] = &[
 /// `again` and `reads` add later requests.
 fn workload(p: &Parameters) -> Vec<(Time, NodeId, MapRequest<char, Option<u64>>)> {
     let (n, apart, keys) = (p.nodes(), p.get("apart"), p.get("keys"));
-    let key = |number: u64| (b'a' + (number % keys) as u8) as char;
+    let key = |number: u64| letter(number % keys);
     let mut workload = Vec::new();
     for number in 0..p.get("writes") {
         for node in NodeId::all(n) {

@@ -1,0 +1,49 @@
+//! The large runs of the swarm, which fill windows, split trees and outlast leases.
+
+use super::SEEDS;
+use distsys::layer::SECONDS;
+use distsys::scenarios::{Parameter, Run, Scenario};
+use distsys::sim::Synchrony;
+use distsys::sim::random::{Draws, below};
+
+/// The greatest value of a parameter that counts something.
+const COUNT: u64 = 100;
+/// The limit of requests times nodes squared, which is about the number of packets that broadcasts need.
+const PACKETS: u32 = 1_200;
+/// The time within which the requests are made, unless those of the smaller run took longer.
+const DURATION: u64 = 20 * SECONDS;
+
+/// Returns whether this seed's run is a large one.
+pub(super) fn is_drawn_by(seed: u64) -> bool {
+    seed % 8 == 7
+}
+
+/// Draws most parameters anew from wide ranges, and often lets the faults last as long as the requests. Returns `None`
+/// if the result is invalid or would take too long.
+pub(super) fn enlarged(mut run: Run, scenario: &Scenario, draws: &mut Draws) -> Option<Run> {
+    let longest = DURATION.max(scenario.open(&run).ok()?.planned());
+    for parameter in scenario.parameters {
+        if parameter.name != "nodes" && !SEEDS.contains(&parameter.name) && below(draws, 4) > 0 {
+            run = run.with(parameter.name, value(parameter, draws));
+        }
+    }
+    let nodes = scenario.parameters(&run.parameters).ok()?.nodes();
+    if scenario.requests_of(&run).ok()? * nodes * nodes > PACKETS {
+        return None;
+    }
+    let end = scenario.open(&run).ok()?.planned();
+    if below(draws, 3) > 0 {
+        run.faults.until = run.faults.until.max(end.min(DURATION));
+        if let Synchrony::PartiallySynchronous { stable_from, .. } = &mut run.faults.synchrony {
+            *stable_from = run.faults.until.max(*stable_from);
+        }
+    }
+    (end <= longest).then_some(run)
+}
+
+/// Draws a count evenly, and a duration so that each order of magnitude is equally likely.
+fn value(&Parameter { about, least, most, .. }: &Parameter, draws: &mut Draws) -> u64 {
+    let is_duration = about.contains("milliseconds") || about.ends_with(" ms");
+    let spread = if is_duration { 1 << below(draws, 13) } else { COUNT };
+    least + below(draws, spread.min(most - least + 1))
+}
