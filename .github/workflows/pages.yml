@@ -59,6 +59,10 @@ jobs:
           DISTSYS_SEED: ${{ vars.DISTSYS_SEED }}
           # With `none`, the notebook is published without Python in the page.
           DISTSYS_PYODIDE: ${{ vars.DISTSYS_PYODIDE || 'required' }}
+      # The API documentation, which has no sources if solutions are hidden.
+      - run: cargo book doc
+        env:
+          DISTSYS_SOLUTIONS: ${{ vars.DISTSYS_SOLUTIONS }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: code/target/book

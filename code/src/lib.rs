@@ -1,8 +1,62 @@
 //! The algorithms of *Distributed Systems, runnable*, with the tools that run and check them.
 //!
-//! Each part of the code is a package, and this crate combines them under one name. `ARCHITECTURE.md` gives an
-//! overview.
+//! An algorithm is a [`Layer`](layer::Layer), which implements one [`service`] and uses another. The lowest layer of a
+//! stack uses the network. A [`World`](sim::World) runs a stack at each node, from a seed and with the faults that you
+//! choose. The module of each topic begins with an example.
+//!
+//! # A layer of your own
+//!
+//! This one counts the guests who have accepted an invitation, on top of a map CRDT. Its own service is an `Interface`
+//! with its request and indication types.
+//!
+//! ```
+//! use distsys::broadcast::Eager;
+//! use distsys::crdt::OperationMap;
+//! use distsys::harness::Interface;
+//! use distsys::layer::{names::{A, B}, *};
+//! use distsys::link::Retransmit;
+//! use distsys::service::{Holds, MapRequest, SharedMap};
+//! use distsys::sim::{Network, World};
+//! use std::collections::BTreeSet;
+//!
+//! #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+//! struct Guests(BTreeSet<NodeId>);
+//!
+//! impl Layer for Guests {
+//!     type Implements = Interface<bool, usize>;
+//!     type Uses = SharedMap<NodeId, bool>;
+//!     type Timer = NoTimer;
+//!     type Stable = ();
+//!     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
+//!
+//!     fn on_request(&mut self, accepts: bool, ctx: &mut Context<Self>) {
+//!         ctx.request(MapRequest::Set { key: ctx.me, value: accepts });
+//!     }
+//!
+//!     fn on_receive(&mut self, Holds { key, values }: Holds<NodeId, bool>, ctx: &mut Context<Self>) {
+//!         if values == [true] { self.0.insert(key) } else { self.0.remove(&key) };
+//!         ctx.indicate(self.0.len());
+//!     }
+//!
+//!     fn on_recovery(fresh: Self, _: (), _: &mut Context<Self>) -> Self {
+//!         fresh
+//!     }
+//! }
+//!
+//! let map = OperationMap::new().over(Eager::new(2).over(Retransmit::new(2)));
+//! let node = Guests::default().over(map);
+//! let mut world = World::new(1, vec![node; 2]).with_network(Network::fair_loss());
+//! world.request(A, true);
+//! world.request(B, true);
+//! world.run()?;
+//! assert_eq!(world.trace().indications(A), [1, 2]);
+//! # Ok::<(), distsys::sim::RunError>(())
+//! ```
+//!
+//! Each part of the library is a package, and this crate combines them under one name: `simulator::World` is
+//! `distsys::sim::World`, for example. The re-exports below give the other names.
 
+#![cfg_attr(no_sources, doc(html_no_source))]
 #![forbid(unsafe_code)]
 
 #[doc(inline)]
@@ -66,6 +120,19 @@ pub mod formats {
 }
 
 /// Physical and logical clocks.
+///
+/// Vector timestamps show that two events are concurrent, and that a third comes after both:
+///
+/// ```
+/// use distsys::clock::VectorTime;
+/// use distsys::layer::PerNode;
+///
+/// let (a, b) = (VectorTime(PerNode(vec![1, 0])), VectorTime(PerNode(vec![0, 1])));
+/// assert_eq!(a.partial_cmp(&b), None);
+/// let mut both = a.clone();
+/// both.merge(&b);
+/// assert!(a < both && b < both);
+/// ```
 #[cfg(feature = "clock")]
 pub mod clock {
     #[cfg(not(doc))]

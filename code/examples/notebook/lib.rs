@@ -1,6 +1,8 @@
 //! What the programs in `code/examples` share: options, pictures and verdicts. An algorithm of one's own starts with
 //! `use notebook::prelude::*;`, as the page *Write in this notebook* shows.
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 mod brief;
 #[cfg(feature = "zoo")]
 mod broken;

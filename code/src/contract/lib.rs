@@ -14,6 +14,8 @@
 //! assert!(lossy.covers(reliable) && !reliable.covers(lossy));
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 pub mod beside;
 pub mod choices;
 pub mod facts;

@@ -29,6 +29,8 @@
 //! # Ok::<(), simulator::RunError>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 #[cfg(feature = "pages")]
 pub mod board;
 #[cfg(feature = "runs")]

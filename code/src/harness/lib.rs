@@ -20,6 +20,8 @@
 //!     .check();
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 mod events;
 mod excerpt;
 pub mod ideal;

@@ -27,6 +27,8 @@
 //! assert!(is_linearizable(5) && !is_linearizable(0));
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 pub mod basics;
 pub mod consistency;
 #[cfg(feature = "formats")]

@@ -15,6 +15,8 @@
 //! # Ok::<(), String>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 pub mod broadcasts;
 pub mod by_hand;
 pub mod causality;

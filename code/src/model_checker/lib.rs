@@ -41,6 +41,8 @@
 //! assert!(report.is_exhaustive() && report.holds(), "{report}");
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 mod bounds;
 mod erased;
 mod finish;

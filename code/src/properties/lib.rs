@@ -18,6 +18,8 @@
 //! # Ok::<(), simulator::RunError>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 pub mod atomic_commit;
 pub mod broadcast_executions;
 pub mod broadcast_services;

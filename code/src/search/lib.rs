@@ -16,6 +16,8 @@
 //! # Ok::<(), String>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 mod fingerprint;
 mod guided;
 #[cfg(feature = "par")]

@@ -20,6 +20,8 @@
 //! # Ok::<(), simulator::RunError>(())
 //! ```
 
+#![cfg_attr(no_sources, doc(html_no_source))]
+
 pub mod adversary;
 #[doc(hidden)]
 pub mod agenda;

@@ -23,11 +23,12 @@ macro_rules! texts {
 }
 
 /// Help texts of the other commands and of the exercises.
-const TEXTS: [(&str, &str); 42] = texts![
+const TEXTS: [(&str, &str); 43] = texts![
     "serve",
     "import",
     "build",
     "pdf",
+    "doc",
     "cards",
     "test",
     "solution",

@@ -34,11 +34,12 @@ enum Handler {
 }
 
 /// All commands. `help/book.txt` lists them for readers, and `help/NAME.txt` describes each.
-const COMMANDS: [(&str, Handler); 22] = [
+const COMMANDS: [(&str, Handler); 23] = [
     ("serve", Handler::Tool("book")),
     ("import", Handler::Tool("book")),
     ("build", Handler::Tool("paper")),
     ("pdf", Handler::Tool("paper")),
+    ("doc", Handler::Tool("paper")),
     ("cards", Handler::Tool("paper")),
     ("test", Handler::Tool("checks")),
     ("solution", Handler::Tool("book")),

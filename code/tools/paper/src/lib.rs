@@ -1,5 +1,6 @@
 //! The notebook to take away: the page for printing, the PDFs, and the deck for Anki.
 
+pub mod api;
 pub mod deck;
 mod paper;
 pub mod published;

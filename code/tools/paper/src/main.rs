@@ -1,4 +1,4 @@
-//! `cargo book build`, `cargo book pdf` and `cargo book cards`.
+//! `cargo book build`, `cargo book pdf`, `cargo book doc` and `cargo book cards`.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -8,7 +8,7 @@ use book::command::{self, no_more, project, unexpected};
 use book::offers;
 use lexopt::{Arg, Parser};
 use notes::problem::Problem;
-use paper::{deck, published, site};
+use paper::{api, deck, published, site};
 
 /// The folder of the built notebook, below that of all build results.
 const SITE: &str = "book";
@@ -17,6 +17,10 @@ fn main() -> ExitCode {
     command::main(|command, mut arguments| match command {
         "build" => no_more(arguments).and_then(|()| site::build(SITE)),
         "pdf" => site::pdf(arguments, SITE),
+        "doc" => {
+            let project = no_more(arguments).and_then(|()| project())?;
+            api::add_to(&project, &project.target().join(SITE))
+        }
         "cards" => deck(arguments),
         offers::MAKE_DOWNLOADS => site::make_downloads(&project()?, arguments.value()?.as_ref()),
         offers::DATE_CARDS => {
