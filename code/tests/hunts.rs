@@ -82,7 +82,12 @@ impl Trial {
             }
             let missing = |mark: &&&str| !seen.marks.contains_key(**mark);
             let missing: Vec<_> = self.marks.iter().filter(missing).collect();
-            assert!(missing.is_empty(), "{}: there was never {missing:?}", scenario.name);
+            // An edit may keep a situation from arising in these seeds.
+            assert!(
+                missing.is_empty() || effort::edited(),
+                "{}: there was never {missing:?}",
+                scenario.name
+            );
             assert!(
                 seen.indications.iter().all(|times| *times as u64 > effort::share_of(100)),
                 "{}: {:?}",
@@ -164,6 +169,17 @@ fn is_fault(what: &What<Text>) -> bool {
         | What::Clock { .. }
         | What::Cut { .. } => true,
         _ => false,
+    }
+}
+
+/// Plays each hunt of the scenario once with each ending, and panics if one breaks a guarantee.
+pub fn assert_hunts_kept(scenario: &Scenario) {
+    for hunt in scenario.hunts() {
+        for run in hunt.endings(scenario.parameters(&hunt.parameters).expect("they fit").nodes()) {
+            if !run.broken(scenario).expect("it can be run").is_empty() {
+                assert_kept(scenario, &run, &run.report(scenario).expect("it can be run"));
+            }
+        }
     }
 }
 

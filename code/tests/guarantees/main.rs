@@ -7,6 +7,7 @@ mod commit;
 mod consensus;
 mod crdt;
 mod detector;
+mod edited;
 mod generals;
 mod link;
 mod quorum;

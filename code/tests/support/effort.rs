@@ -29,3 +29,9 @@ pub fn seeds(usual: u64, most: u64) -> u64 {
 pub fn usual() -> bool {
     !thorough() && !quick()
 }
+
+/// Returns the names of the scenarios that run edited code.
+pub fn edited_scenarios() -> Vec<String> {
+    let names = std::env::var_os("DISTSYS_EDITED").unwrap_or_default();
+    names.to_string_lossy().split_whitespace().map(String::from).collect()
+}

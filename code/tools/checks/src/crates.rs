@@ -1,5 +1,6 @@
 //! The tests of the crates, as `cargo test` runs them.
 
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -12,8 +13,12 @@ use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
 
+use crate::edits::Edits;
 use crate::needs;
 use crate::report::{Report, Skip};
+
+/// The variable that turns off the comparisons with recordings, and names the edited scenarios.
+const EDITED: &str = "DISTSYS_EDITED";
 
 const NOT_STARTED: &str = "cannot start the tests";
 
@@ -26,7 +31,7 @@ struct Program {
     file: PathBuf,
     /// The folder of its package, in which it expects to run.
     package: PathBuf,
-    /// Words of which the name of a test must contain one, unless all are run.
+    /// The arguments that select its tests, unless all are run.
     filter: Option<String>,
     /// Whether it tests the course's examples, whose searches are short unless the test is thorough.
     has_designs: bool,
@@ -39,7 +44,7 @@ const OF_READERS: [&str; 3] = ["guarantees", "designs", "solved"];
 /// A selection of test programs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tests {
-    /// Those of `cargo book test`.
+    /// Those of `cargo book test`, which include the behaviour of edited topics.
     OfReaders,
     /// All others.
     Rest,
@@ -48,7 +53,7 @@ pub enum Tests {
     /// The tests of this topic.
     Topic(String),
     /// Those of a topic that depend on no recording and no mutant's code.
-    Guarantees(String),
+    Behaviour(String),
 }
 
 /// How the tests are run.
@@ -70,6 +75,7 @@ pub struct Compiled {
     /// The crates that snippets use.
     pub externs: Externs,
     tests: Tests,
+    edits: Option<Edits>,
 }
 
 /// Compiles these tests and the programs that they start. Shows cargo's progress.
@@ -86,11 +92,20 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
             // For the target `programs`, cargo compiles the exercises.
             cargo.args(["--test", topic, "--test", "guarantees", "--test", "programs"])
         }
-        Tests::Guarantees(topic) => {
+        Tests::Behaviour(topic) => {
             names::topics(project).check(topic).map_err(Error::msg)?;
             cargo.arg("--test=guarantees")
         }
     };
+    let edits = match &tests {
+        Tests::OfReaders => Edits::find(project, None),
+        Tests::Behaviour(topic) => Edits::find(project, Some(topic)),
+        _ => None,
+    };
+    if let Some(edits) = &edits {
+        edits.announce();
+        cargo.args(edits.topics.iter().map(|topic| format!("--test={topic}")));
+    }
     if matches!(tests, Tests::OfReaders | Tests::All) {
         cargo.args(examples::own(project).iter().map(|name| format!("--example={name}")));
     }
@@ -98,7 +113,7 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
     let compiled = cargo.stderr(Stdio::inherit()).output().context(NOT_STARTED)?;
     ensure!(compiled.status.success(), "the tests do not compile: see above");
     let artifacts = artifacts(&String::from_utf8_lossy(&compiled.stdout));
-    Ok(Compiled { artifacts, externs: Externs::build(project)?, tests })
+    Ok(Compiled { artifacts, externs: Externs::build(project)?, tests, edits })
 }
 
 impl Compiled {
@@ -118,19 +133,30 @@ impl Compiled {
         Value::Object(programs.filter_map(entry).collect()).to_string()
     }
 
+    /// Returns the variables that tell the tests which scenarios are edited, where the programs of the exercises are, and
+    /// the compiler's arguments for `distsys`, so that no test compiles these once more.
+    fn variables(&self) -> BTreeMap<&'static str, String> {
+        let mut variables = BTreeMap::from([
+            ("DISTSYS_PROGRAMS", self.started_by_tests()),
+            ("DISTSYS_CRATES", self.externs.arguments().join("\n")),
+        ]);
+        // An empty variable may count as unset on Windows.
+        variables.extend(self.edits.iter().map(|it| (EDITED, it.scenarios.join(" ") + " ")));
+        variables
+    }
+
     /// Runs the tests, and shows the output of those that fail.
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
     pub fn run(&self, mode: Mode) -> Result<Report> {
-        let files = self.started_by_tests();
-        let crates = self.externs.arguments().join("\n");
-        let programs = programs(&self.artifacts, &self.tests);
+        let variables = self.variables();
+        let programs = programs(&self.artifacts, &self.tests, self.edits.as_ref());
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
             let start = Instant::now();
-            let report = run_all(mode, |arguments| program.run(mode, arguments, &files, &crates));
+            let report = run_all(mode, |arguments| program.run(mode, arguments, &variables));
             if let seconds @ SLOW.. = start.elapsed().as_secs() {
                 eprintln!("{} took {seconds} s", program.file.display());
             }
@@ -168,18 +194,16 @@ pub(crate) fn check_documentation(project: &Project) -> Result<Report> {
 }
 
 impl Program {
-    /// Runs it as `cargo test` does. Tells it where the programs of the exercises are, and the compiler's
-    /// arguments for `distsys`, so that no test compiles them once more.
+    /// Runs it as `cargo test` does.
     fn run(
         &self,
         mode: Mode,
         arguments: &[&str],
-        exercises: &str,
-        crates: &str,
+        variables: &BTreeMap<&str, String>,
     ) -> io::Result<Output> {
         let mut command = Command::new(&self.file);
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
-        command.env("DISTSYS_PROGRAMS", exercises).env("DISTSYS_CRATES", crates);
+        command.env_remove(EDITED).envs(variables);
         // If `BLESS` were inherited, every comparison with a golden file would pass.
         command.env_remove("BLESS").env_remove("DISTSYS_QUICK").env_remove("DISTSYS_THOROUGH");
         command.envs(match mode {
@@ -199,7 +223,7 @@ impl Program {
 }
 
 /// Picks the programs of these tests out of cargo's artifacts.
-fn programs(artifacts: &[Value], tests: &Tests) -> Vec<Program> {
+fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Program> {
     let program = |artifact: &Value| {
         let package = Path::new(artifact["manifest_path"].as_str()?).parent()?;
         let name = artifact["target"]["name"].as_str()?;
@@ -209,7 +233,11 @@ fn programs(artifacts: &[Value], tests: &Tests) -> Vec<Program> {
             Tests::Rest if OF_READERS.contains(&name) => return None,
             Tests::Topic(topic) if name == "guarantees" => Some(format!("{topic}::")),
             Tests::Topic(topic) if name != topic => return None,
-            Tests::Guarantees(topic) => Some(format!("{topic}:: the_original_survives")),
+            _ if edits.is_some_and(|it| it.topics.contains(name)) => Some("--skip recorded".into()),
+            Tests::Behaviour(topic) if edits.is_some_and(|it| !it.scenarios.is_empty()) => {
+                Some(format!("{topic}:: edited::"))
+            }
+            Tests::Behaviour(topic) => Some(format!("{topic}::")),
             _ => None,
         };
         Some(Program {
@@ -251,9 +279,9 @@ mod tests {
             filter: None,
             has_designs: false,
         };
-        assert_eq!(programs(&artifacts(report), &Tests::All), [link()]);
-        assert_eq!(programs(&artifacts(report), &Tests::Topic("link".into())), [link()]);
-        assert_eq!(programs(&artifacts(report), &Tests::Topic("raft".into())), []);
+        assert_eq!(programs(&artifacts(report), &Tests::All, None), [link()]);
+        assert_eq!(programs(&artifacts(report), &Tests::Topic("link".into()), None), [link()]);
+        assert_eq!(programs(&artifacts(report), &Tests::Topic("raft".into()), None), []);
     }
 
     #[test]
@@ -264,8 +292,12 @@ mod tests {
                 "profile": { "test": true }, "executable": name,
             })
         });
+        let edits = Edits { topics: ["link".into()].into(), scenarios: vec!["fifo-link".into()] };
+        let edited = programs(&compiled, &Tests::Behaviour("link".into()), Some(&edits));
+        let filters = Vec::from_iter(edited.into_iter().filter_map(|it| it.filter));
+        assert_eq!(filters, ["link:: edited::", "--skip recorded"]);
         let run = |tests| {
-            let programs = programs(&compiled, &tests).into_iter();
+            let programs = programs(&compiled, &tests, None).into_iter();
             Vec::from_iter(programs.map(|it| format!("{} {:?}", it.file.display(), it.filter)))
         };
         assert_eq!(run(Tests::Rest), ["link None"]);

@@ -5,6 +5,7 @@ mod commands;
 mod coverage;
 mod crates;
 pub mod downloads;
+mod edits;
 pub mod generated;
 pub mod house_rules;
 #[cfg(test)]

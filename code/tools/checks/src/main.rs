@@ -47,10 +47,7 @@ fn test(mut arguments: Parser) -> Result<()> {
     let mode = |otherwise| if is_thorough { Mode::Thorough } else { otherwise };
     match (topic, tier) {
         (Some(topic), None) if !is_thorough && !originals::edited(&project).is_empty() => {
-            println!(
-                "The library has been edited, so only the guarantees are tested; --all adds the course's recordings."
-            );
-            checks::run_only(&checks::compile(&project, Tests::Guarantees(topic))?, Mode::Quick)
+            checks::run_only(&checks::compile(&project, Tests::Behaviour(topic))?, Mode::Usual)
         }
         (Some(topic), None | Some(Tests::All)) => {
             checks::run_only(&checks::compile(&project, Tests::Topic(topic))?, mode(Mode::Usual))

@@ -100,6 +100,30 @@ fn extend(copy: &Copy) {
     copy.edit("src/mine.md", |_| page.into());
 }
 
+/// Mistakes that need a large run, a rare fault or a scenario other than the topic's first: the file, its text, and the
+/// replacement.
+const SUBTLE: [[&str; 3]; 4] = [
+    ["commit/two_phase.rs", "kept.ready.contains_key(&other)", "kept.ended.contains_key(&other)"],
+    ["raft/beyond/mod.rs", "self.inbox.expected.clear();", ""],
+    ["replication/merkle.rs", "for digits in 0..DIGITS {", "for digits in 0..1 {"],
+    ["rpc/connection.rs", "self.open.range((from, 0)..=(from, u64::MAX))", "self.open.iter()"],
+];
+
+#[test]
+#[ignore = "needs --thorough"]
+fn a_subtle_mistake_fails_its_topic_and_no_other() {
+    let _turn = TURN.lock();
+    let copy = Copy::new();
+    for [file, old, new] in SUBTLE {
+        copy.edit(&format!("code/src/algorithms/{file}"), |text| text.replace(old, new));
+    }
+    copy.book("test detector", 0);
+    for [file, ..] in SUBTLE {
+        let said = copy.book(&format!("test {}", file.split_once('/').unwrap().0), 1);
+        assert!(said.contains("FAILED  tests:"), "{said}");
+    }
+}
+
 #[test]
 #[ignore = "needs --thorough"]
 fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_test() {

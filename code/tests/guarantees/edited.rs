@@ -1,0 +1,25 @@
+//! The further runs that a scenario gets once its code has been edited.
+
+use rayon::prelude::*;
+use tests::swarm::{Swarm, from_one_node};
+use tests::{effort, hunts, mutants};
+
+/// The number of records that the swarms of all edited scenarios share, and the limits of each one's share.
+const RECORDS: usize = 12_000_000;
+const LEAST: usize = 300_000;
+const MOST: usize = 3_000_000;
+
+/// Without an edit it tries one scenario briefly, so that the test itself stays in working order.
+#[test]
+fn scenarios_keep_their_guarantees_in_all_hunts_and_in_a_large_swarm() {
+    let (names, records) = match effort::edited_scenarios() {
+        none if none.is_empty() => (vec!["fifo-link".to_owned()], 0),
+        names => (names, RECORDS),
+    };
+    names.par_iter().with_max_len(1).for_each(|name| {
+        let scenario = [from_one_node(mutants::scenario(name))];
+        zoo::TOPICS.iter().for_each(|topic| mutants::these_survive(&scenario, topic));
+        hunts::assert_hunts_kept(&scenario[0]);
+        Swarm::of(&scenario[0]).assert_kept_for((records / names.len()).clamp(LEAST, MOST));
+    });
+}
