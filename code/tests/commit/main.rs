@@ -6,5 +6,6 @@
 mod checks;
 mod crashes;
 mod doubts;
+mod leases;
 mod orphans;
 mod runs;

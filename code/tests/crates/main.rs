@@ -8,6 +8,7 @@ mod contract;
 mod figures;
 mod harness;
 mod histories;
+mod interface;
 mod lectures;
 mod model_checker;
 mod properties;

@@ -4,5 +4,6 @@
 
 mod authenticated;
 mod checks;
+mod limits;
 mod plain;
 mod trials;

@@ -135,3 +135,12 @@ fn a_quorum_is_up_as_often_as_computed() {
         golden::check("quorum-plot.html", &plot.figure("quorum-plot", caption));
     }
 }
+
+#[test]
+fn many_replicas_do_not_underflow() {
+    for (n, p) in [(200, 0.01), (5_000, 0.000_1), (5_000, 0.9), (3, 0.0), (3, 1.0)] {
+        let expected = 1.0 - f64::powi(1.0 - p, n as i32);
+        assert!((at_least(1, n, p) - expected).abs() < 1e-9, "{n} nodes, p = {p}");
+    }
+    assert!((at_least(2_501, 5_001, 0.5) - 0.5).abs() < 1e-9);
+}

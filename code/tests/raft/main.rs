@@ -6,6 +6,7 @@
 mod checks;
 mod claims;
 mod mutants;
+mod requests;
 mod runs;
 mod same_effects;
 mod scripts;

@@ -6,6 +6,7 @@ mod checks;
 mod claims;
 mod exercises;
 mod framing;
+mod limits;
 mod payments;
 mod properties;
 mod runs;

@@ -3,6 +3,7 @@
 mod checks;
 mod correction;
 mod estimate;
+mod outage;
 mod programs;
 mod quartz;
 mod smear;

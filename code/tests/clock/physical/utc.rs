@@ -147,3 +147,12 @@ fn what_is_no_time_is_refused() {
         assert!(error.contains("ISO 8601"), "{text}: {error}");
     }
 }
+
+#[test]
+fn a_fraction_is_rounded_down_and_a_leap_second_must_end_a_month() {
+    assert_eq!(at("2024-03-01T10:00:00.000Z"), at("2024-03-01T11:00:00,999+01:00"));
+    assert!("2024-03-01T10:00:00.Z".parse::<Utc>().is_err());
+    for text in ["2024-03-31T14:53:60Z", "2024-03-30T23:59:60Z", "2012-06-30T23:59:60+01:00"] {
+        assert!(text.parse::<Utc>().unwrap_err().contains("leap second"), "{text}");
+    }
+}
