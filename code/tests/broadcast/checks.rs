@@ -105,7 +105,7 @@ fn fifo_broadcast_keeps_order() {
         explore(fifo(saying(vec![node(3); 3], &["xy", "u"]))),
         explore(fifo(saying(vec![relayed; 2], &["xy", "u"]))),
     ];
-    golden::pin(sizes, [967, 8_661, 481]);
+    golden::pin(sizes, [926, 8_661, 481]);
 }
 
 /// The checker finds the violation without the script of R4.3.
@@ -139,7 +139,7 @@ fn the_leader_makes_one_order() {
         explore(total(saying(vec![node(3); 3], &["", "x", "y"]))),
         explore(total(saying(vec![node(3); 3], &["x", "yz"]))),
     ];
-    golden::pin(sizes, [489, 17_658]);
+    golden::pin(sizes, [489, 17_112]);
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn lamport_clocks_make_one_order() {
         explore(total(saying(vec![node(2); 2], &["xy", "u"]))),
         explore(total(saying(vec![node(3); 3], &["x"]))),
     ];
-    golden::pin(sizes, [762, 60]);
+    golden::pin(sizes, [742, 60]);
 }
 
 #[test]

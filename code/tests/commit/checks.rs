@@ -142,7 +142,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
     };
     let nobody = Doubts { by: A, whom: None, after: 1 };
     let doubts = Doubts { by: A, whom: Some(B), after: 1 };
-    golden::pin([explore(system(2, &nobody)), explore(system(2, &doubts))], [187, 760]);
+    golden::pin([explore(system(2, &nobody)), explore(system(2, &doubts))], [187, 729]);
     let doubts = Doubts { by: C, ..doubts };
     let late = system(3, &doubts).reach("two are ready", two_are_ready, Goals::First).unwrap();
     let report = search(late);

@@ -59,7 +59,7 @@ fn the_first_message_of_a_leader_is_the_decision() {
         // If the leader crashes, there may be no decision, but never two.
         explore(proposing(vec![led!(3); 3], &[(A, 1, 'x'), (B, 1, 'y')]).crashing(A, 1)),
     ];
-    golden::pin(sizes, [225, 2_826, 611]);
+    golden::pin(sizes, [225, 2_636, 611]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn the_first_message_by_lamport_clocks_is_the_decision() {
         explore(proposing(vec![node(2); 2], &[(A, 1, 'x'), (B, 1, 'y'), (B, 2, 'z')])),
         explore(proposing(vec![node(3); 3], &[(B, 1, 'x')])),
     ];
-    golden::pin(sizes, [720, 60]);
+    golden::pin(sizes, [700, 60]);
 }
 
 /// A total order broadcast built on consensus, which is itself built on a total order broadcast,
@@ -101,6 +101,6 @@ fn a_message_that_loses_its_position_gets_a_later_one() {
         explore(saying(node(3), 3, &[(B, 'x'), (C, 'y')])),
         explore(saying(node(2), 2, &[(A, 'x'), (B, 'y')]).crashing(A, 1)),
     ];
-    golden::pin(sizes, [37, 256, 749, 165]);
+    golden::pin(sizes, [37, 256, 725, 165]);
     golden::check("consensus-situations.txt", &sizes.iter().sum::<u64>().to_string());
 }

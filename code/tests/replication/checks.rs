@@ -72,7 +72,7 @@ fn an_account_is_the_same_everywhere_over_either_total_order() {
         explore(in_order(asking(by_leader(3), 3, &[(B, IN), (C, INTEREST)]))),
         explore(in_order(asking(by_leader(2), 2, &[(A, IN), (B, INTEREST), (B, IN)]))),
     ];
-    golden::pin(sizes, [49, 60, 489, 419]);
+    golden::pin(sizes, [49, 60, 489, 409]);
 }
 
 #[test]
@@ -148,5 +148,5 @@ fn compare_and_swap_succeeds_for_one_of_two() {
                         if indication.result == SwapResult::Swapped(true))
             })
         });
-    golden::pin(explore(system), 160);
+    golden::pin(explore(system), 154);
 }

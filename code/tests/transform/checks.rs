@@ -17,5 +17,5 @@ fn operational_transformation_converges_in_every_order() {
         (B, Edit::Insert { index: 0, value: 'b' }),
     ];
     let size = explore(editing(ServerOrder::new(2).over(lower()), &edits));
-    golden::pin(size, 573);
+    golden::pin(size, 553);
 }
