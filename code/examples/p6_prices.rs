@@ -254,7 +254,7 @@ fn with_guarantees(design: Algorithm<Call, Answer>) -> Algorithm<Call, Answer> {
              recovery clock-drift=100000ppm",
         )
         .safety("reads and changes are linearizable", no_stale_price)
-        .liveness("every call returns, unless its node crashes", every_call_returns)
+        .liveness("a correct node's calls return, if a round trip fits a lease", every_call_returns)
 }
 
 fn main() -> ExitCode {
@@ -267,8 +267,9 @@ fn keeps_its_guarantees() {
 }
 
 #[test]
-fn keeps_its_guarantees_on_a_slow_network() {
-    algorithm().faults("delay=400ms..500ms").assert_correct();
+fn makes_progress_only_once_the_network_is_fast_enough() {
+    algorithm().faults("delay=400ms..500ms").assert_breaks("every_call_returns");
+    algorithm().faults("timing=partial:20ms@2s delay=400ms..500ms").assert_correct();
 }
 
 #[test]
