@@ -2,11 +2,11 @@
 //! faults that it must survive do occur.
 
 use crate::effort;
+use crate::failure::explained;
 use crate::golden;
 use crate::swarm::{Swarm, from_one_node};
-use distsys::draw::terminal;
 use distsys::scenarios::{Report, Run, Scenario};
-use distsys::search::{Systematic, smallest};
+use distsys::search::Systematic;
 use distsys::sim::trace::Loss;
 use distsys::sim::{Text, What};
 use std::collections::BTreeMap;
@@ -189,13 +189,12 @@ pub fn assert_kept(scenario: &Scenario, run: &Run, report: &Report) {
     let replay = serde_json::to_string(run).expect("a run is plain data");
     assert_eq!(report.error, None, "{} in the run {replay}", scenario.name);
     if let Some((guarantee, violation)) = report.broken() {
-        let (_, small) = smallest(scenario, run, guarantee.name).expect("it can be run");
         panic!(
-            "{} breaks {}: {}\n\nthe smallest run found:\n{}\nThe run: {replay}",
+            "{} breaks {}: {}\n\n{}\nThe run: {replay}",
             scenario.name,
             guarantee.name,
             violation.explanation,
-            terminal(&small.trace, false, &scenario.style),
+            explained(scenario, run, guarantee.name),
         );
     }
 }

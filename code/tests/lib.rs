@@ -1,5 +1,6 @@
 //! Helpers for tests.
 
+mod failure;
 pub mod golden;
 pub mod hunts;
 pub mod mutants;

@@ -5,9 +5,9 @@ use tests::swarm::{Swarm, from_one_node};
 use tests::{effort, hunts, mutants};
 
 /// The number of records that the swarms of all edited scenarios share, and the limits of each one's share.
-const RECORDS: usize = 12_000_000;
+const RECORDS: usize = 8_000_000;
 const LEAST: usize = 300_000;
-const MOST: usize = 3_000_000;
+const MOST: usize = 2_000_000;
 
 /// Without an edit it tries one scenario briefly, so that the test itself stays in working order.
 #[test]

@@ -10,6 +10,8 @@ use distsys::sim::random::{Draws, below};
 const COUNT: u64 = 100;
 /// The limit of requests times nodes squared, which is about the number of packets that broadcasts need.
 const PACKETS: u32 = 1_200;
+/// The limit of requests in a burst whose order a checker must find, which takes exponential time.
+const CONCURRENT: u32 = 30;
 /// The time within which the requests are made, unless those of the smaller run took longer.
 const DURATION: u64 = 20 * SECONDS;
 
@@ -28,7 +30,10 @@ pub(super) fn enlarged(mut run: Run, scenario: &Scenario, draws: &mut Draws) -> 
         }
     }
     let nodes = scenario.parameters(&run.parameters).ok()?.nodes();
-    if scenario.requests_of(&run).ok()? * nodes * nodes > PACKETS {
+    let requests = scenario.requests_of(&run).ok()?;
+    let is_searched = scenario.promises.iter().any(|it| it.name.ends_with("izable"));
+    let is_burst = run.parameters.get("gap").is_some_and(|&gap| gap < 100);
+    if requests * nodes * nodes > PACKETS || is_searched && is_burst && requests > CONCURRENT {
         return None;
     }
     let end = scenario.open(&run).ok()?.planned();

@@ -1,0 +1,24 @@
+//! What a test prints about a run that breaks a guarantee.
+
+use distsys::draw::terminal;
+use distsys::scenarios::{Run, Scenario};
+use distsys::search::smallest;
+
+/// The most requests in a run that is shrunk. Each attempt is judged anew, so a larger run would take minutes.
+const SHRUNK: u32 = 40;
+/// The most lines of a picture.
+const LINES: usize = 80;
+
+/// Returns the picture of a smaller run that breaks the same guarantee, if one is quickly found, and the explanation.
+pub(crate) fn explained(scenario: &Scenario, run: &Run, guarantee: &str) -> String {
+    let report = if scenario.requests_of(run).expect("the run fits") <= SHRUNK {
+        smallest(scenario, run, guarantee).expect("the run fits").1
+    } else {
+        run.report(scenario).expect("the run fits")
+    };
+    let why = &report.breaks(guarantee).expect("it is still broken").explanation;
+    let picture = terminal(&report.trace, false, &scenario.style);
+    let shown = String::from_iter(picture.split_inclusive('\n').take(LINES));
+    let rest = if shown.len() < picture.len() { "…\n" } else { "" };
+    format!("The smallest run found:\n{shown}{rest}{why}")
+}
