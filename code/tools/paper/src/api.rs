@@ -27,6 +27,9 @@ const PACKAGES: [&str; 13] = [
 const FEATURES: &str =
     "distsys/all,distsys/auth,distsys/check,distsys/formats,distsys/par,distsys/txn,notebook/own";
 
+/// Further flags for rustdoc, which runs in the folder of the workspace.
+const NO_SOURCES: &str = " --cfg no_sources --extend-css tools/paper/src/api.css";
+
 /// The first page, because rustdoc writes none for several packages.
 const INDEX: &str = r#"<!DOCTYPE html>
 <html lang="en"><meta charset="utf-8"><title>API documentation</title>
@@ -43,14 +46,13 @@ pub fn add_to(project: &Project, site: &Path) -> Result<()> {
     for old in [&made, &api].into_iter().filter(|folder| folder.exists()) {
         fs::remove_dir_all(old).with_context(|| format!("cannot replace {}", old.display()))?;
     }
+    // Rustdoc links only to crates that have a folder beside its own, and Cargo documents them in any order.
+    PACKAGES.iter().try_for_each(|name| fs::create_dir_all(made.join(name)))?;
     let mut cargo = project.cargo("doc");
     cargo.args(["--no-deps", "--lib", "--features", FEATURES, "--target-dir"]).arg(&target);
     cargo.args(PACKAGES.map(|name| format!("--package={name}")));
     if hides_solutions {
-        cargo.env(
-            "RUSTDOCFLAGS",
-            env::var("RUSTDOCFLAGS").unwrap_or_default() + " --cfg no_sources",
-        );
+        cargo.env("RUSTDOCFLAGS", env::var("RUSTDOCFLAGS").unwrap_or_default() + NO_SOURCES);
     }
     ensure!(
         cargo.status().context("cannot start cargo")?.success(),
