@@ -44,7 +44,8 @@ pub enum Delay {
     HeavyTailed(Time),
 }
 
-/// Behaviour of the network, the same for all links. Partitions are faults and not part of it.
+/// Behaviour of the network, the same for all links, including that from a node to itself.
+/// Partitions are faults and not part of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Network {

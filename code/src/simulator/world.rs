@@ -153,7 +153,13 @@ impl<N: Node> World<N> {
     }
 
     /// Schedules a request of the application at `node`. Returns the number of the request.
+    ///
+    /// # Panics
+    ///
+    /// If the node does not exist.
     pub fn request_at(&mut self, at: Time, node: NodeId, request: RequestOf<N>) -> u32 {
+        let n = self.hosts.len();
+        assert!((node.0 as usize) < n, "a request is for {node}, but this world has {n} nodes");
         let ordinal = self.requests;
         self.requests += 1;
         if !self.script.without.contains(&ordinal) {

@@ -1,11 +1,11 @@
-//! When a lock's lease expires, and that the model checker sees it.
+//! Locks with leases, and clients that repeat their requests.
 
 use distsys::check::{Explored, Packets};
 use distsys::commit::workspace::LEASE;
 use distsys::commit::{TwoPhaseCommit, Workspace};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::service::{CommitRequest, Transaction, Write};
+use distsys::service::{CommitEvent, CommitRequest, Transaction, Write};
 use distsys::sim::{Fault, Network, World};
 use distsys::spec::atomic_commit;
 
@@ -52,4 +52,26 @@ fn recorded_the_model_checker_keeps_a_state_for_each_time_of_locking() {
     };
     // The request, the lock and the present are each before the tick or after it, in this order.
     assert_eq!(states(true) - states(false), 4);
+}
+
+#[test]
+fn a_client_that_repeats_both_requests_gets_one_decision() {
+    for seed in 0..50 {
+        let nodes = vec![TwoPhaseCommit::new(A, 200 * MILLIS); 2];
+        let mut world = World::new(seed, nodes).with_network(Network::fair_loss());
+        for attempt in 0..20 {
+            world.request_at(attempt * LEASE, A, begin(1, B));
+            world.request_at(
+                attempt * LEASE + 50 * MILLIS,
+                A,
+                CommitRequest::Commit(Transaction(1)),
+            );
+        }
+        world.run_until(30 * LEASE).unwrap();
+        assert!(
+            matches!(world.trace().indications(A)[..], [CommitEvent::Decided(..)]),
+            "seed {seed}"
+        );
+        atomic_commit::agreement(&world.trace()).unwrap();
+    }
 }

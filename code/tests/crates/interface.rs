@@ -1,6 +1,8 @@
 //! The public types refuse impossible parameters, and their messages and errors have the usual traits.
 
+use algorithms::commit::TwoPhaseCommit;
 use algorithms::crdt::{Fraction, fugue::TreeChange, text::TextChange};
+use algorithms::detector::Heartbeats;
 use algorithms::generals::strategy::Plans;
 use algorithms::link::Retransmit;
 use algorithms::quorum::{Abd, AbdMultiWriter, Quorum, availability};
@@ -9,8 +11,9 @@ use algorithms::replication::{MultiValue, anti_entropy::Records, register::Regis
 use algorithms::spanner::CommitWait;
 use algorithms::transform::server_order::Edited;
 use contract::layer::names::{A, B, C};
-use contract::service::Failure;
+use contract::service::{Failure, SendTo};
 use serde::{Serialize, de::DeserializeOwned};
+use simulator::World;
 use std::fmt::Debug;
 use std::panic::catch_unwind;
 
@@ -33,6 +36,13 @@ fn impossible_parameters_are_refused_with_their_reason() {
     assert_refused("at least one node", || CommitWait::new(0));
     assert_refused("from 0 to 1, not 99", || availability::is_up(2, 3, 99.0));
     assert_refused("more than 64 bits", || Plans::new(&[A, B].repeat(4)));
+    assert_refused("a pause of 0", || Retransmit::<u8>::new(2).with_pause(0));
+    assert_refused("a patience of 0", || Abd::<u8>::new([A], 0));
+    assert_refused("a patience of 0", || TwoPhaseCommit::new(A, 0));
+    assert_refused("a period of 0", || Heartbeats::new(2, 0, 1));
+    assert_refused("this world has 1", || {
+        World::new(0, vec![Retransmit::new(1)]).request(B, SendTo { to: A, msg: () })
+    });
     assert_refused("built for n = 2", || Retransmit::<u8>::new(2).unacknowledged(C));
 }
 

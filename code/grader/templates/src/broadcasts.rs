@@ -127,7 +127,7 @@ pub(crate) const FIFO: Template = Template {
     bodies: &[
         ("on_request", "Broadcast the message with its number, counted from 0."),
         ("on_receive", "Buffer the message, and deliver all messages whose turn has come."),
-        ("next", "Take a message out of the buffer that is the next one of its sender."),
+        ("next", "Take the sender's next message out of the buffer, if it is there."),
     ],
     steps: &[
         DELIVERS,

@@ -31,10 +31,10 @@ on request to broadcast msg
 
 on receiving (msg, seq) from sender, which may be me
     add (sender, seq, msg) to buffer
-    while buffer has an (s, k, m) with k = delivered[s]
+    while buffer has a (sender, k, m) with k = delivered[sender]
         remove it from buffer
-        deliver m from s
-        delivered[s] ← delivered[s] + 1
+        deliver m from sender
+        delivered[sender] ← delivered[sender] + 1
 ANCHOR_END: pseudocode
 */
 
@@ -82,9 +82,9 @@ impl<M: Value> Layer for Fifo<M> {
         ctx: &mut Context<Self>,
     ) {
         self.buffer.insert((from, seq), msg);
-        while let Some((sender, msg)) = self.next() {
-            ctx.deliver(sender, msg);
-            self.delivered[sender] += 1;
+        while let Some(msg) = self.next(from) {
+            ctx.deliver(from, msg);
+            self.delivered[from] += 1;
         }
     }
     // ANCHOR_END: handlers
@@ -97,14 +97,9 @@ impl<M: Value> Layer for Fifo<M> {
 
 impl<M> Fifo<M> {
     // ANCHOR: next
-    /// Removes a buffered message that is the next one of its sender.
-    fn next(&mut self) -> Option<(NodeId, M)> {
-        for sender in self.delivered.nodes() {
-            if let Some(msg) = self.buffer.remove(&(sender, self.delivered[sender])) {
-                return Some((sender, msg));
-            }
-        }
-        None
+    /// Removes the sender's next message from the buffer, if it has arrived.
+    fn next(&mut self, sender: NodeId) -> Option<M> {
+        self.buffer.remove(&(sender, self.delivered[sender]))
     }
     // ANCHOR_END: next
 }

@@ -199,8 +199,10 @@ pub enum Timer {
 // ANCHOR_END: state
 
 impl TwoPhaseCommit {
-    /// Makes a node. All nodes name the same coordinator, which waits for answers for `patience`.
+    /// Makes a node. All nodes name the same coordinator, which waits for answers for `patience`,
+    /// such as `500 * MILLIS`. Panics if that is 0.
     pub fn new(coordinator: NodeId, patience: Time) -> Self {
+        assert!(patience > 0, "with a patience of 0, no answer could arrive in time");
         let (participants, votes) = (BTreeMap::new(), BTreeMap::new());
         let (workspace, kept) = (Workspace::default(), CommitState::default());
         TwoPhaseCommit { coordinator, patience, participants, votes, workspace, kept }

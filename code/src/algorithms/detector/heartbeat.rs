@@ -92,6 +92,7 @@ impl Heartbeats {
     /// Makes a node of a system of `n` nodes. It sends a heartbeat every `period`, and at first
     /// waits for `timeout` before it suspects a node.
     pub fn new(n: u32, period: Time, timeout: Time) -> Self {
+        assert!(period > 0, "with a period of 0, no time would pass between heartbeats");
         let (timeout, suspected) = (PerNode::new(n, timeout), BTreeSet::new());
         Heartbeats { period, timeout, growth: period / 2, suspected }
     }

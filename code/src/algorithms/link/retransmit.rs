@@ -169,8 +169,9 @@ impl<M: Value> Retransmit<M> {
     pub fn with_window(self, window: u64) -> Self {
         Retransmit { window: window.max(1), ..self }
     }
-    /// Sending again after that long, for networks on which an answer takes longer than 50 ms.
+    /// Sets the time between retransmissions, such as `200 * MILLIS`. Panics if it is 0.
     pub fn with_pause(self, pause: Time) -> Self {
+        assert!(pause > 0, "with a pause of 0, no time would pass between retransmissions");
         Retransmit { resend_after: pause, ..self }
     }
 

@@ -153,6 +153,7 @@ impl<V: Value> Abd<V> {
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let (replicas, phases) = (BTreeSet::from_iter(replicas), BTreeMap::new());
         assert!(!replicas.is_empty(), "a register needs at least one replica");
+        assert!(patience > 0, "with a patience of 0, no answer could arrive in time");
         Abd { replicas, patience, phases, last_set: 0, replica: Replica::empty() }
     }
 

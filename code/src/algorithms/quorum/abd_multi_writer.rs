@@ -95,6 +95,7 @@ impl<V: Value> AbdMultiWriter<V> {
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let (replicas, phases) = (BTreeSet::from_iter(replicas), BTreeMap::new());
         assert!(!replicas.is_empty(), "a register needs at least one replica");
+        assert!(patience > 0, "with a patience of 0, no answer could arrive in time");
         AbdMultiWriter { replicas, patience, phases, last_set: 0, replica: Replica::empty() }
     }
 

@@ -145,6 +145,7 @@ impl<V: Value> Quorum<V> {
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
         let replicas: BTreeSet<_> = replicas.into_iter().collect();
         assert!(!replicas.is_empty(), "a register needs at least one replica");
+        assert!(patience > 0, "with a patience of 0, no answer could arrive in time");
         let enough = majority(replicas.len());
         let phases = BTreeMap::new();
         let (write, read, replica) = (enough, enough, Replica::empty());

@@ -30,7 +30,7 @@ pub struct Write {
 /// Requests of a client.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum CommitRequest {
-    /// Begin the transaction, once, with one or more participants and the writes of each.
+    /// Begin the transaction, with one or more participants and the writes of each.
     Begin(Transaction, BTreeMap<NodeId, Vec<Write>>),
     /// Commit the transaction if possible. A participant that has not received its writes by then
     /// votes no. Has no effect unless this node has begun the transaction since its last crash.
@@ -66,6 +66,10 @@ pub enum CommitEvent {
 ///
 /// The client learns the outcome only if it is the coordinator or a participant, which it can be with an empty list of
 /// writes. Transactions do not read, so the layer above must compute the new values.
+///
+/// Two-phase commit sends the client's requests only once. If the network loses a `Begin`, the transaction aborts, and if it
+/// loses the `Commit`, no node decides it. A client that has heard no outcome should therefore repeat both requests, with
+/// the same writes. Repeating only `Commit` has no effect.
 #[derive(Clone, Copy, Debug)]
 pub struct AtomicCommit;
 impl Service for AtomicCommit {

@@ -108,11 +108,11 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "broadcast/fifo.rs" of "fifo-broadcast" {
         "fifo-broadcast-on-arrival" breaks "fifo_broadcast::order": "the receiver delivers each message on arrival, and ignores the numbers",
-            - "while let Some((sender, msg)) = self.next() {"
-            + "while let Some(((sender, _), msg)) = self.buffer.pop_first() {";
+            - "while let Some(msg) = self.next(from) {"
+            + "while let Some((_, msg)) = self.buffer.pop_first() {";
         "fifo-broadcast-if-for-while" breaks "reliable_broadcast::agreement": "the receiver delivers at most one message per arrival, even if more are ready to be delivered",
-            - "while let Some((sender, msg)) = self.next() {"
-            + "if let Some((sender, msg)) = self.next() {";
+            - "while let Some(msg) = self.next(from) {"
+            + "if let Some(msg) = self.next(from) {";
         "fifo-broadcast-one-counter" breaks "reliable_broadcast::agreement": "the receiver has one counter for all broadcasters, and waits for numbers that no message has",
             - "(sender, self.delivered[sender])"
             + "(sender, self.delivered.0.iter().sum())";

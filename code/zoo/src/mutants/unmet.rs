@@ -77,9 +77,9 @@ const BROADCASTS: &[Mutant] = mutants! {
     }
     in "broadcast/fifo.rs" of "fifo-broadcast" {
         "fifo-broadcast-wrong-sender" breaks "reliable_broadcast::no_creation": "a node names itself as the broadcaster",
-            - "ctx.deliver(sender," + "ctx.deliver(ctx.me,";
+            - "ctx.deliver(from," + "ctx.deliver(ctx.me,";
         "fifo-broadcast-equal-dropped" breaks "reliable_broadcast::validity": "a node mistakes an equal message for a copy",
-            - "ctx.deliver(sender, msg);" + "if !self.buffer.values().any(|it| *it == msg) { ctx.deliver(sender, msg); }";
+            - "ctx.deliver(from, msg);" + "if !self.buffer.values().any(|it| *it == msg) { ctx.deliver(from, msg); }";
     }
     in "broadcast/causal.rs" of "causal-broadcast" {
         "causal-wrong-sender" breaks "reliable_broadcast::no_creation": "a released message gets the sender of the last packet",
