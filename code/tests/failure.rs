@@ -1,4 +1,4 @@
-//! What a test prints about a run that breaks a guarantee.
+//! Runs that break a guarantee: whether that is bad luck, and what a test prints.
 
 use distsys::draw::terminal;
 use distsys::scenarios::{Run, Scenario};
@@ -21,4 +21,10 @@ pub(crate) fn explained(scenario: &Scenario, run: &Run, guarantee: &str) -> Stri
     let shown = String::from_iter(picture.split_inclusive('\n').take(LINES));
     let rest = if shown.len() < picture.len() { "…\n" } else { "" };
     format!("The smallest run found:\n{shown}{rest}{why}")
+}
+
+/// Returns whether the run keeps all guarantees if it gets more time. Among thousands of runs, a few have a long series of
+/// failed elections, and a harmless edit changes which ones.
+pub(crate) fn is_only_slow(scenario: &Scenario, run: &Run) -> bool {
+    run.permanently_broken(scenario).expect("the run fits").is_empty()
 }

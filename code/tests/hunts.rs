@@ -2,7 +2,7 @@
 //! faults that it must survive do occur.
 
 use crate::effort;
-use crate::failure::explained;
+use crate::failure::{explained, is_only_slow};
 use crate::golden;
 use crate::swarm::{Swarm, from_one_node};
 use distsys::scenarios::{Report, Run, Scenario};
@@ -188,7 +188,9 @@ pub fn assert_hunts_kept(scenario: &Scenario) {
 pub fn assert_kept(scenario: &Scenario, run: &Run, report: &Report) {
     let replay = serde_json::to_string(run).expect("a run is plain data");
     assert_eq!(report.error, None, "{} in the run {replay}", scenario.name);
-    if let Some((guarantee, violation)) = report.broken() {
+    if let Some((guarantee, violation)) = report.broken()
+        && !(effort::edited() && is_only_slow(scenario, run))
+    {
         panic!(
             "{} breaks {}: {}\n\n{}\nThe run: {replay}",
             scenario.name,

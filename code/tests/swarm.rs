@@ -2,7 +2,7 @@
 
 mod large;
 
-use crate::failure::explained;
+use crate::failure::{explained, is_only_slow};
 use distsys::scenarios::{AnyWorld, Heal, Parameter, Run, Scenario};
 use distsys::sim::erased::Erased;
 use distsys::sim::menu::Clocks;
@@ -125,7 +125,7 @@ impl<'a> Swarm<'a> {
             // The linearizability checker gives up on a few histories with dozens of concurrent writes.
             let (undecided, broken): (Vec<_>, Vec<_>) =
                 violations.partition(|it| it.explanation.starts_with("not decided"));
-            if !is_over || !broken.is_empty() {
+            if !is_over || !broken.is_empty() && !is_only_slow(self.scenario, &run) {
                 self.assert_kept(&self.count([seed]));
             } else if !undecided.is_empty() {
                 println!("{}: seed {seed} is skipped, because it is undecided", self.scenario.name);

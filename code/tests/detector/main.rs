@@ -208,3 +208,19 @@ fn suspicion_and_restoration_take_turns_in_every_run_and_no_clock_means_no_accur
     assert_eq!(shortest.len(), 1, "{shortest:?}");
     small().replay(&shortest).unwrap();
 }
+
+#[test]
+fn false_suspicions_end_however_long_the_recurring_silences_are() {
+    for periods in [3, 30, 100] {
+        let node = Heartbeats::new(2, PERIOD, 2 * PERIOD).over(Direct::new());
+        let (mut world, silence) = (World::new(0, vec![node; 2]).untraced(), periods * PERIOD);
+        let is_suspected = |_| {
+            let (start, before) = (world.now(), world.delivered());
+            world.fault_at(start, Fault::Cut(vec![B], vec![A]));
+            world.fault_at(start + silence, Fault::Heal(vec![B], vec![A]));
+            world.run_until(start + silence + 3 * PERIOD).unwrap();
+            world.delivered() > before
+        };
+        assert!(!(0..20 * periods).all(is_suspected), "silences of {periods} periods");
+    }
+}

@@ -7,8 +7,8 @@ use distsys::lectures::generals::{first_lies, second_lies};
 use distsys::link::Direct;
 use distsys::scenarios::generals::{ROUND, style};
 use distsys::sim::adversary::{Adversary, InFlight};
-use distsys::sim::random::{Draws, below};
-use distsys::sim::{Fault, Node, Script, Trace, What, World};
+use distsys::sim::random::{Draws, Purpose, below, draws};
+use distsys::sim::{Delay, Fault, Network, Node, Script, Trace, What, World};
 use distsys::spec::{generals, view::view};
 use distsys::stack::Stack;
 use tests::{effort, golden};
@@ -181,4 +181,24 @@ fn seven_generals_agree_whatever_two_traitors_say_as_far_as_samples_tell() {
     assert_eq!(sample(7, 2, seeds), (seeds, 0));
     // With one general fewer, the samples find failures.
     golden::pin(sample(6, 2, 1_000), (1_000, 240));
+}
+
+#[test]
+fn honest_generals_agree_in_whichever_round_a_traitor_speaks() {
+    for seed in 0..600 {
+        let mut draws = draws(seed, Purpose::Choice, 0, 0);
+        let traitor = NodeId(below(&mut draws, 2) as u32);
+        let plan =
+            |_| [None, Some(Plan::Attack), Some(Plan::Retreat)][below(&mut draws, 3) as usize];
+        let lies = Lies { traitors: vec![traitor], said: (0..3).map(plan).collect(), next: 0 };
+        let mut world = World::new(seed, vec![oral(4, 1); 4]).with_adversary(lies);
+        world.fault_at(0, Fault::Betray(traitor));
+        for node in NodeId::all(4) {
+            let delay = Delay::Fixed(MILLIS + below(&mut draws, 2) * ROUND);
+            world.links_apart.insert((traitor, node), Network { delay, ..Network::calm() });
+        }
+        world.request_at(0, A, Plan::Attack);
+        world.run().unwrap();
+        assert_eq!(generals::agreement(&world.trace()), Ok(()), "seed {seed}");
+    }
 }

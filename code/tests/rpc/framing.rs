@@ -124,3 +124,12 @@ fn a_stream_that_makes_no_sense_is_closed_and_what_came_before_is_delivered() {
     let no_text = frame(&[0xff, 0xfe]).unwrap();
     assert_eq!(delivered(&[&one, &no_text, &two]), ["one"]);
 }
+
+#[test]
+fn the_bound_applies_to_each_frame_and_not_to_the_stream() {
+    let messages = [0, LONGEST, 1, LONGEST - 1, LONGEST].map(|length| vec![7; length]);
+    let stream = stream(&messages.each_ref().map(Vec::as_slice));
+    for length in [1_400, LONGEST, stream.len()] {
+        assert!(decode(stream.chunks(length)) == messages, "in pieces of {length} bytes");
+    }
+}

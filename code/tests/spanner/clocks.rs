@@ -10,8 +10,8 @@ use distsys::scenarios::{Run, Scenario, transactions};
 use distsys::search::smallest;
 use distsys::service::{Invoke, OpId, Tx};
 use distsys::sim::clock::{EPOCH, LocalClock};
-use distsys::sim::{Fault, Network, Script, What, World};
-use distsys::spanner::{CommitWait, TrueTime};
+use distsys::sim::{Delay, Fault, Network, Script, What, World};
+use distsys::spanner::{CommitWait, TrueTime, true_time};
 use distsys::spec::transactions::{
     external_consistency, in_timestamp_order, interval_holds_true_time, stamped_while_open,
 };
@@ -146,4 +146,29 @@ fn a_time_server_reads_its_own_reference_clock() {
 
 fn capitalised(text: &str) -> String {
     text.replacen("a transaction", "A transaction", 1)
+}
+
+#[test]
+fn true_time_is_in_the_interval_with_all_extremes_of_drift_offset_and_delay() {
+    for corner in 0..16 {
+        let [is_fast, is_ahead, asks_slowly, answers_slowly] =
+            [0, 1, 2, 3].map(|bit| corner >> bit & 1 == 1);
+        let sign = |is_positive| if is_positive { 1 } else { -1 };
+        let mut world = World::new(0, vec![TrueTime::new(Some(B)), TrueTime::new(None)]);
+        let drift_ppm = sign(is_fast) * true_time::DRIFT_PPM as i32;
+        world.set_clock(A, LocalClock { drift_ppm, ..LocalClock::default() });
+        let offset = i64::from(sign(is_ahead)) * MILLIS as i64;
+        world.set_clock(B, LocalClock { offset, drift_ppm: 0, uncertainty: MILLIS });
+        for (link, is_slow) in [((A, B), asks_slowly), ((B, A), answers_slowly)] {
+            let delay = Delay::Fixed(if is_slow { 40 * SECONDS } else { MICROS });
+            world.links_apart.insert(link, Network { delay, ..Network::calm() });
+        }
+        world.fault_at(100 * SECONDS, Fault::Crash(A));
+        world.fault_at(105 * SECONDS, Fault::Recover(A));
+        for second in 0..250 {
+            world.request_at(second * SECONDS, A, ReadClock);
+        }
+        world.run_until(250 * SECONDS).unwrap();
+        assert_eq!(interval_holds_true_time(&world.trace()), Ok(()), "corner {corner}");
+    }
 }
