@@ -73,7 +73,9 @@ pub enum RegisterWrite<V> {
 impl<V: Value> Abd<V> {
     /// Makes a node for these replicas. A client asks again after `patience`.
     pub fn new(replicas: impl IntoIterator<Item = NodeId>, patience: Time) -> Self {
-        let (replicas, phases) = (replicas.into_iter().collect(), BTreeMap::new());
+        let (replicas, phases) = (BTreeSet::from_iter(replicas), BTreeMap::new());
+        assert!(!replicas.is_empty(), "a register needs at least one replica");
+        assert!(patience > 0, "with a patience of 0, no answer could arrive in time");
         Abd { replicas, patience, phases, last_set: 0, replica: Replica::empty() }
     }
 

@@ -185,7 +185,9 @@ impl<M: Value> Stable for DurableFifoState<M> {
                 self.unconfirmed.insert((to, number), msg);
             }
             DurableFifoWrite::Confirmed(to, number) => {
-                self.unconfirmed.retain(|&(node, n), _| node != to || n > number);
+                while let Some(first) = self.first_unconfirmed(to).filter(|&it| it <= number) {
+                    self.unconfirmed.remove(&(to, first));
+                }
             }
             DurableFifoWrite::Delivered(from, number) => {
                 self.last_delivered.insert(from, number);

@@ -16,6 +16,7 @@
 use distsys::layer::*;
 use distsys::service::{Broadcast, Deliver, FifoBroadcast, FifoTotalOrderBroadcast};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A Lamport timestamp.
 pub type Timestamp = u64;
@@ -29,8 +30,8 @@ pub struct LamportOrder<M> {
     time: Timestamp,
     /// The last timestamp received from each node.
     heard: PerNode<Timestamp>,
-    /// Buffered messages, each with its timestamp and its broadcaster.
-    buffer: Vec<(Timestamp, NodeId, M)>,
+    /// The buffered messages of each timestamp, with their broadcasters.
+    buffer: BTreeMap<Timestamp, Vec<(NodeId, M)>>,
 }
 
 /// A broadcast of this layer.
@@ -45,7 +46,12 @@ pub enum Stamped<M> {
 impl<M> LamportOrder<M> {
     /// For a system of `n` nodes.
     pub fn new(n: u32) -> Self {
-        LamportOrder { acknowledges: true, time: 0, heard: PerNode::new(n, 0), buffer: Vec::new() }
+        LamportOrder {
+            acknowledges: true,
+            time: 0,
+            heard: PerNode::new(n, 0),
+            buffer: BTreeMap::new(),
+        }
     }
     /// Sends no acknowledgements, so one idle node stops all deliveries.
     pub fn without_acknowledgements(self) -> Self {
@@ -73,7 +79,7 @@ impl<M: Value> Layer for LamportOrder<M> {
     ) {
         // TODO: Set the clock beyond the received timestamp, and remember this as the sender's
         // latest one. If it is a message, buffer it, and acknowledge it by a broadcast. Then
-        // deliver all messages whose turn has come.
+        // deliver all messages whose turn has come, by timestamp and then by node.
     }
 
     /// Crash-stop: a node that comes back is a new one.
@@ -83,10 +89,10 @@ impl<M: Value> Layer for LamportOrder<M> {
 }
 
 impl<M> LamportOrder<M> {
-    /// Finds the message with the lowest timestamp, if no earlier one can still arrive.
-    fn next(&self) -> Option<usize> {
-        // TODO: Find the first message in the buffer, by timestamp and then by node. Its turn has
-        // come if every node has sent a timestamp that is at least as great.
+    /// Removes the messages with the lowest timestamp, if no earlier one can still arrive.
+    fn next(&mut self) -> Option<Vec<(NodeId, M)>> {
+        // TODO: Take the messages with the lowest timestamp out of the buffer, if every node has
+        // sent a timestamp that is at least as great.
         todo!()
     }
 }

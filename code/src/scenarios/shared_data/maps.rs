@@ -41,10 +41,10 @@ where
 /// Lets each node set one of two keys at random times, to a new value each time.
 fn workload(parameters: &Parameters) -> Result<Changes<MapRequest<Word, Word>>, String> {
     let make = |node: NodeId, i: u64, draw: &mut dyn FnMut(u64) -> u64| -> MapRequest<Word, Word> {
-        let spread = parameters.get("spread");
+        let variety = parameters.get("variety");
         let keys = ["title", "time", "place", "host", "guests", "notes"];
-        let key = keys[draw(2 + spread) as usize].to_string();
-        if spread > 0 && draw(4) == 0 {
+        let key = keys[draw(2 + variety) as usize].to_string();
+        if variety > 0 && draw(4) == 0 {
             return MapRequest::Read { key };
         }
         let value = format!("{}{}", node.to_string().to_lowercase(), i + 1);

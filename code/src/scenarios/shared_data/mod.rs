@@ -44,7 +44,7 @@ pub const PARAMETERS: &[Parameter] = &[
     parameter!(changers = 0 in 0..=26, "how many nodes make changes; 0: all"),
     parameter!(apart = 15 in 0..=1_000, "milliseconds between a node's changes, on average"),
     parameter!(plan = 0 in 0..=1_000_000, "which changes are made"),
-    parameter!(spread = 0 in 0..=4, "how many further keys or places the changes use; with any, maps are also read"),
+    parameter!(variety = 0 in 0..=4, "how many further keys or places the changes use; with any, maps are also read"),
 ];
 
 /// Returns short runs without faults, of which every small variation can be tried.

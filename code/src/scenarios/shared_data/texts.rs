@@ -36,14 +36,14 @@ where
 /// character.
 fn workload(parameters: &Parameters) -> Result<Changes<Edit>, String> {
     const ROOM: u64 = 3;
-    let spread = parameters.get("spread");
+    let variety = parameters.get("variety");
     let changes_a_node = parameters.get("changes");
     changes(parameters, |node, i, draw| {
         let number = u64::from(node.0) * changes_a_node + i;
         let value = letter(number);
         match draw(5) {
-            0 | 1 => Edit::Delete { index: draw(2 + spread) },
-            _ => Edit::Insert { index: draw(ROOM + spread), value },
+            0 | 1 => Edit::Delete { index: draw(2 + variety) },
+            _ => Edit::Insert { index: draw(ROOM + variety), value },
         }
     })
 }
