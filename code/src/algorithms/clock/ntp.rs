@@ -3,7 +3,7 @@
 //! **Implements** [`TimeEstimates`]. **Uses** [`FairLossLink`].
 //!
 //! **Model**: fair-loss links, asynchronous, crash-recovery. Clocks drift by at most
-//! [`DRIFT_PPM`].
+//! [`DRIFT_PPM`]. A round can succeed only if answers take less than half a minute.
 //!
 //! **Guarantees**: each estimate is wrong by at most half the delay
 //! (`clock_sync::half_the_delay`).
@@ -46,10 +46,10 @@ ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_rounds
 on start, on recovery and on timeout of Poll, at a client
+    asked ← {}
     begin_round()
 
 function begin_round()
-    asked ← {}
     samples ← {}
     call ask() a fixed number of times, 100 ms apart
     start timer End               -- expires 500 ms after the last call
@@ -158,7 +158,7 @@ pub struct Ntp {
     requests: u32,
     /// How long this node takes to answer a request.
     work: Time,
-    /// The unanswered requests of this round: the server, and t1.
+    /// The unanswered requests since the last poll began: the server, and t1.
     asked: BTreeSet<(NodeId, Time)>,
     /// How many more requests each server gets in this round.
     left: u32,
@@ -192,9 +192,9 @@ impl Ntp {
     }
 
     // ANCHOR: ask
-    /// Begins a new round, and forgets the last one.
+    /// Begins a new round. Late answers from a failed one still count, because all may be that slow.
     fn begin_round(&mut self, ctx: &mut Context<Self>) {
-        (self.left, self.asked, self.samples) = (self.requests, BTreeSet::new(), Vec::new());
+        (self.left, self.samples) = (self.requests, Vec::new());
         self.ask(ctx);
     }
 
@@ -217,7 +217,7 @@ impl Ntp {
     /// Notes the answer of a server, with the error that it may have.
     fn on_answer(&mut self, server: NodeId, t1: Time, t2: Time, t3: Time, ctx: &mut Context<Self>) {
         if !self.asked.remove(&(server, t1)) {
-            return; // a second copy, or an answer from an earlier round
+            return; // a second copy, or an answer from an earlier poll
         }
         let t4 = time_of_day(ctx);
         let exchange = Exchange { t1, t2, t3, t4 };
@@ -297,7 +297,10 @@ impl Layer for Ntp {
         match timer {
             Timer::Ask => self.ask(ctx),
             Timer::End => self.end_round(ctx),
-            Timer::Poll => self.begin_round(ctx),
+            Timer::Poll => {
+                self.asked.clear();
+                self.begin_round(ctx);
+            }
             Timer::Answer(client, t1) => {
                 if let Some(t2) = self.to_answer.remove(&(client, t1)) {
                     let t3 = time_of_day(ctx);

@@ -1,4 +1,4 @@
-//! An NTP client whose server is down for long.
+//! An NTP client whose server is slow, or down for long.
 
 use distsys::clock::{Estimated, Ntp};
 use distsys::layer::SECONDS;
@@ -18,4 +18,12 @@ fn a_client_asks_at_its_usual_rate_until_its_server_returns() {
         later.filter(|it| matches!(it.what, What::Send { .. })).count()
     });
     assert!(alone < 2 * usual, "{alone} requests instead of {usual}");
+}
+
+#[test]
+fn answers_count_even_if_each_takes_longer_than_a_round() {
+    let mut world =
+        World::new(1, vec![Ntp::new(vec![B], 1), Ntp::new(vec![], 1).with_work(3 * SECONDS)]);
+    world.run_until(60 * SECONDS).unwrap();
+    assert!(world.trace().indications(A).iter().any(|it| matches!(it, Estimated::Round(_))));
 }
