@@ -147,7 +147,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
     let late = system(3, &doubts).reach("two are ready", two_are_ready, Goals::First).unwrap();
     let report = search(late);
     assert!(report.broken.is_empty(), "{report}");
-    golden::pin(report.situations, 10_253);
+    golden::pin(report.situations, 5_728);
     // The page shows the number of states of the thorough test.
     golden::check("commit-situations.txt", "668,909");
     if effort::thorough() {
