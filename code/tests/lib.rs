@@ -3,6 +3,7 @@
 mod failure;
 pub mod golden;
 pub mod hunts;
+pub mod maps;
 pub mod mutants;
 pub mod programs;
 pub mod swarm;

@@ -1,7 +1,12 @@
-//! Merges of maps, in every order.
+//! Merges of maps, in every order, and values that are set repeatedly.
 
+use distsys::broadcast::Causal;
 use distsys::crdt::state_map::{Values, merge};
+use distsys::crdt::{MultiValueMap, OperationMap, StateMap};
+use distsys::layer::Layer;
 use distsys::node::NodeId;
+use tests::maps::assert_last_sets_win;
+use tests::systems::unfailing;
 
 /// Returns all states in which each of two keys is absent or was last set with one of three
 /// timestamps. Each timestamp has one value.
@@ -35,4 +40,11 @@ fn merging_is_commutative_associative_and_idempotent() {
             }
         }
     }
+}
+
+#[test]
+fn a_repeated_value_replaces_the_others() {
+    assert_last_sets_win(&OperationMap::new().over(unfailing(3)));
+    assert_last_sets_win(&StateMap::new().over(unfailing(3)));
+    assert_last_sets_win(&MultiValueMap::new().over(Causal::new(3).over(unfailing(3))));
 }

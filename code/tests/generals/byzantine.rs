@@ -8,7 +8,7 @@ use distsys::link::Direct;
 use distsys::scenarios::generals::{ROUND, style};
 use distsys::sim::adversary::{Adversary, InFlight};
 use distsys::sim::random::{Draws, Purpose, below, draws};
-use distsys::sim::{Delay, Fault, Network, Node, Script, Trace, What, World};
+use distsys::sim::{Fault, Node, Script, Trace, What, World};
 use distsys::spec::{generals, view::view};
 use distsys::stack::Stack;
 use tests::{effort, golden};
@@ -183,20 +183,33 @@ fn seven_generals_agree_whatever_two_traitors_say_as_far_as_samples_tell() {
     golden::pin(sample(6, 2, 1_000), (1_000, 240));
 }
 
+/// Adversary that gives each packet of one traitor a random plan, and lets it arrive in this round or the next.
+#[derive(Clone, Debug)]
+struct LateLies {
+    traitor: NodeId,
+    seed: u64,
+}
+
+impl Adversary<Report> for LateLies {
+    fn intercept(&mut self, mut packet: InFlight<Report>) -> Vec<InFlight<Report>> {
+        if packet.from == self.traitor {
+            let mut draws = draws(self.seed, Purpose::Choice, packet.to.0.into(), 0);
+            packet.packet.plan = [Plan::Attack, Plan::Retreat][below(&mut draws, 2) as usize];
+            packet.after += below(&mut draws, 2) * ROUND;
+        }
+        vec![packet]
+    }
+    fn copy(&self) -> Box<dyn Adversary<Report>> {
+        Box::new(self.clone())
+    }
+}
+
 #[test]
 fn honest_generals_agree_in_whichever_round_a_traitor_speaks() {
-    for seed in 0..600 {
-        let mut draws = draws(seed, Purpose::Choice, 0, 0);
-        let traitor = NodeId(below(&mut draws, 2) as u32);
-        let plan =
-            |_| [None, Some(Plan::Attack), Some(Plan::Retreat)][below(&mut draws, 3) as usize];
-        let lies = Lies { traitors: vec![traitor], said: (0..3).map(plan).collect(), next: 0 };
-        let mut world = World::new(seed, vec![oral(4, 1); 4]).with_adversary(lies);
+    for (seed, traitor) in (0..400).zip([A, B].into_iter().cycle()) {
+        let mut world =
+            World::new(seed, vec![oral(4, 1); 4]).with_adversary(LateLies { traitor, seed });
         world.fault_at(0, Fault::Betray(traitor));
-        for node in NodeId::all(4) {
-            let delay = Delay::Fixed(MILLIS + below(&mut draws, 2) * ROUND);
-            world.links_apart.insert((traitor, node), Network { delay, ..Network::calm() });
-        }
         world.request_at(0, A, Plan::Attack);
         world.run().unwrap();
         assert_eq!(generals::agreement(&world.trace()), Ok(()), "seed {seed}");

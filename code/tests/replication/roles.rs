@@ -1,14 +1,15 @@
-//! Roles and settings that no scenario has: clients of a store, several servers, and watchers.
+//! Roles and settings that no scenario has: clients of a store, repeated values, several servers, and watchers.
 
 use distsys::layer::names::{A, B, C, D};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::replication::machines::Account;
 use distsys::replication::retry::Semantics;
 use distsys::replication::updates::Banking;
-use distsys::replication::{AntiEntropy, LastWriterWins, Retry};
+use distsys::replication::{AntiEntropy, LastWriterWins, MultiValue, Retry};
 use distsys::service::likes::{Act, LikesEvent};
 use distsys::service::{Holds, Machine, MapRequest};
 use distsys::sim::{Fault, World};
+use tests::maps::assert_last_sets_win;
 
 #[test]
 fn a_client_writes_to_a_single_replica() {
@@ -51,4 +52,10 @@ fn compound_interest_does_not_overflow() {
     let mut account = Account { pence: 100 };
     (0..100).for_each(|_| account.apply(&Banking::Interest(100)));
     assert_eq!(account.pence, u64::MAX);
+}
+
+#[test]
+fn a_repeated_value_replaces_the_others_even_after_restarts() {
+    assert_last_sets_win(&AntiEntropy::<_, LastWriterWins<_>>::new([A, B, C], 5 * SECONDS));
+    assert_last_sets_win(&AntiEntropy::<_, MultiValue<_>>::new([A, B, C], 5 * SECONDS));
 }
