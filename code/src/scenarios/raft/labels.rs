@@ -71,16 +71,17 @@ fn in_short(value: &Printed) -> Option<String> {
         }
         _ => {}
     }
-    let forwarded = value.find_struct("Forward")?.field("msg")?;
-    if let Some(node) = forwarded.inside("Remove") {
-        return Some(format!("remove {}", node.text()));
+    Some(forward(value.find_struct("Forward")?.field("msg")?))
+}
+
+/// Returns the label of a forwarded message, or of a request to change the members.
+fn forward(command: &Printed) -> String {
+    match (command.inside("Remove"), command.inside("Members").map(Printed::parts)) {
+        // Stored traces spell a removal as two members.
+        (Some(node), _) | (_, Some([node, _])) => format!("remove {}", node.text()),
+        (_, Some([node])) => format!("add {}", node.text()),
+        _ => format!("forward {}", message(command)),
     }
-    Some(match forwarded.inside("Members").map(Printed::parts) {
-        Some([node]) => format!("add {}", node.text()),
-        // Stored traces spell a removal like this.
-        Some([node, _]) => format!("remove {}", node.text()),
-        _ => format!("forward {}", message(forwarded)),
-    })
 }
 
 /// Returns the question of a candidate. The length and the last term of an empty log go without saying.
