@@ -99,6 +99,11 @@ impl Writer<'_, '_> {
     fn is_written(&self, id: Id) -> bool {
         let tree = self.texts.tree;
         let item = &tree.items[id];
+        if self.kept[id] && item.kind == Kind::Impl && !self.has_serde {
+            // Like a derived `impl` of serde's traits, a written one is left out.
+            let tokens = &tree.files[item.file][item.tokens.clone()];
+            return !tokens.split(|it| it.is("{")).next().is_some_and(names_serde);
+        }
         let Kind::Use(path) = &item.kind else { return self.kept[id] };
         let found = tree.target(id);
         if found.is_empty() {
