@@ -123,21 +123,27 @@ impl Variant {
         self.head.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": "))
     }
 
+    /// Returns the attribute that hides a patched copy from clippy and rustdoc, which would only read its original again.
+    fn condition(&self) -> &'static str {
+        if self.head.is_empty() { "" } else { "#[cfg(not(any(clippy, doc)))] " }
+    }
+
     fn module(&self) -> String {
         let allowed = match self.head.is_empty() {
             // Solutions keep the style of their authors, within clippy's usual lints.
             true => "dead_code, missing_docs, unreachable_pub, clippy::pedantic",
-            false => "warnings, unreachable_pub, clippy::all, clippy::pedantic",
+            false => "warnings, unreachable_pub",
         };
-        format!("#[allow({allowed})]\nmod {};\n", identifier(&self.name))
+        format!("{}#[allow({allowed})]\nmod {};\n", self.condition(), identifier(&self.name))
     }
 
     fn entry(&self, here: &Path) -> String {
         let Variant { template, name, file, scenario, .. } = self;
         let unreached = read(&here.join(format!("{name}.unreached"))).unwrap_or_default();
         format!(
-            "Solution {{ name: {name:?}, template: {:?}, file: {file:?}, faulty: {:?}, unreached: &{:?}, \
+            "{}Solution {{ name: {name:?}, template: {:?}, file: {file:?}, faulty: {:?}, unreached: &{:?}, \
              scenario: {scenario} }},\n",
+            self.condition(),
             template.name,
             self.field("Function"),
             unreached.lines().collect::<Vec<_>>(),
