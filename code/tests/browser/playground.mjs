@@ -49,6 +49,8 @@ export async function startPlayground(folder, lock) {
     const used = [];
     /** One program at a time. @type {Promise<unknown>} */
     let turn = Promise.resolve();
+    /** Several sites send the same programs, which are compiled only once. @type {Map<string, ReturnType<typeof evaluate>>} */
+    const runs = new Map();
     const server = createServer(async (request, response) => {
         const headers = { "Access-Control-Allow-Origin": "*", "Access-Control-Allow-Headers": "content-type" };
         if (request.method === "OPTIONS") return response.writeHead(200, headers).end();
@@ -58,8 +60,13 @@ export async function startPlayground(folder, lock) {
         const body = Buffer.concat(chunks);
         if (body.length > MOST_BYTES) return response.writeHead(413).end("<html>Request Entity Too Large</html>");
         const { code, tests } = JSON.parse(body.toString());
-        const run = turn.then(() => evaluate(folder, code, tests));
-        turn = run;
+        const key = JSON.stringify([code, tests]);
+        let run = runs.get(key);
+        if (!run) {
+            run = turn.then(() => evaluate(folder, code, tests));
+            runs.set(key, run);
+            turn = run;
+        }
         const { answer, seconds, memory } = await run;
         used.push({ bytes: Buffer.byteLength(code), seconds, memory });
         const status = "result" in answer ? 200 : 500;
