@@ -39,6 +39,23 @@ fn likes(semantics: Semantics, from: NodeId, to: NodeId) -> [u64; 3] {
 }
 
 #[test]
+fn a_server_keeps_its_initial_likes_through_crashes() {
+    let node = Retry::new([B], Semantics::ExactlyOnce, 200 * MILLIS).liked(100);
+    let mut world = World::new(1, vec![node; 2]);
+    for start in [0, 10 * SECONDS, 20 * SECONDS] {
+        world.request_at(start, A, Act::Increment);
+        world.fault_at(start + 5 * SECONDS, Fault::Crash(B));
+        world.fault_at(start + 6 * SECONDS, Fault::Recover(B));
+    }
+    world.run_until(60 * SECONDS).unwrap();
+    let counts = world.trace().indications(B).into_iter().filter_map(|event| match event {
+        LikesEvent::Did(.., post) => Some(post.count),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(counts), [101, 102, 103]);
+}
+
+#[test]
 fn each_semantics_holds_at_each_of_two_servers() {
     assert_eq!(likes(Semantics::AtMostOnce, A, C), [1, 0, 1]);
     assert_eq!(likes(Semantics::AtMostOnce, C, A), [1; 3]);

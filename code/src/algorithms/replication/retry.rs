@@ -201,7 +201,9 @@ impl Layer for Retry {
     }
 
     /// Requests that were open before the crash are still open.
-    fn on_recovery(fresh: Self, kept: RetryState, ctx: &mut Context<Self>) -> Self {
+    fn on_recovery(fresh: Self, mut kept: RetryState, ctx: &mut Context<Self>) -> Self {
+        // Stable storage has only the likes that were added since the start.
+        kept.post.count += fresh.kept.post.count;
         let node = Retry { kept, ..fresh };
         if node.semantics != Semantics::AtMostOnce {
             for &number in node.kept.open.keys() {
