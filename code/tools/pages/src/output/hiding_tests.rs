@@ -188,6 +188,14 @@ fn a_solution_in_no_fold_gets_a_warning() {
 }
 
 #[test]
+fn an_answer_that_is_marked_as_a_hint_gets_no_warning() {
+    let page = "<details class=\"hint answer\">\n<summary>Answer</summary>\n\na\n\n</details>\n";
+    let fixture = Fixture::new(&[("src/a.md", page)]);
+    let outline = Outline::read(fixture.project(), false).unwrap();
+    assert_eq!(outline.pages["a.md"].warnings, []);
+}
+
+#[test]
 fn pictures_in_the_forms_of_editors_are_withheld_and_an_embedded_page_is_refused() {
     let page = "![[both.svg]]\n\n> [!solution]-\n> ![[a b.svg|9]] ![](b.svg) ![](c.svg =9x) ![[both.svg]]\n> [[b]]\n";
     let pictures = ["src/far/a b.svg", "src/far/b.svg", "src/c.svg", "src/both.svg", "src/b.md"];

@@ -121,3 +121,18 @@ pub(super) fn block_id(line: &str) -> Option<(&str, String)> {
     // `x ^2` and `2 ^n` are powers.
     (is_name && name.len() > 3).then(|| (*name, format!("block-{}", &name[1..])))
 }
+
+#[cfg(test)]
+mod tests {
+    use notes::fixture::Fixture;
+
+    use super::Vault;
+
+    #[test]
+    fn an_owner_s_page_wins_a_link_over_a_page_of_the_course_with_a_shorter_path() {
+        let fixture =
+            Fixture::new(&[("src/manual/diagrams.md", ""), ("src/my-sketches/diagrams.md", "")]);
+        let vault = Vault::new(fixture.project());
+        assert_eq!(vault.find("notes/a.md", "diagrams"), Some("my-sketches/diagrams.md"));
+    }
+}
