@@ -275,6 +275,9 @@ impl<N: Node> World<N> {
         packet: N::Packet,
         sent: Option<u64>,
     ) -> (NodeId, N::Packet) {
+        if forgery == Forgery::default() {
+            return (id.from, packet);
+        }
         let tampered = forgery.tampered(&packet, self.mutator.as_ref());
         let forgery =
             Forgery { tampered: forgery.tampered.filter(|_| tampered.is_some()), ..forgery };

@@ -331,10 +331,13 @@ impl<N: Node> World<N> {
         cause: Option<u64>,
         what: impl FnOnce() -> What<N>,
     ) -> Option<u64> {
-        if self.trace.is_some() { self.add_record(node, cause, what()) } else { None }
+        let records = &mut self.trace.as_mut()?.records;
+        let index = records.len() as u64;
+        records.push(Record { at: self.now, node, cause, what: what() });
+        Some(index)
     }
 
-    // Not in `record`, because the compiler would generate this code again for each caller.
+    /// Adds a record that is cheap to make. Unlike `record`, this is compiled only once for all callers.
     #[inline]
     pub(crate) fn add_record(
         &mut self,
@@ -342,10 +345,7 @@ impl<N: Node> World<N> {
         cause: Option<u64>,
         what: What<N>,
     ) -> Option<u64> {
-        let trace = self.trace.as_mut()?;
-        let index = trace.records.len() as u64;
-        trace.records.push(Record { at: self.now, node, cause, what });
-        Some(index)
+        self.record(node, cause, || what)
     }
 }
 
