@@ -1,6 +1,5 @@
 //! Notices changes of files by polling, which works the same on every system and file system.
 
-use std::cmp::Ordering;
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -15,11 +14,6 @@ pub struct Snapshot {
     files: Vec<File>,
 }
 
-/// Orders files by the bytes of their paths. The order of `Path` would split both paths into components for each comparison.
-fn order(a: &File, b: &File) -> Ordering {
-    (a.0.as_os_str(), a.1, a.2).cmp(&(b.0.as_os_str(), b.1, b.2))
-}
-
 impl Snapshot {
     /// The interval between two snapshots. One of the whole notebook costs about 15 ms of processor time.
     pub const INTERVAL: Duration = Duration::from_millis(500);
@@ -28,7 +22,7 @@ impl Snapshot {
     pub fn of(roots: Vec<PathBuf>) -> Self {
         let mut files = Vec::new();
         roots.iter().for_each(|root| list_files(root, &mut files));
-        files.sort_by(order);
+        files.sort();
         Self { roots, ignored: Vec::new(), files }
     }
 
@@ -81,9 +75,8 @@ impl Snapshot {
     /// Returns the files that were added, edited or removed between this snapshot and a later one.
     pub fn changes<'a>(&'a self, later: &'a Self) -> Vec<&'a Path> {
         let only_in = |one: &'a Self, other: &'a Self| {
-            let is_missing =
-                |file: &&File| other.files.binary_search_by(|it| order(it, file)).is_err();
-            one.files.iter().filter(is_missing).map(|(path, ..)| path.as_path())
+            let files = one.files.iter().filter(|file| other.files.binary_search(file).is_err());
+            files.map(|(path, ..)| path.as_path())
         };
         let mut paths: Vec<_> = only_in(self, later).chain(only_in(later, self)).collect();
         paths.sort();
