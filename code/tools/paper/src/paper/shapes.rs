@@ -1,12 +1,12 @@
 //! The same picture in fewer elements. On a screen, each event is an element with a tooltip, which paper does not need.
 
-use crate::tree::Node;
+use crate::tree::{Element, Node};
 
 /// The classes of paths that have no filling, and look the same when they are parts of one path.
 const STROKES: [&str; 6] =
     ["run-line", "run-gap", "run-dots", "run-request", "run-deliver", "run-tick"];
 
-/// Dissolves the groups that have no style, and joins the strokes of each class.
+/// Dissolves the groups that have no style, joins the strokes of each class, and puts consecutive arrows into one group.
 pub(super) fn joined(shapes: Vec<Node>) -> Vec<Node> {
     let ungrouped = shapes.into_iter().flat_map(|shape| match shape {
         Node::Element(group) if group.attribute("class") == "run-mark" => group.children,
@@ -23,7 +23,25 @@ pub(super) fn joined(shapes: Vec<Node>) -> Vec<Node> {
             joined.push(shape);
         }
     }
-    joined
+    with_arrows_grouped(joined)
+}
+
+/// Merges only neighbours, so that the shapes are still painted in the same order.
+fn with_arrows_grouped(shapes: Vec<Node>) -> Vec<Node> {
+    let is_arrow = |group: &Element| group.attribute("class") == "run-arrow";
+    let mut grouped: Vec<Node> = Vec::new();
+    for shape in shapes {
+        let previous = grouped.iter_mut().rfind(|it| matches!(it, Node::Element(_)));
+        match (previous, shape) {
+            (Some(Node::Element(group)), Node::Element(next))
+                if is_arrow(group) && is_arrow(&next) =>
+            {
+                group.children.extend(next.children);
+            }
+            (_, shape) => grouped.push(shape),
+        }
+    }
+    grouped
 }
 
 /// Returns the class and the commands of a path that can be joined with others.
@@ -42,6 +60,14 @@ fn attributes(class: &str, way: &str) -> String {
 mod tests {
     use super::*;
     use crate::tree::{parse, write};
+
+    #[test]
+    fn only_consecutive_plain_arrows_share_a_group() {
+        let arrow = |style, shapes| format!("<g class=\"run-arrow{style}\">{shapes}</g>");
+        let rest = arrow(" run-quiet", "c") + &arrow("", "d");
+        let shapes = parse(&(arrow("", "a") + "\n" + &arrow("", "b") + &rest));
+        assert_eq!(write(&joined(shapes)), arrow("", "ab") + "\n" + &rest);
+    }
 
     #[test]
     fn strokes_are_joined_unless_their_group_has_a_colour() {
