@@ -101,6 +101,8 @@ fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
             "cargo book test",
         ),
         ("touch src/python/a.js", "stamps"),
+        ("mkdir src/edit; touch src/edit/a.js", "stamps"),
+        ("mkdir src/search; touch src/search/a.js", "stamps"),
         ("touch src/c.md book.toml", "stamps"),
         ("mv code/lib.rs src/lib.md", "stamps"),
     ] {
