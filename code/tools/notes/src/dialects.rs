@@ -49,8 +49,7 @@ pub fn property(text: &str, key: &str) -> Vec<String> {
     values.filter(|value| !value.is_empty()).collect()
 }
 
-/// Returns the places that a pair of these marks encloses, with the marks. Marks in code or in a tag do not count, nor
-/// does an opening one within a word.
+/// Returns the places that a pair of these marks encloses, with the marks. Marks in code or in a tag do not count.
 pub fn between(page: &Document, mark: &str) -> Vec<Range<usize>> {
     let text = page.text();
     let (mut found, mut open, mut is_code) = (Vec::new(), None, false);
@@ -70,13 +69,9 @@ pub fn between(page: &Document, mark: &str) -> Vec<Range<usize>> {
             }
             Event::Text(_) if !is_code => {
                 for at in text[range.clone()].match_indices(mark).map(|it| range.start + it.0) {
-                    // `a == b` is a comparison.
-                    let is_operator = mark == "==" && text[at + 2..].starts_with([' ', '=', '>']);
-                    let is_in_word = text[..at]
-                        .ends_with(|c: char| c.is_ascii_alphanumeric() || "\\=)]".contains(c));
                     match open.take() {
                         Some(start) => found.push(start..at + mark.len()),
-                        None => open = (!is_in_word && !is_operator).then_some(at),
+                        None => open = can_open(text, at, mark).then_some(at),
                     }
                 }
             }
@@ -84,6 +79,21 @@ pub fn between(page: &Document, mark: &str) -> Vec<Range<usize>> {
         }
     }
     found
+}
+
+/// Returns whether the mark at this place can be the first of a pair.
+fn can_open(text: &str, at: usize, mark: &str) -> bool {
+    let (before, after) = (&text[..at], &text[at + mark.len()..]);
+    if mark == "%%" {
+        // A comment is private, so it may begin within a word. `5%%` is a percentage, as `printf` writes it.
+        let is_percentage = before.ends_with(|c: char| c.is_ascii_digit())
+            && !after.starts_with(char::is_alphanumeric);
+        return !is_percentage && !before.ends_with('\\');
+    }
+    // `a == b` is a comparison.
+    let is_operator = mark == "==" && after.starts_with([' ', '=', '>']);
+    let is_in_word = before.ends_with(|c: char| c.is_ascii_alphanumeric() || "\\=)]".contains(c));
+    !is_operator && !is_in_word
 }
 
 /// The elements whose contents are no prose.

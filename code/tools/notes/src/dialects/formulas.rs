@@ -174,9 +174,12 @@ fn loose_at(text: &str, start: usize) -> Option<Formula> {
     if latex.contains('`') || latex.lines().skip(1).any(|line| line.trim().is_empty()) {
         return None;
     }
+    let longest_word = latex.split(|c: char| !c.is_alphabetic()).map(str::len).max()?;
     if open.ends_with('[') {
+        let is_relation = (1..=3).contains(&longest_word) && latex.contains(['=', '<', '>']);
         let is_on_its_lines = latex.starts_with(['\r', '\n']);
-        return (is_on_its_lines || has_notation(latex)).then(|| block(text, range, latex));
+        return (is_on_its_lines || is_relation || has_notation(latex))
+            .then(|| block(text, range, latex));
     }
     let follows_number =
         text[..start].trim_end_matches(' ').ends_with(|c: char| c.is_ascii_digit());
@@ -186,7 +189,6 @@ fn loose_at(text: &str, start: usize) -> Option<Formula> {
             || text[range.end..]
                 .starts_with(|c: char| c.is_ascii_alphanumeric() || "{(".contains(c))
             || latex.contains(" | "));
-    let longest_word = latex.split(|c: char| !c.is_alphabetic()).map(str::len).max()?;
     let is_short = longest_word == 1 || (longest_word <= 3 && latex.contains(['=', '<', '>', '(']));
     (!is_prose && !latex.contains('\n') && (is_short || has_notation(latex))).then(|| Formula {
         range,

@@ -84,6 +84,8 @@ fn formulas_are_found_where_editors_find_them() {
         (r"a $ x $ b $ a \to b$ c", "</math> b <math"),
         (r"\(x\) and \\( a_i \to b_i \\)", "</math> and <math"),
         ("\\[\na + b\n\\]", "display=\"block\""),
+        (r"\[n=2f+1\]", "display=\"block\""),
+        (r"\[ r + w > n \]", "display=\"block\""),
         (r"$\boxed{z}$", "<mrow style=\"border: 1px solid; padding: 0.2em\"><mrow><mi>z</mi>"),
         (r"$\textsc{Ack}$", "small-caps\"><mtext>Ack</mtext>"),
         (r"$\cancel{w}$", "linear-gradient"),
@@ -278,5 +280,15 @@ fn random_markup_leaves_the_text_around_it() {
             .text()
             .to_owned();
         assert!(result.starts_with("First\n\n") && result.contains("\nLast"), "{text}");
+    }
+}
+
+#[test]
+fn a_comment_may_begin_directly_after_a_word() {
+    for text in ["a%% secret %% public %% secret %%", "(a)%%secret%% public 5%%secret%%"] {
+        let page = notes::document::Document::of(text);
+        let comments = notes::dialects::between(&page, "%%");
+        let hidden = comments.into_iter().map(|it| text[it].trim_matches(['%', ' ']));
+        assert_eq!(Vec::from_iter(hidden), ["secret"; 2], "{text}");
     }
 }
