@@ -93,12 +93,19 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
     match sources(&to).iter().find_map(|source| ids.get(source.as_path())) {
         Some(ids) if is_no_id || ids.contains(&id) => Ok(()),
         Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
+        None if is_api_documentation(project, &to) => Ok(()),
         None if !to.is_file() => Err(format!("the link to {target} leads nowhere")),
         None if to.starts_with(project.src()) && to.extension() == Some("md".as_ref()) => {
             Err(format!("the link to {target} leads to a page that SUMMARY.md does not list"))
         }
         None => Ok(()),
     }
+}
+
+/// Returns whether a path leads into the folder that `cargo book doc` adds to the site.
+fn is_api_documentation(project: &Project, to: &Path) -> bool {
+    let folder = project.src().join("api");
+    to.starts_with(&folder) && !folder.exists() && to.extension() != Some("md".as_ref())
 }
 
 /// The pages that a path may mean; a link may name a page as it will be published.
@@ -132,6 +139,12 @@ mod tests {
             problems(&[("src/a.md", one), ("src/sub/b.md", two), ("src/sub/p.svg", "")]),
             none
         );
+    }
+
+    #[test]
+    fn a_link_may_lead_to_the_api_documentation_which_has_no_markdown() {
+        let page = ("src/a.md", "[docs](api/distsys/index.html) [mine](api/gone.md)\n");
+        assert_eq!(problems(&[page]), ["src/a.md:1: the link to api/gone.md leads nowhere"]);
     }
 
     #[test]
