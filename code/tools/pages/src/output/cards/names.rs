@@ -3,7 +3,7 @@
 //! A name is made from the page's file name and the words of the question, so it does not depend on other questions or on
 //! SUMMARY.md. `cargo book bless` stores the names with their questions, after which an edited question keeps its name
 //! too. An entry may also name the heading that explains the question (`"see"`), if [`place`](super::place) finds the
-//! wrong one. An owner's names have a file of their own.
+//! wrong one. An owner's names have a file of their own, which also says where a question has moved (`"page"`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -47,10 +47,20 @@ impl Name {
         self.entry["see"].as_str()
     }
 
-    /// Returns whether the name was made for this page, or for the section of this lesson.
+    /// Returns the name that the question would have got on the page where it was last recorded.
+    fn local_id(&self) -> String {
+        let parts = self.id.strip_prefix(OWN).and_then(|rest| rest.split_once('/'));
+        match (self.entry["page"].as_str(), parts) {
+            (Some(page), Some((_, words))) => prefix(page) + words,
+            _ => self.id.clone(),
+        }
+    }
+
+    /// Returns whether the name belongs to this page, or to the section of this lesson.
     fn is_of(&self, page: &str) -> bool {
         let in_section = |section| self.id.starts_with(&format!("{section}-"));
-        self.id.starts_with(&prefix(page)) || section_of_lesson(page).is_some_and(in_section)
+        self.local_id().starts_with(&prefix(page))
+            || section_of_lesson(page).is_some_and(in_section)
     }
 }
 
@@ -87,6 +97,9 @@ fn current(project: &Project) -> Result<(Vec<Name>, bool)> {
     for (name, question) in names.iter_mut().zip(&questions) {
         is_outdated |= is_of_the_course(&name.id) && name.question() != question.question;
         name.entry["question"] = json!(question.question);
+        if !is_of_the_course(&name.id) && !name.is_of(question.page) {
+            name.entry["page"] = json!(question.page);
+        }
     }
     // An entry whose question is gone stays, because its page may be out of SUMMARY.md only for a while.
     let gone = read(project)?.into_iter().filter(|old| names.iter().all(|name| name.id != old.id));
@@ -137,7 +150,7 @@ fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
 /// same text anywhere, or else of a similar text on its page, or else a new name.
 fn names(known: &[Name], questions: &[Asked<'_>]) -> Vec<Name> {
     let rules: [fn(&Name, &Asked<'_>) -> bool; 4] = [
-        |name, asked| asked.2.is_some() && name.id == new_id(asked),
+        |name, asked| asked.2.is_some() && name.local_id() == new_id(asked),
         |name, (page, text, _)| name.question() == *text && name.is_of(page),
         |name, (_, text, _)| name.question() == *text,
         |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
@@ -221,6 +234,26 @@ mod tests {
     fn a_moved_question_keeps_its_name_and_a_copy_does_not_take_it() {
         assert_eq!(ids(&[("mine.md", OLD)]), ["4.1-event-a"]);
         assert_eq!(ids(&[("4.1-mine.md", OLD), (LESSON, OLD)])[1], "4.1-event-a");
+    }
+
+    #[test]
+    fn a_question_can_be_reworded_after_its_page_was_renamed() {
+        for (id, reworded) in [("", "Why is the ring so slow today?"), (" id=\"q\"", "Who waits?")]
+        {
+            let (mut record, mut ids) = (String::new(), BTreeSet::new());
+            let first = "Why is the ring so slow?";
+            for (file, text) in [("src/a.md", first), ("src/b.md", first), ("src/b.md", reworded)] {
+                let page = format!(
+                    "<details class=\"check\"{id}><summary>{text}</summary>So.</details>\n"
+                );
+                let fixture = Fixture::new(&[(file, &page), (OWN_FILE, &record)]);
+                ids.insert(
+                    crate::output::cards::all(fixture.project(), true).unwrap().remove(0).id,
+                );
+                record = compare_own(fixture.project()).unwrap().1;
+            }
+            assert_eq!(ids.len(), 1, "{ids:?}");
+        }
     }
 
     #[test]
