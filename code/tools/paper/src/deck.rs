@@ -1,6 +1,7 @@
 //! The cards of the page *Review* as a deck for Anki, with their pictures: a ZIP archive with a database in it.
 
 mod archive;
+mod attachments;
 mod collection;
 mod sqlite;
 mod times;
@@ -20,6 +21,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use crate::tree::{Node, parse, write};
+use attachments::Media;
 use collection::Note;
 use times::{Record, Times};
 
@@ -29,7 +31,7 @@ const NAME: &str = "Distributed Systems, runnable";
 const COLLECTION: &str = "collection.anki2";
 const LOOKS: &str = include_str!("../../../live/theme/runs.css");
 
-/// The deck's pictures: the name of each file in Anki, and its content.
+/// A card's drawn pictures: the name of each file in Anki, and its content.
 type Pictures = BTreeMap<String, String>;
 
 /// Writes the deck, and returns how many cards and pictures are in it.
@@ -50,7 +52,7 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     ];
     let count = pictures.len();
     let pictures = pictures.into_values().enumerate();
-    files.extend(pictures.map(|(i, picture)| (i.to_string(), picture.into_bytes())));
+    files.extend(pictures.map(|(i, picture)| (i.to_string(), picture)));
     fs::write(file, archive::write(&files)?).with_context(|| file.display().to_string())?;
     Ok((notes.len(), count))
 }
@@ -95,8 +97,8 @@ fn notes(
     course: &Course,
     settings: &Settings,
     times: &mut Times,
-) -> Result<(Vec<Note>, Pictures)> {
-    let (mut notes, mut all) = (Vec::new(), Pictures::new());
+) -> Result<(Vec<Note>, Media)> {
+    let (mut notes, mut all) = (Vec::new(), Media::new());
     for card in cards::of(&Outline::kept(project, !settings.hides_solutions)?)? {
         let mut pictures = Pictures::new();
         let mut show = |paths: &[String]| -> Result<String> {
@@ -107,6 +109,7 @@ fn notes(
         let (asked, explains) = shown(&card);
         let shown = [show(&asked)?, show(&explains)?];
         let answer = with_images(&card.answer, &card.id, &mut pictures);
+        let answer = attachments::packed(answer, &project.src(), &mut all);
         let note_at = |address| note(course, &card, &answer, shown.clone(), address);
         // The address is often known only where the notebook is published, and the styles are those of all pictures.
         // Neither counts as a change of this card.
@@ -114,7 +117,7 @@ fn notes(
         let drawn: Vec<_> = pictures.values().map(|picture| picture.replace(LOOKS, "")).collect();
         let changed = times.of(&card.id, &[tags, fields.join("\n"), drawn.concat()].join("\n"));
         notes.push(Note { changed, ..note_at(settings.address.as_deref()) });
-        all.append(&mut pictures);
+        all.extend(pictures.into_iter().map(|(name, picture)| (name, picture.into_bytes())));
     }
     Ok((notes, all))
 }

@@ -94,6 +94,30 @@ fn a_question_about_a_picture_comes_with_it() {
 }
 
 #[test]
+fn picture_files_in_an_answer_are_packed_if_the_site_has_them() {
+    let page = "# A\n\n<details class=\"check\">\n<summary>Who sends?</summary>\n\n\
+                ![](<Ann's ä & b.png>) ![[far.png|30]] ![](../../private.png) ![](https://example.org/a.png)\n\n</details>\n";
+    let fixture = Fixture::new(&[
+        ("book.toml", ""),
+        ("src/mine/a.md", page),
+        ("src/mine/Ann's ä & b.png", "near"),
+        ("src/pictures/far.png", "far"),
+        ("private.png", "private"),
+    ]);
+    let project = fixture.project();
+    let (course, settings) =
+        (Course::read(project).unwrap(), book_toml::settings(project).unwrap());
+    let (notes, media) = notes(project, &course, &settings, &mut Times::read(project)).unwrap();
+    let answer = &notes[0].fields[1];
+    let mut packed: Vec<&[u8]> = media.values().map(AsRef::as_ref).collect();
+    packed.sort_unstable();
+    assert_eq!(packed, [&b"far"[..], b"near"], "{answer}");
+    for source in media.keys().map(String::as_str).chain(["https://example.org/a.png"]) {
+        assert!(answer.contains(&format!("src=\"{source}\"")), "{answer}");
+    }
+}
+
+#[test]
 fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
     let page = "# 1.1 A\n\n<details class=\"check\">\n<summary>Who sends?</summary>\n\n\
                 ```spacetime\nA -> B: m1\n```\n\nA does.\n\n</details>\n";
