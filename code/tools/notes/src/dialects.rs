@@ -1,5 +1,6 @@
-//! Finds the parts of a page that are not Markdown to Obsidian, Typora and GitHub: front matter and formulas.
+//! Finds the parts of a page that are not Markdown to Obsidian, Typora and GitHub: front matter, comments and formulas.
 
+mod comments;
 mod formulas;
 
 use std::ops::Range;
@@ -7,6 +8,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::document::{Document, Edits};
+pub use comments::Comments;
 pub use formulas::{Formula, formulas, masked};
 
 /// Returns a page without the parts that no editor shows: its front matter, and Obsidian's `%%comments%%`. Their line
@@ -18,7 +20,7 @@ pub fn visible(page: &Document) -> Document {
 
 /// Returns a page without those comments.
 pub fn without_comments(page: &Document) -> Document {
-    blanked(page, between(page, "%%"))
+    blanked(page, Comments::of(page).closed)
 }
 
 fn blanked(page: &Document, parts: Vec<Range<usize>>) -> Document {
@@ -84,12 +86,6 @@ pub fn between(page: &Document, mark: &str) -> Vec<Range<usize>> {
 /// Returns whether the mark at this place can be the first of a pair.
 fn can_open(text: &str, at: usize, mark: &str) -> bool {
     let (before, after) = (&text[..at], &text[at + mark.len()..]);
-    if mark == "%%" {
-        // A comment is private, so it may begin within a word. `5%%` is a percentage, as `printf` writes it.
-        let is_percentage = before.ends_with(|c: char| c.is_ascii_digit())
-            && !after.starts_with(char::is_alphanumeric);
-        return !is_percentage && !before.ends_with('\\');
-    }
     // `a == b` is a comparison.
     let is_operator = mark == "==" && after.starts_with([' ', '=', '>']);
     let is_in_word = before.ends_with(|c: char| c.is_ascii_alphanumeric() || "\\=)]".contains(c));

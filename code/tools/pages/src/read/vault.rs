@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use front::course::is_of_the_course;
 use front::project::Project;
-use notes::dialects::property;
+use notes::dialects::{property, without_comments};
 use notes::document::Document;
 
 use crate::cache::Cache;
@@ -92,7 +92,7 @@ impl<'a> Vault<'a> {
     /// Returns the id of a place in a page: of the heading or anchor with this text or id, or of the block `^name`.
     pub(super) fn place(&self, page: &str, place: &str) -> Option<String> {
         let read = || {
-            let page = Document::of(&self.cache.inputs.text(page));
+            let page = without_comments(&Document::of(&self.cache.inputs.text(page)));
             let mut places = BTreeMap::new();
             places.extend(page.headings().into_iter().map(|it| (key(&it.plain), it.id)));
             for name in page.elements("a").iter().filter_map(|it| it.tag.attribute("name")) {

@@ -1,6 +1,8 @@
 //! The syntax of other editors and generators that is not translated. It is shown as it was typed, and reported.
 
-use notes::dialects::between_tags;
+use std::ops::Range;
+
+use notes::dialects::{Comments, between_tags};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::{Edits, Parsed};
@@ -18,6 +20,12 @@ pub(super) fn report(parsed: &Parsed<'_>, draws_mermaid: bool, changes: &mut Edi
             changes.warn(at, format!("`{found}` is shown as text: {advice}"));
         }
     }
+    if let Some(at) = Comments::of(parsed.masked).unclosed {
+        changes.warn(
+            at,
+            "a comment is published, because this one or an earlier one has no closing `%%`",
+        );
+    }
     let mut checked = 0;
     for (event, range) in parsed.events {
         match event {
@@ -29,18 +37,7 @@ pub(super) fn report(parsed: &Parsed<'_>, draws_mermaid: bool, changes: &mut Edi
                     changes.warn(range.start, what);
                 }
             }
-            Event::Start(Tag::HtmlBlock) if parsed.markdown[range.clone()].contains("**") => {
-                let mut prose = between_tags(parsed.markdown, range.clone()).into_iter();
-                // A question's Markdown is rendered later.
-                let is_raw = |text: &str| text.matches("**").count() > 1;
-                let is_summary = |end: usize| parsed.markdown[end..].starts_with("</summary");
-                if let Some(raw) =
-                    prose.find(|it| is_raw(&parsed.markdown[it.clone()]) && !is_summary(it.end))
-                {
-                    let what = "this Markdown is shown as text, because it is in HTML: put an empty line after the tag";
-                    changes.warn(raw.start, what);
-                }
-            }
+            Event::Start(Tag::HtmlBlock) => in_html(parsed.markdown, range.clone(), changes),
             Event::Text(_) if range.start >= checked => {
                 let (before, rest) = parsed.line_at(range.start);
                 checked = range.start + rest.len();
@@ -49,6 +46,34 @@ pub(super) fn report(parsed: &Parsed<'_>, draws_mermaid: bool, changes: &mut Edi
             _ => {}
         }
     }
+}
+
+/// Reports bold text and wiki links in a block of HTML.
+fn in_html(text: &str, block: Range<usize>, changes: &mut Edits) {
+    if !["**", "[["].iter().any(|sign| text[block.clone()].contains(sign)) {
+        return;
+    }
+    let prose = between_tags(text, block);
+    // A question's Markdown is rendered later.
+    let is_raw = |it: &&Range<usize>| {
+        text[it.start..it.end].matches("**").count() > 1 && !text[it.end..].starts_with("</summary")
+    };
+    if let Some(raw) = prose.iter().find(is_raw) {
+        let what = "this Markdown is shown as text, because it is in HTML: put an empty line after the tag";
+        changes.warn(raw.start, what);
+    }
+    if let Some(raw) = prose.iter().find(|it| has_wiki_link(&text[it.start..it.end])) {
+        let what = "this wiki link is shown as text, because it is in HTML: write <a href=\"…\"> or <img src=\"…\">";
+        changes.warn(raw.start, what);
+    }
+}
+
+/// Returns whether a text has `[[a name]]` outside backticks.
+fn has_wiki_link(text: &str) -> bool {
+    let starts = text.split('`').step_by(2).flat_map(|prose| prose.split("[[").skip(1));
+    starts
+        .filter_map(|rest| rest.split_once("]]"))
+        .any(|(name, _)| name.len() > 2 && !name.contains(['[', ']']))
 }
 
 /// Reports a box in the line that begins at `start`. Its colons are escaped, or the first would begin a definition.

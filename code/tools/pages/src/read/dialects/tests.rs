@@ -149,6 +149,8 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         ("![](p.png =100x)", "`=100x`"),
         ("a {% include a.html %}", "`{% include a.html %}`"),
         ("{{ site.baseurl }}", "`{{ site.baseurl }}`"),
+        ("a %% secret", "no closing `%%`"),
+        ("<details><summary>![[p 1.png]]</summary>a</details>", "wiki link is shown as text"),
         ("a :smile:", "`:smile:`"),
         ("```mermaid\ngraph\n```", "`mermaid` block"),
         ("<aside>**a**</aside>", "it is in HTML"),
@@ -266,7 +268,7 @@ fn the_pages_of_the_course_do_not_change() {
 #[test]
 fn random_markup_leaves_the_text_around_it() {
     let parts: Vec<_> =
-        "$,$$,\n,\r\n,> ,[!a]-,[[,]],!,|,é,a,#, ,`,\\,{,},^,<,- ,\t,~,^[,],](,),\\(,\\),\\over ,\\def\\a,:,:::,http://,=,**,：,<p>,.png"
+        "$,$$,\n,\r\n,> ,[!a]-,[[,]],!,|,é,a,#, ,`,\\,{,},^,<,- ,\t,~,^[,],](,),\\(,\\),\\over ,\\def\\a,:,:::,http://,=,**,：,<p>,.png,%%,5"
         .split(',').collect();
     let (fixture, mut seed) = (notebook(""), 1_u32);
     let vault = Vault::new(fixture.project());
@@ -284,11 +286,6 @@ fn random_markup_leaves_the_text_around_it() {
 }
 
 #[test]
-fn a_comment_may_begin_directly_after_a_word() {
-    for text in ["a%% secret %% public %% secret %%", "(a)%%secret%% public 5%%secret%%"] {
-        let page = notes::document::Document::of(text);
-        let comments = notes::dialects::between(&page, "%%");
-        let hidden = comments.into_iter().map(|it| text[it].trim_matches(['%', ' ']));
-        assert_eq!(Vec::from_iter(hidden), ["secret"; 2], "{text}");
-    }
+fn a_comment_is_no_part_of_a_heading_that_a_link_names() {
+    assert_shown(&[("## The rule %%secret%%\n\n[[a#The rule]]", "a.md#the-rule\"")]);
 }

@@ -1,0 +1,136 @@
+//! Obsidian's `%%comments%%`, which must not be published.
+//!
+//! If one mark is overlooked, all later marks pair up wrongly, and every later comment shows. A comment may therefore
+//! begin within a word, and end anywhere outside code.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
+
+use super::between_tags;
+use crate::document::Document;
+
+const MARK: &str = "%%";
+
+/// The comments of a page.
+#[derive(Debug, Default)]
+pub struct Comments {
+    /// The place of each comment, with its marks.
+    pub closed: Vec<Range<usize>>,
+    /// The place of a last mark that has no partner.
+    pub unclosed: Option<usize>,
+}
+
+impl Comments {
+    /// Finds the comments of a page.
+    pub fn of(page: &Document) -> Self {
+        let mut comments = Comments::default();
+        if !page.text().contains(MARK) {
+            return comments;
+        }
+        let openings = openings(page.text(), &in_prose(page));
+        for at in outside_code(page) {
+            match comments.unclosed.take() {
+                Some(start) => comments.closed.push(start..at + MARK.len()),
+                None => comments.unclosed = openings.get(&at).copied(),
+            }
+        }
+        comments
+    }
+}
+
+fn marks(text: &str, part: Range<usize>) -> impl Iterator<Item = usize> {
+    text[part.clone()].match_indices(MARK).map(move |(at, _)| part.start + at)
+}
+
+/// Returns the marks that can end a comment. Indented lines count, because nobody writes a comment with Markdown in mind.
+fn outside_code(page: &Document) -> BTreeSet<usize> {
+    let text = page.text();
+    let mut found = BTreeSet::from_iter(marks(text, 0..text.len()));
+    for (event, range) in page.events() {
+        if matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))))
+        {
+            for at in marks(text, range.clone()) {
+                found.remove(&at);
+            }
+        }
+    }
+    found
+}
+
+/// Returns the marks in prose, including the prose between tags of HTML.
+fn in_prose(page: &Document) -> Vec<usize> {
+    let (text, mut found, mut is_code) = (page.text(), Vec::new(), false);
+    for (event, range) in page.events() {
+        match event {
+            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => is_code = !is_code,
+            Event::Start(Tag::HtmlBlock) if text[range.clone()].contains(MARK) => {
+                for part in between_tags(text, range.clone()) {
+                    let inner = in_prose(&Document::of(&text[part.clone()]));
+                    found.extend(inner.into_iter().map(|at| part.start + at));
+                }
+            }
+            Event::Text(_) if !is_code => found.extend(marks(text, range.clone())),
+            _ => {}
+        }
+    }
+    found.sort_unstable();
+    found
+}
+
+/// Returns those marks in prose that can begin a comment.
+///
+/// `5%%` is a percentage, as `printf` writes it, unless a later mark in its line would be left without a partner.
+fn openings(text: &str, marks: &[usize]) -> BTreeSet<usize> {
+    let mut found = BTreeSet::new();
+    for line in marks.chunk_by(|a, b| !text[*a..*b].contains('\n')) {
+        let mut needs_partner = false;
+        for &at in line.iter().rev().filter(|at| !text[..**at].ends_with('\\')) {
+            let is_percentage = text[..at].ends_with(|c: char| c.is_ascii_digit())
+                && !text[at + MARK.len()..].starts_with(char::is_alphanumeric);
+            if needs_partner || !is_percentage {
+                found.insert(at);
+                needs_partner = !needs_partner;
+            }
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::dialects::without_comments;
+    use crate::document::Document;
+
+    const COMMENTS: [&str; 12] = [
+        "a%% secret %%",
+        "[[a]]%%secret%%",
+        "5%%secret%%",
+        "slide 12%% secret %% and 5%% more",
+        "%% secret of 2026%%",
+        "5%% of it %%secret%%",
+        "%%\n\n<details>\n<summary>secret</summary>\n\nsecret\n\n</details>\n%%",
+        "<div>%%secret <b>secret</b>%%</div>",
+        "<hr>\n%%\n\nsecret\n%%",
+        "%% secret\n\n    secret %%",
+        "%%\n\n| secret |\n| --- |\n| secret | %%",
+        "%%\n```mermaid\n%% secret\n```\n%%",
+    ];
+
+    #[test]
+    fn any_two_comments_are_removed_and_the_text_between_them_stays() {
+        for first in COMMENTS {
+            for second in COMMENTS {
+                let text = format!("{first}\n\npublic\n\n{second}\n");
+                for text in [text.replace('\n', "\r\n"), text] {
+                    let page = without_comments(&Document::of(&text));
+                    assert!(
+                        page.text().contains("public") && !page.text().contains("secret"),
+                        "{text}"
+                    );
+                }
+            }
+        }
+    }
+}
