@@ -99,7 +99,7 @@ fn notes(
     times: &mut Times,
 ) -> Result<(Vec<Note>, Media)> {
     let (mut notes, mut all) = (Vec::new(), Media::new());
-    for card in cards::of(&Outline::kept(project, !settings.hides_solutions)?)? {
+    for mut card in cards::of(&Outline::kept(project, !settings.hides_solutions)?)? {
         let mut pictures = Pictures::new();
         let mut show = |paths: &[String]| -> Result<String> {
             // A word such as R2D2 looks like the name of a run.
@@ -110,6 +110,7 @@ fn notes(
         let shown = [show(&asked)?, show(&explains)?];
         let answer = with_images(&card.answer, &card.id, &mut pictures);
         let answer = attachments::packed(answer, &project.src(), &mut all);
+        card.question = attachments::packed(card.question, &project.src(), &mut all);
         let note_at = |address| note(course, &card, &answer, shown.clone(), address);
         // The address is often known only where the notebook is published, and the styles are those of all pictures.
         // Neither counts as a change of this card.

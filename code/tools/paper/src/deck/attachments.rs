@@ -1,4 +1,4 @@
-//! Packs the picture files that an answer shows, because Anki cannot load them from the notebook.
+//! Packs the picture files that a card shows, because Anki cannot load them from the notebook.
 
 use std::collections::BTreeMap;
 use std::fs;

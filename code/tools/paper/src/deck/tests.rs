@@ -94,24 +94,26 @@ fn a_question_about_a_picture_comes_with_it() {
 }
 
 #[test]
-fn picture_files_in_an_answer_are_packed_if_the_site_has_them() {
-    let page = "# A\n\n<details class=\"check\">\n<summary>Who sends?</summary>\n\n\
+fn picture_files_in_a_card_are_packed_if_the_site_has_them() {
+    let page = "# A\n\n<details class=\"check\">\n<summary>Who sends? ![](q.png)</summary>\n\n<img src=\"block.png\">\n\n\
                 ![](<Ann's ä & b.png>) ![[far.png|30]] ![](../../private.png) ![](https://example.org/a.png)\n\n</details>\n";
     let fixture = Fixture::new(&[
         ("book.toml", ""),
         ("src/mine/a.md", page),
         ("src/mine/Ann's ä & b.png", "near"),
         ("src/pictures/far.png", "far"),
+        ("src/mine/q.png", "question"),
+        ("src/mine/block.png", "block"),
         ("private.png", "private"),
     ]);
     let project = fixture.project();
     let (course, settings) =
         (Course::read(project).unwrap(), book_toml::settings(project).unwrap());
     let (notes, media) = notes(project, &course, &settings, &mut Times::read(project)).unwrap();
-    let answer = &notes[0].fields[1];
+    let answer = notes[0].fields.concat();
     let mut packed: Vec<&[u8]> = media.values().map(AsRef::as_ref).collect();
     packed.sort_unstable();
-    assert_eq!(packed, [&b"far"[..], b"near"], "{answer}");
+    assert_eq!(packed, [&b"block"[..], b"far", b"near", b"question"], "{answer}");
     for source in media.keys().map(String::as_str).chain(["https://example.org/a.png"]) {
         assert!(answer.contains(&format!("src=\"{source}\"")), "{answer}");
     }

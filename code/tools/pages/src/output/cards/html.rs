@@ -24,6 +24,9 @@ pub(super) fn rendered(from: &Document) -> String {
         Event::InlineHtml(tag) if tag.starts_with("<img ") => {
             Event::InlineHtml(rebased(&tag, "src=\"", from).into())
         }
+        Event::Html(line) if line.contains("<img ") => {
+            Event::Html(rebased(&line, "src=\"", from).into())
+        }
         Event::InlineHtml(tag) if tag.starts_with("<a class=\"embed\" ") => {
             Event::InlineHtml(linked(&tag, from).into())
         }
@@ -34,9 +37,10 @@ pub(super) fn rendered(from: &Document) -> String {
     html.trim().to_owned()
 }
 
-/// Returns inline HTML of the page `from`, with links relative to the root of the notebook.
+/// Returns inline HTML of the page `from`, with links and pictures relative to the root of the notebook.
 pub(super) fn linked(html: &str, from: &Document) -> String {
-    rebased(html, "href=\"", from)
+    let html = rebased(html, "href=\"", from);
+    if html.contains("<img ") { rebased(&html, "src=\"", from) } else { html }
 }
 
 /// Makes the address after each `opening` of an attribute relative to the root of the notebook.
