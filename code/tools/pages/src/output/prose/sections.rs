@@ -38,10 +38,9 @@ pub(super) fn sections(page: &Document, left_out: &[Range<usize>]) -> Vec<Sectio
     let (mut sections, mut section) = (Vec::new(), Section::default());
     for (event, bytes) in page.events() {
         let finish = |text: &mut String, list: &mut Vec<String>| {
-            let block = Vec::from_iter(text.split_whitespace()).join(" ");
             let is_left_out =
                 left_out.iter().any(|it| it.start < bytes.end && bytes.start < it.end);
-            list.extend(Some(block).filter(|it| !it.is_empty() && !is_left_out));
+            list.extend(shown(text).filter(|_| !is_left_out));
             text.clear();
         };
         match event {
@@ -81,6 +80,12 @@ pub(super) fn sections(page: &Document, left_out: &[Range<usize>]) -> Vec<Sectio
     sections
 }
 
+/// Returns the text of a block in one line, unless it is empty or only sets the title of the browser's tab.
+fn shown(text: &str) -> Option<String> {
+    let block = Vec::from_iter(text.split_whitespace()).join(" ");
+    (!block.is_empty() && !block.starts_with("{{#title ")).then_some(block)
+}
+
 /// Returns the text that a reader sees of some HTML.
 fn without_tags(html: &str) -> String {
     let (mut pieces, mut start, mut is_shown) = (Vec::new(), 0, true);
@@ -94,4 +99,15 @@ fn without_tags(html: &str) -> String {
     pieces.extend(html.get(start..).filter(|_| is_shown));
     let escapes = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")];
     escapes.iter().fold(pieces.join(" "), |text, (code, sign)| text.replace(code, sign))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_directive_for_the_title_is_no_paragraph() {
+        let page = Document::of("# A\n\n{{#title B}}\n\nText\n");
+        assert_eq!(sections(&page, &[])[0].paragraphs, ["Text"]);
+    }
 }
