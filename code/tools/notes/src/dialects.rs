@@ -26,7 +26,12 @@ pub fn without_comments(page: &Document) -> Document {
 fn blanked(page: &Document, parts: Vec<Range<usize>>) -> Document {
     let mut edits = Edits::default();
     for part in parts {
-        edits.replace(part.clone(), String::from_iter(page.text()[part].matches('\n')));
+        // The margin of a quotation stays, or the part would cut the quotation in two.
+        let text = &page.text()[part.clone()];
+        let last = text.rsplit('\n').next().unwrap_or_default();
+        let margin = &last[..last.len() - last.trim_start_matches([' ', '>']).len()];
+        let margin = if margin.contains('>') { margin } else { "" };
+        edits.replace(part, format!("\n{margin}").repeat(text.matches('\n').count()));
     }
     page.edited(&edits)
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::between_tags;
 use crate::document::Document;
@@ -40,8 +40,13 @@ impl Comments {
     }
 }
 
+/// Returns the marks in a part of a text. In `99%%%`, the first sign belongs to the number.
 fn marks(text: &str, part: Range<usize>) -> impl Iterator<Item = usize> {
-    text[part.clone()].match_indices(MARK).map(move |(at, _)| part.start + at)
+    let places = text[part.clone()].match_indices(MARK).map(move |(at, _)| part.start + at);
+    places.map(|at| {
+        let has_three = text[at..].starts_with("%%%") && !text[at..].starts_with("%%%%");
+        at + usize::from(has_three && text[..at].ends_with(|c: char| c.is_ascii_digit()))
+    })
 }
 
 /// Returns the marks that can end a comment. Indented lines count, because nobody writes a comment with Markdown in mind.
@@ -49,8 +54,13 @@ fn outside_code(page: &Document) -> BTreeSet<usize> {
     let text = page.text();
     let mut found = BTreeSet::from_iter(marks(text, 0..text.len()));
     for (event, range) in page.events() {
-        if matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))))
-        {
+        let is_code = match event {
+            // A backtick after a letter was meant as an apostrophe.
+            Event::Code(_) => !text[..range.start].ends_with(|c: char| c.is_ascii_alphabetic()),
+            Event::Start(Tag::CodeBlock(kind)) => kind.is_fenced(),
+            _ => false,
+        };
+        if is_code {
             for at in marks(text, range.clone()) {
                 found.remove(&at);
             }
@@ -103,7 +113,9 @@ mod tests {
     use crate::dialects::without_comments;
     use crate::document::Document;
 
-    const COMMENTS: [&str; 12] = [
+    const COMMENTS: [&str; 14] = [
+        "99%%%secret 28%%",
+        "%%don`t tell the secret%% and `code` %%secret%%",
         "a%% secret %%",
         "[[a]]%%secret%%",
         "5%%secret%%",

@@ -16,10 +16,11 @@ fn notebook(text: &str) -> Fixture {
         ("src/n/a.md", text),
         (
             "src/m/Bo's page.md",
-            "---\naliases:\n  - Other name\n---\n# B\n## Why, then?\nA fact. ^fact1\n",
+            "---\naliases:\n  - Other name\n  - Diagrams\n---\n# B\n## Why, then?\nA fact. ^fact1\n",
         ),
         ("src/x/README.md", "# C\n\nText\n"),
         ("src/draft.md", ""),
+        ("src/manual/diagrams.md", ""),
         ("src/img/p 1.png", ""),
         ("src/img/d.excalidraw.svg", ""),
     ])
@@ -134,6 +135,8 @@ fn the_marks_and_paths_of_typora_and_obsidian_are_shown() {
         ("![[d.excalidraw|9]]", "src=\"../img/d.excalidraw.svg\""),
         ("**注意：**这里**“a”**b", "<strong>注意：</strong>这里<strong>“a”</strong>b"),
         ("<a name=\"Fig 2\"></a> [it](#Fig 2)", "<a href=\"#Fig%202\">it"),
+        ("[[Diagrams]]", "page.md\""),
+        ("> a\n> %%\n> b\n> %%\n> c", "<p>a</p>\n<p>c</p>\n</blockquote>"),
         ("- [/] half", "checked"),
         ("List<Entry> of <b>a</b>", "List&lt;Entry&gt; of <b>a"),
         ("<div>%%private%% ==a==</div>", "<div> <mark>a</mark></div>"),

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::panic::catch_unwind;
 
+use front::course::is_of_the_course;
 use notes::document::options;
 use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
 
@@ -52,6 +53,13 @@ fn parts(inner: &str) -> (&str, &str, &str) {
     (name.trim(), place, label)
 }
 
+/// Returns the file with this name or alias. An owner's alias counts before a page of the course.
+fn named<'a>(vault: &'a Vault<'_>, page: &str, name: &str) -> Option<&'a str> {
+    let found = vault.find(page, name);
+    let own = found.filter(|file| !is_of_the_course(&format!("src/{file}")));
+    own.or_else(|| vault.cache.inputs.aliased(name)).or(found)
+}
+
 /// Returns the link or the picture for the text between the brackets. Any other embedded file becomes a link.
 fn link(
     vault: &Vault<'_>,
@@ -61,9 +69,7 @@ fn link(
     warn: &mut impl FnMut(&str),
 ) -> Option<String> {
     let (name, place, label) = parts(inner);
-    let named =
-        || vault.find(page, name).or_else(|| vault.cache.inputs.aliased(name)).unwrap_or_default();
-    let file = if name.is_empty() { page } else { named() };
+    let file = if name.is_empty() { page } else { named(vault, page, name).unwrap_or_default() };
     if is_embed && (name.ends_with(".excalidraw") || vault.is_drawing(file)) {
         let export = |end| vault.find(page, &format!("{}{end}", name.trim_end_matches(".md")));
         let export = [".svg", ".png"].into_iter().find_map(export);
