@@ -1,0 +1,79 @@
+// What a judge says about a reader's code. All judges give this, and one report shows it (src/edit/report.js).
+// A Rust program prints it as one line: `@verdict ` and then the JSON. Texts are plain, with code in backticks.
+
+interface Verdict {
+    /**
+     * - `holds`: every run that was tried kept every guarantee.
+     * - `broken`: a run broke one.
+     * - `accident`: the code panicked, never returned, flooded the network or filled the memory.
+     * - `invalid`: the code does not compile.
+     * - `unjudged`: there is no verdict, because of a timeout, a server that cannot be reached, or Stop.
+     * - `ran`: a program without guarantees has ended normally.
+     */
+    outcome: "holds" | "broken" | "accident" | "invalid" | "unjudged" | "ran";
+    judge?: "quick" | "thorough";
+    /** The algorithm, or the name of the harness. */
+    title?: string;
+    /** What went wrong, or what was checked, in a sentence. */
+    headline: string;
+    /** The sentence of the guarantee that `run` breaks. */
+    broken?: string;
+    /** Further sentences, such as advice. */
+    remarks?: string[];
+    /** Lines that are at fault: those of a panic, or of the compiler's errors. */
+    places?: (CodePlace & { message?: string })[];
+    guarantees?: { says: string; is: "holds" | "broken" | "undecided"; why?: string }[];
+    steps?: VerdictStep[];
+    /** The kinds of runs that were tried. `isShown` marks the kind of `run`. */
+    tried?: { count: number; about: string; isShown?: boolean }[];
+    /** The compiler's messages, or what the program printed outside any event. */
+    output?: string;
+    /** The run that fails, or else one that passes. */
+    run?: JudgedRun;
+}
+
+/** A program names lines of the joined file and no tab. The page translates them (src/edit/program.js). */
+interface CodePlace {
+    tab?: string;
+    line: number;
+    column?: number;
+}
+
+interface VerdictStep {
+    name: string;
+    about?: string;
+    is: "not graded" | "running" | "passed" | "not fully tried" | "failed";
+}
+
+/** What a judge is doing. A Rust program prints it as one line: `@progress ` and then the JSON. */
+interface VerdictProgress {
+    says: string;
+    /** From 0 to 1. */
+    part?: number;
+    steps?: VerdictStep[];
+}
+
+/** A run from its start. Records are named by their index in the trace, and an event by its first record. */
+interface JudgedRun {
+    /** The course's scenario whose labels and board suit this run, such as `raft`. */
+    scenario?: string;
+    /** What kind of run it is. */
+    about?: string;
+    /** A `Trace<Text>` in the JSON of stored traces. After an accident, its last event is the one that did not end. */
+    trace: { version: number; nodes: number; records: object[] };
+    /** The number of later records that are left out, because the run only repeats itself or is too long to send. */
+    omitted?: number;
+    /** The `{:?}` of the reader's layer after an event that changed it. Each node has one for its start. */
+    states: [event: number, node: number, state: string][];
+    printed: [event: number, text: string][];
+    /** The records that show the violation. */
+    marked: number[];
+    /** Whether the violation is that something never happens, so that it shows at the end of the run. */
+    isStandstill?: boolean;
+    /** The events and faults on which the violation depends most, if the judge knows them. */
+    main?: number[];
+    /** The effects that the reader's layer asked for in an event, if the judge knows their lines. */
+    effects?: [event: number, text: string, place: CodePlace][];
+    /** Under `cargo book serve`: the `data-lab` and `data-program` of a lab with these nodes, and this run's address in it. */
+    live?: { lab: string; program: string; address: string };
+}
