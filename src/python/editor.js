@@ -1,5 +1,5 @@
 // The editor of a project, with the menu of its drafts.
-/* global button, fill, make, pythonDrafts, pythonLibraries */
+/* global button, fill, make, pythonDrafts, editorLibraries */
 /* exported PythonEditor */
 
 class PythonEditor {
@@ -16,9 +16,9 @@ class PythonEditor {
         const file = make("input", { type: "file", accept: ".py,.txt", hidden: true, change: () => void this.openFile(file) });
         this.tools = make("div", { class: "python-tools" }, make("b", {}, "main.py"), this.menu, this.remover,
             button("Start again", () => this.open(starter), { title: "Begin a new draft. This one is kept." }), button("Open a file", () => file.click()), file);
-        this.marks = new pythonLibraries.Compartment();
+        this.marks = new editorLibraries.Compartment();
         this.extensions = this.setup(grade);
-        this.view = new pythonLibraries.EditorView();
+        this.view = new editorLibraries.EditorView();
         this.element = make("div", {}, this.tools, this.notice, this.view.dom);
         this.openDraft(this.drafts()[0]?.key);
         addEventListener("storage", () => this.list());
@@ -27,7 +27,7 @@ class PythonEditor {
 
     /** Returns the extensions of CodeMirror. @param {() => void} grade */
     setup(grade) {
-        const cm = pythonLibraries;
+        const cm = editorLibraries;
         return [
             cm.lineNumbers(), cm.highlightSpecialChars(), cm.history(), cm.indentOnInput(), cm.bracketMatching(), this.marks.of([]),
             cm.pythonLanguage, cm.indentUnit.of("    "), cm.syntaxHighlighting(cm.classHighlighter),
@@ -51,7 +51,7 @@ class PythonEditor {
         const agrees = !this.isUnsaved || confirm("Your code is not stored, and will be lost. Go on?");
         if (agrees) {
             [this.stored, this.isUnsaved] = [key ? { key, text } : undefined, false];
-            this.view.setState(pythonLibraries.EditorState.create({ doc: text, extensions: this.extensions }));
+            this.view.setState(editorLibraries.EditorState.create({ doc: text, extensions: this.extensions }));
         }
         this.list();
         return agrees;
@@ -115,7 +115,7 @@ class PythonEditor {
 
     /** Marks these lines as faulty, until the next edit. @param {number[]} numbers */
     mark(numbers) {
-        const { Decoration, EditorView } = pythonLibraries;
+        const { Decoration, EditorView } = editorLibraries;
         const lines = numbers.map((it) => Decoration.line({ class: "python-faulty" }).range(this.line(it).from));
         this.view.dispatch({ effects: this.marks.reconfigure(EditorView.decorations.of(Decoration.set(lines, true))) });
     }
@@ -123,7 +123,7 @@ class PythonEditor {
     /** Moves the cursor to a line. @param {number} number */
     goTo(number) {
         const anchor = this.line(number).to;
-        this.view.dispatch({ selection: { anchor }, effects: pythonLibraries.EditorView.scrollIntoView(anchor, { y: "center" }) });
+        this.view.dispatch({ selection: { anchor }, effects: editorLibraries.EditorView.scrollIntoView(anchor, { y: "center" }) });
         this.view.focus();
     }
 }

@@ -1,5 +1,5 @@
 // Fetches what a project needs: for the sandbox, which has no network, and for a download.
-/* global labFiles, make, path_to_root, pythonLibraries */
+/* global labFiles, make, path_to_root, editorLibraries */
 /* exported pythonParts, pythonDownload */
 
 /** The project's text files, and the path and size of the others. @typedef {{ files: Record<string, string>, module: [string, number], pyodide: [string, number][] }} PythonManifest */
@@ -58,7 +58,7 @@ async function pythonDownload(project, code) {
     const { files, module } = await pythonManifest(project);
     const folder = Object.fromEntries(Object.entries({ ...files, "main.py": code }).map(([path, text]) => [path, new TextEncoder().encode(text)]));
     folder["distsys/grader.wasm.gz"] = new Uint8Array(await (await pythonFetch(module[0])).arrayBuffer());
-    const href = URL.createObjectURL(new Blob([pythonLibraries.zipSync({ [`my-${project}`]: folder })], { type: "application/zip" }));
+    const href = URL.createObjectURL(new Blob([editorLibraries.zipSync({ [`my-${project}`]: folder })], { type: "application/zip" }));
     make("a", { href, download: `my-${project}.zip` }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

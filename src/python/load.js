@@ -4,7 +4,7 @@
 (async () => {
     const box = document.querySelector(".python-project");
     if (!(box instanceof HTMLElement) || location.pathname.endsWith("/print.html")) return;
-    const own = ["python.css", "libraries", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
+    const own = ["python.css", "../edit/libraries", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
     try {
         await labLoad(["dom", ...own.map((name) => `../python/${name}`)]);
     } catch {

@@ -15,7 +15,7 @@ const EXEMPT = [
     "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
     "src/lab/generated/",
     "src/search/minisearch.js",
-    "src/python/libraries.js",
+    "src/edit/libraries.js",
     "src/review/{file,fresh,fsrs,load,review,schedule}.js",
 ];
 

@@ -199,4 +199,4 @@ declare var labStart: Record<"plain" | "once", Record<string, StartRun>>;
 /** How to get from this page to the root of the book; mdBook says so. */
 declare const path_to_root: string;
 /** The exports of code/python/editor/libraries.mjs. */
-declare const pythonLibraries: any;
+declare const editorLibraries: any;
