@@ -22,14 +22,14 @@
  *
  * @typedef {object} Reply what the server and the Playground answer
  * @property {string} [result]
- * @property {string | null} [error]
+ * @property {string | null} [error] set unless the program has exited with status 0
  */
 
 (() => {
     const page = /** @type {Window & { notebook?: Notebook, playground_text?: (block: Element) => string, ace?: Ace }} */ (window);
     const notebook = (page.notebook ??= {});
     if (notebook.runs) return;
-    Object.assign(notebook, { runs: true, evaluate, masked });
+    Object.assign(notebook, { runs: true, execute, masked });
 
     const PLAYGROUND = "https://play.rust-lang.org";
     /** The timeout for the Playground, which gives up after 10 s but may add delays before and after. */
@@ -43,6 +43,8 @@
     const SLOW = "The snippet above is large, so the Rust Playground may give up on it after an edit.";
     const RECORDED = "This output was recorded.";
     const EDIT = "Edit the snippet, and Run has the Rust Playground compile it.";
+    /** The line that cargo prints once a program has compiled. */
+    const RUNNING = /^ +Running `target.*\n/m;
     const send = window.fetch.bind(window);
 
     window.fetch = async (resource, options) => {
@@ -155,39 +157,48 @@
         const code = tests ? text : withMain(text);
         // mdBook adds the book's edition to a block that names none.
         const edition = /\bedition(\d+)/.exec(block.querySelector("code")?.className ?? "")?.[1] ?? "2024";
-        return evaluate({ code, tests, edition }, block.querySelector("code")?.className ?? "");
+        const execution = await execute({ code, tests, edition }, block.querySelector("code")?.className ?? "");
+        return execution.text;
     }
 
     /**
-     * Compiles and runs a program, and returns its output. The editors in src/edit call this, too.
+     * Compiles and runs a program, and says how it ended. src/edit/playground.js calls this, too.
      * @param {{ code: string, tests: boolean, edition: string }} program
      * @param {string | null} words the classes that describe its part of the crate; `null` to send it as it is
+     * @param {AbortSignal} [signal]
+     * @returns {Promise<Execution>}
      */
-    async function evaluate({ code, tests, edition }, words) {
+    async function execute({ code, tests, edition }, words, signal) {
         if (notebook.token) {
             const lost = "The notebook's server does not answer: is `cargo book serve` still running?";
             const headers = { "X-Notebook-Token": notebook.token };
-            return post("/evaluate.json", headers, { code, tests, edition }, LIMIT_OF_SERVER, lost);
+            return post("/evaluate.json", headers, { code, tests, edition }, LIMIT_OF_SERVER, lost, signal);
         }
-        if (!navigator.onLine) return `You are offline. ${ADVICE}`;
-        if (words?.includes("local-only")) return `${LOCAL_ONLY} ${ADVICE}`;
+        if (!navigator.onLine) return refused(`You are offline. ${ADVICE}`);
+        if (words?.includes("local-only")) return refused(`${LOCAL_ONLY} ${ADVICE}`);
         let bundle = "";
         const crate = /\bdistsys\b|\bmy_code(?=::)/.exec(masked(code))?.[0];
         if (words !== null && crate) {
             const name = /\blibrary-(\w+)/.exec(words)?.[1];
-            if (edition !== "2024") return `On the Rust Playground, \`${crate}\` needs the edition 2024. ${ADVICE}`;
-            if (!name) return `This snippet was published without \`${crate}\`. ${ADVICE}`;
+            if (edition !== "2024") return refused(`On the Rust Playground, \`${crate}\` needs the edition 2024. ${ADVICE}`);
+            if (!name) return refused(`This snippet was published without \`${crate}\`. ${ADVICE}`);
             bundle = await load(name);
-            if (!bundle) return `The part of \`distsys\` that this snippet uses cannot be loaded: reload the page.`;
+            if (!bundle) return refused(`The part of \`distsys\` that this snippet uses cannot be loaded: reload the page.`);
         }
         const lost = `The Rust Playground cannot be reached. ${ADVICE}`;
         // Appended, so that the snippet's own lines keep their numbers.
         const whole = bundle ? `${withModules(code, bundle)}\n${bundle}` : code;
-        if (new Blob([whole]).size > MOST) return `This snippet is too long for the Rust Playground. ${ADVICE}`;
-        const said = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost);
+        if (new Blob([whole]).size > MOST) return refused(`This snippet is too long for the Rust Playground. ${ADVICE}`);
+        const { end, text: said } = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost, signal);
         const lacks = bundle && /error\[E0432\]|could not find `\w+` in `|not found in `|`[^`]*(Ser|Deser)ialize.*not satisfied/.test(said);
         const note = `If that is in \`distsys\`: the Playground gets only the part that the published code uses. ${ADVICE}`;
-        return lacks ? `${said}\n${note}` : ofFailedRun(said, code.split("\n").length, whole);
+        const text = lacks ? `${said}\n${note}` : ofFailedRun(said, code.split("\n").length, whole);
+        return { end: end === "failed" && !RUNNING.test(said) ? "invalid" : end, text };
+    }
+
+    /** @param {string} text why a program was not run @returns {Execution} */
+    function refused(text) {
+        return { end: "refused", text };
     }
 
     /**
@@ -196,7 +207,7 @@
      * @param {string} said @param {number} own the number of the reader's lines @param {string} whole all that was sent
      */
     function ofFailedRun(said, own, whole) {
-        const [, after] = said.split(/^ +Running `target.*\n/m);
+        const [, after] = said.split(RUNNING);
         if (after === undefined) return said;
         const [panic = "", line] = /^\n?thread .* panicked at (?:src\/main\.rs:(\d+))?[^]*?\nnote: run with `RUST_BACKTRACE.*\n/.exec(after) ?? [];
         const inside = Number(line) > own ? `That line is in \`distsys\`: ${whole.split("\n")[line - 1]}\n` : "";
@@ -245,28 +256,38 @@
      * @param {{ code: string, tests: boolean, edition: string }} program
      * @param {number} limit in milliseconds
      * @param {string} lost the message to show if there is no answer
+     * @param {AbortSignal} [signal]
+     * @returns {Promise<Execution>}
      */
-    async function post(url, headers, program, limit, lost) {
+    async function post(url, headers, program, limit, lost, signal) {
+        const timeout = AbortSignal.timeout(limit);
         try {
             const response = await send(url, {
                 method: "POST",
                 headers: { "Content-Type": "application/json", ...headers },
                 body: JSON.stringify({ version: program.code.includes("#![feature") ? "nightly" : "stable", optimize: "0", ...program }),
-                signal: AbortSignal.timeout(limit),
+                // Safari before 17.4 cannot combine signals.
+                signal: signal ? (AbortSignal.any?.([signal, timeout]) ?? signal) : timeout,
             });
             const text = await response.text();
             const { result, error } = replyIn(text);
-            if (response.ok) return result || error || "";
-            return `${inWords(error || text.trim(), response.status)} ${ADVICE}`;
-        } catch (error) {
-            const isLate = error instanceof DOMException && error.name === "TimeoutError";
-            return isLate ? `There was no answer within ${limit / 1000} s: try again later. ${ADVICE}` : lost;
+            if (response.ok) return { end: error ? "failed" : "exited", text: result || error || "" };
+            const reason = error || text.trim();
+            return { end: endOf(reason), text: `${inWords(reason, response.status)} ${ADVICE}` };
+        } catch {
+            return refused(timeout.aborted ? `There was no answer within ${limit / 1000} s: try again later. ${ADVICE}` : lost);
         }
+    }
+
+    /** Classifies an error of the Playground, which gives all of them the status 500. @param {string} reason */
+    function endOf(reason) {
+        if (/timed out/i.test(reason)) return "timeout";
+        return /bytes of output/.test(reason) ? "too much output" : "refused";
     }
 
     /** Explains why a program was not run. @param {string} reason @param {number} status */
     function inWords(reason, status) {
-        if (/timed out/i.test(reason)) return "The Rust Playground gave up: it has 10 s to compile and run a snippet. Try again.";
+        if (endOf(reason) === "timeout") return "The Rust Playground gave up: it has 10 s to compile and run a snippet. Try again.";
         if (status === 413) return "This snippet is too long.";
         if (status === 429) return "The Rust Playground has too much to do: try again in a minute.";
         // An HTML error page is useless as a message.

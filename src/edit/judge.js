@@ -1,0 +1,173 @@
+// Gets the verdict on a program: from the thorough judge under `cargo book serve`, and from its own quick runs elsewhere.
+/* global JoinedProgram, runLocally, runOnPlayground, RustDiagnostics */
+/* exported judgeProgram, recordedVerdict */
+
+/** @typedef {{ signal: AbortSignal, onProgress: (progress: VerdictProgress) => void }} JudgeWatch */
+
+/**
+ * Compiles, runs and judges a program. It never rejects.
+ * @param {EditableProgram} program @param {ProgramFile[]} files as they are edited @param {JudgeWatch} watch
+ * @returns {Promise<Verdict>}
+ */
+async function judgeProgram(program, files, watch) {
+    try {
+        const verdict = await new ProgramJudge(program, files).judge(watch);
+        // A run that has failed before Stop has failed all the same.
+        if (!watch.signal.aborted || ProgramJudge.isFailure(verdict)) return verdict;
+    } catch (error) {
+        if (!watch.signal.aborted) return { outcome: "unjudged", headline: `The program could not be judged: ${error}` };
+    }
+    return { outcome: "unjudged", headline: "Stopped." };
+}
+
+/** Returns the verdict on the unedited program, if its output was recorded. @param {EditableProgram} program */
+function recordedVerdict(program) {
+    if (program.recorded === null) return undefined;
+    return new ProgramJudge(program, program.files).quickVerdict({ end: "exited", output: program.recorded });
+}
+
+class ProgramJudge {
+    static #OUTCOMES = ["holds", "broken", "accident", "invalid", "unjudged", "ran"];
+    static #QUICK = "This was a quick check, which can miss a bug.";
+    static #THOROUGH = "For the thorough verdict, run the same code in this page under `cargo book serve`.";
+    static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
+
+    #runner = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
+    #program;
+    #files;
+    #quick;
+
+    /** @param {EditableProgram} program @param {ProgramFile[]} files */
+    constructor(program, files) {
+        this.#program = program;
+        this.#files = files;
+        this.#quick = new JoinedProgram(files, this.#runner.masked);
+    }
+
+    /** @param {Verdict} verdict */
+    static isFailure({ outcome }) {
+        return outcome === "broken" || outcome === "accident";
+    }
+
+    /** @param {JudgeWatch} watch @returns {Promise<Verdict>} */
+    async judge(watch) {
+        const hasServer = this.#runner.token && !this.#quick.unbalanced;
+        const thorough = hasServer ? await this.#judgeThoroughly(watch) : undefined;
+        if (!thorough) return this.#judgeQuickly(watch);
+        // No error is in the reader's lines, so it is the scenario's use of them that does not compile.
+        if (thorough.outcome === "invalid" && !thorough.places?.length) {
+            const quick = await this.#judgeQuickly(watch);
+            return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, ProgramJudge.#UNFIT) : quick;
+        }
+        if (thorough.outcome !== "holds") return thorough;
+        // The reader may have added runs, and this verdict must never be weaker than the Playground's.
+        const onProgress = () => watch.onProgress({ says: "Playing the program's own runs …", part: 1, steps: thorough.steps });
+        const quick = await this.#judgeQuickly({ signal: watch.signal, onProgress });
+        const hasPassed = quick.outcome === "holds" || quick.outcome === "ran";
+        return hasPassed ? { ...thorough, output: quick.output || thorough.output } : quick;
+    }
+
+    /** Returns nothing if the program has no thorough judge. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
+    async #judgeThoroughly(watch) {
+        const joined = new JoinedProgram(this.#files, this.#runner.masked, { isPlain: true });
+        const files = { main: this.#program.main, modules: this.#files.map(({ module }) => module).filter(Boolean) };
+        const ending = await runLocally({ code: joined.code, files }, watch);
+        if (ending.end === "no-judge") return undefined;
+        const verdict = this.#verdictOf(ending, joined);
+        return verdict.outcome === "ran" ? { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." } : verdict;
+    }
+
+    /** @param {JudgeWatch} watch */
+    async #judgeQuickly(watch) {
+        watch.signal.throwIfAborted();
+        const { code, unbalanced } = this.#quick;
+        if (this.#runner.token) return this.quickVerdict(await runLocally({ code }, watch));
+        const words = unbalanced ? null : this.#program.words;
+        return this.quickVerdict(await runOnPlayground(this.#runner, { code, words }, watch));
+    }
+
+    /** Returns the verdict of the program's own runs. @param {ProgramEnding} ending */
+    quickVerdict(ending) {
+        const verdict = this.#verdictOf(ending, this.#quick);
+        if (verdict.outcome !== "holds") return verdict;
+        const remark = this.#runner.token ? ProgramJudge.#QUICK : `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}`;
+        return ProgramJudge.#withRemark(verdict, remark);
+    }
+
+    /** @param {Verdict} verdict @param {string} remark @returns {Verdict} */
+    static #withRemark(verdict, remark) {
+        return { ...verdict, remarks: [...(verdict.remarks ?? []), remark] };
+    }
+
+    /** @param {ProgramEnding} ending @param {JoinedProgram} joined the program that was sent @returns {Verdict} */
+    #verdictOf({ end, output, reason }, joined) {
+        const diagnostics = new RustDiagnostics(this.#files, this.#runner.masked);
+        if (end === "invalid") return diagnostics.ofCompiler(joined.explained(output));
+        const { verdicts, printed } = ProgramJudge.#parse(output);
+        // A failure counts however the program ends. A pass does not, because a later harness may never have run.
+        const decisive = verdicts.find(ProgramJudge.isFailure) ?? verdicts.find(({ outcome }) => outcome !== "holds" && outcome !== "ran");
+        const text = joined.explained(printed);
+        if (!decisive && end === "failed") return diagnostics.ofFailure(text, reason);
+        if (!decisive && end !== "exited") return { outcome: "unjudged", headline: reason ?? "The program was stopped.", output: text };
+        if (verdicts.length === 0) return { outcome: "ran", headline: text ? "The program's output:" : "The program printed nothing.", output: text };
+        const verdict = ProgramJudge.#inTabs(decisive ?? ProgramJudge.#combined(verdicts), joined);
+        return { ...verdict, output: [text, verdict.output].filter(Boolean).join("\n") };
+    }
+
+    /** Separates the verdicts in an output from the rest. @param {string} output */
+    static #parse(output) {
+        /** @type {Verdict[]} */
+        const verdicts = [];
+        // A mark follows on the same line if the program's last `print!` did not end it.
+        const printed = output.replace(/@(verdict|progress) (\{[^\n]*)\n?/g, (_, kind, json) => {
+            if (kind === "verdict") verdicts.push(ProgramJudge.#parseVerdict(json));
+            return "";
+        });
+        return { verdicts, printed };
+    }
+
+    /** @param {string} json @returns {Verdict} */
+    static #parseVerdict(json) {
+        /** @type {Verdict} */
+        const unreadable = { outcome: "unjudged", headline: "The program's verdict is incomplete. Does the program print too much?" };
+        try {
+            const verdict = JSON.parse(json);
+            return ProgramJudge.#OUTCOMES.includes(verdict.outcome) && typeof verdict.headline === "string" ? verdict : unreadable;
+        } catch {
+            return unreadable;
+        }
+    }
+
+    /** Combines the passes of several harnesses, and keeps the first one's run. @param {Verdict[]} passes @returns {Verdict} */
+    static #combined(passes) {
+        const [first, ...others] = passes;
+        if (others.length === 0) return first;
+        const titled = (/** @type {Verdict} */ { title }, /** @type {string} */ text) => (title ? `${title}: ${text}` : text);
+        return {
+            ...first,
+            headline: passes.map((pass) => titled(pass, pass.headline)).join("\n"),
+            remarks: [...new Set(passes.flatMap((pass) => pass.remarks ?? []))],
+            guarantees: passes.flatMap((pass) => pass.guarantees?.map((it) => ({ ...it, says: titled(pass, it.says) })) ?? []),
+            tried: passes.flatMap((pass) => pass.tried?.map((it) => ({ ...it, about: titled(pass, it.about), isShown: it.isShown && pass === first })) ?? []),
+            output: passes.flatMap((pass) => pass.output || []).join("\n"),
+        };
+    }
+
+    /** Translates the lines of the joined file to the editor's, and drops places in the library. @param {Verdict} verdict @param {JoinedProgram} joined @returns {Verdict} */
+    static #inTabs(verdict, joined) {
+        const { headline, remarks, places, guarantees, output, run } = verdict;
+        const translated = (/** @type {CodePlace} */ place) => ({ ...place, ...joined.placeOf(place.line) });
+        const isInTab = (/** @type {CodePlace} */ place) => joined.placeOf(place.line) !== undefined;
+        /** @type {JudgedRun["effects"]} */
+        const effects = run?.effects?.filter(([, , place]) => isInTab(place)).map(([event, text, place]) => [event, text, translated(place)]);
+        return {
+            ...verdict,
+            headline: joined.explained(headline),
+            remarks: remarks?.map((it) => joined.explained(it)),
+            places: places?.filter(isInTab).map(translated),
+            guarantees: guarantees?.map((it) => ({ ...it, why: it.why && joined.explained(it.why) })),
+            output: output && joined.explained(output),
+            run: run && { ...run, effects },
+        };
+    }
+}

@@ -1,0 +1,177 @@
+// The report on a reader's code, in Rust or in Python: progress, the verdict, its run, and what was tried.
+// The code can forge any part of a verdict, so every part is shown as text.
+/* global button, fill, labLoad, make, refill, RunView */
+/* exported VerdictReport */
+
+class VerdictReport {
+    /** One mistake can cause dozens of errors, so further places are folded. */
+    static #MOST_PLACES = 4;
+
+    /** @type {Record<Verdict["outcome"], string>} */
+    static #STATUS = {
+        holds: "Every guarantee holds in these runs.",
+        broken: "A guarantee is broken.",
+        accident: "A run could not be finished.",
+        invalid: "The code does not compile.",
+        unjudged: "There is no verdict.",
+        ran: "Finished.",
+    };
+
+    // It always has a value. Without a GPU, WebKit spends more time on an animated bar than on starting Python.
+    #bar = make("progress", { value: 0, "aria-label": "Progress" });
+    #activity = make("span");
+    #steps = make("div", { class: "report-steps" });
+    #verdict = make("div", { class: "report-verdict" });
+    #run = make("div", { class: "report-run" });
+    #details = make("div", { class: "report-details" });
+    #goTo;
+    /** @type {{ close(): void } | undefined} */
+    #view;
+
+    /**
+     * @param {object} options
+     * @param {(place: CodePlace) => void} options.goTo shows a line in the editor
+     * @param {HTMLElement} [options.picture] shows the runs of a judge that draws them itself
+     */
+    constructor({ goTo, picture }) {
+        this.#goTo = goTo;
+        const progress = make("div", { class: "report-progress" }, this.#bar, this.#activity);
+        this.element = make("div", { class: "report", role: "group", "aria-label": "Report", hidden: true },
+            progress, this.#steps, this.#verdict, picture ?? this.#run, this.#details);
+    }
+
+    /** Returns the gist of a verdict, for a status line. @param {Verdict} verdict */
+    static status({ outcome, judge }) {
+        return outcome === "holds" && judge === "quick" ? "Every guarantee holds in these quick runs." : VerdictReport.#STATUS[outcome];
+    }
+
+    /** Empties the report. @param {VerdictStep[]} [steps] the steps to show in its place */
+    clear(steps = []) {
+        this.#view?.close();
+        this.#view = undefined;
+        for (const part of [this.#verdict, this.#run, this.#details]) fill(part);
+        this.#showSteps(steps);
+        delete this.element.dataset.outcome;
+        this.element.ariaBusy = "false";
+        this.element.hidden = steps.length === 0;
+    }
+
+    /** Shows what the judge is doing. Its steps stay until it names new ones. @param {VerdictProgress} progress */
+    progress({ says, part, steps }) {
+        if (this.element.ariaBusy !== "true") this.clear();
+        this.element.ariaBusy = "true";
+        this.element.hidden = false;
+        this.#bar.hidden = !Number.isFinite(part);
+        if (!this.#bar.hidden) this.#bar.value = Number(part);
+        fill(this.#activity, says);
+        if (steps) this.#showSteps(steps);
+    }
+
+    /**
+     * @param {Verdict} verdict
+     * @param {{ notes?: Node[], details?: Node[] }} [own] what a language adds to the verdict, and below the picture
+     */
+    show(verdict, { notes = [], details = [] } = {}) {
+        const { outcome, headline, broken, remarks, places, guarantees, tried, steps, run } = verdict;
+        this.clear(steps ?? []);
+        this.element.hidden = false;
+        this.element.dataset.outcome = outcome;
+        fill(this.#verdict,
+            make("p", { class: "report-headline" }, ...VerdictReport.#words(headline)),
+            broken && VerdictReport.prose(`The broken guarantee: ${broken.replace(/\.$/, "")}.`),
+            ...this.places(places ?? []),
+            ...(remarks ?? []).map(VerdictReport.prose),
+            ...notes);
+        fill(this.#details, VerdictReport.#output(verdict), ...details, VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(tried ?? []));
+        if (run) void this.#draw(run);
+    }
+
+    /** Scrolls as little as is needed to show the verdict. */
+    reveal() {
+        this.#verdict.scrollIntoView({ block: "nearest" });
+    }
+
+    /** @param {JudgedRun} run */
+    async #draw(run) {
+        const canvas = make("div");
+        fill(this.#run, canvas);
+        try {
+            await labLoad(["../edit/report-events"]);
+            // The report may be cleared while the scripts load.
+            if (!canvas.parentNode) return;
+            const view = await RunView.open(canvas, run, { goTo: this.#goTo });
+            if (canvas.parentNode) this.#view = view;
+            else view.close();
+        } catch (error) {
+            const why = error instanceof Error ? error.message : "its scripts cannot be loaded";
+            canvas.replaceWith(VerdictReport.prose(`The verdict stands, but its run cannot be drawn: ${why.replace(/\.$/, "")}.`));
+        }
+    }
+
+    /** @param {VerdictStep[]} steps */
+    #showSteps(steps) {
+        refill(this.#steps, steps, () => {
+            const items = steps.map(({ name, about, is }) => make("li", { "data-is": is, title: about ?? "" },
+                make("i", { role: "img", "aria-label": is }), make("strong", {}, name), " ", make("span", {}, ...VerdictReport.#words(about ?? ""))));
+            const current = steps.find(({ is }) => is === "failed" || is === "running");
+            return [items.length > 0 && make("ol", {}, ...items), current?.about && VerdictReport.prose(`Step ${steps.indexOf(current) + 1}: ${current.about}`)];
+        });
+    }
+
+    /** Creates a row for each place, with a link to its line. @param {NonNullable<Verdict["places"]>} places @returns {HTMLElement[]} */
+    places(places) {
+        const rows = places.map((place) => make("div", { class: "report-row" }, VerdictReport.link(place, this.#goTo), place.message && `: ${place.message}`));
+        if (rows.length <= VerdictReport.#MOST_PLACES) return rows;
+        const further = rows.splice(VerdictReport.#MOST_PLACES - 1);
+        return [...rows, VerdictReport.fold(`${further.length} more`, make("div", {}, ...further))];
+    }
+
+    /** @param {Verdict} verdict */
+    static #output({ outcome, output }) {
+        if (!output) return undefined;
+        const listing = VerdictReport.listing(output);
+        listing.classList.add("report-output");
+        if (outcome === "ran") return listing;
+        return VerdictReport.fold(outcome === "invalid" ? "The compiler's messages" : "What the code printed", listing, true);
+    }
+
+    /** @param {NonNullable<Verdict["guarantees"]>} guarantees */
+    static #guarantees(guarantees) {
+        const rows = guarantees.map(({ says, is, why }) => make("li", { "data-is": is },
+            make("b", {}, is), " ", make("span", {}, ...VerdictReport.#words(says), why && make("small", {}, ...VerdictReport.#words(why)))));
+        return rows.length > 0 && VerdictReport.fold("The guarantees", make("ul", { class: "report-pairs report-guarantees" }, ...rows));
+    }
+
+    /** @param {NonNullable<Verdict["tried"]>} tried */
+    static #tried(tried) {
+        const rows = tried.map(({ count, about, isShown }) => make("li", {},
+            make("b", {}, count === 1 ? "1 run" : `${count.toLocaleString("en")} runs`), " ",
+            make("span", {}, ...VerdictReport.#words(about), isShown && make("small", {}, "The run above is of this kind."))));
+        return rows.length > 0 && VerdictReport.fold("What was tried", make("ul", { class: "report-pairs report-tried" }, ...rows));
+    }
+
+    /** Turns the parts between backticks into code. @param {string} text */
+    static #words(text) {
+        return String(text).split(/`([^`]*)`/).map((part, index) => (index % 2 === 1 ? make("code", {}, part) : part));
+    }
+
+    /** Creates a paragraph in which backticks mark code. @param {string} text */
+    static prose(text) {
+        return make("p", { class: "report-prose" }, ...VerdictReport.#words(text));
+    }
+
+    /** Creates a box for text whose columns matter. @param {string} text */
+    static listing(text) {
+        return make("pre", { class: "report-listing", tabIndex: 0 }, String(text).trimEnd());
+    }
+
+    /** @param {string} title @param {Node} content @param {boolean} [open] */
+    static fold(title, content, open = false) {
+        return make("details", { open }, make("summary", {}, title), content);
+    }
+
+    /** Creates a link to a line of the editor. @param {CodePlace} place @param {(place: CodePlace) => void} goTo */
+    static link(place, goTo) {
+        return button(place.tab ? `${place.tab}:${place.line}` : `line ${place.line}`, () => goTo(place), { class: "report-place" });
+    }
+}
