@@ -11,6 +11,8 @@ mod given;
 mod ladder;
 mod links;
 mod logs;
+#[path = "../../../zoo/src/mutants/made_by.rs"]
+mod made_by;
 #[cfg(test)]
 mod parts;
 mod progress;

@@ -1,6 +1,6 @@
 //! Algorithms that extend Raft or use it: reads and snapshots for its log, and a key-value store.
 
-use crate::{Judged, Runs, Step, Template, step};
+use crate::{Judged, Runs, Step, Template, made_by, step};
 
 const CHANGES: Step = step(
     "whatever happens",
@@ -129,7 +129,7 @@ pub(crate) const STORE: Template = Template {
     title: "Key-value store over Raft",
     page: "ch06-consensus/6.2-beyond-the-course",
     sources: &["src/algorithms/replication/key_value.rs"],
-    made_by: "raft::store({name}, {mutant}::KeyValue::<u64>::new)",
+    made_by: made_by::KEY_VALUE,
     service: Some("Registers<u64>"),
     bodies: &[
         (

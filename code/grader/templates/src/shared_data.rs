@@ -1,6 +1,6 @@
 //! Data that all nodes may change at the same time: maps and texts.
 
-use crate::{Judged, Runs, Step, Template, step};
+use crate::{Judged, Runs, Step, Template, made_by, step};
 
 const MAPS: &str = "ch07-replica-consistency/7.3-eventual-consistency";
 const TEXTS: &str = "ch08-case-studies/8.1-collaboration";
@@ -40,7 +40,7 @@ pub(crate) const EVENTUAL: Template = Template {
     title: "Eventually consistent store",
     page: MAPS,
     sources: &["src/algorithms/replication/anti_entropy.rs"],
-    made_by: "stores::last_writer({name}, {mutant}::AntiEntropy::<char, distsys::replication::LastWriterWins<u64>>::new)",
+    made_by: made_by::ANTI_ENTROPY,
     service: None,
     bodies: &[
         ("on_start", "As a replica, set the timer for comparisons, if there are to be any."),
@@ -114,7 +114,7 @@ pub(crate) const OPERATIONS: Template = Template {
     title: "Map CRDT that broadcasts operations",
     page: MAPS,
     sources: &["src/algorithms/crdt/operation_map.rs"],
-    made_by: "shared_data::map({name}, \"\", shared_data::convergent, {mutant}::OperationMap::new)",
+    made_by: made_by::OPERATION_MAP,
     service: None,
     bodies: &[
         (
@@ -148,7 +148,7 @@ pub(crate) const STATES: Template = Template {
     title: "Map CRDT that broadcasts its state",
     page: MAPS,
     sources: &["src/algorithms/crdt/state_map.rs"],
-    made_by: "shared_data::map({name}, \"\", shared_data::exchanged, {mutant}::StateMap::new)",
+    made_by: made_by::STATE_MAP,
     service: None,
     bodies: &[
         ("merge", "Take, for each key in either of them, the value with the greater timestamp."),
@@ -183,7 +183,7 @@ pub(crate) const VALUES: Template = Template {
     title: "Map CRDT that keeps concurrent values",
     page: MAPS,
     sources: &["src/algorithms/crdt/multi_value_map.rs"],
-    made_by: "shared_data::map({name}, \"\", shared_data::multi_value, {mutant}::MultiValueMap::new)",
+    made_by: made_by::MULTI_VALUE_MAP,
     service: None,
     bodies: &[
         (
@@ -226,7 +226,7 @@ pub(crate) const TEXT: Template = Template {
     title: "Text CRDT",
     page: TEXTS,
     sources: &["src/algorithms/crdt/text.rs"],
-    made_by: "shared_data::text({name}, \"\", shared_data::identified, |_| {mutant}::Text::new())",
+    made_by: made_by::TEXT,
     service: None,
     bodies: &[
         (
@@ -265,7 +265,7 @@ pub(crate) const TRANSFORMATION: Template = Template {
     title: "Operational transformation",
     page: TEXTS,
     sources: &["src/algorithms/transform/server_order.rs"],
-    made_by: "shared_data::text({name}, \"\", shared_data::ordered, {mutant}::ServerOrder::new)",
+    made_by: made_by::TRANSFORMATION,
     service: None,
     bodies: &[
         (

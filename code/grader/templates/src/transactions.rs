@@ -1,6 +1,6 @@
 //! Transactions over several nodes.
 
-use crate::{Judged, Runs, Template, step};
+use crate::{Judged, Runs, Template, made_by, step};
 
 pub(crate) const TWO_PHASE: Template = Template {
     name: "two-phase-commit",
@@ -8,7 +8,7 @@ pub(crate) const TWO_PHASE: Template = Template {
     title: "Two-phase commit",
     page: "ch07-replica-consistency/7.1-two-phase-commit",
     sources: &["src/algorithms/commit/two_phase.rs"],
-    made_by: "commit::two_phase_with_data({name}, {mutant}::TwoPhaseCommit::new, |node| node.data().clone())",
+    made_by: made_by::TWO_PHASE_COMMIT,
     service: None,
     bodies: &[
         (

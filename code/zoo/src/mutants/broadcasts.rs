@@ -1,6 +1,6 @@
 // Mutants of the broadcasts of chapter 4.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic.
 pub(super) const TOPIC: Topic = Topic { name: "broadcasts", places: PLACES, mutants: MUTANTS };
@@ -14,32 +14,28 @@ const PLACES: &[Place] = &[
     Place {
         module: "broadcast/eager.rs",
         scenario: "eager-reliable-broadcast",
-        made_by: "broadcasts::reliable({name}, {mutant}::Eager::new)",
+        made_by: made_by::EAGER_RELIABLE_BROADCAST,
     },
-    Place {
-        module: "broadcast/gossip.rs",
-        scenario: "gossip",
-        made_by: "broadcasts::gossip({name}, {mutant}::Gossip::new)",
-    },
+    Place { module: "broadcast/gossip.rs", scenario: "gossip", made_by: made_by::GOSSIP },
     Place {
         module: "broadcast/fifo.rs",
         scenario: "fifo-broadcast",
-        made_by: "broadcasts::fifo({name}, {mutant}::Fifo::new)",
+        made_by: made_by::FIFO_BROADCAST,
     },
     Place {
         module: "broadcast/causal.rs",
         scenario: "causal-broadcast",
-        made_by: "broadcasts::causal({name}, {mutant}::Causal::new)",
+        made_by: made_by::CAUSAL_BROADCAST,
     },
     Place {
         module: "broadcast/leader.rs",
         scenario: "leader-total-order",
-        made_by: "broadcasts::led({name}, |_| {mutant}::Leader::new(distsys::node::names::A))",
+        made_by: made_by::LEADER_TOTAL_ORDER,
     },
     Place {
         module: "broadcast/lamport_order.rs",
         scenario: "lamport-total-order",
-        made_by: "broadcasts::total({name}, {mutant}::LamportOrder::new)",
+        made_by: made_by::LAMPORT_TOTAL_ORDER,
     },
 ];
 

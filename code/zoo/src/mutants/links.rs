@@ -1,25 +1,21 @@
 // Mutants of the links of chapter 2.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The links.
 pub(super) const TOPIC: Topic = Topic { name: "links", places: PLACES, mutants: MUTANTS };
 
 const PLACES: &[Place] = &[
-    Place {
-        module: "link/fifo.rs",
-        scenario: "fifo-link",
-        made_by: "links::fifo({name}, {mutant}::Fifo::new, links::retransmit)",
-    },
+    Place { module: "link/fifo.rs", scenario: "fifo-link", made_by: made_by::FIFO_LINK },
     Place {
         module: "link/retransmit.rs",
         scenario: "reliable-link",
-        made_by: "links::reliable({name}, |n, window| {mutant}::Retransmit::new(n).with_window(window))",
+        made_by: made_by::RELIABLE_LINK,
     },
     Place {
         module: "link/durable.rs",
         scenario: "fifo-link-at-most-once",
-        made_by: "links::durable({name}, link::Boundary::AtMostOnce, |n| {mutant}::DurableFifo::new(n, {mutant}::Boundary::AtMostOnce), links::retransmit)",
+        made_by: made_by::FIFO_LINK_AT_MOST_ONCE,
     },
     Place {
         module: "link/durable.rs",

@@ -23,6 +23,8 @@ mod generals;
 mod harmless;
 mod links;
 mod logical;
+#[allow(dead_code, reason = "only the feature `unseen` needs all of them")]
+mod made_by;
 mod quorums;
 mod raft;
 mod raft_beyond;

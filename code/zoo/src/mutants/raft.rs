@@ -1,15 +1,14 @@
 // Mutants of Raft, parts 1 to 5. The numbers are those of the parts in the notes.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic of elections.
 pub(super) const TOPIC: Topic = Topic { name: "raft", places: PLACES, mutants: MUTANTS };
 
-const MADE_BY: &str = "raft::replicated({name}, {mutant}::Raft::new)";
 pub(super) const PLACES: &[Place] = &[
-    Place { module: "raft/course/mod.rs", scenario: "raft", made_by: MADE_BY },
-    Place { module: "raft/course/election.rs", scenario: "raft", made_by: MADE_BY },
-    Place { module: "raft/course/log.rs", scenario: "raft", made_by: MADE_BY },
+    Place { module: "raft/course/mod.rs", scenario: "raft", made_by: made_by::RAFT },
+    Place { module: "raft/course/election.rs", scenario: "raft", made_by: made_by::RAFT },
+    Place { module: "raft/course/log.rs", scenario: "raft", made_by: made_by::RAFT },
 ];
 
 const MUTANTS: &[Mutant] = mutants! {

@@ -1,6 +1,6 @@
 // Mutants of what Raft has beyond the course: options, reads, snapshots, changes of the members.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic.
 pub(super) const TOPIC: Topic = Topic { name: "raft-beyond", places: PLACES, mutants: MUTANTS };
@@ -27,7 +27,7 @@ pub(super) const PLACES: &[Place] = &[
     Place {
         module: "replication/key_value.rs",
         scenario: "key-value",
-        made_by: "raft::store({name}, {mutant}::KeyValue::<u64>::new)",
+        made_by: made_by::KEY_VALUE,
     },
 ];
 

@@ -1,16 +1,12 @@
 // Mutants of the registers of chapter 7.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic.
 pub(super) const TOPIC: Topic = Topic { name: "registers", places: PLACES, mutants: MUTANTS };
 
 const PLACES: &[Place] = &[
-    Place {
-        module: "quorum/abd.rs",
-        scenario: "abd",
-        made_by: "registers::abd({name}, |replicas, patience| {mutant}::Abd::new(replicas, patience))",
-    },
+    Place { module: "quorum/abd.rs", scenario: "abd", made_by: made_by::ABD },
     Place {
         module: "quorum/abd_multi_writer.rs",
         scenario: "abd-multi-writer",
@@ -19,7 +15,7 @@ const PLACES: &[Place] = &[
     Place {
         module: "replication/compare_and_swap.rs",
         scenario: "compare-and-swap",
-        made_by: "registers::swaps::<_, (distsys::service::OpId, distsys::service::SwapOp<u64>), _>({name}, {mutant}::CompareAndSwap::new)",
+        made_by: made_by::COMPARE_AND_SWAP,
     },
     Place {
         module: "replication/local_copy.rs",

@@ -1,6 +1,6 @@
 // Mutants of the shared maps and texts of chapter 8.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic.
 pub(super) const TOPIC: Topic = Topic { name: "shared-data", places: PLACES, mutants: MUTANTS };
@@ -9,27 +9,19 @@ const PLACES: &[Place] = &[
     Place {
         module: "crdt/operation_map.rs",
         scenario: "operation-map",
-        made_by: "shared_data::map({name}, \"\", shared_data::convergent, {mutant}::OperationMap::new)",
+        made_by: made_by::OPERATION_MAP,
     },
-    Place {
-        module: "crdt/state_map.rs",
-        scenario: "state-map",
-        made_by: "shared_data::map({name}, \"\", shared_data::exchanged, {mutant}::StateMap::new)",
-    },
+    Place { module: "crdt/state_map.rs", scenario: "state-map", made_by: made_by::STATE_MAP },
     Place {
         module: "crdt/multi_value_map.rs",
         scenario: "multi-value-map",
-        made_by: "shared_data::map({name}, \"\", shared_data::multi_value, {mutant}::MultiValueMap::new)",
+        made_by: made_by::MULTI_VALUE_MAP,
     },
-    Place {
-        module: "crdt/text.rs",
-        scenario: "text",
-        made_by: "shared_data::text({name}, \"\", shared_data::identified, |_| {mutant}::Text::new())",
-    },
+    Place { module: "crdt/text.rs", scenario: "text", made_by: made_by::TEXT },
     Place {
         module: "transform/server_order.rs",
         scenario: "transformation",
-        made_by: "shared_data::text({name}, \"\", shared_data::ordered, {mutant}::ServerOrder::new)",
+        made_by: made_by::TRANSFORMATION,
     },
     Place {
         module: "crdt/fugue.rs",

@@ -1,6 +1,6 @@
 // Mutants of section 5.1: retries, anti-entropy, and the two rules for concurrent writes.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 
 /// The topic.
 pub(super) const TOPIC: Topic = Topic { name: "stores", places: PLACES, mutants: MUTANTS };
@@ -14,7 +14,7 @@ const PLACES: &[Place] = &[
     Place {
         module: "replication/anti_entropy.rs",
         scenario: "anti-entropy",
-        made_by: "stores::last_writer({name}, {mutant}::AntiEntropy::<char, distsys::replication::LastWriterWins<u64>>::new)",
+        made_by: made_by::ANTI_ENTROPY,
     },
     Place {
         module: "replication/timestamped.rs",

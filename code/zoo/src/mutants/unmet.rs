@@ -1,6 +1,6 @@
 // Mistakes that `grader/solutions/requirements.txt` needs. They teach little, so no page shows them.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Place, Topic, made_by};
 use super::{broadcasts, links, raft_beyond, registers, shared_data, stores, transactions};
 
 pub(super) const TOPICS: &[Topic] = &[
@@ -16,15 +16,11 @@ pub(super) const TOPICS: &[Topic] = &[
 
 /// The scenarios of projects that check more than those of the lessons.
 const PLACES: &[Place] = &[
-    Place {
-        module: "quorum/read_write.rs",
-        scenario: "quorum",
-        made_by: "quorums::overlapping({name}, {mutant}::Quorum::new)",
-    },
+    Place { module: "quorum/read_write.rs", scenario: "quorum", made_by: made_by::QUORUM },
     Place {
         module: "commit/two_phase.rs",
         scenario: "two-phase-commit",
-        made_by: "commit::two_phase_with_data({name}, {mutant}::TwoPhaseCommit::new, |node| node.data().clone())",
+        made_by: made_by::TWO_PHASE_COMMIT,
     },
 ];
 
