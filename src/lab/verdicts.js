@@ -33,7 +33,7 @@ class LabVerdicts {
         this.status.classList.toggle("lab-broken", shown.some(({ verdict }) => verdict === "broken"));
         this.showHarm(shown);
         const marks = { kept: "✓", broken: "✗", excused: "✗", open: "·" };
-        const item = (/** @type {Verdict} */ it) => {
+        const item = (/** @type {LabVerdict} */ it) => {
             const { verdict, why } = shown.includes(it) ? it : { verdict: /** @type {const} */ ("open"), why: it.at === null ? it.why : null };
             return make("li", { class: `lab-${verdict}${it.side === 0 ? "" : " lab-right"}` },
                 make("span", { "aria-hidden": "true" }, marks[verdict]),
@@ -45,7 +45,7 @@ class LabVerdicts {
         refill(this.list, [view.address, shown.map(({ name, side }) => name + side)], () => view.verdicts.map(item));
     }
 
-    /** Names a broken guarantee beside the picture, unless the answer to a challenge explains it. @param {Verdict[]} shown */
+    /** Names a broken guarantee beside the picture, unless the answer to a challenge explains it. @param {LabVerdict[]} shown */
     showHarm(shown) {
         const { exhibits, challenges, mode, modes } = this.lab;
         const broken = exhibits.map((_, side) => shown.find((it) => it.side === side && it.verdict === "broken"));
@@ -56,10 +56,10 @@ class LabVerdicts {
         refill(this.harm, says, () => [says && make("span", {}, says), canCompare && button("Without the bug", () => modes.enter("compare"))]);
     }
 
-    /** Summarises the verdicts in one line. @param {Verdict[]} shown */
+    /** Summarises the verdicts in one line. @param {LabVerdict[]} shown */
     summary(shown) {
         const { view, time } = this.lab;
-        const side = (/** @type {Verdict} */ { side }) => (view.state.beside === undefined ? "" : [" on the left", " on the right"][side]);
+        const side = (/** @type {LabVerdict} */ { side }) => (view.state.beside === undefined ? "" : [" on the left", " on the right"][side]);
         const violation = this.violation();
         if (violation?.verdict === "broken") return `✗ The guarantee “${violation.says}” is broken${side(violation)}. Here, ${violation.why}.`;
         if (violation) return `This does not hold${side(violation) || " here"}: ${violation.says}. Here, ${violation.why}.`;

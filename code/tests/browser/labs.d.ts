@@ -19,7 +19,7 @@ interface View {
     picture: Picture;
     /** The run, and the one beside it if there is one. */
     stages: Stage[];
-    verdicts: Verdict[];
+    verdicts: LabVerdict[];
     pending: Pending[];
     nodes: { name: string; is: "up" | "down" | "paused"; cut: string[] }[];
     controls: Control[];
@@ -116,7 +116,7 @@ interface Prediction {
     picture: Picture;
 }
 
-interface Verdict {
+interface LabVerdict {
     name: string;
     says: string;
     verdict: "kept" | "broken" | "excused" | "open";
