@@ -6,7 +6,7 @@
 //! nodes are made of and what they send is their own affair; the grader sees what is asked of them,
 //! what they tell, and the facts that they report.
 //!
-//! The folders follow a solution on its way: `solution`, `trials`, `verdict`, `report`, `workers` and `cli`. Each imports
+//! The folders follow a solution on its way: `solution`, `trials`, `verdict`, `report`, `workers`, and `cli` or `page`. Each imports
 //! only those before it. `README.md` is the map.
 
 /// Prints a line, unless the output is closed, as by `| head -1`. The grading then goes on, because cargo would report
@@ -21,6 +21,8 @@ macro_rules! println {
 mod cli;
 #[doc(hidden)]
 pub mod foreign;
+#[doc(hidden)]
+pub mod page;
 mod report;
 mod solution;
 mod trials;

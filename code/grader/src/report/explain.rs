@@ -61,7 +61,8 @@ pub fn explain(
     }
 }
 
-fn smallest(player: &mut dyn Player, run: &Run, guarantee: &str) -> Run {
+/// Shrinks a run. If that fails, the run stays as it is.
+pub(crate) fn smallest(player: &mut dyn Player, run: &Run, guarantee: &str) -> Run {
     if guarantee == SAME_AGAIN.name {
         return run.clone();
     }

@@ -1,7 +1,7 @@
 //! Puts a verdict into words: the smallest run that fails and its cause, hints, or what a pass has covered.
 
 pub(crate) mod budget;
-mod cause;
+pub(crate) mod cause;
 pub(crate) mod explain;
 pub(crate) mod focus;
 pub(crate) mod hint;

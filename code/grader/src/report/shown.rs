@@ -71,7 +71,10 @@ impl Show<'_> {
     }
 
     /// Returns the trace of the run, and the violation of the guarantee.
-    fn played(&self, scenario: &Scenario) -> Result<(Trace<Text>, Option<Violation>), String> {
+    pub(crate) fn played(
+        &self,
+        scenario: &Scenario,
+    ) -> Result<(Trace<Text>, Option<Violation>), String> {
         if self.guarantee == SAME_AGAIN.name {
             return differs(scenario, self.run);
         }
@@ -89,7 +92,7 @@ impl Show<'_> {
 }
 
 /// Says how long the grader waits for something that never happens in this run.
-fn ending(scenario: &Scenario, run: &Run) -> Result<String, String> {
+pub(crate) fn ending(scenario: &Scenario, run: &Run) -> Result<String, String> {
     let mut world = scenario.open(run)?;
     run.finish(&mut *world)?;
     let (end, reason) = match run.prolong(&mut *world) {
@@ -201,7 +204,7 @@ fn event(trace: &Trace<Text>, style: &Style, record: Option<usize>) -> String {
 
 /// Replaces the numbers of clients in an explanation by the nodes that they asked, because pictures
 /// show only the nodes.
-fn with_nodes(explanation: &str, trace: &Trace<Text>, style: &Style) -> String {
+pub(crate) fn with_nodes(explanation: &str, trace: &Trace<Text>, style: &Style) -> String {
     let mut parts = explanation.split("client ");
     let mut text = parts.next().unwrap_or_default().to_string();
     for part in parts {

@@ -1,6 +1,6 @@
 //! Worlds in which the panic of a node ends the run and breaks a guarantee.
 
-use super::{IS_FOREIGN, limits};
+use super::{IS_FOREIGN, limits, watchdog};
 use distsys::facts::Fact;
 use distsys::layer::Env;
 use distsys::node::{NodeId, Time};
@@ -73,7 +73,8 @@ pub fn raise(env: &mut Env, message: &str) {
 /// Returns the result of `act`, or the message with which a node has panicked or has called [`raise`].
 fn caught<T>(act: impl FnOnce() -> T) -> Result<T, String> {
     RAISED.set(None);
-    let result = catch_unwind(AssertUnwindSafe(act)).map_err(|panic| panic_message(&*panic))?;
+    let result = watchdog::watching(|| catch_unwind(AssertUnwindSafe(act)));
+    let result = result.map_err(|panic| panic_message(&*panic))?;
     RAISED.take().map_or(Ok(result), Err)
 }
 
@@ -207,8 +208,8 @@ impl AnyWorld for Watched {
     /// Nodes whose state is corrupt often keep each other busy. The time limit would then hide the violation.
     fn finish(&mut self, until: Time) -> Result<(), String> {
         loop {
-            self.world.limit(self.limit.min(self.checkpoint));
-            let result = self.guard(|world| world.finish(until));
+            let limit = self.limit.min(self.checkpoint);
+            let result = self.guard(|world| watchdog::finish(world, until, limit));
             let is_paused =
                 result.is_err() && (self.checkpoint + 1..=self.limit).contains(&self.records());
             if !is_paused || self.verdicts(false).iter().any(|(_, broken)| broken.is_some()) {

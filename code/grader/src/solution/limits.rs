@@ -77,7 +77,7 @@ mod system {
     }
 
     /// Returns the CPU time that all threads of this process have used.
-    fn used() -> Duration {
+    pub(crate) fn used() -> Duration {
         clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
     }
 
@@ -113,6 +113,14 @@ mod system {
 #[cfg(not(unix))]
 mod system {
     use std::process::ExitStatus;
+    use std::sync::OnceLock;
+    use std::time::{Duration, Instant};
+
+    /// Returns the wall time since the first call, because reading the CPU time would need unsafe code.
+    pub(crate) fn used() -> Duration {
+        static START: OnceLock<Instant> = OnceLock::new();
+        START.get_or_init(Instant::now).elapsed()
+    }
 
     /// Does nothing, because a limit would need unsafe code.
     pub(crate) fn limit_memory() {}
@@ -130,4 +138,4 @@ mod system {
     }
 }
 
-pub(crate) use system::{allow_at_least, computed_too_long, limit_memory};
+pub(crate) use system::{allow_at_least, computed_too_long, limit_memory, used};

@@ -4,6 +4,7 @@ pub(crate) mod guard;
 pub(crate) mod labels;
 pub(crate) mod limits;
 pub(crate) mod lines;
+pub(crate) mod watchdog;
 
 use std::path::PathBuf;
 

@@ -63,6 +63,15 @@ impl Pool {
         Pool { workers: (0..cores).map(|_| Worker::default()).collect() }
     }
 
+    /// Creates a pool whose workers get a further argument.
+    pub(crate) fn with_argument(argument: &str) -> Self {
+        let mut pool = Pool::new();
+        for worker in &mut pool.workers {
+            worker.argument = Some(argument.to_owned());
+        }
+        pool
+    }
+
     /// Returns the answer to one task.
     pub(crate) fn ask(&mut self, task: &Task) -> Answer {
         self.workers[0].ask(task, &mut |_| {})
@@ -73,8 +82,8 @@ impl Pool {
 /// the builder's code is printed.
 pub(crate) fn follow(task: &Task, prints_output: bool) -> (Answer, Vec<Answer>) {
     let mut said = Vec::new();
-    let answer =
-        Worker(Process::start(prints_output).ok()).ask(task, &mut |answer| said.push(answer));
+    let mut worker = Worker { process: Process::start(prints_output, None).ok(), argument: None };
+    let answer = worker.ask(task, &mut |answer| said.push(answer));
     (answer, said)
 }
 
@@ -112,7 +121,10 @@ fn confirmed(task: &Task, mut ask: impl FnMut(&Task) -> Answer) -> Answer {
 
 /// One process, started when it is needed.
 #[derive(Default)]
-struct Worker(Option<Process>);
+struct Worker {
+    process: Option<Process>,
+    argument: Option<String>,
+}
 
 struct Process {
     child: Child,
@@ -124,7 +136,8 @@ struct Process {
 
 impl Worker {
     fn ask(&mut self, task: &Task, on_progress: &mut dyn FnMut(Answer)) -> Answer {
-        let mut process = match self.0.take().map_or_else(|| Process::start(false), Ok) {
+        let start = || Process::start(false, self.argument.as_deref());
+        let mut process = match self.process.take().map_or_else(start, Ok) {
             Ok(process) => process,
             Err(error) => {
                 return Answer::Unfit(format!("cannot start this program again: {error}"));
@@ -146,7 +159,7 @@ impl Worker {
                     on_progress(answer);
                 }
                 Ok(answer) => {
-                    self.0 = Some(process);
+                    self.process = Some(process);
                     return answer;
                 }
                 Err(error) => return Answer::Died(process.end(error), trying),
@@ -156,10 +169,10 @@ impl Worker {
 }
 
 impl Process {
-    fn start(prints_output: bool) -> Result<Self, String> {
+    fn start(prints_output: bool, argument: Option<&str>) -> Result<Self, String> {
         let program = env::current_exe().map_err(|error| error.to_string())?;
         let mut command = Command::new(program);
-        command.arg(WORKER).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command.arg(WORKER).args(argument).stdin(Stdio::piped()).stdout(Stdio::piped());
         command.stderr(if prints_output { Stdio::inherit() } else { Stdio::piped() });
         let mut child = command.spawn().map_err(|error| error.to_string())?;
         let pipes = (child.stdin.take(), child.stdout.take(), child.stderr.take());

@@ -30,7 +30,7 @@ pub(super) enum Action {
 
 impl Effect {
     pub(super) fn of(note: &Noted, origin: &Origin, is_inner: bool) -> Self {
-        let (action, receiver) = action(note, origin);
+        let (action, receiver) = action(note, origin.call.as_ref(), value);
         let (line, caller) = (origin.line.clone(), origin.caller.clone());
         Effect {
             line,
@@ -40,6 +40,21 @@ impl Effect {
             is_inner,
             is_lost: false,
         }
+    }
+
+    /// Describes an effect with its values as they are.
+    pub(super) fn in_full(note: &Noted) -> String {
+        let (action, receiver) = action(note, None, str::to_owned);
+        let receivers = Vec::from_iter(receiver);
+        Effect {
+            line: String::new(),
+            caller: None,
+            action,
+            receivers,
+            is_inner: false,
+            is_lost: false,
+        }
+        .text()
     }
 
     /// Returns whether both send the same packet in the same way, to whichever nodes.
@@ -73,8 +88,13 @@ impl fmt::Display for Effect {
     }
 }
 
-/// Describes an effect. If it sends a packet, the receiver is returned separately.
-fn action(note: &Noted, origin: &Origin) -> (Action, Option<String>) {
+/// Describes an effect, with each value as `value` prints it. If it sends a packet, the receiver is returned separately.
+/// `call` is the call in the builder's language, unless that is Rust.
+fn action(
+    note: &Noted,
+    call: Option<&String>,
+    value: fn(&str) -> String,
+) -> (Action, Option<String>) {
     let printed = Printed::parse(&note.effect).ok();
     let Some((effect, content)) = printed.as_ref().and_then(|it| Some((it, it.part(0)?))) else {
         return (Action::Other(cut(&note.effect, WIDTH)), None);
@@ -90,7 +110,7 @@ fn action(note: &Noted, origin: &Origin) -> (Action, Option<String>) {
             let duration = effect.part(1).and_then(|range| duration(range.text()));
             return (Action::SetTimer(value(content.text()) + &duration.unwrap_or_default()), None);
         }
-        _ => origin.call.clone().unwrap_or_else(|| format!("indicate {}", value(content.text()))),
+        _ => call.cloned().unwrap_or_else(|| format!("indicate {}", value(content.text()))),
     };
     (Action::Other(text), None)
 }

@@ -2,6 +2,7 @@
 //! it changes. Nothing here knows an algorithm or reads source code.
 
 mod choice;
+mod details;
 mod effect;
 mod entry;
 mod history;
@@ -14,6 +15,7 @@ mod slice;
 mod state;
 mod survey;
 
+pub(crate) use details::{Details, details};
 pub(crate) use short::cut;
 
 use crate::verdict::task::Cause;

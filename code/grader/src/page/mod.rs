@@ -1,0 +1,57 @@
+//! The judge behind *Edit and run* under `cargo book serve`. It prints its progress and its verdict as JSON.
+//!
+//! The server appends a `main` that calls [`judge`] to the reader's code. That process runs no handler itself. It
+//! starts the same program again: as workers that grade, and as a witness that plays the run to be shown.
+
+mod accident;
+mod grading;
+mod output;
+mod printing;
+mod recording;
+mod witness;
+
+pub use printing::print;
+
+use crate::solution::watchdog;
+use crate::trials::watched::watched;
+use crate::workers::pool;
+use distsys::scenarios::Scenario;
+use output::{Outcome, Verdict};
+use std::process::ExitCode;
+
+/// Judges the reader's code in each of these scenarios, up to the first in which it fails.
+pub fn judge(scenarios: &[fn() -> Scenario]) -> ExitCode {
+    // A worker and a witness get the index of their scenario after the argument that names their role.
+    let index = std::env::args().nth(2).and_then(|index| index.parse::<usize>().ok());
+    if let Some(make) = index.and_then(|index| scenarios.get(index)) {
+        let scenario = watched(make());
+        if pool::is_worker() {
+            watchdog::start(None);
+            return pool::work(&scenario);
+        }
+        return witness::work(&scenario);
+    }
+    let verdict =
+        verdict_in_all(scenarios).unwrap_or_else(|reason| Verdict::new(Outcome::Unjudged, &reason));
+    output::say("verdict", &verdict);
+    if verdict.outcome == Outcome::Holds { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+fn verdict_in_all(scenarios: &[fn() -> Scenario]) -> Result<Verdict, String> {
+    let mut passes = Vec::new();
+    for (index, make) in scenarios.iter().enumerate() {
+        let verdict = grading::verdict(index, &watched(make()))?;
+        if verdict.outcome != Outcome::Holds {
+            return Ok(verdict);
+        }
+        passes.push(verdict);
+    }
+    let mut verdict =
+        passes.into_iter().reduce(Verdict::and).ok_or("there is no scenario to judge")?;
+    let runs: usize = verdict.tried.iter().map(|it| it.count).sum();
+    verdict.headline = format!("Every guarantee holds in {runs} runs.");
+    verdict
+        .remarks
+        .insert(0, "That is no proof, because some mistakes show only in rare runs.".into());
+    Ok(verdict)
+}

@@ -1,0 +1,132 @@
+//! The data that a page gets. `tests/browser/verdict.d.ts` describes the fields.
+
+use crate::report::text::capitalised;
+use distsys::scenarios::Run;
+use distsys::sim::{Text, Trace};
+use serde::{Deserialize, Serialize};
+
+/// Prints a value as one line, which begins with `@` and its kind.
+pub(super) fn say(kind: &str, value: &impl Serialize) {
+    if let Ok(json) = serde_json::to_string(value) {
+        println!("\n@{kind} {json}");
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Outcome {
+    Holds,
+    Broken,
+    Accident,
+    Unjudged,
+}
+
+#[derive(Serialize)]
+pub(super) struct Verdict {
+    pub(super) outcome: Outcome,
+    judge: &'static str,
+    pub(super) headline: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) broken: Option<&'static str>,
+    pub(super) remarks: Vec<String>,
+    pub(super) places: Vec<Place>,
+    pub(super) guarantees: Vec<Judged>,
+    pub(super) steps: Vec<Step>,
+    pub(super) tried: Vec<Tried>,
+    pub(super) output: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) run: Option<JudgedRun>,
+    /// What the server needs to play the run in a lab: the index of its scenario, and its description. This is text,
+    /// because JavaScript would round large numbers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replay: Option<(usize, String)>,
+}
+
+impl Verdict {
+    pub(super) fn new(outcome: Outcome, headline: &str) -> Self {
+        Verdict {
+            outcome,
+            judge: "thorough",
+            headline: capitalised(headline),
+            broken: None,
+            remarks: Vec::new(),
+            places: Vec::new(),
+            guarantees: Vec::new(),
+            steps: Vec::new(),
+            tried: Vec::new(),
+            output: String::new(),
+            run: None,
+            replay: None,
+        }
+    }
+
+    /// Lets the reader take over this run of the scenario with this index.
+    pub(super) fn allow_replay(&mut self, index: usize, run: &Run) {
+        self.replay = serde_json::to_string(run).ok().map(|run| (index, run));
+    }
+
+    /// Adds a pass in another scenario to this pass.
+    pub(super) fn and(mut self, other: Verdict) -> Self {
+        for tried in other.tried {
+            match self.tried.iter_mut().find(|it| it.about == tried.about) {
+                Some(same) => same.count += tried.count,
+                None => self.tried.push(tried),
+            }
+        }
+        for guarantee in other.guarantees {
+            if self.guarantees.iter().all(|it| it.says != guarantee.says) {
+                self.guarantees.push(guarantee);
+            }
+        }
+        self.remarks.extend(other.remarks);
+        self
+    }
+}
+
+/// A line of the program as it was compiled.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Place {
+    pub(super) line: u32,
+}
+
+#[derive(Serialize)]
+pub(super) struct Judged {
+    pub(super) says: &'static str,
+    pub(super) is: &'static str,
+}
+
+#[derive(Clone, Serialize)]
+pub(super) struct Step {
+    pub(super) name: &'static str,
+    pub(super) about: &'static str,
+    pub(super) is: &'static str,
+}
+
+#[derive(Serialize)]
+pub(super) struct Tried {
+    pub(super) count: usize,
+    pub(super) about: &'static str,
+}
+
+#[derive(Serialize)]
+pub(super) struct Progress<'a> {
+    pub(super) says: &'a str,
+    pub(super) part: f32,
+    pub(super) steps: &'a [Step],
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct JudgedRun {
+    pub(super) scenario: String,
+    pub(super) about: String,
+    pub(super) trace: Trace<Text>,
+    pub(super) omitted: usize,
+    pub(super) states: Vec<(usize, u32, String)>,
+    pub(super) printed: Vec<(usize, String)>,
+    pub(super) marked: Vec<usize>,
+    pub(super) is_standstill: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) main: Vec<usize>,
+    pub(super) effects: Vec<(usize, String, Place)>,
+}

@@ -1,0 +1,217 @@
+//! Turns a run into the data from which a page draws it.
+
+use super::output::{JudgedRun, Place};
+use super::printing;
+use crate::report::cause::{self, Broken, Details};
+use crate::report::shown::{Show, ending, with_nodes};
+use distsys::draw::explanation::in_words;
+use distsys::layer::NodeId;
+use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::sim::hand::PendingEvent;
+use distsys::sim::{EventId, Fault, Move, Record, Text, Trace, What};
+use distsys::spec::Kind;
+use serde::{Deserialize, Serialize};
+use std::cell::Cell;
+use std::panic;
+use std::path::Path;
+
+/// The number of records that are shown after the last result, so that a reader sees what repeats.
+const AFTER_RESULTS: usize = 150;
+/// The greatest number of records that are shown after the last request or fault.
+const AFTER_PLAN: usize = 2_000;
+/// The number of records that are shown of a flood, and the number among which its start is looked for.
+pub(super) const FLOOD_SHOWN: usize = 600;
+const FLOOD_SEARCHED: usize = 20_000;
+
+/// The part of a run that is recorded.
+#[derive(Serialize, Deserialize)]
+pub(super) enum Part {
+    /// All that matters for the guarantee with this name.
+    Breaking(String),
+    /// All but the repetitions at its end.
+    Whole,
+    /// The beginning of a flood that was stopped after this many records.
+    Flood(usize),
+    /// This many records, and the beginning of the next event, whose handler must not be called.
+    UntilFatal(usize),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Recording {
+    pub(super) run: JudgedRun,
+    /// The violation in a sentence.
+    pub(super) explanation: String,
+    pub(super) remark: Option<String>,
+    /// The reader's line in which a node panics.
+    pub(super) panic: Option<Place>,
+}
+
+thread_local! {
+    static PANIC: Cell<Option<Place>> = const { Cell::new(None) };
+}
+
+pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Recording, String> {
+    panic::set_hook(Box::new(|panic| {
+        // The reader's code is one file in the current folder.
+        let own = panic.location().filter(|at| Path::new(at.file()).components().count() == 1);
+        PANIC.set(own.map(|at| Place { line: at.line() }));
+    }));
+    match *part {
+        Part::Breaking(ref guarantee) => breaking(scenario, run, guarantee),
+        Part::Whole => {
+            let trace = run.report(scenario)?.trace;
+            let length = length_without_repetitions(&trace.records);
+            described(scenario, run, trace, length)
+        }
+        Part::Flood(all) => {
+            let trace = played(scenario, run, all.min(FLOOD_SEARCHED))?.trace();
+            let length = start_of_flood(&trace.records) + FLOOD_SHOWN;
+            let mut recording = described(scenario, run, trace, length)?;
+            recording.run.omitted = all.saturating_sub(recording.run.trace.records.len());
+            Ok(recording)
+        }
+        Part::UntilFatal(length) => {
+            let world = played(scenario, run, length)?;
+            let mut recording = described(scenario, run, world.trace(), length)?;
+            let records = &mut recording.run.trace.records;
+            let fatal = world.pending().into_iter().find_map(|next| first_record(next, records));
+            recording.run.marked = vec![records.len()];
+            records.push(fatal.ok_or("it went differently the second time")?);
+            Ok(recording)
+        }
+    }
+}
+
+fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording, String> {
+    let (mut trace, violation) =
+        Show { run, guarantee, events: None, colour: false }.played(scenario)?;
+    let violation = violation.ok_or("it went differently the second time")?;
+    let panic = PANIC.take();
+    let is_liveness =
+        scenario.promises.iter().any(|it| it.name == guarantee && it.kind == Kind::Liveness);
+    let cited = Vec::from_iter(violation.records.iter().map(|&record| record as usize));
+    let proven = cited.iter().max().map(|last| last + 1);
+    let mut length = length_without_repetitions(&trace.records).max(proven.unwrap_or(0));
+    if let Some(proven) = proven.filter(|_| !is_liveness) {
+        length = end_of_event(&trace.records, proven);
+        trace.records.truncate(length);
+    }
+    let style = &scenario.style;
+    let explanation = with_nodes(&style.as_drawn(&in_words(&violation.explanation)), &trace, style);
+    let cause =
+        cause::find(scenario, run, &trace, &Broken { guarantee, cited: &cited, is_liveness });
+    let remark = if is_liveness {
+        Some(ending(scenario, run)?)
+    } else {
+        run.has_late_timers()
+            .then(|| "Some nodes are slow in this run, so their timers can be late.".into())
+    };
+    let mut run = described(scenario, run, trace, length)?.run;
+    run.main = cause.unwrap_or_default().summarised;
+    run.main.retain(|&record| record < length);
+    run.marked = cited;
+    run.is_standstill = is_liveness;
+    Ok(Recording { run, explanation, remark, panic })
+}
+
+/// Describes the events that begin within the first `length` records of a trace.
+fn described(
+    scenario: &Scenario,
+    run: &Run,
+    mut trace: Trace<Text>,
+    length: usize,
+) -> Result<Recording, String> {
+    let length = end_of_event(&trace.records, length);
+    let omitted = trace.records.drain(length..).count();
+    let mut shown = JudgedRun {
+        scenario: scenario.name.to_owned(),
+        about: String::new(),
+        trace,
+        omitted,
+        states: Vec::new(),
+        printed: Vec::new(),
+        marked: Vec::new(),
+        is_standstill: false,
+        main: Vec::new(),
+        effects: Vec::new(),
+    };
+    let events = cause::details(&mut *scenario.open(run)?, length, |record, event| {
+        shown
+            .printed
+            .extend(printing::collected(event).lines().map(|line| (record, line.to_owned())));
+    });
+    for Details { record, node, state, effects } in events {
+        shown.states.extend(state.map(|state| (record, node.0, state)));
+        shown
+            .effects
+            .extend(effects.into_iter().map(|(text, line)| (record, text, Place { line })));
+    }
+    Ok(Recording { run: shown, explanation: String::new(), remark: None, panic: None })
+}
+
+fn played(scenario: &Scenario, run: &Run, records: usize) -> Result<Box<dyn AnyWorld>, String> {
+    let mut world = scenario.open(run)?;
+    while world.records() < records && world.play(Move::Next).is_ok() {}
+    Ok(world)
+}
+
+/// Returns the least number of records from `length` on that leaves no event without its effects.
+fn end_of_event(records: &[Record<Text>], length: usize) -> usize {
+    let continues = |index: &usize| {
+        let Record { at, cause, what, .. } = &records[*index];
+        let is_event = matches!(what, What::Receive { .. } | What::Timeout { .. });
+        !is_event && cause.is_some_and(|cause| records[cause as usize].at == *at)
+    };
+    (length..records.len()).find(|index| !continues(index)).unwrap_or(records.len())
+}
+
+/// Returns the number of records after which a run only goes on with heartbeats, retransmissions or futile elections.
+fn length_without_repetitions(records: &[Record<Text>]) -> usize {
+    let is_result = |it: &Record<Text>| {
+        matches!(it.what, What::Deliver { .. } | What::Store { .. } | What::Facts { .. })
+    };
+    let is_planned =
+        |it: &Record<Text>| it.cause.is_none() || matches!(it.what, What::Crash { .. });
+    let last_planned = records.iter().rposition(is_planned).unwrap_or(0);
+    let last_result = records.iter().rposition(is_result).unwrap_or(0).max(last_planned);
+    (last_result + AFTER_RESULTS).min(last_planned + AFTER_PLAN)
+}
+
+/// Returns the index from which records follow each other at least a tenth as quickly as at the end.
+fn start_of_flood(records: &[Record<Text>]) -> usize {
+    let mut spans = records.windows(FLOOD_SHOWN).map(|it| it[FLOOD_SHOWN - 1].at - it[0].at);
+    let last = spans.next_back().unwrap_or(0);
+    spans.position(|span| span <= 10 * last).unwrap_or(0)
+}
+
+/// Returns the record with which a pending event would begin, if it calls a handler.
+fn first_record(event: PendingEvent, records: &[Record<Text>]) -> Option<Record<Text>> {
+    let PendingEvent { id, due, node, what: text } = event;
+    // A recovery is the only fault with a handler.
+    let recovering =
+        || records.iter().map(|it| it.node).find(|&it| text == format!("{:?}", Fault::Recover(it)));
+    let node = node.or_else(recovering).filter(|&node| !is_paused(node, records))?;
+    let what = match id {
+        EventId::Start(_) => What::Start,
+        EventId::Packet(id) => What::Receive { id, packet: text },
+        EventId::Timer { timer, ordinal, .. } => What::Timeout { timer, ordinal },
+        EventId::Request(ordinal) => What::Request { ordinal, request: text },
+        EventId::Fault(_) => What::Recover,
+    };
+    let cause = records.iter().rposition(|earlier| match (&earlier.what, &what) {
+        (What::Send { id: sent, .. } | What::Duplicate { id: sent }, What::Receive { id, .. }) => {
+            sent == id
+        }
+        (What::SetTimer { timer: set, .. }, What::Timeout { timer, .. }) => {
+            earlier.node == node && set == timer
+        }
+        _ => false,
+    });
+    Some(Record { at: due, node, cause: cause.map(|cause| cause as u64), what })
+}
+
+fn is_paused(node: NodeId, records: &[Record<Text>]) -> bool {
+    let mut own = records.iter().filter(|it| it.node == node).map(|it| &it.what);
+    own.rfind(|what| matches!(what, What::Pause | What::Resume | What::Crash { .. }))
+        == Some(&What::Pause)
+}
