@@ -9,10 +9,13 @@ mod options;
 mod page;
 mod project;
 mod server;
+mod take_over;
 mod view;
 mod watch;
 
 pub use project::lab_of;
+#[doc(hidden)]
+pub use take_over::take_over;
 
 use distsys::scenarios::Scenario;
 use std::process::ExitCode;

@@ -27,15 +27,12 @@
 
     const start = async () => {
         near.disconnect();
-        document.removeEventListener("notebook-needs-editor", start);
         const [ace, ...rest] = files.map(load);
         await Promise.all([ace.then(asPlainText), ...rest]);
         /** @type {{ editors?: LateEditor[] }} */ (window).editors?.forEach(equip);
         document.dispatchEvent(new Event("notebook-editors"));
     };
     const near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && void start(), { rootMargin: "400px" });
-    // "Edit and run" asks for the editor with this event.
-    document.addEventListener("notebook-needs-editor", start);
     asPlainText();
     // mdBook's own script must have finished with the blocks first.
     addEventListener("DOMContentLoaded", () => {

@@ -43,6 +43,7 @@ fn serve_pages(port: Option<u16>, open: Option<String>) -> Result<()> {
         open,
         root: project.root().to_path_buf(),
         target: project.target(),
+        judge: serve::Judge(project.clone()),
         build_pages: Box::new({
             let project = project.clone();
             move |build| {

@@ -94,6 +94,7 @@ impl Site {
             compile_crates,
             compile_run: Arc::new(|run| Err(anyhow!("{run} does not compile"))),
             make_downloads: Arc::new(append_to_deck),
+            judge: None,
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());

@@ -50,7 +50,7 @@ impl Externs {
     }
 
     /// Picks `distsys` and the dependencies that snippets may name out of cargo's artifacts.
-    fn of(project: &Project, artifacts: &[Value]) -> Result<Self> {
+    pub fn of(project: &Project, artifacts: &[Value]) -> Result<Self> {
         let mut library = Self::default().with("distsys", artifacts)?;
         for dependency in Dependency::all(project)? {
             if let Some(artifact) = dependency.find(artifacts) {

@@ -1,17 +1,26 @@
 //! The server side of the Run button: hands code to a helper process and waits for the result.
 
 use std::fs;
-use std::io::{Read, Write};
+use std::io::{BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
-use std::sync::{Condvar, Mutex, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Error, Result, anyhow, bail};
+use anyhow::{Context as _, Error, Result, bail};
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
 use super::library::Library;
+use super::remote::{PROGRESS, Remote};
 use super::server::Setup;
+
+/// How long an edited program waits for the library. Its page shows why, and has a button to stop it.
+const WAIT_FOR_LIBRARY: Duration = Duration::from_secs(3_600);
+/// Bytes of output of an edited program, whose verdict contains a whole run.
+const OUTPUT_OF_EDIT: usize = 32 * 1024 * 1024;
+/// The memory of the grader's workers together. Each of them also limits its own.
+const MEMORY_OF_JUDGE: u64 = 4 * 1024 * 1024 * 1024;
 
 /// Limits of a program. The page waits longer than all of them together (`run.js`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -47,8 +56,21 @@ impl Default for Limits {
     }
 }
 
+impl Limits {
+    /// Returns the limits of an edited program. The grader limits each of its runs, and has a worker for each core.
+    fn for_edit(&self, is_judged: bool) -> Limits {
+        let mut limits = Limits { output: OUTPUT_OF_EDIT, ..self.clone() };
+        if is_judged {
+            limits.run = self.answer;
+            limits.memory = MEMORY_OF_JUDGE;
+            limits.processes += std::thread::available_parallelism().map_or(1, usize::from);
+        }
+        limits
+    }
+}
+
 /// A page's request, in the form of the Playground. Its `version` is ignored: there is one compiler.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Default, Deserialize)]
 pub(super) struct Question {
     code: String,
     #[serde(default)]
@@ -60,18 +82,42 @@ pub(super) struct Question {
     tests: bool,
 }
 
-/// The reply to a page, in the form of the Playground: all output in order, and the error.
+/// The way in which a program has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Ending {
+    Exited,
+    Failed,
+    /// It does not compile.
+    Invalid,
+    /// It was stopped, or never started.
+    Unjudged,
+}
+
+/// The result of a program.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Reply {
-    pub(super) result: String,
-    pub(super) error: Option<String>,
+    pub(super) end: Ending,
+    /// All output in order; `None` if nothing was started.
+    pub(super) output: Option<String>,
+    /// What went wrong.
+    pub(super) reason: Option<String>,
 }
 
 impl Reply {
     /// Creates a reply that contains only an error.
     pub(super) fn failure(reason: &Error) -> Self {
-        let error = format!("{reason:#}");
-        Reply { result: error.clone(), error: Some(error) }
+        Reply { end: Ending::Unjudged, output: None, reason: Some(format!("{reason:#}")) }
+    }
+
+    /// Returns the reply in the form of the Playground: the output with the error below it, and the error.
+    pub(super) fn as_of_playground(&self) -> Value {
+        let result = match (self.output.as_deref(), self.reason.as_deref()) {
+            (Some(""), Some(error)) => format!("[{error}]"),
+            (Some(output), Some(error)) => format!("{}\n[{error}]", output.trim_end()),
+            (output, error) => output.or(error).unwrap_or_default().to_owned(),
+        };
+        json!({ "result": result, "error": self.reason })
     }
 }
 
@@ -95,6 +141,8 @@ pub(super) struct Evaluator {
     scratch: PathBuf,
     limits: Limits,
     library: Library,
+    /// The library with the grader, for which plain snippets should not wait.
+    with_grader: Library,
     queue: Mutex<Queue>,
     turn: Condvar,
 }
@@ -107,25 +155,52 @@ struct Queue {
 
 impl Evaluator {
     pub(super) fn new(setup: Setup) -> Result<Self> {
-        let Setup { helper, scratch, limits, compile_crates, .. } = setup;
+        let Setup { helper, scratch, limits, compile_crates, judge, .. } = setup;
         fs::create_dir_all(&scratch).with_context(|| scratch.display().to_string())?;
         let scratch = fs::canonicalize(&scratch).with_context(|| scratch.display().to_string())?;
         let library = Library::new(compile_crates);
+        let first = library.clone();
+        let with_grader = Library::new(Arc::new(move || {
+            first.arguments(Instant::now() + WAIT_FOR_LIBRARY)?;
+            Ok(judge.as_ref().context("this server has no judge")?.crates()?.arguments())
+        }));
         let queue = Mutex::default();
-        Ok(Evaluator { helper, scratch, limits, library, queue, turn: Condvar::new() })
+        Ok(Evaluator { helper, scratch, limits, library, with_grader, queue, turn: Condvar::new() })
     }
 
     pub(super) fn prepare_library(&self) {
         self.library.rebuild();
+        self.with_grader.rebuild();
     }
 
-    /// Compiles and runs a program, when it is its turn.
+    /// Compiles and runs a snippet, when it is its turn.
     pub(super) fn evaluate(&self, question: Question) -> Reply {
         let deadline = Instant::now() + self.limits.answer;
-        self.try_evaluate(question, deadline).unwrap_or_else(|error| Reply::failure(&error))
+        let crates = self.crates_for(&question, deadline);
+        let reply = crates.and_then(|crates| {
+            self.run(question, crates, &self.limits, deadline, &Remote::default())
+        });
+        reply.unwrap_or_else(|error| Reply::failure(&error))
     }
 
-    fn try_evaluate(&self, question: Question, deadline: Instant) -> Result<Reply> {
+    /// Compiles and runs a program of *Edit and run*. One that `is_judged` calls the grader.
+    pub(super) fn run_edit(&self, code: String, is_judged: bool, remote: &Remote) -> Reply {
+        let question = Question { code, ..Question::default() };
+        let limits = self.limits.for_edit(is_judged);
+        remote
+            .say("Waiting for the library to compile. The first time, this takes a few minutes …");
+        let deadline = Instant::now() + WAIT_FOR_LIBRARY;
+        let crates = if is_judged {
+            self.with_grader.arguments(deadline)
+        } else {
+            self.crates_for(&question, deadline)
+        };
+        let deadline = Instant::now() + limits.answer;
+        let reply = crates.and_then(|crates| self.run(question, crates, &limits, deadline, remote));
+        reply.unwrap_or_else(|error| Reply::failure(&error))
+    }
+
+    fn crates_for(&self, question: &Question, deadline: Instant) -> Result<Vec<String>> {
         let mut crates = self.library.arguments(deadline)?;
         // This crate is compiled only once a page uses it.
         if question.code.contains("notebook::") && !crates.concat().contains("--extern=notebook=") {
@@ -136,7 +211,21 @@ impl Evaluator {
             !question.code.contains("my_code::") || crates.concat().contains("--extern=my_code="),
             "Your crate my_code does not compile: the server's terminal has the errors."
         );
+        Ok(crates)
+    }
+
+    fn run(
+        &self,
+        question: Question,
+        crates: Vec<String>,
+        limits: &Limits,
+        deadline: Instant,
+        remote: &Remote,
+    ) -> Result<Reply> {
+        anyhow::ensure!(!remote.is_stopped(), "Stopped.");
+        remote.say("Waiting for other programs to end …");
         let _turn = self.wait_for_turn(deadline)?;
+        remote.say("Compiling …");
         let answer = deadline.saturating_duration_since(Instant::now());
         let Question { code, edition, optimize, tests } = question;
         let job = Job {
@@ -146,16 +235,16 @@ impl Evaluator {
             tests,
             crates,
             scratch: self.scratch.clone(),
-            limits: Limits { answer, ..self.limits.clone() },
+            limits: Limits { answer, ..limits.clone() },
         };
-        self.run_in_helper(&job)
+        self.run_in_helper(&job, remote)
     }
 
     /// Starts this program anew as the helper for one job.
     ///
     /// The helper's standard input stays open until it is done: when the server ends, however it
     /// ends, the input does too, and the helper stops its program.
-    fn run_in_helper(&self, job: &Job) -> Result<Reply> {
+    fn run_in_helper(&self, job: &Job, remote: &Remote) -> Result<Reply> {
         let mut command = Command::new(&self.helper);
         command.arg(super::EVALUATE).stdin(Stdio::piped()).stdout(Stdio::piped());
         // A Ctrl-C in the terminal is for the server; the helper has to outlive it to clean up.
@@ -165,12 +254,18 @@ impl Evaluator {
         let mut helper = Running(command.spawn().context(lost)?);
         let mut job = serde_json::to_string(job)?;
         job.push('\n');
-        let input = helper.0.stdin.as_mut().context("the helper has no input")?;
+        let mut input = helper.0.stdin.take().context("the helper has no input")?;
         input.write_all(job.as_bytes()).context(lost)?;
-        let mut reply = String::new();
         let output = helper.0.stdout.as_mut().context("the helper has no output")?;
-        output.read_to_string(&mut reply).context(lost)?;
-        serde_json::from_str(&reply).map_err(|_| anyhow!("the process that runs programs died"))
+        remote.hold(input);
+        let mut reply = None;
+        for line in BufReader::new(output).lines().map_while(Result::ok) {
+            match line.strip_prefix(PROGRESS) {
+                Some(progress) => remote.report(serde_json::from_str(progress).unwrap_or_default()),
+                None => reply = serde_json::from_str(&line).ok(),
+            }
+        }
+        reply.context("the process that runs programs died")
     }
 
     /// Waits for a free slot. Fails if too many programs are already waiting.
@@ -214,7 +309,6 @@ struct Running(Child);
 
 impl Drop for Running {
     fn drop(&mut self) {
-        drop(self.0.stdin.take());
         let _ = self.0.wait();
     }
 }

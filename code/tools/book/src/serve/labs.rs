@@ -1,4 +1,4 @@
-//! The programs behind the live labs of `{{#run}}`.
+//! The programs behind the live labs of `{{#run}}`, and of edited algorithms whose run a reader takes over.
 
 use std::collections::VecDeque;
 use std::process::Command;
@@ -6,6 +6,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use anyhow::Result;
 use loopback::{Engine, MARK};
+
+use super::server::Setup;
 
 /// The number of programs that stay running. The oldest one is stopped, and starts again when it is asked.
 const MOST: usize = 8;
@@ -20,11 +22,18 @@ pub(super) struct Labs {
 }
 
 impl Labs {
-    pub(super) fn new(compile: Arc<CompileRun>) -> Self {
+    pub(super) fn new(setup: &Setup) -> Self {
+        let Setup { compile_run, judge, scratch, port, .. } = setup.clone();
+        let folder = scratch.join(format!("lab-of-port-{port}"));
+        // An edited program comes as JSON, which the words of a directive never are.
+        let compile = Arc::new(move |run: &str| match (&judge, serde_json::from_str(run)) {
+            (Some(judge), Ok(edited)) => judge.lab(&edited, &folder),
+            _ => compile_run(run),
+        });
         Labs { compile, running: Mutex::default() }
     }
 
-    /// Returns the answer of a lab's program. The name of a lab is a hash of its `run`.
+    /// Returns the answer of a lab's program. Labs with the same name have the same `run`.
     pub(super) fn ask(&self, lab: &str, run: &str, question: &str) -> String {
         self.engine(lab, run).ask(question)
     }

@@ -9,6 +9,7 @@ use anyhow::{Result, bail};
 pub type CompileCrates = dyn Fn() -> Result<Vec<String>> + Send + Sync;
 
 /// The compiler's arguments by which a snippet finds the crates.
+#[derive(Clone)]
 pub(super) struct Library {
     shared: Arc<Shared>,
 }

@@ -7,6 +7,7 @@
 mod downloads;
 mod evaluate;
 mod files;
+mod judge;
 mod labs;
 mod library;
 mod page;
@@ -14,6 +15,8 @@ mod page;
 mod pages;
 mod processes;
 mod python;
+mod remote;
+mod runs;
 mod sandbox;
 mod server;
 mod watch;
@@ -29,6 +32,7 @@ use pages::Builder;
 
 pub use downloads::MakeDownloads;
 pub use evaluate::Limits;
+pub use judge::Judge;
 pub use labs::CompileRun;
 pub use library::CompileCrates;
 pub use pages::{Build, BuildPages};
@@ -60,6 +64,8 @@ pub struct Options {
     pub compile_run: Box<CompileRun>,
     /// Makes the page for printing and the deck.
     pub make_downloads: Box<MakeDownloads>,
+    /// Judges edited algorithms.
+    pub judge: Judge,
 }
 
 /// Builds and serves the notebook until it is interrupted.
@@ -78,6 +84,7 @@ pub fn run(options: Options) -> Result<()> {
             compile_crates: Arc::clone(&compile_crates),
             compile_run: Arc::clone(&compile_run),
             make_downloads: Arc::clone(&make_downloads),
+            judge: Some(options.judge.clone()),
             limits: Limits::default(),
         })
     })?;
@@ -156,6 +163,7 @@ mod tests {
                 compile_crates: Arc::new(|| Ok(Vec::new())),
                 compile_run: Arc::new(|_| Err(anyhow!("there are no runs"))),
                 make_downloads: Arc::new(|_| Ok(())),
+                judge: None,
                 limits: Limits::default(),
             })
         })

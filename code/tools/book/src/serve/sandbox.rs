@@ -11,7 +11,7 @@
 //! process whose parent has ended.
 
 use std::fs;
-use std::io::{self, BufRead, PipeReader, Read};
+use std::io::{self, BufRead, PipeReader, Read, Write as _};
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -23,8 +23,9 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, bail};
 use tempfile::TempDir;
 
-use super::evaluate::{Job, Limits, Reply};
+use super::evaluate::{Ending, Job, Limits, Reply};
 use super::processes;
+use super::remote::PROGRESS;
 
 /// The interval between checks of whether a program has ended.
 const LOOK: Duration = Duration::from_millis(10);
@@ -46,7 +47,12 @@ pub fn evaluate_in_this_process() -> Result<()> {
     Ok(())
 }
 
-/// Sets the flag when the server is gone.
+/// Passes the progress of the program on to the server. If the server is gone, this process must still clean up.
+fn report(progress: &str) {
+    let _ = writeln!(io::stdout(), "{PROGRESS}{progress}");
+}
+
+/// Sets the flag when the server is gone, or the reader has pressed Stop.
 fn cancel_at_end_of_input(cancelled: Arc<AtomicBool>) {
     thread::spawn(move || {
         let _ = io::copy(&mut io::stdin().lock(), &mut io::sink());
@@ -65,12 +71,13 @@ fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
     let compiler = Watch { who: "the compiler", limits: &limits, deadline, cancelled };
     let compiled = compiler.run(&mut compile(job, folder.path())?)?;
     if !compiled.is_success() {
-        return Ok(compiled.into_reply());
+        return Ok(compiled.into_reply(Ending::Invalid));
     }
+    report(r#"{"says":"Running …"}"#);
     processes::limit_this_process(&job.limits);
     let deadline = deadline.min(Instant::now() + job.limits.run);
     let program = Watch { who: "the program", limits: &job.limits, deadline, cancelled };
-    Ok(program.run(&mut run(folder.path()))?.into_reply())
+    Ok(program.run(&mut run(folder.path()))?.into_reply(Ending::Failed))
 }
 
 /// Returns the command that compiles `snippet.rs`. It runs in the file's folder, so that messages show no path.
@@ -122,19 +129,14 @@ impl Outcome {
         matches!(self.end, End::Exited(status) if status.success())
     }
 
-    /// Returns the output, with the error below it.
-    fn into_reply(self) -> Reply {
-        let error = match self.end {
-            End::Exited(status) if status.success() => None,
-            End::Exited(status) => Some(format!("{} ended with {status}", self.who)),
-            End::Stopped(why) => Some(format!("stopped: {} {why}", self.who)),
+    /// Returns the reply, which ends as `failure` if the process has failed by itself.
+    fn into_reply(self, failure: Ending) -> Reply {
+        let (end, reason) = match self.end {
+            End::Exited(status) if status.success() => (Ending::Exited, None),
+            End::Exited(status) => (failure, Some(format!("{} ended with {status}", self.who))),
+            End::Stopped(why) => (Ending::Unjudged, Some(format!("stopped: {} {why}", self.who))),
         };
-        let result = match &error {
-            Some(error) if self.output.is_empty() => format!("[{error}]"),
-            Some(error) => format!("{}\n[{error}]", self.output.trim_end()),
-            None => self.output,
-        };
-        Reply { result, error }
+        Reply { end, output: Some(self.output), reason }
     }
 }
 
@@ -214,17 +216,27 @@ struct Output {
 }
 
 impl Output {
-    /// Starts to read. Output beyond the limit is read and dropped.
+    /// Starts to read, and reports each line of progress. Output beyond the limit is read and dropped.
     fn collect(mut reader: PipeReader, limit: usize) -> Self {
         let (end, ended) = mpsc::channel();
         let output = Output { kept: Arc::default(), is_full: Arc::default(), ended };
         let (kept, is_full) = (Arc::clone(&output.kept), Arc::clone(&output.is_full));
         thread::spawn(move || {
             let mut chunk = [0; 8192];
+            let mut line_start = 0;
             while let Ok(length @ 1..) = reader.read(&mut chunk) {
                 let mut kept = kept.lock().unwrap_or_else(PoisonError::into_inner);
                 let room = limit - kept.len();
-                kept.extend_from_slice(&chunk[..length.min(room)]);
+                for piece in chunk[..length.min(room)].split_inclusive(|&byte| byte == b'\n') {
+                    kept.extend_from_slice(piece);
+                    if piece.ends_with(b"\n") {
+                        if let Some(progress) = kept[line_start..].strip_prefix(PROGRESS.as_bytes())
+                        {
+                            report(String::from_utf8_lossy(progress).trim_end());
+                        }
+                        line_start = kept.len();
+                    }
+                }
                 if length > room {
                     is_full.store(true, Ordering::SeqCst);
                 }

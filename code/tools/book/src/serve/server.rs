@@ -15,11 +15,14 @@ use oxhttp::{ListeningServer, Server};
 
 use super::downloads::{self, MakeDownloads};
 use super::evaluate::{Evaluator, Limits};
+use super::judge::Judge;
 use super::labs::{CompileRun, Labs};
 use super::library::CompileCrates;
+use super::runs::Runs;
 use super::{files, page, python};
 
 /// Configuration of a server.
+#[derive(Clone)]
 pub struct Setup {
     /// The port to listen on.
     pub port: u16,
@@ -33,6 +36,8 @@ pub struct Setup {
     pub compile_run: Arc<CompileRun>,
     /// Makes the page for printing and the deck.
     pub make_downloads: Arc<MakeDownloads>,
+    /// Judges edited algorithms. Without it, they get only their quick runs.
+    pub judge: Option<Judge>,
     /// Limits of the programs that it runs.
     pub limits: Limits,
 }
@@ -41,7 +46,8 @@ pub struct Setup {
 pub struct Notebook {
     port: u16,
     guard: Guard,
-    evaluator: Evaluator,
+    evaluator: Arc<Evaluator>,
+    runs: Runs,
     labs: Labs,
     /// The folder of the pages, once they are built.
     pages: RwLock<Option<PathBuf>>,
@@ -63,13 +69,15 @@ pub fn start(notebook: &Arc<Notebook>) -> io::Result<ListeningServer> {
 impl Notebook {
     /// Creates a notebook that has no pages yet.
     pub fn new(setup: Setup) -> Result<Self> {
+        let evaluator = Arc::new(Evaluator::new(setup.clone())?);
         Ok(Notebook {
             port: setup.port,
             guard: Guard::new().map_err(Error::msg)?,
-            labs: Labs::new(Arc::clone(&setup.compile_run)),
-            make_downloads: Arc::clone(&setup.make_downloads),
+            labs: Labs::new(&setup),
+            make_downloads: setup.make_downloads,
             has_downloads: Mutex::new(false),
-            evaluator: Evaluator::new(setup)?,
+            runs: Runs::new(Arc::clone(&evaluator), setup.judge),
+            evaluator,
             pages: RwLock::default(),
             start: random_hex().map_err(Error::msg)?,
             changes: AtomicU64::new(0),
@@ -114,6 +122,7 @@ impl Notebook {
         let is_reading = matches!(*request.method(), Method::GET | Method::HEAD);
         match request.uri().path() {
             "/evaluate.json" if request.method() == Method::POST => self.evaluate(request),
+            "/edit.json" if request.method() == Method::POST => self.edit(request),
             "/evaluate.json" => Err(Refusal { status: 405, reason: "use POST" }),
             path if path.starts_with("/ask/") && request.method() == Method::POST => {
                 self.ask(request)
@@ -132,8 +141,18 @@ impl Notebook {
         let body = json_of(request)?;
         let question = serde_json::from_str(&body)
             .map_err(|_| Refusal { status: 400, reason: "expected JSON with \"code\"" })?;
-        let reply = serde_json::json!(self.evaluator.evaluate(question)).to_string();
+        let reply = self.evaluator.evaluate(question).as_of_playground().to_string();
         Ok(answer(200, "application/json", reply))
+    }
+
+    /// Starts, follows or stops a run of *Edit and run*.
+    fn edit(&self, request: &mut Request<Body>) -> Result<Answer, Refusal> {
+        self.guard.check_page(request.headers())?;
+        let order = serde_json::from_str(&json_of(request)?).map_err(|_| Refusal {
+            status: 400,
+            reason: "expected JSON with \"start\", \"news\" or \"stop\"",
+        })?;
+        Ok(answer(200, "application/json", self.runs.answer(order).to_string()))
     }
 
     /// Passes the question of a live lab to its program.

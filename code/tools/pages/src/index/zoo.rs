@@ -24,7 +24,13 @@ use notes::document::{Document, Fence};
 use super::withheld::Withheld;
 use crate::cache::kept;
 use change::{Patch, Source};
+pub use mutants::Place;
 use mutants::TOPICS;
+
+/// Returns the ways to put a changed file into a scenario.
+pub fn places() -> impl Iterator<Item = &'static Place> {
+    TOPICS.iter().flat_map(|topic| topic.places)
+}
 
 /// The lines of one algorithm in a block of code that is only for reading.
 #[derive(Clone)]

@@ -1,0 +1,126 @@
+//! Turns an edited program of a page into one that judges its algorithm thoroughly, or that answers a live lab.
+//!
+//! An edited file is a mutant. Its harness names the scenarios, and a project or the zoo knows how to put the file into
+//! each of them. The reader's lines keep their numbers, so that the page can follow the compiler's messages.
+
+use std::path::Path;
+use std::process::Command;
+use std::sync::{Mutex, PoisonError};
+
+use anyhow::{Context as _, Error, Result};
+use front::project::Project;
+use pages::index::zoo::places;
+use serde::Deserialize;
+use snippets::editable::{File, Program};
+use snippets::externs::{self, Externs, LIBRARY};
+use templates::Template;
+
+/// Sends what the algorithm prints to the judge, which shows it with its event.
+const PRINTING: [&str; 5] = [
+    "macro_rules! print { ($($all:tt)*) => { ::grader::page::print(format_args!($($all)*)) } }",
+    "macro_rules! println { () => { print!(\"\\n\") }; ($($all:tt)*) => { print!(\"{}\\n\", format_args!($($all)*)) } }",
+    "macro_rules! eprint { ($($all:tt)*) => { print!($($all)*) } }",
+    "macro_rules! eprintln { ($($all:tt)*) => { println!($($all)*) } }",
+    "macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!(\"{} = {:?}\", stringify!($it), &it); it } }),*) } }",
+];
+
+/// The thorough judge of the programs in one notebook.
+#[derive(Clone)]
+pub struct Judge(pub Project);
+
+/// A run of an edited program that the reader takes over.
+#[derive(Deserialize)]
+pub(super) struct TakeOver {
+    main: String,
+    code: String,
+    /// The index of the scenario, and the run as JSON.
+    replay: (usize, String),
+}
+
+impl Judge {
+    /// Returns the program that judges `code`, which is the edited and joined program of the file `main`.
+    /// Returns `None` if no scenario is known for it.
+    pub fn program(&self, main: &str, code: &str) -> Option<String> {
+        let scenarios = self.scenarios(main);
+        if scenarios.is_empty() {
+            return None;
+        }
+        with_main(code, &format!("::grader::page::judge(&[{}])", scenarios.join(", ")))
+    }
+
+    /// Compiles the crates that such a program needs.
+    pub fn crates(&self) -> Result<Externs> {
+        self.crates_with(["--example", "judge_for_pages"], &["grader"])
+    }
+
+    /// Compiles the program of a lab in this folder, and returns its command.
+    pub(super) fn lab(&self, asked: &TakeOver, folder: &Path) -> Result<Command> {
+        static FOLDER_IN_USE: Mutex<()> = Mutex::new(());
+        let TakeOver { main, code, replay: (index, run) } = asked;
+        let scenario = self.scenarios(main).into_iter().nth(*index);
+        let code =
+            scenario.and_then(|it| with_main(code, &format!("::live::take_over({it}, {run:?})")));
+        let code = code.context("this program has no scenario")?;
+        let crates = self.crates_with(["--bin", "unbuffered-link"], &["grader", "live"])?;
+        let _alone = FOLDER_IN_USE.lock().unwrap_or_else(PoisonError::into_inner);
+        let program = crates.compile_program(folder, &code)?;
+        Ok(Command::new(shell::private(&program).map_err(Error::msg)?))
+    }
+
+    /// Builds a target in the library's shared build, and returns the crates of snippets and these further ones.
+    fn crates_with(&self, target: [&str; 2], names: &[&str]) -> Result<Externs> {
+        let artifacts = externs::compile(&self.0, &[LIBRARY, target].concat())?;
+        names.iter().try_fold(Externs::of(&self.0, &artifacts)?, |crates, name| {
+            crates.with(name, &artifacts)
+        })
+    }
+
+    /// Returns a closure in Rust for each scenario in which a program is judged.
+    fn scenarios(&self, main: &str) -> Vec<String> {
+        let Ok(Program { files }) = Program::read(&self.0, main, None, &|_| ()) else {
+            return Vec::new();
+        };
+        let mut closures = Vec::new();
+        for scenario in named_scenarios(&files[0].text) {
+            // A submodule is judged with the module that declares it.
+            for file in files.iter().filter(|file| file.module.matches("::").count() == 1) {
+                let Some(made_by) = made_by(scenario, file) else { continue };
+                let module = format!("crate{}", file.module);
+                let made = made_by
+                    .replace("{name}", &format!("{scenario:?}"))
+                    .replace("{mutant}", &module);
+                let closure = format!("|| {made}");
+                if !closures.contains(&closure) {
+                    closures.push(closure);
+                }
+            }
+        }
+        closures
+    }
+}
+
+/// Returns the names in the calls of `Harness::scenario`.
+fn named_scenarios(main: &str) -> impl Iterator<Item = &str> {
+    main.split(".scenario(\"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0))
+}
+
+/// Returns the expression that puts a file into a scenario. A project's comes first, because it may check more.
+fn made_by(scenario: &str, file: &File) -> Option<&'static str> {
+    let path = file.path.strip_prefix("code/src/algorithms/")?;
+    let place = places().find(|place| place.scenario == scenario && place.module == path)?;
+    let is_its_source = |project: &&Template| project.sources.iter().any(|it| it.ends_with(path));
+    let project = Template::of_scenario(scenario).ok().filter(is_its_source);
+    Some(project.map_or(place.made_by, |project| project.made_by))
+}
+
+/// Gives a joined program another `main`. The old one is still checked, but no code is generated for it.
+fn with_main(code: &str, body: &str) -> Option<String> {
+    // The first line has the page's inner attributes, which must stay in front.
+    let (attributes, rest) = code.split_once('\n')?;
+    let (before, after) = rest.rsplit_once("fn main(")?;
+    let macros = PRINTING.join(" ");
+    Some(format!(
+        "{attributes} {macros}\n{before}fn quick_runs({after}\n\
+         fn main() -> ::std::process::ExitCode {{ use ::distsys::{{link, scenarios::*}}; {body} }}\n"
+    ))
+}
