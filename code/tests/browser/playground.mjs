@@ -8,8 +8,15 @@ import { join } from "node:path";
 
 /** The proxy in front of the Playground takes no more, and its refusal lacks the header that would let a page read it. */
 const MOST_BYTES = 1024 * 1024;
-/** For compiler and program. Here it is processor time, since the machine may be busy with other things. */
+/** The Playground's limit on the wall time of a request. */
 const MOST_SECONDS = 10;
+/** An allowance, not a measurement, for what that time also includes: the queue, starting a container, and cargo's check of hundreds of crates. */
+const SECONDS_OF_OVERHEAD = 2;
+/** For compiler and program. Here it is the time in which they compute or sleep, since the machine may be busy with other things. */
+export const SECONDS_FOR_PROGRAM = MOST_SECONDS - SECONDS_OF_OVERHEAD;
+/** The bytes of stdout, and those of stderr. Beyond this limit or that on time, the answer has none of the output. */
+export const MOST_OUTPUT = 640 * 1024;
+const SECONDS_BETWEEN_LOOKS = 0.02;
 const MOST_MEMORY = 512 * 1024 * 1024;
 
 const MANIFEST = `[package]
@@ -87,28 +94,51 @@ function environment(folder) {
 async function evaluate(folder, code, tests) {
     writeFileSync(join(folder, "src/main.rs"), code);
     const child = spawn("cargo", [tests ? "test" : "run"], { cwd: folder, env: environment(folder), detached: true });
-    let [stdout, stderr] = ["", ""];
-    child.stdout.on("data", (data) => (stdout += data));
-    child.stderr.on("data", (data) => (stderr += data));
-    let [seconds, memory] = [0, 0];
-    let late = false;
-    const watch = setInterval(() => {
-        const now = family(child.pid ?? 0);
-        seconds = Math.max(seconds, now.seconds);
-        memory = Math.max(memory, now.memory);
-        if (seconds <= MOST_SECONDS && memory <= MOST_MEMORY) return;
-        late = seconds > MOST_SECONDS;
+    /** @type {string | undefined} */
+    let refusal;
+    const kill = (/** @type {string | undefined} */ why) => {
+        refusal ??= why;
         try {
-            process.kill(-(child.pid ?? 0), "SIGKILL");
+            if (child.pid) process.kill(-child.pid, "SIGKILL");
         } catch {
             // It has ended by itself.
         }
-    }, 20);
+    };
+    const output = { stdout: "", stderr: "" };
+    for (const stream of ["stdout", "stderr"]) {
+        let bytes = 0;
+        child[stream].setEncoding("utf8").on("data", (text) => {
+            output[stream] += text;
+            bytes += Buffer.byteLength(text);
+            if (bytes > MOST_OUTPUT) kill(`Generated ${bytes} bytes of output, exiting`);
+        });
+    }
+    let [seconds, memory, slept] = [0, 0, 0];
+    const watch = setInterval(() => {
+        const now = family(child.pid ?? 0);
+        // Once cargo has printed this, it has become the program. Until then, it sleeps while the compiler works.
+        if (output.stderr.includes("Running `") && isAsleep(child.pid ?? 0)) slept += SECONDS_BETWEEN_LOOKS;
+        seconds = Math.max(seconds, now.seconds);
+        memory = Math.max(memory, now.memory);
+        if (seconds + slept > SECONDS_FOR_PROGRAM) kill("The operation timed out");
+        // The kernel ends such a program, so the Playground sees an ordinary failure.
+        else if (memory > MOST_MEMORY) kill(undefined);
+    }, SECONDS_BETWEEN_LOOKS * 1000);
     const status = await new Promise((done) => child.on("close", done));
     clearInterval(watch);
-    if (late) return { answer: { error: "The operation timed out" }, seconds, memory };
-    const result = status === 0 ? stdout : stderr + stdout;
-    return { answer: { result, error: null }, seconds, memory };
+    if (refusal) return { answer: { error: refusal }, seconds, memory };
+    const result = status === 0 ? output.stdout : output.stderr + output.stdout;
+    return { answer: { result, error: status === 0 ? null : result }, seconds, memory };
+}
+
+/** Returns whether all threads of a process sleep, and do not merely wait for a processor. @param {number} id */
+function isAsleep(id) {
+    try {
+        return readdirSync(`/proc/${id}/task`).every((thread) => readFileSync(`/proc/${id}/task/${thread}/stat`, "utf8").includes(") S "));
+    } catch {
+        // It has ended meanwhile.
+        return false;
+    }
 }
 
 /** The processor time of a process and of all below it, and the memory that they have now. @param {number} root */
