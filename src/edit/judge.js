@@ -28,8 +28,10 @@ function recordedVerdict(program) {
 
 class ProgramJudge {
     static #OUTCOMES = ["holds", "broken", "accident", "invalid", "unjudged", "ran"];
+    /** The folder of the course's programs. An owner's programs have no thorough judge. */
+    static #COURSE = "code/harnesses/";
     static #QUICK = "This was a quick check, which can miss a bug.";
-    static #THOROUGH = "For the thorough verdict, run the same code in this page under `cargo book serve`.";
+    static #THOROUGH = "For the thorough verdict, run it under `cargo book serve`.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
 
     #runner = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
@@ -70,10 +72,14 @@ class ProgramJudge {
     /** Returns nothing if the program has no thorough judge. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
     async #judgeThoroughly(watch) {
         const joined = new JoinedProgram(this.#files, this.#runner.masked, { isPlain: true });
-        const files = { main: this.#program.main, modules: this.#files.map(({ module }) => module).filter(Boolean) };
+        const files = { main: this.#program.main };
         const ending = await runLocally({ code: joined.code, files }, watch);
         if (ending.end === "no-judge") return undefined;
         const verdict = this.#verdictOf(ending, joined);
+        if (verdict.run && verdict.replay) {
+            const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
+            verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
+        }
         return verdict.outcome === "ran" ? { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." } : verdict;
     }
 
@@ -90,7 +96,8 @@ class ProgramJudge {
     quickVerdict(ending) {
         const verdict = this.#verdictOf(ending, this.#quick);
         if (verdict.outcome !== "holds") return verdict;
-        const remark = this.#runner.token ? ProgramJudge.#QUICK : `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}`;
+        const wouldServerHelp = !this.#runner.token && this.#program.main.startsWith(ProgramJudge.#COURSE);
+        const remark = wouldServerHelp ? `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}` : ProgramJudge.#QUICK;
         return ProgramJudge.#withRemark(verdict, remark);
     }
 

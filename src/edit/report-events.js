@@ -39,7 +39,7 @@ class EventList {
         this.element.scrollTop = Math.min(row.offsetTop, Math.max(this.element.scrollTop, leastScroll));
     }
 
-    /** Creates the rows about an event's effects, changes and output. @param {ReportedEvent} event @param {(place: CodePlace) => void} goTo */
+    /** Creates the rows about an event's effects, changes and output. @param {Partial<ReportedEvent>} event @param {(place: CodePlace) => void} goTo */
     static details({ effects, changes, printed }, goTo) {
         const rows = [];
         for (const { text, place } of effects ?? []) {

@@ -21,7 +21,7 @@ class VerdictReport {
     #bar = make("progress", { value: 0, "aria-label": "Progress" });
     #activity = make("span");
     #steps = make("div", { class: "report-steps" });
-    #verdict = make("div", { class: "report-verdict" });
+    #verdict = make("div", { class: "report-verdict", "aria-live": "polite" });
     #run = make("div", { class: "report-run" });
     #details = make("div", { class: "report-details" });
     #goTo;
@@ -69,7 +69,7 @@ class VerdictReport {
 
     /**
      * @param {Verdict} verdict
-     * @param {{ notes?: Node[], details?: Node[] }} [own] what a language adds to the verdict, and below the picture
+     * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>>} [own] what a language adds to the verdict, and below the picture
      */
     show(verdict, { notes = [], details = [] } = {}) {
         const { outcome, headline, broken, remarks, places, guarantees, tried, steps, run } = verdict;
@@ -82,7 +82,7 @@ class VerdictReport {
             ...this.places(places ?? []),
             ...(remarks ?? []).map(VerdictReport.prose),
             ...notes);
-        fill(this.#details, VerdictReport.#output(verdict), ...details, VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(tried ?? []));
+        fill(this.#details, ...details, VerdictReport.#output(verdict), VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(tried ?? []));
         if (run) void this.#draw(run);
     }
 

@@ -11,6 +11,7 @@ import { startPlayground } from "./playground.mjs";
 import { testEditing, testEditingUnderMdbook, visitor } from "./editing.mjs";
 import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
+import { testReports } from "./reports.mjs";
 import { testReviewFromDisk } from "./review.mjs";
 import { testSearch } from "./search.mjs";
 
@@ -171,6 +172,7 @@ export async function testPublished({ root, all, browser, test }) {
         for (const i of [0, 2, 3, 4]) outputs.push((await press(page.locator(".playground").nth(i))).text);
         assert.match(outputs.join("|"), /^The Rust Playground cannot run.*\|distsys\|7\|.*test it \.\.\. ok/s);
     });
+    await testReports({ context, test, url: site.url });
     await testEditing({ visit: visitor(context, site.url), test, where: "published" });
     await testEditingUnderMdbook({ root, folder: join(folder, "../playground/served"), context, test });
     await context.close();

@@ -30,6 +30,8 @@ interface Verdict {
     output?: string;
     /** The run that fails, or else one that passes. */
     run?: JudgedRun;
+    /** If the reader can take `run` over: the index of its scenario, and its description as JSON. The page makes `run.live` of it. */
+    replay?: [scenario: number, run: string];
 }
 
 /** A program names lines of the joined file and no tab. The page translates them (src/edit/program.js). */

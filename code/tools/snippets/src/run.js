@@ -271,6 +271,8 @@
             });
             const text = await response.text();
             const { result, error } = replyIn(text);
+            // Something else has answered, such as a network's login page.
+            if (response.ok && result === undefined && !error) return refused(lost);
             if (response.ok) return { end: error ? "failed" : "exited", text: result || error || "" };
             const reason = error || text.trim();
             return { end: endOf(reason), text: `${inWords(reason, response.status)} ${ADVICE}` };
