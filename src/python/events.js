@@ -1,52 +1,77 @@
-// Steps through the events of the reported run, and shows the lines that each of them runs.
-/* global button, fill, make */
+// The events of the reported run, and the lines that each of them runs.
+/* global button, EventList, fill, make, VerdictReport */
 /* exported PythonEvents */
 
+/**
+ * These come from `timeline.py` and `tracing.py`. A fault has no `call`, which is an index into the journal.
+ * @typedef {{ at: number, records: number, node: number }} PythonMoment where the lab stands after an event
+ * @typedef {ReportedEvent & { call?: number, moment: PythonMoment | null }} PythonEvent
+ * @typedef {Pick<ReportedEvent, "effects" | "changes"> & { line: number, depth: number }} PythonLine
+ */
+
 class PythonEvents {
-    /** @param {PythonResult} result @param {PythonReport} report */
-    constructor(result, { events, listed, marked }) {
-        this.result = result;
-        this.events = events;
-        this.listed = listed;
-        this.index = marked[0];
-        this.slider = make("input", { type: "range", min: "0", max: String(events.length - 1), "aria-label": "Event" });
-        this.slider.oninput = () => void this.show(Number(this.slider.value));
-        this.title = make("b");
-        this.lines = make("div");
-        const step = (/** @type {string} */ name, /** @type {number} */ by) => button(name, () => void this.show(this.index + by));
-        this.element = make("div", { class: "python-events" },
-            make("div", { class: "python-stepper" }, step("Previous event", -1), step("Next event", 1), this.slider, this.title), this.lines);
-        void this.show(this.index);
+    #title = make("b");
+    #lines = make("div", { class: "python-lines" });
+    #index = 0;
+    #events;
+    #page;
+    #list;
+    #slider;
+
+    /**
+     * @param {PythonEvent[]} events
+     * @param {{ sandbox: PythonSandbox, goTo: (place: CodePlace) => void, quote: (line: number) => string }} page
+     */
+    constructor(events, page) {
+        this.#events = events;
+        this.#page = page;
+        this.#list = new EventList(events, { goTo: page.goTo, onSelect: (index) => this.#choose(index) });
+        this.#slider = make("input", { type: "range", min: "0", max: String(events.length - 1), "aria-label": "Event" });
+        this.#slider.oninput = () => this.#choose(this.#slider.valueAsNumber);
+        const back = button("Previous event", () => this.#choose(this.#index - 1));
+        const next = button("Next event", () => this.#choose(this.#index + 1));
+        const stepper = make("div", { class: "python-stepper" }, back, next, this.#slider);
+        this.element = make("div", { class: "python-events" }, stepper, this.#list.element, this.#title, this.#lines);
+    }
+
+    /** Shows the event at which the lab opens. The list must be in the page by now, so that it can scroll. */
+    start() {
+        const marked = this.#events.findIndex(({ isMarked }) => isMarked);
+        void this.#show(Math.max(0, marked));
+    }
+
+    /** Shows an event here and in the lab. @param {number} index */
+    #choose(index) {
+        if (!(index in this.#events)) return;
+        const { moment } = this.#events[index];
+        if (moment) this.#page.sandbox.post({ moment });
+        void this.#show(index);
     }
 
     /** @param {number} index */
-    async show(index) {
-        if (!(index in this.events)) return;
-        this.index = index;
-        Object.assign(this.slider, { value: index, ariaValueText: this.events[index] });
-        const { ok, error } = await this.result.sandbox.ask("lines", index).catch((failure) => ({ error: failure.message }));
-        fill(this.title, this.events[index]);
-        fill(this.lines, this.result.listing(ok ?? error));
+    async #show(index) {
+        const { time, says, call } = this.#events[index];
+        this.#index = index;
+        this.#list.select(index);
+        Object.assign(this.#slider, { value: index, ariaValueText: `${time}: ${says}` });
+        const rows = call === undefined ? [] : await this.#rowsOf(call);
+        if (index !== this.#index) return;
+        fill(this.#title, rows.length > 0 ? "The lines that this event runs" : "No line of your file runs in this event.");
+        fill(this.#lines, ...rows);
     }
 
-    /** Turns the time of each event in a listing into a button that shows this event. @param {HTMLElement} listing */
-    link(listing) {
-        let last = -1;
-        for (const text of [...listing.childNodes].filter((it) => it instanceof Text)) {
-            const parts = text.data.split(/(?<=^ *)([\d.]+ ms)(?= +[A-Z]\b)/m);
-            text.replaceWith(...parts.map((time, place) => {
-                const [, node] = /^ +([A-Z])\b(?! crashes)/.exec(parts[place + 1]) ?? [];
-                const event = `${node} at ${time}`;
-                const index = parts[place + 1]?.trimStart().startsWith(`${node} starts`) ? this.events.indexOf(event) : this.listed.find((it) => it > last && this.events[it] === event);
-                if (index === undefined) return time;
-                last = index;
-                return button(time, async () => {
-                    this.element.closest("details")?.setAttribute("open", "");
-                    await this.show(index);
-                    this.element.scrollIntoView({ block: "nearest" });
-                }, { class: "python-line", title: "Show the lines that run" });
-            }));
-        }
-        return listing;
+    /** @param {number} call */
+    async #rowsOf(call) {
+        const { sandbox, goTo, quote } = this.#page;
+        /** @type {{ ok?: { lines: PythonLine[], ending: string }, error?: string }} */
+        const { ok, error } = await sandbox.ask("lines", call).catch((failure) => ({ error: failure.message }));
+        const rows = (ok?.lines ?? []).map(({ line, depth, effects, changes }) => {
+            const source = make("div", { class: "report-row" }, VerdictReport.link({ line }, goTo), `: ${quote(line)}`);
+            const row = make("div", {}, source, ...EventList.details({ effects, changes }, goTo));
+            row.style.marginInlineStart = `${Number(depth)}em`;
+            return row;
+        });
+        const ending = ok?.ending ?? error;
+        return ending ? [...rows, VerdictReport.prose(ending)] : rows;
     }
 }

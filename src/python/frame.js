@@ -29,17 +29,20 @@ function pythonFrame(parts) {
         // Browsers do not observe the size of a frame that is out of sight.
         resize();
     };
-    onmessage = async ({ source, data: { id, method, given, theme } }) => {
+    onmessage = async ({ source, data: { id, method, given, theme, moment } }) => {
         if (source !== parent) return;
         if (theme !== undefined) return void (document.documentElement.className = theme);
+        if (moment) return lab?.standAt(moment);
         if (method !== "grade") return post({ id, answer: await pool.main.ask(method, ...given) });
         lab?.time.pause();
+        lab = undefined;
         fill(content);
         resize();
         const [project, code, failure] = given;
         const { ok, report = ok, error, output } = await pool.grade(project, code, failure);
         if (!report) return post({ error });
         if (report.address) await show(report);
-        post({ id, answer: { ...report, output: `${output ?? ""}\n${report.output}`.trim() } });
+        const timeline = report.run ? (await pool.main.ask("timeline")).ok : undefined;
+        post({ id, answer: { ...report, timeline, output: `${output ?? ""}\n${report.output}`.trim() } });
     };
 }

@@ -90,6 +90,20 @@ class PythonLab extends Lab {
         super.open(isShared);
     }
 
+    /** Shows the event that the reader has chosen in the report. @param {PythonMoment} moment */
+    standAt(moment) {
+        const { at, records, node } = moment;
+        this.time.pause();
+        this.chosenMoment = moment;
+        pythonTry(() => {
+            // The reader may choose another event before the worker has answered.
+            if (this.chosenMoment !== moment) return;
+            if (at < this.view.begins || (at > this.time.end() && this.view.goes_on)) this.reach(at);
+            this.time.stand(at, records);
+            this.fields.select(node);
+        });
+    }
+
     /** Redraws the lab for another width, and stays at the same event. @override */
     refresh() {
         const { now, shown } = this.time;

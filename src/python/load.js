@@ -4,9 +4,10 @@
 (async () => {
     const box = document.querySelector(".python-project");
     if (!(box instanceof HTMLElement) || location.pathname.endsWith("/print.html")) return;
-    const own = ["python.css", "../edit/libraries", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
+    const own = ["python.css", "../edit/code.css", "../edit/libraries", "../edit/links", "../edit/code", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
+    const report = ["../edit/report.css", "../edit/report", "../edit/report-events"];
     try {
-        await labLoad(["dom", ...own.map((name) => `../python/${name}`)]);
+        await labLoad(["dom", ...report, ...own.map((name) => `../python/${name}`)]);
     } catch {
         return box.prepend("The editor cannot be loaded. Try to load the page again.");
     }

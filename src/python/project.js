@@ -9,17 +9,16 @@ class PythonProject {
         this.editor = new PythonEditor(this.name, box.querySelector("pre")?.textContent ?? "", () => void this.grade());
         this.sandbox = new PythonSandbox(this.name, (news) => this.tell(news));
         this.result = new PythonResult(this.editor, this.sandbox);
-        this.steps = [...box.querySelectorAll("li")];
-        this.steps.forEach((step) => step.prepend(make("i", { role: "img", "aria-label": "not graded" })));
+        this.report = this.result.report;
+        /** @type {VerdictStep[]} */
+        this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about] }) => ({ name: name.textContent, about: about.textContent, is: "not graded" }));
+        this.report.clear(this.steps);
         this.grader = button("Grade", () => void this.grade(), { class: "lab-button python-grade", title: "Ctrl+Enter" });
         this.stopper = button("Stop", () => this.sandbox.stop(), { disabled: true });
         this.whole = button("Grade all steps", () => (this.grader.focus(), void this.grade(true)), { hidden: true });
-        // It always has a value. Without a GPU, WebKit spends more time on an animated bar than on starting Python.
-        this.bar = make("progress", { hidden: true, value: 0, "aria-label": "Progress" });
         this.status = make("span", { class: "python-status" });
         this.editor.tools.append(button("Download", () => void this.download(), { title: "A folder in which a terminal grades this draft" }));
-        fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.whole, this.bar, this.status),
-            box.querySelector("ol"), this.result.above, this.result.below, this.sandbox.element);
+        fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.whole, this.status), this.report.element);
         /** The code that the report is about. @type {string | undefined} */
         this.graded = undefined;
         const compare = () => this.status.classList.toggle("python-stale", this.graded !== this.editor.text());
@@ -33,61 +32,70 @@ class PythonProject {
         if (this.grader.ariaDisabled) return;
         const code = (this.graded = this.editor.text());
         this.status.classList.remove("python-stale");
-        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden, this.whole.hidden] = ["true", false, false, true];
+        [this.grader.ariaDisabled, this.stopper.disabled, this.whole.hidden] = ["true", false, true];
         this.isRetry = false;
         this.steps.forEach((_, index) => this.mark(index, "not graded"));
-        this.result.say();
+        fill(this.status);
         this.progress(this.sandbox.frame ? "Grading …" : "Loading Python …");
         /** @type {PythonReport | undefined} */
         let report;
         try {
             report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code, !isWhole && this.result.failure));
-            this.result.show(report, code);
+            this.mark(this.running(), "failed");
+            this.result.show(report, code, this.steps);
             if (report.passed) this.solve();
         } catch (error) {
-            this.result.say(error instanceof Error ? error.message : String(error));
+            this.mark(this.running(), "not graded");
+            this.report.show({ outcome: "unjudged", headline: error instanceof Error ? error.message : String(error), steps: this.steps });
         }
-        this.mark(this.steps.findIndex((it) => it.dataset.is === "running"), report ? "failed" : "not graded");
         if (document.activeElement === this.stopper) this.grader.focus();
-        [this.grader.ariaDisabled, this.stopper.disabled, this.bar.hidden] = [null, true, true];
-        const [passed, undecided] = ["passed", "not fully tried"].map((is) => this.steps.filter((it) => it.dataset.is === is).length);
+        [this.grader.ariaDisabled, this.stopper.disabled] = [null, true];
+        const [passed, undecided] = ["passed", "not fully tried"].map((is) => this.steps.filter((it) => it.is === is).length);
         const count = `${passed} of ${this.steps.length} steps passed${undecided ? `, ${undecided} undecided` : ""}`;
         const outcome = this.isRetry ? "The run that failed last time still fails" : count;
         this.whole.hidden = !this.isRetry;
-        this.progress(report ? outcome : "");
-        if (document.activeElement === this.grader) this.result.above.scrollIntoView({ block: "nearest" });
+        fill(this.status, report && outcome);
+        if (document.activeElement === this.grader) this.report.reveal();
     }
 
     /** @param {any[]} news */
     tell([kind, first, second, , untried]) {
+        // A worker's late news must not replace the report.
+        if (!this.grader.ariaDisabled) return;
         if (kind === "loading") this.progress(`Loading Python: ${(first / 1e6).toFixed(1)} of ${(second / 1e6).toFixed(1)} MB`, first / second);
         if (kind === "starting") this.progress("Starting Python. This takes a few seconds, or up to a minute on a slow device …");
-        if (kind === "begin") this.mark(0, "running");
-        if (kind === "progress") {
-            const step = this.steps.findIndex((it) => it.dataset.is === "running");
-            this.progress(`Grading step ${step + 1} …`, first / second);
-        }
+        if (kind === "begin") this.begin(0);
+        if (kind === "progress") this.progress(`Grading step ${this.running() + 1} …`, first / second);
         if (kind === "again") {
             this.isRetry = true;
             this.mark(Number(first), "failed");
         }
         // Each verdict repeats the earlier steps, and the last step can find a run that fails one of them.
-        if (kind !== "step" || (second && this.steps[first]?.dataset.is !== "running")) return;
+        if (kind !== "step" || (second && this.steps[first]?.is !== "running")) return;
         this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed");
-        if (second) this.mark(Number(first) + 1, "running");
+        if (second) this.begin(Number(first) + 1);
         else this.progress("Shrinking the run that fails …", 1);
     }
 
     /** @param {string} says @param {number} [part] */
     progress(says, part = 0) {
-        fill(this.status, says);
-        this.bar.value = part;
+        this.report.progress({ says, part, steps: this.steps });
     }
 
-    /** @param {number} index @param {"not graded" | "running" | "passed" | "not fully tried" | "failed"} is */
+    /** @param {number} index */
+    begin(index) {
+        this.mark(index, "running");
+        this.progress(index < this.steps.length ? `Grading step ${index + 1} …` : "Writing the report …");
+    }
+
+    /** Returns the index of the step that is being graded, or -1. */
+    running() {
+        return this.steps.findIndex(({ is }) => is === "running");
+    }
+
+    /** @param {number} index @param {VerdictStep["is"]} is */
     mark(index, is) {
-        this.steps[index]?.setAttribute("data-is", is);
-        this.steps[index]?.firstElementChild?.setAttribute("aria-label", is);
+        if (this.steps[index]) this.steps[index].is = is;
     }
 
     /** Ticks the exercise to which the page links, if there is one. */

@@ -1,82 +1,111 @@
-// Shows the grader's report and its hints.
-/* global button, fill, make, PythonEvents */
+// Puts the grader's result into the report, with the parts that only Python has: traced lines and hints.
+/* global button, make, PythonEvents, VerdictReport */
 /* exported PythonResult */
 
 /**
- * `Report` in `report.py`.
- * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached" | "listed" | "marked", number[]> & Record<"events" | "remarks", string[]> & Record<"node" | "step" | "records", number>
- *     & Record<"guarantee" | "run" | "verdict" | "says" | "table" | "ending" | "whole" | "cause" | "output" | "ask" | "address", string>} PythonReport
+ * @typedef {{ name: string, isDown: boolean, fields: [string, string][], timers: string[] }} PythonNode
+ * @typedef {{ events: PythonEvent[], nodes: PythonNode[], isStandstill: boolean }} PythonTimeline as `timeline` of `grader.py` returns it
+ *
+ * `Report` in `report.py`, to which frame.js adds the timeline.
+ * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached", number[]> & Record<"node" | "step" | "records", number>
+ *     & Record<"guarantee" | "run" | "verdict" | "summary" | "tried" | "says" | "table" | "ending" | "whole" | "cause" | "output" | "ask" | "address", string>
+ *     & { remarks: string[], timeline?: PythonTimeline }} PythonReport
  */
 
 class PythonResult {
+    static #HINTS = 3;
+
+    /** The last failure that had a run. @type {Pick<PythonReport, "step" | "guarantee" | "run"> | undefined} */
+    failure;
+    #editor;
+    #sandbox;
+    /** The lines of the code that was graded. @type {string[]} */
+    #source = [];
+    #goTo = (/** @type {CodePlace} */ { line }) => this.#editor.goTo(line);
+    #quote = (/** @type {number} */ line) => this.#source[line - 1]?.trim() ?? "";
+
     /** @param {PythonEditor} editor @param {PythonSandbox} sandbox */
     constructor(editor, sandbox) {
-        this.editor = editor;
-        this.sandbox = sandbox;
-        this.above = make("div", { class: "python-verdict", role: "status" });
-        this.below = make("div", { class: "python-details" });
-        /** The last failure that had a run. @type {Pick<PythonReport, "step" | "guarantee" | "run"> | undefined} */
-        this.failure = undefined;
+        this.#editor = editor;
+        this.#sandbox = sandbox;
+        this.report = new VerdictReport({ goTo: this.#goTo, picture: sandbox.element });
     }
 
-    /** Creates a paragraph in which backticks mark code. @param {unknown} text @param {string} [name] */
-    prose(text, name = "") {
-        return make("p", { class: name }, ...String(text).split("`").map((part, place) => (place % 2 ? make("code", {}, part) : part)));
-    }
-
-    /** Creates a listing in which "line 7" at the start of a row or an item leads to that line. @param {unknown} text */
-    listing(text) {
-        const parts = String(text).trimEnd().split(/(?<=^ *|; )(line \d+)(?=:)/m);
-        return make("pre", { tabIndex: 0 }, ...parts.map((part, place) => (place % 2 ? button(part, () => this.editor.goTo(Number(part.slice(5))), { class: "python-line" }) : part)));
-    }
-
-    /** @param {string} title @param {Node} content @param {boolean} [open] */
-    fold(title, content, open = false) {
-        return make("details", { open }, make("summary", {}, title), content);
-    }
-
-    /** Replaces the report by a message, or by nothing. @param {string} [message] */
-    say(message) {
-        delete this.above.dataset.passed;
-        fill(this.above, message && this.prose(message));
-        fill(this.below);
-    }
-
-    /** @param {PythonReport} report @param {string} code the text that was graded */
-    show(report, code) {
-        const { passed, verdict, lines, says, table, ending, whole, cause, output, ask, address, step, guarantee, run } = report;
+    /** @param {PythonReport} result @param {string} code the text that was graded @param {VerdictStep[]} steps */
+    show(result, code, steps) {
+        const { passed, lines, step, guarantee, run, timeline } = result;
+        this.#source = code.split("\n");
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
-        const events = run ? new PythonEvents(this, report) : undefined;
-        const quote = (/** @type {number[]} */ numbers) => numbers.length > 0
-            && this.listing(numbers.map((line) => `line ${line}: ${code.split("\n")[line - 1]?.trim() ?? ""}`).join("\n"));
-        const [headline, ...rest] = passed ? verdict.split("\n") : [verdict];
-        if (code === this.editor.text()) this.editor.mark(lines.slice(0, 1));
-        this.above.dataset.passed = String(passed);
-        fill(this.above,
-            this.prose(headline, "python-headline"),
-            quote(lines),
-            says && this.prose(`The broken guarantee: ${says}.`), ending && this.prose(ending),
-            cause && (events?.link(this.listing(cause)) ?? this.listing(cause)),
-            ...report.remarks.map((it) => this.prose(it)), quote(report.unreached),
-            report.has_breakpoint && this.prose("The page passes over `breakpoint()`. Step through the lines below, or press Download and use a terminal."),
-            ask && this.prose(`Ask yourself: ${ask}`),
-            passed && this.prose("Below is one run without faults. Select a node or a packet to add your own."));
-        fill(this.below,
-            events && this.fold("The lines that each event runs", events.element, !passed),
-            output && this.fold("What your code prints in this run", this.listing(output), true),
-            table && this.fold("The run as text", this.listing(passed ? table : whole)),
-            passed ? this.fold("What was tried", this.prose(rest.join("\n").trim())) : address && this.hinter(0));
+        if (code === this.#editor.text()) this.#editor.mark(lines.slice(0, 1));
+        const events = timeline?.events.length ? new PythonEvents(timeline.events, { sandbox: this.#sandbox, goTo: this.#goTo, quote: this.#quote }) : undefined;
+        this.report.show({ ...this.#verdict(result), steps }, { notes: this.#notes(result), details: this.#details(result, events) });
+        events?.start();
+    }
+
+    /** @param {PythonReport} result @returns {Verdict} */
+    #verdict({ passed, verdict, summary, says, lines, ending, cause, run, remarks, output }) {
+        const failure = says ? "broken" : "accident";
+        return {
+            outcome: passed ? "holds" : failure,
+            judge: "thorough",
+            headline: passed ? summary : verdict,
+            broken: says,
+            places: this.#quoted(lines),
+            // Without a run, the cause only names the event.
+            remarks: [run ? ending : cause, ...remarks].filter(Boolean),
+            output,
+        };
+    }
+
+    /** @param {number[]} lines */
+    #quoted(lines) {
+        return lines.map((line) => ({ line, message: this.#quote(line) }));
+    }
+
+    /** @param {PythonReport} result */
+    #notes({ passed, unreached, has_breakpoint, ask }) {
+        const { prose } = VerdictReport;
+        return [
+            ...this.report.places(this.#quoted(unreached)),
+            has_breakpoint && prose("The page passes over `breakpoint()`. Step through the lines below, or press Download and use a terminal."),
+            ask && prose(`Ask yourself: ${ask}`),
+            passed && prose("Below is one run without faults. Select a node or a packet to add your own."),
+        ];
+    }
+
+    /** @param {PythonReport} result @param {PythonEvents} [events] */
+    #details({ passed, timeline, table, cause, whole, tried, address }, events) {
+        const { fold, listing, prose } = VerdictReport;
+        return [
+            !passed && timeline && fold("The state in the end", PythonResult.#nodes(timeline), true),
+            events && fold("The events, and the lines that they run", events.element, !passed),
+            table && fold("The run as text", listing(passed ? table : `${cause}\n\n${whole}`), !events),
+            passed ? fold("What was tried", prose(tried)) : address && this.#hinter(0),
+        ];
+    }
+
+    /** @param {PythonTimeline} timeline */
+    static #nodes({ nodes, isStandstill }) {
+        const rows = nodes.map(({ name, isDown, fields, timers }) => {
+            const state = make("div", { class: "report-row" }, fields.map(([field, value]) => `${field}: ${value}`).join("; "));
+            const awaited = timers.length > 0 ? `It waits for a packet or a timer: ${timers.join(", ")}.` : "It waits for a packet, and has set no timer.";
+            const about = isDown ? make("div", {}, "is down.") : make("div", {}, state, isStandstill && make("small", {}, awaited));
+            return make("li", {}, make("b", {}, name), " ", about);
+        });
+        return make("ul", { class: "report-pairs python-nodes" }, ...rows);
     }
 
     /** Creates the button for a hint. @param {number} index @returns {HTMLButtonElement} */
-    hinter(index) {
-        const title = `Hint ${index + 1} of 3`;
+    #hinter(index) {
+        const { fold, listing, prose } = VerdictReport;
+        const title = `Hint ${index + 1} of ${PythonResult.#HINTS}`;
+        const isLast = index + 1 === PythonResult.#HINTS;
         const asker = button(title, async () => {
             asker.disabled = true;
-            const { ok, error } = await this.sandbox.ask("hint", { ...this.failure, index }).catch((failure) => ({ error: failure.message }));
+            const { ok, error } = await this.#sandbox.ask("hint", { ...this.failure, index }).catch((failure) => ({ error: failure.message }));
             const text = ok?.text ?? error ?? "The run went differently this time, so there is no hint.";
-            const hint = this.fold(title, index === 2 ? this.listing(text) : this.prose(text), true);
-            asker.replaceWith(hint, ...(index < 2 ? [this.hinter(index + 1)] : []));
+            const hint = fold(title, isLast ? listing(text) : prose(text), true);
+            asker.replaceWith(hint, ...(isLast ? [] : [this.#hinter(index + 1)]));
             hint.querySelector("summary")?.focus();
         });
         return asker;

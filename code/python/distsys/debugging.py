@@ -124,4 +124,5 @@ def _is_as_recorded(entry: Entry, kind: type[Node], stops: bool) -> bool:
         event(entry.call, node, stops)
     except ChoiceNeeded:
         return False
-    return not entry.after or (now.calls(), text_of(values.pickled(node))) == (entry.effects, text_of(entry.after))
+    has_same_effects = [it.call for it in now.asked] == [it.call for it in entry.effects]
+    return not entry.after or has_same_effects and text_of(values.pickled(node)) == text_of(entry.after)

@@ -15,6 +15,7 @@ from .mistakes import Fatal, Refused
 from .node import Node
 from .report import of_mistake, of_run
 from .session import Session
+from .timeline import MILLISECOND, Record, Timeline, nanoseconds
 
 
 class _Output(io.TextIOBase):
@@ -34,6 +35,9 @@ class Grader:
     def __init__(self) -> None:
         #: The calls in the run that was reported last.
         self.journal: list[Entry] = []
+        #: That run as `grading.rs` describes it, and the time of its last event.
+        self.run: Any = None
+        self.end = 0
         self.has_breakpoint = False
         sys.stdin, sys.stdout, sys.stderr = io.StringIO(), _Output(), _Output()
         sys.breakpointhook = self._pass_over
@@ -100,6 +104,8 @@ class Grader:
             return None
         handlers = self.session.handlers
         self.journal, report = handlers.journal, of_run(result, handlers.journal, handlers.raised)
+        self.run = result["run"]
+        self.end = nanoseconds(handlers.moment[0]) if handlers.moment else 0
         report.has_breakpoint = self.has_breakpoint
         if not report.passed:
             report.remarks = reading.aliases(handlers.tree) + [it.remark for it in self.journal if it.remark][:1]
@@ -109,7 +115,22 @@ class Grader:
         """Returns the text and the picture of a hint, or None if the run no longer fails."""
         return self.session.hint(failure)
 
-    def lines(self, index: int) -> str:
+    def timeline(self) -> dict[str, Any]:
+        """Returns the events of the run that was reported last, and its nodes in the end."""
+        shown = self.run["shown"]
+        is_standstill = shown["wrong_at"] is None
+        # The time of the last event is rounded.
+        end = self.end + MILLISECOND if is_standstill else shown["wrong_at"]
+        # The module gives out a trace only through its lab.
+        state = {"lab": "python", "run": json.loads(self.run["json"]), "now": end}
+        reply = self.lab(json.dumps({"Records": {"state": state, "subject": state["run"]["subject"]}}))
+        if "error" in reply:
+            raise Refused(reply["error"])
+        records = [Record.of(record) for record, _ in reply["ok"] if record["at"] <= end]
+        timeline = Timeline(self.session.handlers.node, self.journal, records, set(shown["cause"]["summarised"]))
+        return {"events": timeline.events, "nodes": timeline.nodes(), "isStandstill": is_standstill}
+
+    def lines(self, index: int) -> dict[str, Any]:
         """Lists the lines of one of the report's `events`."""
         return tracing.lines(self.journal[index].call, self.session.handlers.node)
 

@@ -12,7 +12,7 @@ from .mistakes import Fatal, Mistake
 from .node import Node
 from .reading import check_class, check_imports, line_of
 from .shared import Shared
-from .turn import ChoiceNeeded, Turn
+from .turn import ChoiceNeeded, Effect, Turn
 from .values import pickled, show
 
 #: The greatest length of a reply. `ROOM` in `host.rs` is the same.
@@ -30,8 +30,10 @@ class Entry:
     #: Whether the report lists it among the causes of the failure, and whether it marks it.
     is_listed: bool = True
     is_marked: bool = False
+    #: A number that the calls of one event share.
+    event: int = 0
     #: The effects, and the snapshot of the node afterwards. It is empty if the handler does not return.
-    effects: list[str] = field(default_factory=list)
+    effects: list[Effect] = field(default_factory=list)
     after: bytes = b""
     output: str = ""
     remark: str = ""
@@ -56,8 +58,8 @@ class Handlers:
         #: The message and the lines of the last exception.
         self.raised: tuple[str, list[int]] | None = None
         self.last_sending_line: int | None = None
-        #: The time of the current event and whether it is listed and marked, while calls are written to the journal.
-        self.moment: tuple[str, bool, bool] | None = None
+        #: The time of the current event, whether it is listed and marked, and its number, while calls are written to the journal.
+        self.moment: tuple[str, bool, bool, int] | None = None
         self.journal: list[Entry] = []
 
     def handle(self, head: list[Any], body: bytes) -> bytes:
@@ -69,7 +71,7 @@ class Handlers:
         self.last_sending_line = now.sending_line or self.last_sending_line
         if self.moment and "Choose" not in outcome:
             output = "".join(now.output or [])
-            self.journal.append(Entry(call, *self.moment, now.calls(), after, output, _changed_packet(now)))
+            self.journal.append(Entry(call, *self.moment, now.asked, after, output, _changed_packet(now)))
         reply = b"".join([_encode([outcome, now.reads_clock, now.sizes]).encode(), b"\n", *now.values])
         if len(reply) > ROOM:
             raise Fatal(f"The state and the packets of one node take more than {ROOM >> 20} MB. Which of them grows without end?")

@@ -53,6 +53,9 @@ class Report:
     unreached: list[int] = field(default_factory=list)
     #: Whether a `breakpoint()` was passed over.
     has_breakpoint: bool = False
+    #: The two parts of the verdict of a pass, which the page shows apart.
+    summary: str = ""
+    tried: str = ""
 
 
 def of_mistake(error: BaseException, call: str = "") -> Report:
@@ -88,6 +91,9 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
         listed=listed,
         marked=marked,
     )
+    if report.passed:
+        report.summary, _, tried = report.verdict.partition("\n")
+        report.tried = tried.strip()
     if report.guarantee == "node::no_panic" and raised:
         (report.verdict, report.lines), report.says = raised, ""
     return report

@@ -75,7 +75,7 @@ class Session:
             case ["busy", is_new, requests]:
                 self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
             case ["moment", time, is_listed, is_marked]:
-                self.handlers.moment = time, is_listed, is_marked
+                self.handlers.moment = time, is_listed, is_marked, len(self.handlers.journal)
                 logging.disable(self.unlogged)
             case _:
                 self.tell(head)

@@ -49,9 +49,9 @@ def _follow(call: Call, kind: type[Node], after: Callable[[Node, Stack], None]) 
     return ""
 
 
-def lines(call: Call, kind: type[Node]) -> str:
+def lines(call: Call, kind: type[Node]) -> dict[str, Any]:
     """Lists the lines that run, each with its effects and with the attributes and variables that it changes."""
-    rows: list[str] = []
+    rows: list[dict[str, Any]] = []
     known: dict[FrameType | None, dict[str, str]] = {None: _attributes(call.node(kind))}
     effects = depth = 0
 
@@ -59,35 +59,38 @@ def lines(call: Call, kind: type[Node]) -> str:
         nonlocal effects, depth
         if len(rows) > MOST_ROWS:
             return
-        (frame, line), calls = stack[-1], turn.current.calls()
-        changes, variables = calls[effects:], {name: show(it) for name, it in frame.f_locals.items() if it is not node}
+        frame, line = stack[-1]
+        asked = [{"text": it.call} for it in turn.current.asked[effects:]]
+        variables = {name: show(it) for name, it in frame.f_locals.items() if it is not node}
+        changed = []
         for owner, new in (frame, variables), (None, _attributes(node)):
-            old, known[owner] = known.get(owner, {}), new
-            changes += [
-                _change(name, old.get(name), new.get(name, "deleted")) for name in old | new if old.get(name) != new.get(name)
-            ]
+            changed += changes(known.get(owner, {}), new)
+            known[owner] = new
         # After a call has returned, its line is repeated only if it goes on to change something.
-        if changes or len(stack) >= depth:
-            margin = "  " * (len(stack) - 1)
-            rows.extend([margin + mistakes.quoted(line), *(f"{margin}    ▸ {it}" for it in changes)])
-        effects, depth = len(calls), len(stack)
+        if asked or changed or len(stack) >= depth:
+            rows.append({"line": line, "depth": len(stack) - 1, "effects": asked, "changes": changed})
+        effects, depth = len(turn.current.asked), len(stack)
 
     error = _follow(call, kind, after)
-    if len(rows) > MOST_ROWS:
-        rows.append("… further lines are left out")
-    return "\n".join([*rows, error]).strip() or "No line of your file runs."
+    omission = "Further lines are left out." if len(rows) > MOST_ROWS else ""
+    return {"lines": rows, "ending": f"{omission} {error}".strip()}
 
 
 def _attributes(node: Node) -> dict[str, str]:
     return {f"self.{name}": show(value, (id(node),)) for name, value in vars(node).items()}
 
 
-def _change(name: str, old: str | None, new: str) -> str:
+def changes(old: dict[str, str], new: dict[str, str]) -> list[dict[str, str]]:
+    """Returns the name of each value that differs, with its texts before and after."""
+    return [_change(name, old.get(name), new.get(name, "deleted")) for name in old | new if old.get(name) != new.get(name)]
+
+
+def _change(name: str, old: str | None, new: str) -> dict[str, str]:
     if old is None:
-        return f"{name} = {_part(new, 0)}"
+        return {"name": name, "after": _part(new, 0)}
     # Of a long value, the part that differs is shown.
     start = max(0, len(os.path.commonprefix([old, new])) - WIDTH // 4) if max(len(old), len(new)) > WIDTH else 0
-    return f"{name}: {_part(old, start)} → {_part(new, start)}"
+    return {"name": name, "before": _part(old, start), "after": _part(new, start)}
 
 
 def _part(text: str, start: int) -> str:

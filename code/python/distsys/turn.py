@@ -1,7 +1,7 @@
 """One call of a handler: what the node is told, and the effects that it asks for."""
 
 import sys
-from typing import Any
+from typing import Any, NamedTuple
 
 from .mistakes import Fatal, Mistake, current_line, own_frames
 from .values import pickled, pickled_name, shape_of, show
@@ -13,6 +13,16 @@ MOST_OUTPUT = 100_000
 
 class ChoiceNeeded(BaseException):
     """Ends a handler. It is called again once the simulator has made one more random choice."""
+
+
+class Effect(NamedTuple):
+    """An effect as the reader has written it."""
+
+    method: str
+    #: The first argument, such as the name of a timer.
+    subject: str
+    call: str
+    line: int | None
 
 
 class Turn:
@@ -35,6 +45,8 @@ class Turn:
         self.effects: list[dict[str, Any]] = []
         self.values: list[bytes] = []
         self.sizes: list[tuple[int, int]] = []
+        #: The effects so far, if the turn is reported.
+        self.asked: list[Effect] = []
         #: For a report, each packet with its text and the line that has sent it.
         self.sent: list[tuple[object, str, int | None]] = []
 
@@ -49,10 +61,7 @@ class Turn:
             lines = (f"line {it.f_lineno}" for it in own_frames(sys._getframe()))
             call = f"{method}({', '.join(map(show, arguments)):.230})"
             self.origins.append({"line": next(lines, "another file"), "caller": next(lines, None), "call": call})
-
-    def calls(self) -> list[str]:
-        """Returns the effects so far as the reader has written them, if the turn is reported."""
-        return [it["call"] or "" for it in self.origins or []]
+            self.asked.append(Effect(method, show(arguments[0]), call, current_line()))
 
     def end(self, ending: BaseException) -> BaseException:
         """Notes why the handler ends, and returns the exception to raise."""

@@ -12,8 +12,8 @@ const spent = async () => (await session.send("SystemInfo.getProcessInfo")).proc
 const grade = async () => {
     await page.click(".python-grade");
     // Playwright's own waiting would poll, and so add to the time.
-    return page.locator(".python-verdict").evaluate((box) => new Promise((done) => {
-        const look = () => box.hasChildNodes() && done(box.dataset.passed);
+    return page.locator(".report-verdict").evaluate((box) => new Promise((done) => {
+        const look = () => box.hasChildNodes() && done(box.parentElement?.dataset.outcome);
         new MutationObserver(look).observe(box, { childList: true });
         look();
     }));
@@ -24,7 +24,8 @@ await grade();
 await page.setInputFiles("input[type=file]", file);
 await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.startsWith("python-draft")));
 const before = await spent();
-const passed = await grade();
+const outcome = await grade();
 console.log(await spent() - before);
 await browser.close();
-process.exit(["true", "false", undefined].indexOf(passed));
+if (outcome === "unjudged") process.exit(2);
+process.exit(outcome === "holds" ? 0 : 1);

@@ -17,7 +17,7 @@ const PROGRESS = '{"what":"progress in Distributed Systems, runnable","version":
 
 const press = (inside, name) => inside.getByRole("button", { name, exact: true }).click();
 const drafts = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("python-")).map((key) => JSON.parse(localStorage[key]).text).sort());
-const steps = (page) => page.locator(".python-steps i").evaluateAll((all) => all.map((it) => it.ariaLabel[0]).join(""));
+const steps = (page) => page.locator(".report-steps i").evaluateAll((all) => all.map((it) => it.ariaLabel[0]).join(""));
 
 async function type(page, code) {
     await page.locator(".cm-content").press("ControlOrMeta+a");
@@ -31,7 +31,7 @@ async function type(page, code) {
 async function grade(page, code) {
     if (code) await type(page, code);
     await press(page, "Grade");
-    return page.locator(".python-verdict:not(:empty)").innerText({ timeout: 400_000 });
+    return page.locator(".report-verdict:not(:empty)").innerText({ timeout: 400_000 });
 }
 
 async function downloaded(page, name) {
@@ -60,17 +60,22 @@ export async function testPython(tools) {
     const [test, { url }] = [tester(tools), tools];
 
     await test("a failing link has a lab and hints, and a correct one solves the exercise", async (page, lab) => {
-        assert.match(await grade(page), /delivered "bravo" from A before "alfa"[^]*line \d+: deliver/);
+        assert.match(await grade(page), /delivered "bravo" from A before "alfa"/);
+        assert.match(await page.locator(".report-marked").last().innerText(), /line \d+: deliver/);
         assert.equal(await steps(page), "fnnnn");
         await grade(page, FIFO.replace("while (", "print('<b>', number)\n        if ("));
         await page.getByText("B: <b> 2").waitFor();
-        const lines = page.locator(".python-events");
-        await lines.getByText(/▸ deliver\('A', 'alfa'\)/).waitFor();
+        assert.match(await page.locator(".python-nodes").innerText(), /buffer: {\('A', 2\): 'bravo'}\s+It waits for a packet/);
+        const lines = page.locator(".python-lines");
+        await lines.getByText(/^deliver\('A', 'alfa'\)/).waitFor();
         await press(page, "Previous event");
-        await lines.getByText(/= msg\s+▸ self.buffer: {} → {\('A', 2\): 'bravo'}/).waitFor();
+        await lines.getByText(/= msg\s*self.buffer: {} → {\('A', 2\): 'bravo'}/).waitFor();
         assert.doesNotMatch(await lines.innerText(), /deliver/);
         await press(page, "1 ms");
         await lines.getByText(`line ${LINE}: ${COUNT}`).waitFor();
+        await lab.getByText("last_sent: {'A': 0, 'B': 1}").waitFor();
+        await press(page, "7 ms");
+        await lab.getByText("State of B").waitFor();
         await lab.getByRole("slider").press("End");
         await lab.getByText("buffer: {('A', 2): 'bravo'}").waitFor();
         await lab.getByRole("slider").press("Home");
@@ -106,15 +111,17 @@ export async function testPython(tools) {
     await test("any number of cores finds the same run, which is tried first the next time", async (page) => {
         const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution("abd").replace('self.store("replica", self.replica)', "logging.info('unstored')")}`;
         const verdicts = [];
+        const events = () => page.locator(".report-events").innerText();
         for (const value of [1, 3]) {
             await page.addInitScript((value) => Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), value);
             await page.reload();
-            verdicts.push(await grade(page, code));
+            verdicts.push(await grade(page, code) + await events());
             assert.equal(await steps(page), "pppfn");
         }
         assert.equal(verdicts[0], verdicts[1]);
-        assert.equal(await grade(page), verdicts[0]);
+        assert.equal(await grade(page) + await events(), verdicts[0]);
         assert.equal(await steps(page), "nnnfn");
+        await page.locator(".report-fault", { hasText: "B crashes" }).waitFor();
         await page.getByText(/ms, [A-E]: INFO:root:unstored/).waitFor();
         await press(page, "Grade all steps");
         await page.getByText("3 of 5 steps passed").waitFor({ timeout: 400_000 });
@@ -140,7 +147,7 @@ export async function testPython(tools) {
         ]) {
             const verdict = await grade(page, FIFO.replace(COUNT, mistake));
             assert.ok(verdict.includes(answer) && verdict.includes(`line ${LINE}: ${mistake}`), verdict);
-            assert.equal((await page.locator(".python-faulty").innerText()).trim(), mistake);
+            assert.equal((await page.locator(".code-faulty").innerText()).trim(), mistake);
         }
         const loopInC = FIFO.replace(COUNT, "sum(iter(int, 1))");
         await type(page, loopInC);
@@ -234,7 +241,7 @@ for act in [lambda: get("http://127.0.0.1:${mock.address().port}/"), lambda: get
     except Exception: print("refused", end=" ")
 print(js.origin)`);
         mock.close();
-        assert.equal(await page.locator(".python-details pre").innerText(), `${"refused ".repeat(4)}null`);
+        assert.equal(await page.locator(".report-output").innerText(), `${"refused ".repeat(4)}null`);
         assert.equal(requests, 0);
         assert.deepEqual(await page.frames().at(-1).evaluate(() => [origin, typeof notebook]), ["null", "undefined"]);
         await grade(page, FIFO.replace(COUNT, "[][0]  # 'oops'"));

@@ -46,9 +46,9 @@ async function grade(session) {
     const button = await waitFor("the Grade button", () => evaluate(session, () => document.querySelector(".python-grade")));
     await send("POST", `${session}/element/${Object.values(button)[0]}/click`, {});
     return waitFor("a verdict", () => evaluate(session, () => {
-        const verdict = document.querySelector(".python-verdict");
+        const verdict = document.querySelector(".report-verdict");
         return verdict?.textContent && !document.querySelector(".python-grade[aria-disabled=true]") &&
-            { passed: verdict.getAttribute("data-passed"), text: verdict.textContent };
+            { outcome: verdict.closest(".report")?.getAttribute("data-outcome"), text: verdict.textContent };
     }));
 }
 
@@ -70,12 +70,12 @@ try {
     session = `session/${(await send("POST", "session", { capabilities: {} })).sessionId}`;
 
     const starter = await grade(session);
-    assert.equal(starter.passed, "false", `the grader must reject the starter, but the page says: ${starter.text}`);
+    assert.equal(starter.outcome, "broken", `the grader must reject the starter, but the page says: ${starter.text}`);
 
     const draft = JSON.stringify({ version: 1, project: "fifo-link", text: solution, at: 0 });
     await evaluate(session, (json) => localStorage.setItem("python-draft-solution", json), draft);
     const solved = await grade(session);
-    assert.equal(solved.passed, "true", `the grader must accept the solution, but the page says: ${solved.text}`);
+    assert.equal(solved.outcome, "holds", `the grader must accept the solution, but the page says: ${solved.text}`);
     console.log("2 passed, 0 failed");
 } finally {
     if (session) await send("DELETE", session).catch(console.error);

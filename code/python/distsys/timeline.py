@@ -1,0 +1,256 @@
+"""The reported run as data for the page: the calls of the journal, between the faults of the simulator's trace."""
+
+import pickle
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any
+
+from . import tracing
+from .call import NAMES
+from .handlers import Entry
+from .node import Node
+from .values import show
+
+MILLISECOND = 1_000_000
+#: The greatest length of a value or of an event's output.
+LONGEST = 2_000
+
+#: The kinds of records in which a handler can be called.
+_EVENTS = ("Start", "Request", "Receive", "Timeout", "Recover")
+_FAULTS = ("Crash", "Lose", "Duplicate", "Cut", "Heal", "Pause", "Resume", "Slow", "Clock")
+_LOSSES = {"Cut": ", because the link is cut", "Down": ", because the receiver is down"}
+_UNDONE = {"SetTimer": "set_timer", "CancelTimer": "cancel_timer", "Deliver": "its answer to the application"}
+_UNTRACED = "The run is so long that its further faults are listed only under “The run as text”."
+
+#: A `PythonEvent` of `events.js`.
+Event = dict[str, Any]
+
+
+@dataclass
+class Record:
+    """A record of a stored trace. Its time is in nanoseconds."""
+
+    at: int
+    node: str
+    cause: int | None
+    kind: str
+    fields: dict[str, Any]
+
+    @staticmethod
+    def of(stored: dict[str, Any]) -> "Record":
+        what = stored["what"]
+        kind, fields = (what, {}) if isinstance(what, str) else next(iter(what.items()))
+        return Record(stored["at"], NAMES[stored["node"]], stored["cause"], kind, fields)
+
+
+def nanoseconds(time: str) -> int:
+    """Converts a time of the journal, which the module has rounded."""
+    return round(float(time.removesuffix(" ms")) * MILLISECOND)
+
+
+class Timeline:
+    """The events of a run, and the nodes at its end. `main` has the records on which the failure depends most."""
+
+    def __init__(self, kind: type[Node], journal: list[Entry], records: list[Record], main: set[int]) -> None:
+        self.kind, self.records, self.main = kind, records, main
+        self.events: list[Event] = []
+        self.fields: dict[str, dict[str, str]] = {}
+        self.timers: dict[str, set[str]] = {}
+        self.down: set[str] = set()
+        #: The records of the packets that have arrived.
+        self.arrived: set[int] = set()
+        #: The precision of the journal's times, in decimal places of a millisecond.
+        self.digits = max((len(it.time.removesuffix(" ms").partition(".")[2]) for it in journal), default=0)
+        self._merge(journal)
+
+    def nodes(self) -> list[dict[str, Any]]:
+        """Returns the attributes and the timers that each node has in the end."""
+        return [
+            {
+                "name": name,
+                "isDown": name in self.down,
+                "fields": [[field, _cut(value)] for field, value in fields.items()],
+                "timers": sorted(self.timers[name]),
+            }
+            for name, fields in self.fields.items()
+        ]
+
+    def _merge(self, journal: list[Entry]) -> None:
+        start = 0
+        is_traced = True
+        # A lower layer can deliver several messages in one event.
+        for _, group in groupby(enumerate(journal), key=lambda it: (it[1].event, it[1].call.me)):
+            calls = list(group)
+            record = self._record_of(calls[0][1], start)
+            if record is not None:
+                self._add_faults(start, record)
+                start = record + 1
+            elif is_traced:
+                self._add_faults(start, len(self.records))
+                self.events.append({"time": calls[0][1].time, "says": _UNTRACED, "isFault": True, "moment": None})
+                start = len(self.records)
+                is_traced = False
+            for index, entry in calls:
+                self._add_call(index, entry, record)
+        self._add_faults(start, len(self.records))
+
+    def _record_of(self, entry: Entry, start: int) -> int | None:
+        """Finds the event in which a call is made. The trace of a very long run ends before its journal."""
+        time = nanoseconds(entry.time)
+        rounding = MILLISECOND // 10**self.digits // 2
+        for index in range(start, len(self.records)):
+            record = self.records[index]
+            if record.at > time + rounding:
+                break
+            is_candidate = record.kind in _EVENTS and record.node == entry.call.me and record.at >= time - rounding
+            # A lower layer may handle other packets at the same time, but those events are never listed.
+            if is_candidate and (index in self.main or not entry.is_listed):
+                return index
+        return None
+
+    def _add_call(self, index: int, entry: Entry, record: int | None) -> None:
+        name = entry.call.me
+        before = self.fields.get(name, {})
+        self.fields[name] = _fields(entry.after) if entry.after else before
+        self.down.discard(name)
+        self._follow_timers(entry)
+        self.events.append(
+            {
+                "time": entry.time,
+                "says": self._call_in_words(entry, record),
+                "isMain": entry.is_listed or record in self.main or not entry.after,
+                "isMarked": entry.is_marked,
+                "isFault": entry.call.event == "recovery",
+                "effects": [{"text": it.call, "place": {"line": it.line} if it.line else None} for it in entry.effects],
+                "changes": tracing.changes(before, self.fields[name]),
+                "printed": _cut(entry.output),
+                "call": index,
+                "moment": None if record is None else self._moment(record),
+            }
+        )
+
+    def _follow_timers(self, entry: Entry) -> None:
+        timers = self.timers.setdefault(entry.call.me, set())
+        if entry.call.event == "recovery":
+            timers.clear()
+        if entry.call.event == "timeout":
+            timers.discard(show(pickle.loads(entry.call.given[0])))
+        for effect in entry.effects:
+            if effect.method == "set_timer":
+                timers.add(effect.subject)
+            if effect.method == "cancel_timer":
+                timers.discard(effect.subject)
+
+    def _call_in_words(self, entry: Entry, record: int | None) -> str:
+        call = entry.call
+        match call.event:
+            case "start":
+                return f"{call.me} starts"
+            case "recovery":
+                return f"{call.me} recovers, and loses its timers"
+            case "timeout":
+                return f"{call.me}'s timer {show(pickle.loads(call.given[0]))} expires"
+            case "receive":
+                packet = _cut(show(pickle.loads(call.given[0])))
+                journey = "" if record is None else self._journey(self.records[record])
+                return f"{call.me} receives {packet} from {call.detail}{journey}"
+        return f"{call.me} gets a request: {call.text(self.kind)}"
+
+    def _journey(self, receipt: Record) -> str:
+        """Says when a packet was sent, unless a lower layer has wrapped it and so may have held it back."""
+        if not receipt.fields.get("packet", "").startswith('"'):
+            return ""
+        sending = self._sending(receipt)
+        again = " again" if sending in self.arrived else ""
+        self.arrived.add(sending)
+        return f"{again}, sent at {self._time(self.records[sending].at)}"
+
+    def _sending(self, record: Record) -> int:
+        """Returns the record in which the packet of this record was sent."""
+        assert record.cause is not None
+        cause = self.records[record.cause]
+        return record.cause if cause.kind == "Send" else self._sending(cause)
+
+    def _add_faults(self, start: int, end: int) -> None:
+        for index in range(start, end):
+            record = self.records[index]
+            if record.kind not in _FAULTS:
+                continue
+            if record.kind == "Crash":
+                self.down.add(record.node)
+            previous = self.records[index - 1]
+            # A partition cuts many links at once, which share a row.
+            if record.kind in ("Cut", "Heal") and (previous.kind, previous.at) == (record.kind, record.at):
+                self.events[-1]["says"] += f", {_link(record)}"
+                self.events[-1]["moment"] = self._moment(index)
+                continue
+            self.events.append(
+                {
+                    "time": self._time(record.at),
+                    "says": self._fault_in_words(record),
+                    "isFault": not self._is_mere_consequence(record),
+                    "moment": self._moment(index),
+                }
+            )
+
+    def _is_mere_consequence(self, record: Record) -> bool:
+        """Returns whether a packet of a minor event is lost to a cut or a crash. Such losses would bury the fault itself."""
+        return record.fields.get("why") in _LOSSES and self.records[self._sending(record)].cause not in self.main
+
+    def _fault_in_words(self, record: Record) -> str:
+        node = record.node
+        match record.kind:
+            case "Crash" if undone := record.fields.get("undone"):
+                return f"{node} crashes before the last effects above: {', '.join(_UNDONE.get(it, it.lower()) for it in undone)}"
+            case "Crash":
+                return f"{node} crashes"
+            case "Lose":
+                return f"{self._packet(record)} is lost{_LOSSES.get(record.fields['why'], '')}"
+            case "Duplicate":
+                return f"{self._packet(record)} is duplicated"
+            case "Cut":
+                return f"The network is cut: {_link(record)}"
+            case "Heal":
+                return f"The network heals: {_link(record)}"
+            case "Pause":
+                return f"{node} pauses"
+            case "Resume":
+                return f"{node} resumes"
+            case "Slow" if lag := record.fields["lag"]:
+                return f"{node} slows down by {self._time(lag)}"
+            case "Slow":
+                return f"{node} is no longer slow"
+        return f"{node}'s clock changes"
+
+    def _packet(self, record: Record) -> str:
+        sending = self.records[self._sending(record)]
+        # The third packet from A to B has the id `A>B#3`.
+        receiver = sending.fields["id"].partition(">")[2].partition("#")[0]
+        packet = _cut(sending.fields["packet"].strip('"'))
+        return f"The packet {packet} from {sending.node} to {receiver}"
+
+    def _moment(self, index: int) -> dict[str, int]:
+        """Returns where the lab stands after a record and its effects."""
+        record = self.records[index]
+        end = index + 1
+        while end < len(self.records) and self.records[end].cause is not None and self.records[end].kind not in _EVENTS:
+            end += 1
+        return {"at": record.at, "records": end, "node": NAMES.index(record.node)}
+
+    def _time(self, at: int) -> str:
+        unit = MILLISECOND // 10**self.digits
+        rounded = (at + unit // 2) // unit * unit
+        return f"{rounded / MILLISECOND:.12g} ms"
+
+
+def _link(record: Record) -> str:
+    return f"{record.node} → {NAMES[record.fields['to']]}"
+
+
+def _fields(snapshot: bytes) -> dict[str, str]:
+    node = pickle.loads(snapshot)
+    return {name: show(value, (id(node),)) for name, value in vars(node).items() if name not in ("me", "nodes")}
+
+
+def _cut(text: str) -> str:
+    return text if len(text) <= LONGEST else f"{text[:LONGEST]} …"

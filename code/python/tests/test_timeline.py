@@ -1,0 +1,51 @@
+"""The events that the page lists agree with the simulator's trace, in seeded runs with faults."""
+
+import json
+
+from support import PYTHON, InFolder
+
+#: Replays runs as the page's worker does. It needs a process of its own, because a `Grader` takes that over.
+REPLAY = """
+import json, sys
+from distsys import page, runtime
+
+project, source, runs = json.load(sys.stdin)
+worker = page.Page(lambda: enter(), lambda news: None)
+worker.load(project, source)
+grader, sys.stderr = worker.grader, sys.__stderr__
+enter = runtime.instantiate(grader.session.serve)
+for run in runs:
+    calls = grader.replay(json.dumps(run))["events"]
+    state = {"lab": "python", "run": run, "now": grader.end}
+    records = grader.lab(json.dumps({"Records": {"state": state, "subject": project}}))["ok"]
+    # The lab plays on after the end of the reported run, whose time is rounded.
+    records = [it for it, _ in records if it["at"] <= grader.end + 1_000_000]
+    print(json.dumps([calls, records, grader.timeline()]), file=sys.__stdout__)
+"""
+NETWORK = {"delay": {"Uniform": [1_000_000, 30_000_000]}, "loss": 200_000, "duplication": 200_000, "reordering": 0}
+FAULTS = {"network": NETWORK, "crashes": 1, "recovery": True, "pauses": 1, "until": 100_000_000}
+WORDS = {"Crash": " crashes", "Lose": " is lost", "Duplicate": " is duplicated", "Pause": " pauses"}
+
+
+class Timeline(InFolder):
+    def test_nodes_on_the_network(self):
+        self.check("abd", FAULTS)
+
+    def test_nodes_above_another_layer(self):
+        self.check("fifo-link", {**FAULTS, "recovery": False})
+
+    def check(self, project, faults):
+        source = (PYTHON / f"projects/{project}/solution.py").read_text(encoding="utf-8")
+        runs = [{"version": 2, "subject": project, "seed": seed, "faults": faults} for seed in range(8)]
+        status, output = self.python("-c", REPLAY, typed=json.dumps([project, source, runs]))
+        self.assertEqual(status, 0, output[-2000:])
+        for words in WORDS.values():
+            self.assertTrue(words in output, f"no run has: {words}")
+        for calls, records, timeline in map(json.loads, output.splitlines()):
+            events = timeline["events"]
+            self.assertEqual([f"{'ABCDE'[it['moment']['node']]} at {it['time']}" for it in events if "call" in it], calls)
+            times = [it["moment"]["at"] for it in events]
+            self.assertEqual(times, sorted(times))
+            for kind, words in WORDS.items():
+                listed = [it["moment"]["at"] for it in events if words in it["says"]]
+                self.assertEqual(listed, [it["at"] for it in records if kind in it["what"]], kind)
