@@ -1,6 +1,7 @@
 //! Tests from a download to its tables, with a stand-in for the graders.
 
 mod layouts;
+mod released;
 mod resuming;
 
 use super::graders::Grader;
