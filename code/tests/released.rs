@@ -1,4 +1,4 @@
-//! The public names of `notebook` in the releases `af0492c4`, `159baee4`, `041ab92d` and `0711a3a4`, which owners' examples use, and a
+//! The public names of `notebook` in the releases from `af0492c4` to `00d825d5`, which owners' examples use, and a
 //! stored run. The names of `distsys` are in `released.md`.
 
 #![allow(deprecated, unused_imports, reason = "it is enough that they compile")]

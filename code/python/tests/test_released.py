@@ -1,4 +1,4 @@
-"""What was written against 159baee4, 041ab92d and 0711a3a4 keeps working. Never write the files in `released` anew."""
+"""What was written against the releases from 159baee4 to 00d825d5 keeps working. Never write the files in `released` anew."""
 
 import inspect
 import json
