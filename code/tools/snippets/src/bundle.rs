@@ -3,6 +3,7 @@
 //! A published page sends the reader's snippet there with this text below it, so that
 //! `distsys::link::Fifo` means the same as here.
 
+mod declarations;
 mod gates;
 mod graph;
 mod impls;

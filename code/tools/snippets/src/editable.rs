@@ -1,6 +1,7 @@
 //! `{{#edit FILE}}`: a Rust program that readers edit and run in the page, with a tab for each of its files.
 
 mod files;
+mod listings;
 mod test;
 #[cfg(test)]
 mod tests;
@@ -14,6 +15,7 @@ use front::project::{Project, clean};
 use notes::document::{Directive, Document};
 
 pub use files::{File, Program};
+pub use listings::{ShownLines, mark_listings};
 pub use test::test;
 pub use widget::{Widget, widget};
 

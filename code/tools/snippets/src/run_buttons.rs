@@ -143,6 +143,12 @@ impl<'a> Buttons<'a> {
         Ok(button)
     }
 
+    /// Returns the declarations of the library's items that some code can use, except those of hidden solutions.
+    pub(crate) fn declarations(&self, code: &str) -> Option<String> {
+        let reached = self.reached(code).ok().flatten()?;
+        Some(reached.declarations(&|file| self.secrets.contains_key(file)))
+    }
+
     /// Returns the hash of a program and of all code that it reaches.
     pub(crate) fn hash(&self, code: &str) -> String {
         let reached = self.reached(code).ok().flatten();

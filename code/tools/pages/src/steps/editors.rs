@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use notes::document::{Document, Edits};
-use snippets::editable::{self, Placed, Widget};
+use snippets::editable::{self, Placed, ShownLines, Widget};
 use snippets::run_buttons::Buttons;
 
 use super::buttons;
@@ -15,10 +15,12 @@ struct Made {
     mistake: Option<String>,
 }
 
-kept!(Widget { html, files });
+kept!(ShownLines { path, origins });
+kept!(Widget { html, files, name, shown });
 kept!(Made { widget, mistake });
 
-/// Replaces each directive by its button. Each is kept by itself, so that an edit of the prose bundles nothing.
+/// Replaces each directive by its button, and marks the listings of its files. Each button is kept by itself, so that
+/// an edit of the prose bundles nothing.
 pub(super) fn edits(
     page: &Document,
     buttons: &Buttons<'_>,
@@ -26,9 +28,10 @@ pub(super) fn edits(
     hides_solutions: bool,
 ) -> Result<Edits> {
     let mut edits = Edits::default();
+    let mut widgets = Vec::new();
     for (number, Placed { bytes, editor }) in editable::editors(page).into_iter().enumerate() {
         let (name, asked) = (format!("editor {number} of {}", page.name()), format!("{editor:?}"));
-        let Made { widget, mistake } =
+        let Made { mut widget, mistake } =
             cache.get(&name, &[&asked, buttons.secrets_hash()], || {
                 let opened = |file: &str| cache.depend_on(&[file]);
                 let read = editor.and_then(|it| {
@@ -46,15 +49,17 @@ pub(super) fn edits(
                             "<!-- editor --><p class=\"quiet-note\">{}</p>",
                             literal(&what)
                         );
-                        Made { widget: Widget { html, files: Vec::new() }, mistake: Some(what) }
+                        Made { widget: Widget { html, ..Widget::default() }, mistake: Some(what) }
                     }
                 })
             })?;
         if let Some(what) = mistake {
             edits.warn(bytes.start, what);
         }
-        edits.replace(bytes, widget.html);
-        edits.files.extend(widget.files);
+        edits.replace(bytes.clone(), &widget.html);
+        edits.files.append(&mut widget.files);
+        widgets.push((bytes.start, widget));
     }
+    edits.add(editable::mark_listings(page, &widgets));
     Ok(edits)
 }

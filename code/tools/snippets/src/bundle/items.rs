@@ -263,6 +263,11 @@ impl<'a> Tree<'a> {
         self.paths[self.items[id].file]
     }
 
+    /// Returns the text of an item's file.
+    pub(super) fn source_of(&self, id: Id) -> &'a str {
+        &self.texts[self.file_of(id)]
+    }
+
     /// Returns the numbers of the lines of an item that is not a module.
     pub(super) fn lines_of(&self, id: Id) -> Range<usize> {
         let (text, tokens) = (&self.texts[self.file_of(id)], self.tokens_of(id));

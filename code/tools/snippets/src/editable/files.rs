@@ -20,6 +20,8 @@ pub struct File {
     pub module: String,
     /// Its text.
     pub text: String,
+    /// Its text on disk.
+    pub(super) source: String,
 }
 
 /// A program of one or more files.
@@ -101,7 +103,14 @@ impl Reader<'_> {
         }
         let tab = if self.files.iter().any(|it| it.tab == name) { path } else { name };
         let (tab, shown) = (tab.to_owned(), tidy(path, &text, &tokens));
-        self.files.push(File { path: path.into(), tab, module: module.into(), text: shown });
+        let source = text.clone();
+        self.files.push(File {
+            path: path.into(),
+            tab,
+            module: module.into(),
+            text: shown,
+            source,
+        });
         let folder = if owns_folder { "." } else { name.trim_end_matches(".rs") };
         for Declaration { name, path: given, .. } in declarations(&text, &tokens) {
             let module = format!("{module}::{name}");

@@ -90,6 +90,44 @@ fn a_program_with_a_line_of_a_hidden_solution_gets_no_editor() {
 }
 
 #[test]
+fn a_listing_names_its_lines_in_the_next_editor_that_is_no_exercise() {
+    let node = "use serde::Serialize;\nstruct Same;\n// ANCHOR: a\n#[derive(Debug, Serialize)]\n\
+        #[serde(transparent)]\nstruct Same;\n// ANCHOR_END: a\n";
+    let page = "{{#edit a.rs}}\n\n```rust,ignore\n{{#include node.rs:a}}\n```\n\n\
+        ```rust,ignore\nstruct Same;\n```\n\n{{#edit a.rs --starter node.rs}}\n\n{{#edit a.rs --slow}}\n";
+    let fixture =
+        Fixture::new(&[("src/a.md", page), ("src/a.rs", "mod node;"), ("src/node.rs", node)]);
+    let page = fixture.pages()[0].with_includes(fixture.project());
+    let buttons = Buttons::new(fixture.project());
+    let mut widgets = Vec::new();
+    for Placed { bytes, editor } in editors(&page) {
+        let editor = editor.unwrap();
+        let program = editor.program(fixture.project(), false, &|_| ()).unwrap();
+        widgets.push((bytes.start, widget(&editor, &program, "src/a.md", &buttons).unwrap()));
+    }
+    let fences = page.edited(&mark_listings(&page, &widgets)).fences();
+    assert_eq!(fences[0].info, format!("rust,ignore,listing-{}-1-2-3", widgets[2].1.name));
+    assert_eq!(fences[1].info, "rust,ignore");
+}
+
+#[test]
+fn the_types_of_a_starter_have_their_documentation_but_no_bodies_and_no_secrets() {
+    let library = "pub mod solved;\npub struct Unused;\npub struct Pair;\n/// A list.\npub struct List;\n\
+        impl List {\n    /// Yields pairs.\n    pub fn iter(&self) -> Pair {\n        Pair\n    }\n    fn private() {}\n}\n";
+    let solved = "pub struct Answer;\nimpl crate::List {\n    pub fn trick() {}\n}\n";
+    let fixture = Fixture::new(&[("code/src/lib.rs", library), ("code/src/solved.rs", solved)]);
+    let starter = "use distsys::{List, solved::Answer};\nstruct Mine(List, Answer);";
+    let shown = Buttons::new(fixture.project()).declarations(starter).unwrap();
+    assert!(shown.contains("Answer") && shown.contains("trick"), "{shown}");
+    let secrets = Secrets::from([(fixture.project().code().join("src/solved.rs"), [1].into())]);
+    assert_eq!(
+        Buttons::new(fixture.project()).withholding(secrets).declarations(starter).unwrap(),
+        "/// A list.\npub struct List;\n\nimpl List {\n    /// Yields pairs.\n    pub fn iter(&self) -> Pair;\n}\n\n\
+         pub struct Pair;\n"
+    );
+}
+
+#[test]
 fn serde_stays_only_in_a_program_that_uses_it() {
     let derives = "use serde::Serialize;\n#[derive(Debug, Serialize)]\n#[serde(transparent)]\nstruct A(u8);\n";
     let uses = format!("{derives}fn main() {{ serde_json::to_string(&A(1)); }}\n");

@@ -4,6 +4,7 @@ use anyhow::Result;
 use notes::hash::sha256;
 use serde_json::json;
 
+use super::listings::{ShownLines, origins};
 use super::{Editor, Program};
 use crate::run_buttons::{Breadth, Button, Buttons};
 
@@ -14,6 +15,10 @@ pub struct Widget {
     pub html: String,
     /// The names and texts of the files in `src/bundles`: the program, and then its bundle.
     pub files: Vec<(String, String)>,
+    /// The name under which the program's script stores it.
+    pub name: String,
+    /// The files whose listings open this editor. An exercise has none, because its drafts are its own.
+    pub shown: Vec<ShownLines>,
 }
 
 /// Returns the widget of a program on the page with this name. It is empty if the program shows a hidden solution.
@@ -30,7 +35,8 @@ pub fn widget(
     let files = program
         .files
         .iter()
-        .map(|it| json!({ "tab": it.tab, "module": it.module, "text": it.text }));
+        .map(|it| json!({ "path": it.path, "tab": it.tab, "module": it.module, "text": it.text }));
+    let starter = editor.starter.as_ref().and(program.files.get(1));
     let data = json!({
         "main": editor.main,
         "files": Vec::from_iter(files),
@@ -39,18 +45,41 @@ pub fn widget(
         "recorded": recorded.map(|(_, output)| output),
         "isSlow": editor.is_slow,
         "isExercise": editor.starter.is_some(),
+        "types": starter.and_then(|file| buttons.declarations(&with_quoted_types(&file.text))),
     });
     let name = sha256(data.to_string(), 16);
     let script = format!("((window.notebook ??= {{}}).programs ??= {{}})[\"{name}\"] = {data};\n");
-    let label = if editor.starter.is_some() { "Solve it in Rust" } else { "Edit and run" };
+    let listed = program.files.iter().filter(|_| starter.is_none());
+    let shown = listed
+        .map(|it| ShownLines { path: it.path.clone(), origins: origins(&it.source, &it.text) });
+    Ok(Widget {
+        html: html(editor, program, &name),
+        files: [(format!("{name}.js"), script)].into_iter().chain(bundle).collect(),
+        shown: shown.collect(),
+        name,
+    })
+}
+
+/// Adds to a starter the types that its comments name in backticks, because the reader will need these too.
+fn with_quoted_types(starter: &str) -> String {
+    let is_type =
+        |it: &&str| it.starts_with(char::is_uppercase) && it.chars().all(char::is_alphanumeric);
+    let types = Vec::from_iter(starter.split('`').filter(is_type));
+    format!("{starter}type Quoted = ({});", types.join(", "))
+}
+
+/// Returns the button. Its box names the files, so that `open.js` finds their drafts without loading the program.
+fn html(editor: &Editor, program: &Program, name: &str) -> String {
+    let (label, attribute, paths) = if editor.starter.is_some() {
+        ("Solve it in Rust", "data-draft", vec![&*editor.main])
+    } else {
+        ("Edit and run", "data-paths", program.files.iter().map(|it| &*it.path).collect())
+    };
+    let paths = paths.join("|").replace('&', "&amp;").replace('"', "&quot;");
     let open = if editor.is_open { " data-open" } else { "" };
-    let main = editor.main.replace('&', "&amp;").replace('"', "&quot;");
-    let draft =
-        editor.starter.as_ref().map(|_| format!(" data-draft=\"{main}\"")).unwrap_or_default();
     // It begins with a comment, so that Markdown ends the block with this line.
-    let html = format!(
-        "<!-- editor --><div class=\"program editable-program\" data-source=\"{name}\"{open}{draft}>\
+    format!(
+        "<!-- editor --><div class=\"program editable-program\" data-source=\"{name}\"{open} {attribute}=\"{paths}\">\
          <button type=\"button\" aria-expanded=\"false\" aria-label=\"{label}\"></button></div>"
-    );
-    Ok(Widget { html, files: [(format!("{name}.js"), script)].into_iter().chain(bundle).collect() })
+    )
 }
