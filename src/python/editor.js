@@ -1,5 +1,5 @@
 // The editor of a project, with the menu of its drafts.
-/* global button, fill, make, pythonDrafts, editorLibraries */
+/* global button, CodeEditor, EditLink, fill, make, pythonDrafts */
 /* exported PythonEditor */
 
 class PythonEditor {
@@ -14,32 +14,34 @@ class PythonEditor {
         this.menu = make("select", { "aria-label": "Your drafts", change: () => this.openDraft(this.menu.value) });
         this.remover = button("Delete", () => this.remove());
         const file = make("input", { type: "file", accept: ".py,.txt", hidden: true, change: () => void this.openFile(file) });
+        /** @type {CodeEditor} */
+        this.code = new CodeEditor(starter, { language: "python", label: "Your code", original: starter, onRun: grade, onChange: () => this.save() });
+        const copyLink = () => void EditLink.copy(project, { "": this.text() }, this.notice);
         this.tools = make("div", { class: "python-tools" }, make("b", {}, "main.py"), this.menu, this.remover,
-            button("Start again", () => this.open(starter), { title: "Begin a new draft. This one is kept." }), button("Open a file", () => file.click()), file);
-        this.marks = new editorLibraries.Compartment();
-        this.extensions = this.setup(grade);
-        this.view = new editorLibraries.EditorView();
-        this.element = make("div", {}, this.tools, this.notice, this.view.dom);
+            button("Start again", () => this.open(starter), { title: "Begin a new draft. This one is kept." }), button("Open a file", () => file.click()), file,
+            this.code.tools, button("Copy link", copyLink, { title: "A link that carries this code" }));
+        this.element = make("div", {}, this.tools, this.notice, this.code.element);
         this.openDraft(this.drafts()[0]?.key);
+        this.openLink();
+        // The editor can scroll only once the project has put it into the page.
+        queueMicrotask(() => this.code.scrollTo());
+        addEventListener("hashchange", () => this.openLink());
         addEventListener("storage", () => this.list());
         addEventListener("beforeunload", (event) => this.isUnsaved && event.preventDefault());
     }
 
-    /** Returns the extensions of CodeMirror. @param {() => void} grade */
-    setup(grade) {
-        const cm = editorLibraries;
-        return [
-            cm.lineNumbers(), cm.highlightSpecialChars(), cm.history(), cm.indentOnInput(), cm.bracketMatching(), this.marks.of([]),
-            cm.pythonLanguage, cm.indentUnit.of("    "), cm.syntaxHighlighting(cm.classHighlighter),
-            cm.keymap.of([{ key: "Mod-Enter", run: () => (grade(), true) }, cm.indentWithTab, ...cm.defaultKeymap, ...cm.historyKeymap]),
-            cm.EditorView.contentAttributes.of({ "aria-label": "Your code. To leave it with the keyboard, press Escape and then Tab.", tabindex: "0" }),
-            cm.EditorView.updateListener.of((/** @type {{ docChanged: boolean }} */ { docChanged }) => docChanged && this.save()),
-        ];
+    /** Shows the code of a link as a new draft, which is stored at its first edit. */
+    openLink() {
+        const { files, isDamaged } = EditLink.read(location.hash);
+        const text = files?.get("");
+        if (isDamaged) fill(this.notice, EditLink.DAMAGED);
+        if (text === undefined || !this.open(text)) return;
+        fill(this.notice, "This code comes from a link. If you edit it, it becomes a new draft, and your other drafts are kept.");
     }
 
     /** @returns {string} */
     text() {
-        return this.view.state.doc.toString();
+        return this.code.text();
     }
 
     drafts() {
@@ -51,7 +53,9 @@ class PythonEditor {
         const agrees = !this.isUnsaved || confirm("Your code is not stored, and will be lost. Go on?");
         if (agrees) {
             [this.stored, this.isUnsaved] = [key ? { key, text } : undefined, false];
-            this.view.setState(editorLibraries.EditorState.create({ doc: text, extensions: this.extensions }));
+            this.code.open(text);
+            this.code.selectGap();
+            fill(this.notice);
         }
         this.list();
         return agrees;
@@ -88,7 +92,7 @@ class PythonEditor {
         }
         fill(this.notice, this.isUnsaved && "This browser cannot store your draft. Download it before you leave the page.");
         this.list();
-        this.mark([]);
+        EditLink.forget();
     }
 
     remove() {
@@ -107,23 +111,13 @@ class PythonEditor {
         this.element.dispatchEvent(new Event("draft"));
     }
 
-    /** Returns a line by its number, or the nearest one. @param {number} number */
-    line(number) {
-        const { doc } = this.view.state;
-        return doc.line(Math.max(1, Math.min(doc.lines, Math.floor(number) || 1)));
-    }
-
     /** Marks these lines as faulty, until the next edit. @param {number[]} numbers */
     mark(numbers) {
-        const { Decoration, EditorView } = editorLibraries;
-        const lines = numbers.map((it) => Decoration.line({ class: "python-faulty" }).range(this.line(it).from));
-        this.view.dispatch({ effects: this.marks.reconfigure(EditorView.decorations.of(Decoration.set(lines, true))) });
+        this.code.mark(numbers.map((line) => ({ line })));
     }
 
-    /** Moves the cursor to a line. @param {number} number */
-    goTo(number) {
-        const anchor = this.line(number).to;
-        this.view.dispatch({ selection: { anchor }, effects: editorLibraries.EditorView.scrollIntoView(anchor, { y: "center" }) });
-        this.view.focus();
+    /** Moves the cursor to a line. @param {number} line */
+    goTo(line) {
+        this.code.goTo({ line });
     }
 }
