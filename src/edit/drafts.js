@@ -1,51 +1,108 @@
-// Keeps what a reader has typed into a program.
+// Keeps what a reader has typed into a file of Rust. Drafts are plain text in localStorage, in version 1 of the format:
 //
-// A solution of an exercise stays in localStorage, as plain text under "notebook-rust-draft SITE MAIN MODULE". This is
-// version 1 of the format. An edit of an algorithm is an experiment, and lasts only as long as the browser's tab.
+//     notebook-rust-edit SITE PATH           an edited file, which all its editors and listings share
+//     notebook-rust-draft SITE MAIN MODULE   a file of an exercise, which belongs to that exercise alone
+//     notebook-rust-original KEY             the text from which the draft with that key began; older drafts lack it
 /* global path_to_root */
 /* exported ProgramDraft */
 
-class ProgramDraft {
+/** The draft of one file. It sends the event "change". */
+class ProgramDraft extends EventTarget {
+    /** The drafts that this page uses, by their keys. @type {Map<string, ProgramDraft>} */
+    static #all = new Map();
+
     #key;
-    #original;
-    #lasts;
+    /** The original from which the draft began. */
+    #base;
+    /** Whether the text would be lost with the page, because the storage is forbidden or full. */
+    isUnsaved = false;
 
-    /** @param {EditableProgram} program @param {ProgramFile} file */
-    constructor(program, file) {
+    /** @param {string} original @param {string} [key] without one, the draft is never stored */
+    constructor(original, key) {
+        super();
+        this.original = original;
+        this.text = original;
+        this.#base = original;
+        this.#key = key;
+        if (!key) return;
+        this.#load();
+        // A page that comes back from the browser's history has missed the storage's events.
+        for (const change of ["storage", "pageshow"]) addEventListener(change, () => this.#load());
+        addEventListener("beforeunload", (event) => this.isUnsaved && event.preventDefault());
+    }
+
+    /** Returns the stored draft of a file. @param {EditableProgram} program @param {EditableFile} file */
+    static of(program, file) {
         const site = new URL(path_to_root || ".", location.href).pathname;
-        this.#lasts = program.isExercise;
-        this.#original = file.text;
-        this.#key = this.#lasts
-            ? `notebook-rust-draft ${site} ${program.main} ${file.module}`
-            : `notebook-edit ${location.pathname} ${program.main} ${program.tab} ${file.text}`;
+        const key = program.isExercise ? `notebook-rust-draft ${site} ${program.main} ${file.module}` : `notebook-rust-edit ${site} ${file.path}`;
+        const draft = ProgramDraft.#all.get(key) ?? new ProgramDraft(file.text, key);
+        ProgramDraft.#all.set(key, draft);
+        if (!program.isExercise) draft.#adopt(`notebook-edit ${location.pathname} ${program.main} ${program.tab} ${file.text}`);
+        return draft;
     }
 
-    get #storage() {
-        return this.#lasts ? localStorage : sessionStorage;
+    get isEdited() {
+        return this.text !== this.original;
     }
 
-    /** Returns the reader's text, or else the original. */
-    read() {
-        try {
-            return this.#storage.getItem(this.#key) ?? this.#original;
-        } catch {
-            return this.#original;
-        }
+    /** Whether the notebook's file has changed since the draft began. */
+    get isOutdated() {
+        return this.isEdited && this.#base !== this.original;
     }
 
-    /** Stores a text. Returns false if the browser's storage is forbidden or full. @param {string} text */
+    /** @param {string} text */
     write(text) {
+        if (text === this.text) return;
+        if (!this.isEdited) this.#base = this.original;
+        this.text = text;
+        this.#store();
+    }
+
+    /** Records that the reader knows of the changed original, and keeps the draft. */
+    keep() {
+        this.#base = this.original;
+        this.#store();
+    }
+
+    #store() {
         try {
-            if (text === this.#original) this.#storage.removeItem(this.#key);
-            else this.#storage.setItem(this.#key, text);
-            return true;
+            const entries = this.#key ? [[this.#key, this.text], [`notebook-rust-original ${this.#key}`, this.#base]] : [];
+            for (const [key, text] of entries) {
+                if (this.isEdited) localStorage.setItem(key, text);
+                else localStorage.removeItem(key);
+            }
+            this.isUnsaved = false;
         } catch {
-            return false;
+            this.isUnsaved = this.isEdited;
+        }
+        this.dispatchEvent(new Event("change"));
+        // Tells the page's buttons and listings (editable/open.js).
+        window.dispatchEvent(new Event("notebook-draft"));
+    }
+
+    #load() {
+        if (!this.#key || this.isUnsaved) return;
+        try {
+            const text = localStorage.getItem(this.#key) ?? this.original;
+            const base = localStorage.getItem(`notebook-rust-original ${this.#key}`) ?? this.original;
+            if (text === this.text && base === this.#base) return;
+            this.text = text;
+            this.#base = base;
+            this.dispatchEvent(new Event("change"));
+        } catch {
+            // Without storage there is no draft to load.
         }
     }
 
-    /** Calls `listener` when another tab of the browser changes the draft. @param {() => void} listener */
-    watch(listener) {
-        addEventListener("storage", (event) => event.key === this.#key && listener());
+    /** Takes over an edit that an earlier release kept only for the browser's tab. @param {string} key */
+    #adopt(key) {
+        try {
+            const text = sessionStorage.getItem(key);
+            if (text === null || this.isEdited) return;
+            this.write(text);
+            if (!this.isUnsaved) sessionStorage.removeItem(key);
+        } catch {
+            // Without storage there is no such edit.
+        }
     }
 }

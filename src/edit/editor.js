@@ -1,217 +1,159 @@
-// The panel behind "Edit and run" and "Solve it in Rust": a tab for each file, mdBook's editor, Run, and the output.
-/* global ace, JoinedProgram, ProgramDraft */
+// The panel behind "Edit and run" and "Solve it in Rust": the tabs, the tools, notices about the drafts, Run and the report.
+/* global button, EditLink, editorLibraries, make, ProgramTabs, refill, RunControls */
 /* exported ProgramEditor */
 
 /**
+ * @typedef {ProgramFile & { path: string }} EditableFile with its name from the root of the notebook
+ *
  * @typedef {object} EditableProgram as code/tools/snippets/src/editable/widget.rs writes it
  * @property {string} main the path of the file with `main`
- * @property {ProgramFile[]} files
+ * @property {EditableFile[]} files
  * @property {string | null} tab the tab to show first
  * @property {string} words what run.js needs to know about its bundle
  * @property {string | null} recorded the output of the unedited program
  * @property {boolean} isSlow
  * @property {boolean} isExercise
- *
- * @typedef {{ file: ProgramFile, session: AceSession, button: HTMLButtonElement }} ProgramTab
+ * @property {string | null} types the declarations of the library's items that a starter uses
  */
 
 class ProgramEditor {
-    #notebook = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
+    /** The first handler of a file, with its comment. */
+    static #HANDLER = /(?:^ *\/\/\/.*\n)*^.*\bfn on_/m;
+    /** How long the browser gets to begin a download. */
+    static #DOWNLOAD_MS = 60_000;
+
     #program;
-    #editor;
-    /** @type {ProgramTab[]} */
-    #tabs;
-    #status = ProgramEditor.#make("span", { className: "program-status", role: "status" });
-    #output = ProgramEditor.#make("div", { className: "program-output", tabIndex: 0, role: "group", ariaLabel: "Output" });
-    #undo = ProgramEditor.#button("Undo changes", () => this.#restore());
-    #isRecording = false;
-    panel = ProgramEditor.#make("div", { className: "program-panel" });
+    #name;
+    #controls;
+    #lifetime = new AbortController();
+    #aboutDrafts = make("div", { role: "status" });
+    #undo = button("Undo changes", () => this.#restore());
 
-    /** @param {string} name the name under which the program's script has stored it */
-    constructor(name) {
-        this.#program = this.#notebook.programs[name];
-        const code = ProgramEditor.#make("div", { className: "program-code" });
-        this.#editor = this.#createEditor(code);
-        this.#tabs = this.#program.files.map((file) => this.#createTab(file));
-        // The algorithm comes first, and the file that tries it last.
-        const inOrder = [...this.#tabs.slice(1), this.#tabs[0]];
-        const tabs = ProgramEditor.#make("div", { className: "program-tabs", role: "group", ariaLabel: "Files" });
-        tabs.append(...inOrder.map((tab) => tab.button));
-        if (this.#program.isExercise) this.#undo.textContent = "Start over";
-        const bar = ProgramEditor.#make("div", { className: "program-bar" });
-        bar.append(Object.assign(ProgramEditor.#button("Run", () => void this.#run()), { className: "program-run", title: "Ctrl+Enter" }), this.#status, this.#undo);
-        this.panel.append(...this.#warning(), tabs, code, bar, this.#output);
-        this.#select(inOrder.find(({ file }) => file.tab === this.#program.tab) ?? inOrder[0]);
-        this.#changed();
-        if (!this.#program.isExercise) requestAnimationFrame(() => this.#showHandlers());
+    /**
+     * Adds the panel to a box, whose `data-name` is its name in links.
+     * @param {HTMLElement} box @param {EditableProgram} program @param {ProgramDraft[]} drafts @param {() => void} onClose
+     */
+    constructor(box, program, drafts, onClose) {
+        this.#program = program;
+        this.#name = box.dataset.name ?? "";
+        /** @type {ProgramTabs} */
+        this.tabs = new ProgramTabs(program, drafts, () => void this.#controls.run());
+        this.#controls = new RunControls(program, this.tabs);
+        const { editor } = this.tabs.current;
+        if (program.isExercise) this.#undo.textContent = "Start over";
+        this.#controls.bar.append(make("div", { class: "program-tools" }, editor.tools, this.#undo,
+            button("Download", () => this.#download()), button("Copy link", () => this.#copyLink(), { title: "A link that carries your edit" })));
+        const head = make("div", { class: "program-head" }, this.tabs.strip, button("Close", onClose));
+        /** All of the panel but the report. */
+        this.frame = make("div", { class: "program-frame" }, head, this.#warning(), this.#aboutDrafts, editor.element, this.#controls.bar);
+        this.panel = make("div", { class: "program-panel" }, this.frame, this.#controls.output);
+        // Elsewhere, mdBook turns the page with the arrow keys, and opens the search with S.
+        this.panel.addEventListener("keydown", (event) => event.stopPropagation());
+        box.append(this.panel);
+        for (const draft of drafts) draft.addEventListener("change", () => this.#update(), { signal: this.#lifetime.signal });
+        this.#update();
+        this.#showStart();
     }
 
-    /** Scrolls past the imports and types to the first handler, with its comment. */
-    #showHandlers() {
-        const text = this.#editor.getValue();
-        const start = Math.max(0, text.search(/(?:^ *\/\/\/.*\n)*^.*\bfn on_/m));
-        const line = text.slice(0, start).split("\n").length;
-        this.#editor.resize(true);
-        this.#editor.gotoLine(line, 0);
-        this.#editor.scrollToLine(line - 1, false, false);
-    }
-
-    /** @template {keyof HTMLElementTagNameMap} K @param {K} tag @param {Partial<HTMLElementTagNameMap[K]>} properties */
-    static #make(tag, properties) {
-        return Object.assign(document.createElement(tag), properties);
-    }
-
-    /** @param {string} textContent @param {() => void} onclick */
-    static #button(textContent, onclick) {
-        return ProgramEditor.#make("button", { type: "button", textContent, onclick });
-    }
-
-    /** @param {HTMLElement} element */
-    #createEditor(element) {
-        const [editor, root] = [ace.edit(element), document.documentElement];
-        editor.setOptions({ maxLines: 28, minLines: 8, showPrintMargin: false, showFoldWidgets: false, highlightActiveLine: false });
-        editor.commands.addCommand({ name: "run", bindKey: { win: "Ctrl-Enter", mac: "Ctrl-Enter|Command-Enter" }, exec: () => void this.#run() });
-        // mdBook does not ship the dialogs of these commands.
-        editor.commands.removeCommands(["find", "replace", "gotoline", "showSettingsMenu"]);
-        element.querySelector("textarea")?.setAttribute("aria-label", "Code, to edit and run. To leave it with the keyboard, press Escape and then Tab.");
-        const setTheme = () => editor.setTheme(`ace/theme/${root.matches(".coal, .navy, .ayu") ? "tomorrow_night" : "dawn"}`);
-        new MutationObserver(setTheme).observe(root, { attributeFilter: ["class"] });
-        new ResizeObserver(() => editor.resize()).observe(element);
-        setTheme();
-        return editor;
-    }
-
-    /** @param {ProgramFile} file @returns {ProgramTab} */
-    #createTab(file) {
-        const draft = new ProgramDraft(this.#program, file);
-        const session = ace.createEditSession(draft.read(), "ace/mode/rust");
-        session.setOptions({ wrap: true, newLineMode: "unix" });
-        let isFollowing = false;
-        session.on("change", () => {
-            const isKept = isFollowing || draft.write(session.getValue());
-            this.#changed();
-            if (!isKept && this.#program.isExercise) this.#status.textContent = "This browser does not keep your draft: copy it before you leave.";
-        });
-        draft.watch(() => {
-            isFollowing = true;
-            session.doc.setValue(draft.read());
-            isFollowing = false;
-        });
-        const label = file.module || this.#program.files.length === 1 ? file.tab : `${file.tab} (runs it)`;
-        const tab = { file, session, button: ProgramEditor.#button(label, () => this.#select(tab)) };
-        return tab;
+    /** Moves past the imports and types, to a starter's first gap or an algorithm's first handler. */
+    #showStart() {
+        const { editor } = this.tabs.current;
+        if (this.#program.isExercise) return editor.selectGap();
+        const handler = Math.max(0, editor.text().search(ProgramEditor.#HANDLER));
+        editor.select(handler, handler, 0);
     }
 
     /** Returns a note if Run may not work here. */
     #warning() {
+        const { token } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
         const isLocal = this.#program.words.includes("local-only");
-        if (this.#notebook.token || !(isLocal || this.#program.isSlow)) return [];
+        if (token || !(isLocal || this.#program.isSlow)) return undefined;
         const why = isLocal ? "The Rust Playground cannot run this program." : "This program is large, so the Rust Playground may give up on it.";
-        const note = ProgramEditor.#make("p", { className: "quiet-note" });
-        note.append(`${why} It runs on your own machine under `, ProgramEditor.#make("code", { textContent: "cargo book serve" }), ".");
-        return [note];
+        return make("p", { class: "quiet-note" }, `${why} It runs on your own machine under `, make("code", {}, "cargo book serve"), ".");
     }
 
-    /** @param {ProgramTab} chosen */
-    #select(chosen) {
-        for (const tab of this.#tabs) tab.button.ariaPressed = String(tab === chosen);
-        this.#editor.setSession(chosen.session);
+    /** Shows a notice above the code. @param {string} text @param {HTMLButtonElement[]} buttons */
+    notify(text, ...buttons) {
+        this.#aboutDrafts.before(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "alert" }));
+    }
+
+    /** @param {string} text @param {HTMLButtonElement[]} buttons */
+    static #notice(text, ...buttons) {
+        return make("div", { class: "program-notice" }, make("span", {}, text), ...buttons);
     }
 
     #editedTabs() {
-        return this.#tabs.filter(({ file, session }) => session.getValue() !== file.text);
+        return this.tabs.files.filter(({ draft }) => draft.isEdited);
     }
 
-    /** Marks the edited tabs, and says whether the output still belongs to the code. */
-    #changed() {
-        const [edited, { recorded, isExercise }] = [this.#editedTabs(), this.#program];
-        for (const tab of this.#tabs) tab.button.classList.toggle("edited", edited.includes(tab));
-        this.#undo.disabled = edited.length === 0;
-        if (this.#output.ariaBusy === "true") return;
-        if (this.#isRecording) this.#show("", "");
-        this.#isRecording = edited.length === 0 && recorded !== null;
-        if (this.#isRecording) this.#show(recorded ?? "", "This is the recorded output. Change the code, and run it.");
-        else if (this.#output.textContent) this.#status.textContent = "The code has changed since this output.";
-        else this.#status.textContent = isExercise ? "Your draft is kept in this browser." : "";
+    #update() {
+        this.tabs.update();
+        this.#controls.update();
+        this.#undo.disabled = this.#editedTabs().length === 0;
+        const isUnsaved = this.tabs.files.some(({ draft }) => draft.isUnsaved);
+        const outdated = this.tabs.files.filter(({ draft }) => draft.isOutdated);
+        refill(this.#aboutDrafts, [isUnsaved, outdated.map(({ file }) => file.tab)], () => [
+            isUnsaved && ProgramEditor.#notice("This browser cannot store your draft. Download it before you leave the page."),
+            ...outdated.map((tab) => this.#noticeOfOutdated(tab)),
+        ]);
+    }
+
+    /** @param {FileTab} tab */
+    #noticeOfOutdated(tab) {
+        const { file, draft, editor } = tab;
+        const choice = (/** @type {string} */ label, /** @type {() => void} */ action) => button(label, () => {
+            this.tabs.select(tab);
+            action();
+            editor.focus();
+        });
+        return ProgramEditor.#notice(`The notebook's ${file.tab} has changed since you began your draft. Run uses your draft.`,
+            choice("Compare", () => editor.showChanges(true)),
+            choice("Keep my draft", () => draft.keep()),
+            choice("Use the new file", () => confirm(`Replace your draft of ${file.tab}?`) && draft.write(draft.original)));
     }
 
     /** Brings back the original files. Ctrl+Z takes this back, too. */
     #restore() {
-        if (this.#program.isExercise && !confirm("Replace your draft with the starter?")) return;
-        for (const { file, session } of this.#editedTabs()) session.doc.setValue(file.text);
-        this.#show("", "");
-        this.#changed();
-        this.#showHandlers();
-        this.#editor.focus();
-    }
-
-    #joined() {
-        return new JoinedProgram(this.#tabs.map(({ file, session }) => ({ ...file, text: session.getValue() })), this.#notebook.masked);
-    }
-
-    async #run() {
-        if (this.#output.ariaBusy === "true") return;
-        this.#output.ariaBusy = "true";
-        this.#status.textContent = "Compiling and running…";
-        const program = this.#joined();
-        const said = await this.#notebook.evaluate({ code: program.code, tests: false, edition: "2024" }, program.unbalanced ? null : this.#program.words);
-        this.#isRecording = false;
-        const text = program.explained(said) || "No output";
-        this.#show(text, program.code === this.#joined().code ? ProgramEditor.#summary(text) : "The code has changed since this output.");
-        this.#output.ariaBusy = "false";
-        if (this.panel.contains(document.activeElement)) this.#output.firstElementChild?.scrollIntoView({ block: "nearest" });
-    }
-
-    /** Returns the gist of an output, which a screen reader announces. @param {string} text */
-    static #summary(text) {
-        if (/^error\b/m.test(text)) return "The code does not compile.";
-        if (/^BROKEN /m.test(text)) return "A guarantee is broken.";
-        if (/^STOPPED |panicked at/m.test(text)) return "A run could not be finished.";
-        return /^holds /m.test(text) ? "Every guarantee holds in these runs." : "Finished.";
-    }
-
-    /** Shows an output. Each place that it names becomes a link, and each error a mark in the editor. @param {string} text @param {string} status */
-    #show(text, status) {
-        const lines = text ? text.trimEnd().split("\n") : [];
-        const places = lines.map((line) => this.#placeIn(line));
-        for (const tab of this.#tabs) {
-            const errors = places.flatMap((place, index) => {
-                const isError = place?.tab === tab && /^error/.test(lines[index - 1] ?? "");
-                return isError ? [{ row: place.line - 1, text: lines[index - 1], type: "error" }] : [];
-            });
-            tab.session.setAnnotations(errors);
+        const edited = this.#editedTabs();
+        const { isExercise } = this.#program;
+        // An edit in another tab may be from an earlier visit, and forgotten.
+        const needsConsent = isExercise || edited.some((tab) => tab !== this.tabs.current);
+        const question = isExercise ? "Replace your draft with the starter?" : `Undo your changes to ${edited.map(({ file }) => file.tab).join(", ")}?`;
+        if (needsConsent && !confirm(question)) return;
+        for (const { draft, editor } of edited) {
+            draft.write(draft.original);
+            editor.showChanges(false);
         }
-        // Wrapping would separate the compiler's marks from the code that they point at.
-        this.#output.classList.toggle("of-compiler", /^ *--> /m.test(text));
-        this.#output.replaceChildren(...lines.map((line) => this.#lineOf(line)));
-        // A program may print several reports, and the one that failed matters.
-        const failed = this.#output.children[lines.findIndex((line) => line.endsWith(": a guarantee is broken."))];
-        this.#output.scrollTop = failed instanceof HTMLElement && failed.previousSibling ? failed.offsetTop : 0;
-        this.#status.textContent = status;
+        if (isExercise) this.#showStart();
+        this.tabs.current.editor.focus();
     }
 
-    /** Finds a place such as `fifo.rs:12:5`. @param {string} text */
-    #placeIn(text) {
-        const [, before, name, line, column, after] = /^(.*(?:-->|:::|panicked at) )(.+):(\d+):(\d+)(.*)$/.exec(text) ?? [];
-        const tab = this.#tabs.find(({ file }) => file.tab === name);
-        return tab && { before, tab, line: Number(line), column: Number(column), after };
+    /** Saves the edited file, or an archive if there are several. Without an edit, it saves the file that is shown. */
+    #download() {
+        const edited = this.#editedTabs();
+        const { file, draft } = edited[0] ?? this.tabs.files.find((tab) => tab === this.tabs.current) ?? this.tabs.files[1];
+        if (edited.length <= 1) return ProgramEditor.#save(file.tab, draft.text);
+        const entries = edited.map((tab) => [tab.file.tab, new TextEncoder().encode(tab.draft.text)]);
+        ProgramEditor.#save(`${this.#name}.zip`, editorLibraries.zipSync(Object.fromEntries(entries)));
     }
 
-    /** @param {string} text */
-    #lineOf(text) {
-        const [element, place] = [ProgramEditor.#make("div", { textContent: `${text}\n` }), this.#placeIn(text)];
-        const [, verdict, rest] = /^(holds|BROKEN|STOPPED|error)\b(.*)/.exec(text) ?? [];
-        // A line that wraps continues below its words.
-        element.style.setProperty("--hang", `${/^(?:holds|BROKEN|STOPPED|[ >]+[\d.]+ ms +\w|[ >]+\d*(?: \*)?)? */.exec(text)?.[0].length}ch`);
-        if (verdict) element.replaceChildren(ProgramEditor.#make("b", { className: verdict === "holds" ? "word-delivery" : "word-fault", textContent: verdict }), `${rest}\n`);
-        if (!place) return element;
-        const link = ProgramEditor.#button(`${place.tab.file.tab}:${place.line}:${place.column}`, () => {
-            this.#select(place.tab);
-            this.#editor.gotoLine(place.line, place.column - 1);
-            this.#editor.focus();
-            this.panel.scrollIntoView({ block: "start" });
-        });
-        element.replaceChildren(place.before, link, `${place.after}\n`);
-        return element;
+    /** @param {string} name @param {BlobPart} contents */
+    static #save(name, contents) {
+        const href = URL.createObjectURL(new Blob([contents], { type: "application/octet-stream" }));
+        make("a", { href, download: name }).click();
+        setTimeout(() => URL.revokeObjectURL(href), ProgramEditor.#DOWNLOAD_MS);
+    }
+
+    #copyLink() {
+        const files = this.#editedTabs().map(({ file, draft }) => [file.module, draft.text]);
+        void EditLink.copy(this.#name, Object.fromEntries(files), this.#controls.status);
+    }
+
+    /** Stops a run, and removes the panel. */
+    destroy() {
+        this.#lifetime.abort();
+        this.#controls.destroy();
+        this.tabs.destroy();
+        this.panel.remove();
     }
 }

@@ -5,99 +5,70 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";
-import axe from "axe-core";
+import { codeOf, inView, opened, press, retype } from "./editor-hands.mjs";
+
+/** @typedef {import("playwright-core").Locator} Locator */
+/** @typedef {import("playwright-core").Page} Page */
+/** @typedef {(name: string, body: () => Promise<void>) => Promise<void>} Test */
 
 const FIFO = "ch02-models/2.4-fifo-links";
 const DESIGN = readFileSync(new URL("../../harnesses/other-designs/fifo.rs", import.meta.url), "utf8");
 
-const codeOf = (box) => box.locator(".program-code").evaluate((code) => window.ace.edit(code).getValue());
-
-/** Selects a text in the editor, types another over it, and returns the number of its line. */
-async function retype(box, old, text) {
-    const line = await box.locator(".program-code").evaluate((code, old) => {
-        const editor = window.ace.edit(code);
-        const [start, { doc }] = [editor.getValue().indexOf(old), editor.session];
-        if (start < 0) throw new Error(`the editor lacks ${old}`);
-        editor.selection.setRange({ start: doc.indexToPosition(start), end: doc.indexToPosition(start + old.length) });
-        editor.focus();
-        return doc.indexToPosition(start).row + 1;
-    }, old);
-    await box.page().keyboard.insertText(text);
-    return line;
-}
-
+/** Presses Run, and returns the outcome. @param {Locator} box */
 async function run(box) {
-    await box.getByRole("button", { name: "Run", exact: true }).click();
+    await press(box, "Run");
     await box.locator(".program-output[aria-busy=false]").waitFor({ timeout: 330_000 });
-    return box.locator(".program-output").textContent();
+    return box.locator(".report").getAttribute("data-outcome");
 }
 
-async function openSolution(page) {
-    await page.locator("details.solution > summary").first().click();
-    const box = page.locator("details.solution .editable-program").first();
-    await box.scrollIntoViewIfNeeded();
-    await box.locator(".ace_keyword").first().waitFor();
-    return box;
-}
-
-async function openFirst(page) {
-    const box = page.locator(".editable-program").first();
-    await box.locator("> button").click();
-    await box.locator(".ace_line").first().waitFor();
-    return box;
-}
-
-/** `visit` opens the page with a path, and `where` names the way in which it is served. */
+/** @param {{ visit: (path: string) => Promise<Page>, test: Test, where: string }} tools `where` names the way in which pages are served */
 export async function testEditing({ visit, test, where }) {
-    await test(`${where}: editing exercise 4 to have if for while shows why a message is never delivered`, async () => {
+    await test(`${where}: editing exercise 4 in README's three steps shows the message that stays in the buffer`, async () => {
         const page = await visit(FIFO);
-        const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => /\/edit\/|bundles\/\w{16}\.js/.test(name)).length);
-        assert.equal(await loaded(), 0, "nothing is loaded until the reader asks");
-        const box = await openSolution(page);
-        const recorded = await box.locator(".program-output").textContent();
-        assert.equal(recorded.match(/^holds /gm).length, 4);
-        assert.equal(await page.evaluate(() => window.notebook.bundles), undefined, "the bundle waits for Run");
-        await retype(box, "while", 'println!("number {number}"); if');
-        assert.ok(await box.locator(".program-output").isHidden(), "a recording belongs to the original only");
-        const report = await run(box);
-        assert.match(report, /^FIFO link: a guarantee is broken.*BROKEN {2}every message that is sent is delivered.*before B delivered it/s);
-        assert.match(report, /B receives \("bravo", 2\) from A\n +prints: number 2\n.*B receives \("alfa", 1\).*buffer: \{\(A, 2\): "bravo"\}/s);
-        assert.doesNotMatch(report, /Compiling|warning|exit status/);
-        await page.evaluate(axe.source);
-        assert.deepEqual(await box.evaluate(async (it) => (await window.axe.run({ include: [it], exclude: [".ace_layer"] })).violations.map(({ id }) => id)), []);
-        await box.getByRole("button", { name: "Undo changes" }).click();
-        assert.equal(await run(box), recorded);
+        await page.setViewportSize({ width: 1280, height: 800 });
+        const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+        assert.deepEqual(loaded.filter((name) => /\/edit\/|bundles\/\w{16}\.js/.test(name)), [], "nothing is loaded until the reader asks");
+        const box = page.locator("details.solution").first();
+        await box.locator("> summary").click();
+        await box.locator(".algorithm .hljs-keyword", { hasText: "while" }).dblclick();
+        await box.locator(".report[data-outcome=holds]").waitFor();
+        assert.equal(await page.evaluate("window.notebook.bundles"), undefined, "the bundle waits for Run");
+        await page.keyboard.type("if");
+        assert.match(await codeOf(box), /\n {8}if let Some\(msg\)/);
+        assert.ok(await box.locator(".report").isHidden(), "a recording belongs to the original only");
+        await inView(box.locator(".program-run"));
+        assert.equal(await run(box), "broken");
+        await inView(box.locator(".report-run svg").first());
+        await inView(box.locator(".report-headline"));
+        assert.match(await box.locator(".report").innerText(), /deliver.*buffer/s);
+        await press(box, "Undo changes");
+        assert.equal(await box.locator(".program-status").innerText(), "The code has changed since this report.");
         await page.close();
     });
 
     await test(`${where}: editing a file of Raft gives errors with the editor's lines`, async () => {
         const page = await visit("ch06-consensus/6.2-five-bugs");
-        const box = await openFirst(page);
+        const box = await opened(page.locator(".editable-program").first());
         const line = await retype(box, "self.commit_length", "self.commit_lenght");
         await box.getByRole("button", { name: "election.rs" }).click();
-        assert.match(await run(box), new RegExp(`--> log\\.rs:${line}:\\d+\n.*\n *${line} \\|.*commit_lenght`));
-        await box.locator(".program-output button").first().click();
-        await box.locator(".ace_error", { hasText: String(line) }).waitFor();
+        assert.equal(await run(box), "invalid");
+        await press(box, `log.rs:${line}`);
+        assert.match(await box.locator(".code-faulty[data-message*=commit_lenght]").innerText(), /self\.commit_lenght/);
+        await inView(box.locator(".code-faulty"));
         await retype(box, "self.commit_lenght", "/* } */ (self.commit_length");
-        assert.match(await run(box), /^error: .*delimiter.*\n *--> log\.rs:/);
+        assert.equal(await box.locator(".code-faulty").count(), 0);
+        assert.equal(await run(box), "invalid");
+        assert.match(await box.locator(".report-output").innerText(), /^error: .*delimiter.*\n *--> log\.rs:/);
+        await press(box, "Undo changes");
         await page.close();
     });
 
-    await test(`${where}: editing a starter is judged, and the draft is there at the next visit`, async () => {
+    await test(`${where}: editing a starter into another design passes`, async () => {
         const page = await visit(FIFO);
-        const box = await openFirst(page);
+        const box = await opened(page.locator(".editable-program").first());
         await retype(box, await codeOf(box), DESIGN);
-        assert.match(await run(box), /^FIFO link: every guarantee holds/);
-        const later = await page.context().newPage();
-        await later.goto(page.url());
+        assert.equal(await run(box), "holds");
         await page.close();
-        await later.getByRole("button", { name: "Continue your draft" }).waitFor();
-        assert.equal(await codeOf(await openFirst(later)), DESIGN);
-        // Version 1 of the format.
-        await later.evaluate(() => localStorage.setItem("notebook-rust-draft / code/harnesses/examples/fifo_link.rs ::fifo", "// <b>ü</b>"));
-        await later.reload();
-        assert.equal(await codeOf(await openFirst(later)), "// <b>ü</b>");
-        await later.close();
     });
 }
 

@@ -14,6 +14,8 @@ const SWEEPS = [
     [/^review: fresh-/, /fresh-lamport/],
     [/has short lines, large labels/, /4\.1-logical-time|6\.2-raft /],
     [/^an owner's site /, / with folded chapters/],
+    [/^editor: every listing/, /6\.2-five-bugs/],
+    [/^editor: all can use/, /\(navy\)/],
     [/^no figure of a lesson scrolls/],
 ];
 

@@ -17,6 +17,7 @@ import { installClock, navigationsAfter } from "./clock.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
 import { testEditing } from "./editing.mjs";
+import { testEditor } from "./editor.mjs";
 import { testExplorers } from "./explorers.mjs";
 import { testFigures } from "./figures.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
@@ -374,6 +375,7 @@ await test("a published page sends the snippet with the crate to the Playground"
 });
 
 await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
+await testEditor({ open, test, barriers });
 await testServedRuns({ open, test });
 
 server.stop();

@@ -1,6 +1,7 @@
 // @ts-check
 // Shows each `<div class="algorithm">` as two tabs: its first block, the pseudocode, and the rest, the Rust. The reader's choice
-// applies to all algorithms, and is remembered. Without this script, and on paper, both are shown.
+// applies to all algorithms, and is remembered. Until the reader chooses, one with `data-shows="Rust"` begins with its Rust.
+// Without this script, and on paper, both are shown.
 
 (() => {
     const KEY = "notebook-language";
@@ -54,9 +55,9 @@
 
     const remembered = () => {
         try {
-            return localStorage.getItem(KEY) === "Rust" ? "Rust" : "Pseudocode";
+            return LANGUAGES.find((language) => language === localStorage.getItem(KEY));
         } catch {
-            return "Pseudocode";
+            return undefined;
         }
     };
 
@@ -73,7 +74,9 @@
             tabs.append(tab);
         }
         algorithm.prepend(tabs);
-        show(algorithm, remembered());
+        show(algorithm, remembered() ?? algorithm.dataset.shows ?? "Pseudocode");
+        // The editor sends this event when it takes the place of the listings.
+        algorithm.addEventListener("notebook-edit", () => show(algorithm, "Rust"));
     }
 
     /** Opens the Rust if the address points into it, as the links from the bug zoo do. */

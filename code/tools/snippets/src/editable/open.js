@@ -1,68 +1,140 @@
-// Opens the editor of a `{{#edit}}` when the reader asks for it. Until then, nothing of it is loaded.
-/* global path_to_root, ProgramEditor */
+// Opens the editor of a `{{#edit}}` when the reader presses its button, clicks into one of its listings or follows a link
+// to it. Nothing of the editor is loaded until the reader reaches for it, or has a draft that a listing must show.
+/* global labLoad, path_to_root, EditorSlot */
 
 document.addEventListener("DOMContentLoaded", () => {
+    const STYLES = ["code.css", "editor.css", "report.css"];
+    const EDITOR = ["libraries", "links", "code", "drafts", "tabs", "runner", "editor", "listing", "slot"];
+    const JUDGE = ["program", "diagnostics", "playground", "local", "judge", "report", "run-view"];
+    const site = new URL(path_to_root || ".", location.href).pathname;
+
+    /** Each box with a button, and the listings whose place its editor takes. @type {Map<HTMLElement, HTMLElement[]>} */
+    const boxes = new Map();
     /** @type {Promise<unknown> | undefined} */
-    let scripts;
+    let loader;
 
-    /** @param {"script" | "link"} tag @param {object} properties */
-    const load = (tag, properties) =>
-        new Promise((onload, onerror) => document.head.append(Object.assign(document.createElement(tag), properties, { onload, onerror })));
-    const script = (/** @type {string} */ path) => load("script", { src: path_to_root + path });
+    /** Loads the editor and the program of a box. @param {HTMLElement} box */
+    async function slotOf(box) {
+        const src = `${path_to_root}lab/scripts.js`;
+        loader ??= new Promise((onload, onerror) => document.head.append(Object.assign(document.createElement("script"), { src, onload, onerror })));
+        await loader;
+        await labLoad(["dom", ...[...STYLES, ...JUDGE, ...EDITOR].map((name) => `../edit/${name}`), `../bundles/${box.dataset.source}`]);
+        return EditorSlot.of(box, boxes.get(box) ?? []);
+    }
 
-    /** Settles with mdBook's editor, which `cargo book` loads only on request (tools/book/src/editor.js). */
-    const aceLoaded =
-        new Promise((done) => {
-            if (document.querySelector("script[data-files]")) document.addEventListener("notebook-editors", done);
-            else done(undefined);
-        });
-
-    /** @param {HTMLElement} box @param {HTMLButtonElement} button */
-    async function toggle(box, button) {
-        if (button.ariaBusy === "true") return;
+    /** Calls `action` once the editor is loaded, or says that it cannot be. @param {HTMLElement} box @param {(slot: EditorSlot) => void} [action] */
+    async function withSlot(box, action) {
+        box.ariaBusy = "true";
+        const slot = await slotOf(box).catch(() => undefined);
+        box.ariaBusy = null;
         box.querySelector(":scope > .quiet-note")?.remove();
-        try {
-            button.ariaBusy = "true";
-            if (!box.querySelector(".program-panel")) await fill(box);
-            button.ariaExpanded = String(button.ariaExpanded !== "true");
-        } catch {
-            const textContent = "The editor cannot be loaded: check your connection, and reload the page.";
-            box.append(Object.assign(document.createElement("p"), { className: "quiet-note", textContent }));
+        const textContent = "The editor cannot be loaded: check your connection, and reload the page.";
+        if (slot) action?.(slot);
+        else box.append(Object.assign(document.createElement("p"), { className: "quiet-note", role: "alert", textContent }));
+    }
+
+    /** Opens the editor at a click in a listing. Keys that are typed meanwhile are passed on to it. @param {HTMLElement} box @param {HTMLElement} code */
+    async function openAtClick(box, code) {
+        /** @type {KeyboardEvent[]} */
+        const typed = [];
+        const hold = (/** @type {KeyboardEvent} */ event) => {
+            if (event.ctrlKey || event.metaKey || !/^(.|Backspace|Delete|Enter|Arrow\w+)$/.test(event.key)) return;
+            event.preventDefault();
+            event.stopImmediatePropagation();
+            typed.push(event);
+        };
+        addEventListener("keydown", hold, true);
+        await withSlot(box, (slot) => slot.openAtSelection(code, typed)).finally(() => removeEventListener("keydown", hold, true));
+    }
+
+    /** Gives a directive's listings to the box right below their algorithm, and adds such a box where there is none. @param {HTMLElement} directive */
+    function adoptListings(directive) {
+        const { source, paths } = directive.dataset;
+        const isBox = (/** @type {Element | null} */ it) => it instanceof HTMLElement && it.dataset.source === source;
+        for (const code of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(`code[class*="listing-${source}-"]:not(.opens-editor)`))) {
+            const group = code.closest(".algorithm") ?? code.closest(".why") ?? code.closest("pre") ?? code;
+            const box = /** @type {HTMLElement} */ ([group.nextElementSibling, ...group.children].find(isBox) ?? addBox(group));
+            Object.assign(box.dataset, { source, paths });
+            boxes.set(box, [...(boxes.get(box) ?? []), code]);
+            code.classList.add("opens-editor");
+            code.addEventListener("click", () => void openAtClick(box, code));
+            // A failure is reported at the click.
+            code.addEventListener("mousemove", () => void slotOf(box).catch(() => {}), { once: true });
         }
-        button.ariaBusy = "false";
     }
 
-    /** @param {HTMLElement} box */
-    async function fill(box) {
-        const style = { rel: "stylesheet", href: `${path_to_root}edit/editor.css` };
-        document.dispatchEvent(new Event("notebook-needs-editor"));
-        scripts ??= Promise.all([aceLoaded, load("link", style), ...["program", "drafts", "editor"].map((name) => script(`edit/${name}.js`))]);
-        await Promise.all([scripts, script(`bundles/${box.dataset.source}.js`)]);
-        box.append(new ProgramEditor(box.dataset.source ?? "").panel);
+    /** @param {Element} group an algorithm, or a listing outside any */
+    function addBox(group) {
+        const box = Object.assign(document.createElement("div"), { className: "program editable-program ready" });
+        box.append(Object.assign(document.createElement("button"), { type: "button", ariaExpanded: "false" }));
+        return group.insertAdjacentElement(group.matches(".algorithm") ? "beforeend" : "afterend", box);
     }
 
-    /** Returns whether src/edit/drafts.js has stored a draft of this program. @param {string | undefined} main */
-    function hasDraft(main) {
-        const start = `notebook-rust-draft ${new URL(path_to_root || ".", location.href).pathname} ${main} `;
+    /** Returns whether src/edit/drafts.js has stored a draft of a box's program. @param {HTMLElement} box */
+    function hasDraft({ dataset: { draft, paths = "" } }) {
         try {
-            return Object.keys(localStorage).some((key) => key.startsWith(start));
+            if (draft) return Object.keys(localStorage).some((key) => key.startsWith(`notebook-rust-draft ${site} ${draft} `));
+            return paths.split("|").some((path) => localStorage.getItem(`notebook-rust-edit ${site} ${path}`) !== null);
         } catch {
             return false;
         }
     }
 
-    // print.html has this script many times.
-    for (const box of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".editable-program:not(.ready)"))) {
-        const button = /** @type {HTMLButtonElement} */ (box.firstElementChild);
-        box.classList.add("ready");
-        if (hasDraft(box.dataset.draft)) button.ariaLabel = "Continue your draft";
-        button.textContent = button.ariaLabel;
-        button.addEventListener("click", () => void toggle(box, button));
+    /** Labels the buttons, and has the listings of edited files show their drafts. @param {Event} [event] */
+    function showDrafts(event) {
+        for (const [box, listings] of boxes) {
+            const [fresh, begun] = box.dataset.draft ? ["Solve it in Rust", "Continue your draft"] : ["Edit and run", "Continue your edit"];
+            const button = box.children[0];
+            const isBegun = hasDraft(box);
+            button.textContent = isBegun ? begun : fresh;
+            button.ariaLabel &&= button.textContent;
+            // A draft that the browser cannot store is known only by its event.
+            if (listings.length > 0 && (isBegun || event?.type === "notebook-draft")) void withSlot(box);
+        }
+    }
+
+    /** Gives each box the name that links use: that of its main file, with a number if the page has it several times. */
+    function nameBoxes() {
+        const counts = new Map();
+        for (const box of boxes.keys()) {
+            const { draft, paths = "" } = box.dataset;
+            const name = (draft ?? paths.split("|")[0]).replace(/^.*\/|\.rs$/g, "") + (draft ? "-starter" : "");
+            counts.set(name, (counts.get(name) ?? 0) + 1);
+            box.dataset.name = counts.get(name) === 1 ? name : `${name}.${counts.get(name)}`;
+        }
+    }
+
+    /** Follows an address such as `#edit=fifo_link&find=while`, as src/edit/links.js describes it. */
+    function followAddress() {
+        const name = new URLSearchParams(location.hash.slice(1)).get("edit");
+        const named = (/** @type {string} */ wanted) => [...boxes.keys()].find((box) => box.dataset.name === wanted);
+        // The page may have lost a listing since the link was made.
+        const box = name && (named(name) ?? named(name.replace(/\.\d+$/, "")));
+        if (box) void withSlot(box, (slot) => slot.openAtAddress());
+    }
+
+    /** @param {HTMLElement} box */
+    function openOnSight(box) {
         const sight = new IntersectionObserver((entries) => {
             if (!entries.some((entry) => entry.isIntersecting)) return;
             sight.disconnect();
-            if (!box.querySelector(".program-panel")) void toggle(box, button);
+            void withSlot(box, (slot) => slot.open());
         });
-        if ("open" in box.dataset) sight.observe(box);
+        sight.observe(box);
     }
+
+    // print.html has this script many times, and its listings stay as they are printed.
+    const directives = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".editable-program:not(.ready)"));
+    directives.forEach((box) => boxes.set(box, []));
+    if (!location.pathname.endsWith("/print.html")) directives.forEach(adoptListings);
+    for (const box of boxes.keys()) {
+        box.classList.add("ready");
+        box.children[0].addEventListener("click", () => void withSlot(box, (slot) => slot.openAndFocus()));
+        if ("open" in box.dataset) openOnSight(box);
+    }
+    nameBoxes();
+    showDrafts();
+    followAddress();
+    for (const change of ["storage", "pageshow", "notebook-draft"]) addEventListener(change, showDrafts);
+    addEventListener("hashchange", followAddress);
 });
