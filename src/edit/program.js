@@ -16,10 +16,16 @@ class JoinedProgram {
 
     /** Hands what an algorithm prints to its harness, which shows it below the event. */
     static #PRINTING = [
-        ...["println", "eprintln"].map((name) => `macro_rules! ${name} { () => { ${name}!("") }; ($($all:tt)*) => { crate::print_in_harness(format!($($all)*)) } }`),
+        ...["print", "eprint"].flatMap((name) => [
+            `macro_rules! ${name} { ($($all:tt)*) => { crate::print_in_harness(&format!($($all)*)) } }`,
+            `macro_rules! ${name}ln { () => { print!("\\n") }; ($($all:tt)*) => { print!("{}\\n", format_args!($($all)*)) } }`,
+        ]),
         'macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!("{} = {:?}", stringify!($it), &it); it } }),*) } }',
-        "use distsys::harness::print_line as print_in_harness;",
+        "use distsys::harness::print_text as print_in_harness;",
     ].join(" ");
+
+    /** The first statement of `main`, which makes each harness print its verdict as data. */
+    static #FOR_PAGE = " distsys::harness::run_for_page(|| std::process::Termination::report(main()));";
 
     /** A harness uses only a part of an algorithm's file, and warnings about the rest would bury its report. */
     #lines = ["#![allow(warnings)]"];
@@ -31,15 +37,31 @@ class JoinedProgram {
     /**
      * @param {ProgramFile[]} files the one with `main` first
      * @param {(code: string) => string} masked blanks the comments and strings of some code
+     * @param {{ isPlain?: boolean }} [options] `isPlain` joins the files and adds nothing for a harness
      */
-    constructor(files, masked) {
+    constructor(files, masked, { isPlain = false } = {}) {
         this.#files = files;
         this.#masked = masked;
         /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
         this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
-        this.#add(this.unbalanced ?? files[0]);
-        if (!this.unbalanced && /\bdistsys::harness\b[^]*\.check\(\)/.test(masked(files[0].text))) this.#addPrinting();
+        const code = files.map(({ text }) => masked(text)).join("\n");
+        const isHarness = !isPlain && !this.unbalanced && [/\bdistsys\b/, /\bharness::/, /\bHarness\b/, /\.check\(\)/].every((it) => it.test(code));
+        this.#add(this.unbalanced ?? (isHarness ? this.#forPage(files[0]) : files[0]));
+        if (isHarness) this.#addPrinting();
         this.code = this.#lines.join("\n");
+    }
+
+    /** Returns the origin of a line of `code`, counted from 1. @param {number} line @returns {ProgramPlace | undefined} */
+    placeOf(line) {
+        return this.#places[line - 1];
+    }
+
+    /** Returns the file with `main`, switched to verdicts as data. No line moves. @param {ProgramFile} file */
+    #forPage(file) {
+        const main = /\bfn\s+main\s*\(\s*\)[^{]*\{(?:\s*#!\[.*\])*/.exec(this.#masked(file.text));
+        if (!main) return file;
+        const end = main.index + main[0].length;
+        return { ...file, text: file.text.slice(0, end) + JoinedProgram.#FOR_PAGE + file.text.slice(end) };
     }
 
     /** Inserts the macros for printing, after any inner attributes and documentation. */
@@ -88,15 +110,15 @@ class JoinedProgram {
         let isQuoting = false;
         const explain = (/** @type {string} */ text) => {
             const named = text.replace(/(?:src[/\\]main|snippet)\.rs:(\d+):(\d+)/g, (_, line, column) => {
-                const place = this.#places[line - 1];
+                const place = this.placeOf(Number(line));
                 return place ? `${place.tab}:${place.line}:${column}` : "distsys";
             });
             if (/^ *(-->|:::) /.test(text)) isQuoting = named !== text;
             else if (/^help: /.test(text)) isQuoting = true;
             else if (!text) isQuoting = false;
             if (!isQuoting) return named;
-            return named.replace(/^ *\d+ *(?= [|+~-])/, (number) => String(this.#places[Number(number) - 1]?.line ?? "").padStart(number.length));
+            return named.replace(/^ *\d+ *(?= [|+~-])/, (number) => String(this.placeOf(Number(number))?.line ?? "").padStart(number.length));
         };
-        return said.replace(JoinedProgram.#NOISE, "").split("\n").map(explain).join("\n").replace(/^\n+/, "").trimEnd();
+        return said.replace(JoinedProgram.#NOISE, "").replaceAll(JoinedProgram.#FOR_PAGE, "").split("\n").map(explain).join("\n").replace(/^\n+/, "").trimEnd();
     }
 }

@@ -27,6 +27,7 @@ fn main() {
         Setup::new(seed, vec![node; n as usize]).with_requests(operations(n, seed, count, apart))
     };
     Harness::new("ABD with many writers")
+        .scenario("abd-multi-writer")
         .guarantees(scenarios::registers::short_guarantees())
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))
         .runs(2, "a set has reached only A when first A and then C gets", move |seed| {

@@ -42,6 +42,7 @@ fn nodes(
 
 fn main() {
     Harness::new("Anti-entropy")
+        .scenario("anti-entropy")
         .guarantees(scenarios::stores::guarantees())
         .runs(3, "B writes a value, and A overwrites it later", |seed| {
             nodes(2, seed).with_requests(write('x', &[(B, Some(1)), (A, Some(2))], 50))

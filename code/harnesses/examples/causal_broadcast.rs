@@ -19,6 +19,7 @@ fn main() {
         Setup::over(ideal::reliable_broadcast(), seed, vec![causal::Causal::new(n); n as usize])
     };
     Harness::new("Causal broadcast")
+        .scenario("causal-broadcast")
         .guarantees(scenarios::broadcasts::guarantees::causal())
         .runs(10, "A broadcasts two messages", move |seed| {
             nodes(2, seed).with_requests(in_turn(&[A], 2, 1))

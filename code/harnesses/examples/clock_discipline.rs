@@ -26,6 +26,7 @@ fn nodes(servers: &[NodeId], seed: u64) -> Setup<impl sim::Node<Implements = clo
 
 fn main() {
     Harness::new("Clock discipline")
+        .scenario("ntp")
         .guarantees(scenarios::clocks::guarantees())
         .runs(5, "A's clock is 80 ms behind, and A asks B for the time", |seed| {
             nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))

@@ -63,6 +63,7 @@ fn main() {
             .with_requests(transactions(2, seed, count, apart))
     };
     Harness::new("Commit wait")
+        .scenario("commit-wait")
         .guarantees(scenarios::transactions::strict_guarantees())
         .runs(60, "two transactions, while A's clock is ahead and B's is behind", move |seed| {
             run(seed, 2, seed % 12)

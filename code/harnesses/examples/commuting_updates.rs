@@ -32,6 +32,7 @@ fn main() {
             .with_requests(updates(n, seed, count, apart))
     };
     Harness::new("The machine `Sum` on reliable broadcast")
+        .scenario("state-machine-reliable")
         .guarantees(scenarios::replicated::guarantees())
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {

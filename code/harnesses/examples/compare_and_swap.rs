@@ -35,6 +35,7 @@ fn main() {
             .with_requests(operations(n, seed, count, apart))
     };
     Harness::new("Compare-and-swap")
+        .scenario("compare-and-swap")
         .guarantees(scenarios::registers::short_swap_guarantees())
         .runs(150, "two nodes, three operations", move |seed| run(2, seed, 3, seed % 20))
         .runs(60, "three nodes, ten operations", move |seed| run(3, seed, 10, 5 + seed % 20))

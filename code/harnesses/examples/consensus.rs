@@ -29,6 +29,7 @@ fn main() {
         Setup::over(ideal::total_order_broadcast(), seed, vec![node; 3])
     };
     Harness::new("Consensus from total order broadcast")
+        .scenario("consensus-from-total-order")
         .guarantees(scenarios::consensus::guarantees())
         .runs(3, "only A proposes a value", move |seed| {
             nodes(seed).with_requests(proposals(&[A], seed, 1))

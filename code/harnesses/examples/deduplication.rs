@@ -57,6 +57,7 @@ fn nodes(
 
 fn main() {
     Harness::new("Deduplication")
+        .scenario("remote-call-once")
         .guarantees(scenarios::rpc::once_guarantees())
         .runs(15, "A calls B once", |seed| {
             nodes(3, seed).with_requests(calls(&[A], &WORDS[..1], 0))
@@ -84,6 +85,7 @@ fn main() {
         .check();
 
     Harness::new("Deduplication with room for one result")
+        .scenario("remote-call-once-little-room")
         .guarantees(scenarios::rpc::little_guarantees())
         .runs(10, "A and C make two calls each", |seed| {
             nodes(1, seed).with_requests(calls(&[A, C], &WORDS[..2], 60))

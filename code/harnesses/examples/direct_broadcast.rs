@@ -19,6 +19,7 @@ fn main() {
         Setup::over(ideal::reliable_link(), seed, vec![direct::Direct::new(n); n as usize])
     };
     Harness::new("Direct broadcast")
+        .scenario("direct-broadcast")
         .guarantees(scenarios::broadcasts::guarantees::direct())
         .runs(3, "A broadcasts one message to three nodes", move |seed| {
             nodes(3, seed).with_requests(in_turn(&[A], 1, 1))

@@ -18,6 +18,7 @@ fn main() {
     let nodes =
         |n, seed| Setup::over(ideal::reliable_link(), seed, vec![eager::Eager::new(n); n as usize]);
     Harness::new("Eager reliable broadcast")
+        .scenario("eager-reliable-broadcast")
         .guarantees(scenarios::broadcasts::guarantees::reliable())
         .runs(3, "A broadcasts one message to three nodes", move |seed| {
             nodes(3, seed).with_requests(in_turn(&[A], 1, 1))

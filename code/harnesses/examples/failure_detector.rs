@@ -29,6 +29,7 @@ fn main() {
     };
     let (safe, short) = (heartbeat::Heartbeats::longest_silence(PERIOD, BOUND), 900 * MILLIS);
     Harness::new("Perfect failure detector")
+        .scenario("failure-detector-perfect")
         .guarantees(scenarios::detectors::perfect_guarantees())
         .runs(3, "two nodes run without faults", move |seed| nodes(2, safe, seed))
         .runs(10, "B pauses for 200 ms just before a heartbeat", move |seed| {
@@ -46,6 +47,7 @@ fn main() {
         .check();
 
     Harness::new("Eventually perfect failure detector")
+        .scenario("failure-detector")
         .guarantees(scenarios::detectors::eventually_perfect_guarantees())
         .runs(3, "the first timeout is shorter than the time between two heartbeats", move |seed| {
             nodes(2, short, seed)

@@ -101,6 +101,7 @@ fn nodes(
 
 fn main() {
     Harness::new("Fault-tolerant commit")
+        .scenario("fault-tolerant-commit")
         .guarantees(scenarios::commit::fault_tolerant_guarantees())
         .runs(3, "one transaction", |seed| nodes(seed, None).with_requests(transactions(1, 0)))
         .runs(12, "two transactions write the same key", |seed| {

@@ -19,6 +19,7 @@ fn main() {
         Setup::over(ideal::reliable_broadcast(), seed, vec![fifo::Fifo::new(n); n as usize])
     };
     Harness::new("FIFO broadcast")
+        .scenario("fifo-broadcast")
         .guarantees(scenarios::broadcasts::guarantees::fifo())
         .runs(10, "A broadcasts two messages", move |seed| {
             nodes(2, seed).with_requests(in_turn(&[A], 2, 1))

@@ -20,6 +20,7 @@ fn main() {
     let nodes =
         |n, seed| Setup::over(ideal::reliable_link(), seed, vec![fifo::Fifo::new(n); n as usize]);
     Harness::new("FIFO link")
+        .scenario("fifo-link")
         .guarantees(scenarios::links::fifo_guarantees())
         .runs(10, "A sends two words to B", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..2], &[(A, B)], 1))

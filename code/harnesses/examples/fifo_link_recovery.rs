@@ -34,12 +34,14 @@ fn nodes(n: u32, seed: u64) -> Setup<impl sim::Node<Implements = service::FifoLi
 fn main() {
     let harness = if const { matches!(BOUNDARY, durable::Boundary::AtMostOnce) } {
         Harness::new("FIFO link with crash-recovery, at most once")
+            .scenario("fifo-link-at-most-once")
             .guarantees(scenarios::links::at_most_once_guarantees())
             .runs(2, "A sends the same word twice", |seed| {
                 nodes(2, seed).with_requests(send(&["alfa"; 2], &[(A, B)], 1))
             })
     } else {
         Harness::new("FIFO link with crash-recovery, at least once")
+            .scenario("fifo-link-at-least-once")
             .guarantees(scenarios::links::at_least_once_guarantees())
     };
     harness

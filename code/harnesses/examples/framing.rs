@@ -21,6 +21,7 @@ fn main() {
         Setup::over(ideal::fifo_link(), seed, vec![node; 3])
     };
     Harness::new("Messages over a stream of bytes")
+        .scenario("framed-link")
         .guarantees(scenarios::links::fifo_guarantees())
         .runs(5, "A sends one word to B, in small pieces", move |seed| {
             nodes(4, seed).with_requests(send(&WORDS[..1], &[(A, B)], 0))

@@ -21,6 +21,7 @@ fn main() {
             .with_requests(edits(n, seed, count, apart))
     };
     Harness::new("Fugue")
+        .scenario("sequence")
         .guarantees(scenarios::shared_guarantees::identified())
         .runs(3, "A replaces a character while B deletes it", move |seed| {
             run(2, seed, 0, 0).with_requests(replace_and_delete())

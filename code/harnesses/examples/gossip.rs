@@ -20,6 +20,7 @@ fn main() {
     let nodes =
         |n, seed| Setup::new(seed, vec![gossip::Gossip::new(n, FAN_OUT as u32); n as usize]);
     Harness::new("Gossip")
+        .scenario("gossip")
         .guarantees(scenarios::broadcasts::guarantees::gossip_to::<FAN_OUT>())
         .runs(30, "A broadcasts one message to between two and seven nodes", move |seed| {
             nodes(2 + seed as u32 % 6, seed).with_requests(in_turn(&[A], 1, 1))

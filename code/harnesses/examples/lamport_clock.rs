@@ -31,6 +31,7 @@ fn take(steps: &[Step], apart: u64) -> Workload<ClockRequest<String>> {
 fn main() {
     let nodes = |seed| Setup::new(seed, vec![lamport::Lamport::new(); 3]);
     Harness::new("Lamport clock")
+        .scenario("lamport-clock")
         .guarantees(scenarios::logical::lamport_guarantees())
         .runs(1, "A sends a message to B", move |seed| {
             nodes(seed).with_requests(take(&[(A, B)], 1))

@@ -28,6 +28,7 @@ fn nodes(
 
 fn main() {
     Harness::new("Total order broadcast by Lamport clocks")
+        .scenario("lamport-total-order")
         .guarantees(scenarios::broadcasts::guarantees::total())
         .runs(4, "only one node broadcasts, in a group of one to four", |seed| {
             nodes(1 + seed as u32, seed).with_requests(in_turn(&[NodeId(seed as u32)], 1, 1))

@@ -26,6 +26,7 @@ fn main() {
             .with_order(ideal::Order::Fifo)
     };
     Harness::new("Total order broadcast by a leader")
+        .scenario("leader-total-order")
         .guarantees(scenarios::broadcasts::guarantees::total())
         .runs(4, "only one node broadcasts, in a group of one to four", move |seed| {
             nodes(1 + seed as u32, seed).with_requests(in_turn(&[NodeId(seed as u32)], 1, 1))

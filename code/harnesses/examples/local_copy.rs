@@ -42,6 +42,7 @@ fn main() {
             .with_requests(last_reads(n))
     };
     Harness::new("A copy at every node")
+        .scenario("local-copy")
         .guarantees(scenarios::registers::copy_guarantees())
         .runs(20, "two nodes, two operations at the same time", move |seed| run(2, seed, 2, 0))
         .runs(30, "three nodes, ten operations", move |seed| run(3, seed, 10, seed))

@@ -64,6 +64,7 @@ fn main() {
             .with_requests(updates(n, seed, count, apart))
     };
     Harness::new("Multi-value map")
+        .scenario("multi-value-map")
         .guarantees(scenarios::shared_guarantees::multi_value())
         .safety("no value is listed more often than it was set", listed_once)
         .liveness("every read is answered", reads_are_answered)

@@ -24,6 +24,7 @@ fn main() {
             .with_requests(reads(300 * MILLIS))
     };
     Harness::new("NTP")
+        .scenario("ntp")
         .guarantees(scenarios::clocks::guarantees())
         .runs(5, "A's clock is 80 ms behind, and A asks B for the time", move |seed| {
             nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))

@@ -20,6 +20,7 @@ fn main() {
             .with_requests(updates(n, seed, count, apart))
     };
     Harness::new("Map CRDT by operations")
+        .scenario("operation-map")
         .guarantees(scenarios::shared_guarantees::convergent())
         .runs(30, "two nodes, three updates", move |seed| run(2, seed, 3, seed))
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {

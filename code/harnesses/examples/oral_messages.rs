@@ -30,6 +30,7 @@ fn main() {
         setup.with_requests(vec![(MILLIS, A, plan)]).with_settling(4 * SECONDS)
     };
     Harness::new("Byzantine generals")
+        .scenario("oral-messages")
         .guarantees(scenarios::generals::oral_guarantees())
         .runs(2, "four generals are honest", move |seed| nodes(4, seed))
         .runs(30, "the commander of four generals is a traitor", move |seed| {

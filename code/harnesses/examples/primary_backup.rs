@@ -31,6 +31,7 @@ fn main() {
             .with_requests(transactions(n, seed, count, apart))
     };
     Harness::new("Primary-backup replication")
+        .scenario("primary-backup")
         .guarantees(scenarios::replicated::database_guarantees())
         .runs(10, "one client, two transactions", move |seed| run(4, seed, 2, 5))
         .runs(20, "two clients, eight transactions", move |seed| run(5, seed, 8, seed))

@@ -56,6 +56,7 @@ fn main() {
         Setup::new(seed, vec![node; n as usize]).with_requests(operations(n, seed, count, apart))
     };
     Harness::new("Quorum reads and writes")
+        .scenario("quorum")
         .guarantees(scenarios::quorums::guarantees())
         .safety("once all sets have ended, all gets return the same value", late_gets_agree)
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))

@@ -175,6 +175,7 @@ fn turmoil(seed: u64) -> Run {
 
 fn main() {
     Harness::new("Raft")
+        .scenario("raft")
         .guarantees(scenarios::raft::guarantees())
         .runs(2, "three nodes broadcast, and nothing goes wrong", |seed| {
             cluster(3, seed, &[(A, 1), (B, 1_200), (B, 1_201), (C, 1_202)])

@@ -23,6 +23,7 @@ fn main() {
         Setup::new(seed, vec![node; n as usize]).with_requests(operations(n, seed, count, apart))
     };
     Harness::new("Read repair")
+        .scenario("read-repair")
         .guarantees(scenarios::quorums::repair_guarantees())
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))
         .runs(20, "B misses the first sets, and then a node gets", move |seed| {

@@ -26,6 +26,7 @@ fn main() {
         Setup::new(seed, vec![node; n as usize]).with_network(Network::fair_loss())
     };
     Harness::new("Reliable link")
+        .scenario("reliable-link")
         .guarantees(scenarios::links::reliable_guarantees())
         .runs(15, "A sends one word to B", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..1], &[(A, B)], 1))

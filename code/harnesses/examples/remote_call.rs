@@ -51,6 +51,7 @@ fn main() {
             .with_network(Network::fair_loss())
     };
     Harness::new("Remote call")
+        .scenario("remote-call")
         .guarantees(scenarios::rpc::plain_guarantees())
         .runs(15, "A calls B once", move |seed| {
             nodes(seed).with_requests(calls(&[A], &WORDS[..1], 0))

@@ -31,6 +31,7 @@ fn main() {
         Setup::new(seed, vec![node; 3]).with_network(Network::fair_loss())
     };
     Harness::new("Retries with deduplication")
+        .scenario("retry")
         .guarantees(scenarios::stores::retry_guarantees())
         .runs(20, "B likes the post once", move |seed| nodes(seed).with_requests(likes(&[B], 1)))
         .runs(10, "B and C like the post three times each", move |seed| {

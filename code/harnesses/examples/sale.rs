@@ -26,6 +26,7 @@ fn orders(count: u32) -> Workload<Order> {
 fn main() {
     let nodes = |seed| Setup::new(seed, sale::Trade::both()).with_network(Network::fair_loss());
     Harness::new("Goods for money")
+        .scenario("sale")
         .guarantees(scenarios::generals::sale_guarantees())
         .runs(15, "the shop gets one order", move |seed| nodes(seed).with_requests(orders(1)))
         .runs(3, "the replies to the shop are lost for a second", move |seed| {

@@ -41,6 +41,7 @@ fn main() {
         )
     };
     Harness::new("Calls on one connection")
+        .scenario("shared-connection-by-order")
         .guarantees(scenarios::rpc::connection_guarantees())
         .runs(1, "matching by order: A makes a slow call and then a quick one", move |seed| {
             nodes(connection::Matching::ByOrder, seed).with_requests(calls(

@@ -37,6 +37,7 @@ fn main() {
             .with_requests(updates(n, seed, count, apart))
     };
     Harness::new("State machine replication of `Account`")
+        .scenario("state-machine")
         .guarantees(scenarios::replicated::ordered_guarantees())
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {

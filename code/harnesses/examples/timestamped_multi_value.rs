@@ -60,6 +60,7 @@ fn main() {
     let nodes =
         |n, seed| Setup::over(ideal::reliable_broadcast(), seed, vec![Replica::default(); n]);
     Harness::new("Multi-value register")
+        .scenario("anti-entropy-multi-value")
         .guarantees(scenarios::stores::multi_guarantees())
         .runs(3, "B writes a value, and A overwrites it later", move |seed| {
             nodes(2, seed).with_requests(write(&[(B, Some(1)), (A, Some(2))], 50))

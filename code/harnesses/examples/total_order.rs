@@ -77,6 +77,7 @@ fn main() {
             .with_requests(messages(n, seed, count, apart))
     };
     Harness::new("Total order broadcast from consensus")
+        .scenario("total-order-from-consensus")
         .guarantees(scenarios::broadcasts::guarantees::total())
         .runs(20, "two nodes, two messages", move |seed| run(2, seed, 2, seed))
         .runs(20, "three nodes, twelve messages, quickly or slowly", move |seed| {

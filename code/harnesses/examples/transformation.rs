@@ -40,6 +40,7 @@ fn main() {
             .with_requests(edits(n, seed, count, apart))
     };
     Harness::new("Operational transformation")
+        .scenario("transformation")
         .guarantees(scenarios::shared_guarantees::ordered())
         .runs(100, "two nodes, four edits", move |seed| run(2, seed, 4, seed % 30))
         .runs(60, "three nodes, twelve edits, quickly or slowly", move |seed| {

@@ -40,6 +40,7 @@ fn restart(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
 fn main() {
     let nodes = |seed| Setup::new(seed, vec![two_phase::TwoPhaseCommit::new(B, 200 * MILLIS); 5]);
     Harness::new("Two-phase commit")
+        .scenario("two-phase-commit")
         .guarantees(scenarios::commit::strict_guarantees())
         .runs(3, "one transaction", move |seed| nodes(seed).with_requests(transactions(1, 0)))
         .runs(12, "two transactions write the same key", move |seed| {

@@ -31,6 +31,7 @@ fn take(steps: &[Step], apart: u64) -> Workload<ClockRequest<String>> {
 fn main() {
     let nodes = |seed| Setup::new(seed, vec![vector::Vector::new(3); 3]);
     Harness::new("Vector clock")
+        .scenario("vector-clock")
         .guarantees(scenarios::logical::vector_guarantees())
         .runs(1, "A sends a message to B", move |seed| {
             nodes(seed).with_requests(take(&[(A, B)], 1))

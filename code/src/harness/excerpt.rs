@@ -1,29 +1,31 @@
 //! The few events of a run that show a violation.
 
-use crate::printed::Printed;
+use crate::journal::{Journal, Note};
+use crate::words::shortened;
 use contract::facts::{Fact, FactValue};
 use contract::node::MILLIS;
-use simulator::trace::{Record, Terms, Trace, What};
+use simulator::trace::{Record, Text, What};
 use std::fmt::Write as _;
 
-/// The greatest number of events in an excerpt.
+/// The greatest number of events in an excerpt, besides crashes and recoveries.
 const MOST_EVENTS: usize = 8;
 
-/// The greatest number of effects that are listed for an event, besides those that the violation names.
+/// The greatest number of effects that are listed for an event, besides those that the violation names and lost packets.
 const MOST_EFFECTS: usize = 3;
 
-/// A line is cut off after this many characters.
+/// A line is cut off after this many bytes.
 const LONGEST_LINE: usize = 150;
 
-/// Returns the events around the `named` records, each with its effects. Without such records, they are the last ones.
-pub(crate) fn events<V: Terms>(trace: &Trace<V>, named: &[u64], printed: &[Printed]) -> String {
-    let mut excerpt = Excerpt { records: &trace.records, named, printed, chosen: Vec::new() };
+/// Returns the events around the marked records, each with its effects. Without such records, they are the last ones.
+pub(crate) fn events(Journal { trace, marked, printed, .. }: &Journal) -> String {
+    let mut excerpt =
+        Excerpt { records: &trace.records, named: marked, printed, chosen: Vec::new() };
     excerpt.choose_all();
     excerpt.text()
 }
 
 /// Returns the first events in which something was printed.
-pub(crate) fn printing<V: Terms>(trace: &Trace<V>, printed: &[Printed]) -> String {
+pub(crate) fn printing(Journal { trace, printed, .. }: &Journal) -> String {
     let mut excerpt = Excerpt { records: &trace.records, named: &[], printed, chosen: Vec::new() };
     for line in printed {
         if excerpt.chosen.len() < MOST_EVENTS && !excerpt.has(line.event) {
@@ -33,30 +35,26 @@ pub(crate) fn printing<V: Terms>(trace: &Trace<V>, printed: &[Printed]) -> Strin
     excerpt.text()
 }
 
-struct Excerpt<'a, V: Terms> {
-    records: &'a [Record<V>],
+struct Excerpt<'a> {
+    records: &'a [Record<Text>],
     named: &'a [u64],
-    printed: &'a [Printed],
+    printed: &'a [Note],
     /// The indices of the events to show, the most telling ones first.
     chosen: Vec<usize>,
 }
 
-impl<V: Terms> Excerpt<'_, V> {
-    /// Chooses the named events, then the crashes before them, their direct causes and their consequences, and fills up
+impl Excerpt<'_> {
+    /// Chooses the named events, then their direct causes and their consequences, and fills up
     /// with earlier events of the same nodes.
     fn choose_all(&mut self) {
         let mut last = if self.named.is_empty() { self.records.len() } else { 0 };
         for &record in self.named.iter().rev() {
-            self.choose(self.event_of(record as usize));
-            last = last.max(record as usize);
+            // The effects of an event that panicked are not in the journal.
+            let record = (record as usize).min(self.records.len() - 1);
+            self.choose(self.event_of(record));
+            last = last.max(record);
         }
         let named = self.chosen.len();
-        for index in (0..last).rev() {
-            let is_fault = matches!(self.records[index].what, What::Crash { .. } | What::Recover);
-            if is_fault && self.chosen.len() < named + 2 {
-                self.choose(index);
-            }
-        }
         for place in 0..named {
             if let Some(cause) = self.cause_of(self.chosen[place]) {
                 self.choose(cause);
@@ -127,25 +125,37 @@ impl<V: Terms> Excerpt<'_, V> {
         Some(self.event_of(self.records[event].cause? as usize))
     }
 
+    fn is_shown(&self, index: usize) -> bool {
+        self.has(index) || matches!(self.records[index].what, What::Crash { .. } | What::Recover)
+    }
+
+    /// Returns whether a record sends a packet that is lost at once.
+    fn is_lost(&self, index: usize) -> bool {
+        let next = self.records.get(index + 1).filter(|next| next.cause == Some(index as u64));
+        matches!(next, Some(Record { what: What::Lose { .. }, .. }))
+    }
+
     fn text(&self) -> String {
-        let (mut text, mut left_out) = (String::new(), 0);
+        let (mut text, mut gap) = (String::new(), Gap::default());
         for index in 0..self.records.len() {
-            if !self.has(index) {
-                left_out += usize::from(self.is_event(index));
+            let Record { at, node, what, cause } = &self.records[index];
+            if !self.is_shown(index) {
+                let is_listed = matches!(*cause, Some(send) if send as usize + 1 == index && self.is_shown(self.event_of(index)));
+                gap.events += usize::from(self.is_event(index));
+                gap.losses += usize::from(matches!(what, What::Lose { .. }) && !is_listed);
                 continue;
             }
-            write_gap(&mut text, std::mem::take(&mut left_out));
-            let Record { at, node, .. } = &self.records[index];
+            write_gap(&mut text, std::mem::take(&mut gap));
             let head = format!("{:>6}.{} ms  {node}", at / MILLIS, at % MILLIS * 10 / MILLIS);
             self.write_record(&mut text, &head, index);
-            for line in self.printed {
-                if line.event == index {
-                    let _ = writeln!(text, "{:17} prints: {}", "", line.text);
+            if let Some(note) = self.printed.iter().find(|it| it.event == index) {
+                for line in note.text.lines() {
+                    let _ = writeln!(text, "{:17} prints: {line}", "");
                 }
             }
             self.write_effects(&mut text, index);
         }
-        write_gap(&mut text, left_out);
+        write_gap(&mut text, gap);
         text
     }
 
@@ -158,9 +168,9 @@ impl<V: Terms> Excerpt<'_, V> {
             }
             let is_listed =
                 matches!(what, What::Send { .. } | What::Deliver { .. } | What::Store { .. });
-            let is_named = self.named.contains(&(index as u64));
-            effects += usize::from(is_listed && !is_named);
-            if is_named || is_listed && effects <= MOST_EFFECTS {
+            let is_vital = self.named.contains(&(index as u64)) || self.is_lost(index);
+            effects += usize::from(is_listed && !is_vital);
+            if is_vital || is_listed && effects <= MOST_EFFECTS {
                 self.write_record(text, "", index);
             }
         }
@@ -172,41 +182,40 @@ impl<V: Terms> Excerpt<'_, V> {
     /// Writes a line, with a mark if the violation names its record.
     fn write_record(&self, text: &mut String, head: &str, index: usize) {
         let mark = if self.named.contains(&(index as u64)) { '>' } else { ' ' };
-        let mut words = in_words(&self.records[index].what);
-        if let Some((end, _)) = words.char_indices().nth(LONGEST_LINE) {
-            words.truncate(end);
-            words.push('…');
-        }
-        let _ = write!(text, "  {mark}{head:14} {words}");
-        let next = self.records.get(index + 1).filter(|next| next.cause == Some(index as u64));
-        let is_lost = matches!(next, Some(Record { what: What::Lose { .. }, .. }));
-        text.push_str(if is_lost { ", which is lost\n" } else { "\n" });
+        let words = shortened(&in_words(&self.records[index].what), LONGEST_LINE);
+        let fate = if self.is_lost(index) { ", which is lost" } else { "" };
+        let _ = writeln!(text, "  {mark}{head:14} {words}{fate}");
     }
 }
 
-fn write_gap(text: &mut String, events: usize) {
-    if events > 0 {
-        let _ = writeln!(
-            text,
-            "{:16}({events} event{} not shown)",
-            "",
-            if events > 1 { "s" } else { "" }
-        );
+/// What happens between two events that are shown.
+#[derive(Clone, Copy, Default)]
+struct Gap {
+    events: usize,
+    losses: usize,
+}
+
+fn write_gap(text: &mut String, Gap { events, losses }: Gap) {
+    for (count, noun, fate) in [(events, "event", "not shown"), (losses, "packet", "lost")] {
+        if count > 0 {
+            let plural = if count > 1 { "s" } else { "" };
+            let _ = writeln!(text, "{:16}({count} {noun}{plural} {fate})", "");
+        }
     }
 }
 
 /// Returns what a node does in a record.
-fn in_words<V: Terms>(what: &What<V>) -> String {
+fn in_words(what: &What<Text>) -> String {
     match what {
         What::Start => "starts".into(),
-        What::Request { request, .. } => format!("gets the request {request:?}"),
-        What::Receive { id, packet } => format!("receives {packet:?} from {}", id.from),
-        What::Timeout { timer, .. } => format!("handles the timer {timer:?}"),
-        What::Send { id, packet } => format!("sends {packet:?} to {}", id.to),
-        What::Deliver { indication } => format!("indicates {indication:?}"),
-        What::Store { changes } => format!("stores {changes:?}"),
-        What::SetTimer { timer, .. } => format!("sets the timer {timer:?}"),
-        What::CancelTimer { timer } => format!("cancels the timer {timer:?}"),
+        What::Request { request, .. } => format!("gets the request {request}"),
+        What::Receive { id, packet } => format!("receives {packet} from {}", id.from),
+        What::Timeout { timer, .. } => format!("handles the timer {timer}"),
+        What::Send { id, packet } => format!("sends {packet} to {}", id.to),
+        What::Deliver { indication } => format!("indicates {indication}"),
+        What::Store { changes } => format!("stores [{}]", changes.join(", ")),
+        What::SetTimer { timer, .. } => format!("sets the timer {timer}"),
+        What::CancelTimer { timer } => format!("cancels the timer {timer}"),
         What::Crash { undone, .. } if undone.is_empty() => "crashes".into(),
         What::Crash { undone, .. } => format!("crashes before the effects {undone:?} of its event"),
         What::Recover => "recovers".into(),

@@ -1,4 +1,4 @@
-//! Tries an algorithm in a few kinds of runs, and reports which guarantees hold. This is what *Edit and run* prints.
+//! Tries an algorithm in a few kinds of runs, and reports which guarantees hold. This is what *Edit and run* shows.
 //!
 //! The Rust Playground compiles a harness from source at every Run, and it has seconds for that. So a harness neither
 //! searches nor shrinks, and it puts the algorithm on an [ideal] service in place of a stack of other algorithms.
@@ -22,27 +22,39 @@
 
 #![cfg_attr(no_sources, doc(html_no_source))]
 
+mod accident;
+mod data;
 mod events;
 mod excerpt;
 pub mod ideal;
+mod journal;
+mod judge;
+mod page;
+mod play;
 mod printed;
+mod progress;
 mod report;
 mod setup;
+mod text;
+mod watchdog;
+mod words;
 
-use contract::layer::{IndicationOf, RequestOf, SECONDS, Time};
-use properties::{Kind, Verdict, Violation};
+use contract::layer::{IndicationOf, RequestOf};
+use properties::{Kind, Verdict};
 use scenarios::Property;
 use simulator::erased::ServiceTerms;
-use simulator::{Node, Trace};
+use simulator::{Node, Text, Trace};
 
 pub use events::{Event, Events, Interface};
-pub use printed::print_line;
+pub use page::run_for_page;
+pub use printed::{print_line, print_text};
+use progress::{Progress, progress, take_turn};
+use report::Finding;
 pub use report::Report;
-use report::{Failure, Finding, Tried};
 pub use setup::{Setup, Workload};
 
-/// How much longer a run goes on if a liveness guarantee is not yet met, so that a slow design does not fail.
-const GRACE: Time = 30 * SECONDS;
+/// Whether [`Harness::check`] can print text. The bundles of editors turn this off, which saves time in the compiler.
+const CHECK_PRINTS_TEXT: bool = true;
 
 /// A function that checks one guarantee of the service `S`.
 type Check<S> = Box<dyn Fn(&Trace<ServiceTerms<S>>) -> Verdict>;
@@ -52,6 +64,8 @@ struct Runs<N: Node> {
     count: u64,
     about: &'static str,
     setup: Box<dyn Fn(u64) -> Setup<N>>,
+    /// For runs with hand-set times: returns whether the situation that `about` describes has arisen.
+    arises: Option<fn(&Trace<Text>) -> bool>,
 }
 
 /// The guarantees of an algorithm whose nodes have the type `N`, and the runs in which to try them.
@@ -67,6 +81,13 @@ impl<N: Node> Harness<N> {
     /// Creates a harness without guarantees or runs.
     pub fn new(title: &'static str) -> Self {
         Harness { checks: Vec::new(), runs: Vec::new(), report: Report::new(title) }
+    }
+
+    /// Names the course's scenario of this algorithm. A page draws the runs with its labels, and `cargo book serve` judges
+    /// an edit in it.
+    pub fn scenario(mut self, name: &'static str) -> Self {
+        self.report.scenario = Some(name);
+        self
     }
 
     /// Adds the guarantees of one of the course's scenarios.
@@ -106,7 +127,7 @@ impl<N: Node> Harness<N> {
         check: Check<N::Implements>,
     ) -> Self {
         self.checks.push(check);
-        self.report.findings.push(Finding { kind, says, failure: None });
+        self.report.findings.push(Finding { kind, says, is_checked: false, failure: None });
         self
     }
 
@@ -119,18 +140,32 @@ impl<N: Node> Harness<N> {
         about: &'static str,
         setup: impl Fn(u64) -> Setup<N> + 'static,
     ) -> Self {
-        self.runs.push(Runs { count, about, setup: Box::new(setup) });
+        self.runs.push(Runs { count, about, setup: Box::new(setup), arises: None });
         self
     }
 
-    /// Plays the runs and prints the report. Ends the program with the status 1 unless every guarantee holds.
+    /// Like [`Harness::runs`], for runs whose times are set by hand to bring about a situation. With other timeouts or
+    /// messages they take another course, which may be unfair. So they judge only safety, and the report lists only
+    /// those in whose trace the situation `arises`.
+    pub fn scripted(
+        mut self,
+        count: u64,
+        about: &'static str,
+        setup: impl Fn(u64) -> Setup<N> + 'static,
+        arises: fn(&Trace<Text>) -> bool,
+    ) -> Self {
+        self.runs.push(Runs { count, about, setup: Box::new(setup), arises: Some(arises) });
+        self
+    }
+
+    /// Plays the runs and prints the report, even if a handler never returns. Ends the program with the status 1 unless
+    /// every guarantee holds.
     #[track_caller]
     pub fn check(self) {
-        let report = self.report();
-        print_line(format!("{report}"));
-        if !report.holds() {
-            std::process::exit(1);
-        }
+        let _turn = take_turn();
+        watchdog::start();
+        self.play_all();
+        conclude(&mut progress());
     }
 
     /// Plays the runs, up to the first one that cannot be finished.
@@ -139,65 +174,40 @@ impl<N: Node> Harness<N> {
     ///
     /// If there is no guarantee or no run, because such a harness would check nothing.
     #[track_caller]
-    pub fn report(mut self) -> Report {
+    pub fn report(self) -> Report {
+        let _turn = take_turn();
+        self.play_all();
+        progress().take_report()
+    }
+
+    #[track_caller]
+    fn play_all(self) {
         assert!(!self.checks.is_empty(), "this harness has no guarantee to check");
-        for Runs { count, about, setup } in &std::mem::take(&mut self.runs) {
-            let mut seed = 0;
-            while seed < *count && self.report.stopped.is_none() {
-                let mut setup = setup(seed);
-                if let Err(explanation) = self.judge(&mut setup, seed) {
-                    let violation = Violation { explanation, records: Vec::new() };
-                    self.report.stopped = Some(self.failure(&setup, seed, violation));
-                }
-                if self.report.printed.is_empty() && !setup.printed.is_empty() {
-                    self.report.printed = excerpt::printing(setup.trace(), &setup.printed);
-                }
-                seed += 1;
-            }
-            if seed > 0 {
-                self.report.tried.push(Tried { count: seed, about });
+        progress().report = self.report;
+        let mut has_run = false;
+        for kind in 0..self.runs.len() {
+            let (runs, mut seed) = (&self.runs[kind], 0);
+            while seed < runs.count && progress().report.accident.is_none() {
+                judge::judge(&self.checks, runs, kind, seed);
+                (seed, has_run) = (seed + 1, true);
             }
         }
-        assert!(!self.report.tried.is_empty(), "this harness has no run to try");
-        self.report
+        assert!(has_run, "this harness has no run to try");
     }
+}
 
-    /// Plays one run, and notes the guarantees that it breaks. Fails if the run cannot be finished.
-    fn judge(&mut self, setup: &mut Setup<N>, seed: u64) -> Result<(), String> {
-        let mut end = setup.play(0);
-        let mut trace = setup.trace().erased_below();
-        let mut has_had_grace = false;
-        for kind in [Kind::Liveness, Kind::Safety] {
-            for index in 0..self.checks.len() {
-                let finding = &self.report.findings[index];
-                if finding.kind != kind || !finding.wants(self.report.tried.len(), &trace) {
-                    continue;
-                }
-                let mut verdict = self.checks[index](&trace);
-                if verdict.is_err() && kind == Kind::Liveness && end.is_ok() && !has_had_grace {
-                    (end, has_had_grace) = (setup.play(GRACE), true);
-                    trace = setup.trace().erased_below();
-                    verdict = self.checks[index](&trace);
-                }
-                if let Err(violation) = verdict
-                    && (kind == Kind::Safety || end.is_ok())
-                {
-                    self.report.findings[index].failure =
-                        Some(self.failure(setup, seed, violation));
-                }
-            }
-        }
-        end
+/// Prints the report of the current harness, and ends the program unless every guarantee holds.
+fn conclude(progress: &mut Progress) {
+    let report = progress.take_report();
+    if CHECK_PRINTS_TEXT && progress.page.is_none() {
+        std::println!("{report}");
+    } else {
+        let verdict = report.to_verdict(progress.verdict_bytes);
+        progress.verdict_bytes += verdict.len();
+        // The program may have printed half a line.
+        std::println!("\n@verdict {verdict}");
     }
-
-    fn failure(&self, setup: &Setup<N>, seed: u64, violation: Violation) -> Failure {
-        Failure {
-            runs: self.report.tried.len(),
-            seed,
-            length: setup.trace().records.len(),
-            events: excerpt::events(setup.trace(), &violation.records, &setup.printed),
-            states: setup.states(),
-            explanation: violation.explanation,
-        }
+    if !report.holds() {
+        std::process::exit(1);
     }
 }

@@ -1,36 +1,27 @@
 //! What an algorithm prints while it runs. The lines of hundreds of runs would bury the report, so they are collected,
 //! and the report shows those of one run.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use crate::progress::progress;
+use crate::words::shortened;
+use simulator::Record;
 
-/// The lines of the event that is being handled; `None` outside events.
-static LINES: Mutex<Option<Vec<String>>> = Mutex::new(None);
+/// The number of bytes that a page gets of what is printed outside events.
+const MOST_OUTSIDE_EVENTS: usize = 16_000;
 
-/// A line, and the index of the event in which it was printed.
-pub(crate) struct Printed {
-    pub(crate) event: usize,
-    pub(crate) text: String,
-}
-
-/// Prints a line. From within a handler, it appears in the report below its event. In the editor of a page,
-/// `println!` and `dbg!` call this function.
+/// Prints a line. From within a handler, it appears in the report below its event.
 pub fn print_line(text: String) {
-    match &mut *lines() {
-        Some(lines) => lines.push(text),
-        None => std::println!("{text}"),
+    print_text(&(text + "\n"));
+}
+
+/// Like [`print_line`], but ends no line. In the editor of a page, `print!`, `dbg!` and their kin call this function.
+pub fn print_text(text: &str) {
+    let progress = &mut *progress();
+    if let Some(Record { node, .. }) = progress.journal.handling {
+        progress.journal.print(node, text);
+    } else if progress.page.is_none() {
+        std::print!("{text}");
+    } else if progress.printed_bytes <= MOST_OUTSIDE_EVENTS {
+        std::print!("{}", shortened(text, MOST_OUTSIDE_EVENTS - progress.printed_bytes));
+        progress.printed_bytes += text.len();
     }
-}
-
-/// Begins to collect lines.
-pub(crate) fn collect() {
-    *lines() = Some(Vec::new());
-}
-
-/// Stops collecting, and returns the lines.
-pub(crate) fn collected() -> Vec<String> {
-    lines().take().unwrap_or_default()
-}
-
-fn lines() -> MutexGuard<'static, Option<Vec<String>>> {
-    LINES.lock().unwrap_or_else(PoisonError::into_inner)
 }

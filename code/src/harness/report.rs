@@ -1,27 +1,31 @@
-//! The result of a harness, and its text.
+//! The result of a harness.
 
+use crate::accident::Accident;
+use crate::journal::Journal;
 use properties::Kind;
-use simulator::trace::{Terms, Trace};
-use std::fmt;
-
-/// States are shown only if each has at most this many bytes.
-const LONGEST_STATE: usize = 320;
 
 /// The verdict on each guarantee, and the runs that were tried.
 pub struct Report {
-    title: &'static str,
+    pub(crate) title: &'static str,
+    pub(crate) scenario: Option<&'static str>,
     pub(crate) findings: Vec<Finding>,
     pub(crate) tried: Vec<Tried>,
-    /// The run that could not be finished.
-    pub(crate) stopped: Option<Failure>,
-    /// The first events in which the algorithm has printed something.
-    pub(crate) printed: String,
+    /// Why the last run could not be finished.
+    pub(crate) accident: Option<Accident>,
+    /// The line and the column of a panic.
+    pub(crate) place: Option<(u32, u32)>,
+    /// The run that is shown: one with a violation, or else the unfinished one, or else one that passes.
+    pub(crate) shown: Journal,
+    /// The index of the finding of which that run is the example.
+    pub(crate) broken: Option<usize>,
 }
 
 /// A guarantee, with the best example of its violation.
 pub(crate) struct Finding {
     pub(crate) kind: Kind,
     pub(crate) says: &'static str,
+    /// Whether any run was judged by it.
+    pub(crate) is_checked: bool,
     pub(crate) failure: Option<Failure>,
 }
 
@@ -31,106 +35,91 @@ pub(crate) struct Tried {
     pub(crate) about: &'static str,
 }
 
-/// A run that went wrong.
+/// A violation in a run.
 pub(crate) struct Failure {
-    /// The index of its kind among those that were tried.
-    pub(crate) runs: usize,
-    pub(crate) seed: u64,
+    /// The index of the run's kind.
+    pub(crate) kind: usize,
     /// The number of records in its trace.
     pub(crate) length: usize,
     pub(crate) explanation: String,
-    pub(crate) events: String,
-    pub(crate) states: Vec<String>,
 }
 
 impl Finding {
-    /// Returns whether a run of the kind `runs` could be a better example than the one that is known. One example of a
-    /// standstill is enough, because each costs a long run.
-    pub(crate) fn wants<V: Terms>(&self, runs: usize, trace: &Trace<V>) -> bool {
+    /// Returns whether a run could be a better example than the one that is known. One example of a standstill is
+    /// enough, because each costs a long run.
+    pub(crate) fn wants(&self, run: &Journal) -> bool {
         let Some(known) = &self.failure else { return true };
-        self.kind == Kind::Safety && known.runs == runs && trace.records.len() < known.length
+        self.kind == Kind::Safety
+            && known.kind == run.kind
+            && run.trace.records.len() < known.length
     }
 }
 
 impl Report {
-    pub(crate) fn new(title: &'static str) -> Self {
+    pub(crate) const fn new(title: &'static str) -> Self {
         Report {
             title,
+            scenario: None,
             findings: Vec::new(),
             tried: Vec::new(),
-            stopped: None,
-            printed: String::new(),
+            accident: None,
+            place: None,
+            shown: Journal::EMPTY,
+            broken: None,
         }
     }
 
     /// Returns whether every run was finished and kept every guarantee.
     pub fn holds(&self) -> bool {
-        self.example().is_none()
+        self.broken.is_none() && self.accident.is_none()
     }
 
-    /// Returns the failure whose events are shown: the violation in the simplest kind of run, or else the unfinished run.
-    fn example(&self) -> Option<&Failure> {
-        let mut best: Option<&Failure> = None;
-        for finding in &self.findings {
-            match (&finding.failure, best) {
-                (Some(failure), Some(other)) if other.runs <= failure.runs => {}
-                (Some(failure), _) => best = Some(failure),
-                (None, _) => {}
-            }
-        }
-        best.or(self.stopped.as_ref())
+    /// Returns whether the runs support the claim that a guarantee holds.
+    pub(crate) fn confirms(&self, finding: &Finding) -> bool {
+        finding.is_checked && finding.failure.is_none() && self.accident.is_none()
     }
 
-    /// Writes why a run went wrong, and its events if it is the example.
-    fn explain(&self, f: &mut fmt::Formatter, failure: &Failure, kind: Kind) -> fmt::Result {
-        writeln!(f, "        {}", failure.explanation)?;
-        if !matches!(self.example(), Some(example) if std::ptr::eq(example, failure)) {
-            return Ok(());
+    /// Returns whether the run that is shown breaks a guarantee of liveness.
+    pub(crate) fn is_standstill(&self) -> bool {
+        matches!(self.broken, Some(index) if self.findings[index].kind == Kind::Liveness)
+    }
+
+    /// Counts a run, and keeps it if it is the best one to show. `broken` is the first finding whose example it has become.
+    pub(crate) fn add_run(
+        &mut self,
+        run: Journal,
+        broken: Option<usize>,
+        accident: Option<Accident>,
+    ) {
+        self.count(run.about);
+        let is_better = match (broken, self.broken) {
+            (Some(new), Some(old)) => run.kind == self.shown.kind && new <= old,
+            (Some(_), None) => true,
+            (None, Some(_)) => false,
+            (None, None) => accident.is_some() || tells_more(&run, &self.shown),
+        };
+        if is_better {
+            (self.shown, self.broken) = (run, broken);
         }
-        let Failure { seed, events, states, .. } = failure;
-        write!(f, "\n  From the run with seed {seed}, of the kind marked * below:\n{events}")?;
-        if kind == Kind::Liveness && states.iter().all(|state| state.len() <= LONGEST_STATE) {
-            writeln!(f, "  At its end:")?;
-            for state in states {
-                writeln!(f, "    {state}")?;
+        self.accident = accident;
+    }
+
+    fn count(&mut self, about: &'static str) {
+        for index in 0..self.tried.len() {
+            if self.tried[index].about == about {
+                self.tried[index].count += 1;
+                return;
             }
         }
-        writeln!(f)
+        self.tried.push(Tried { count: 1, about });
     }
 }
 
-impl fmt::Display for Report {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        let verdict = match self.stopped {
-            _ if self.findings.iter().any(|it| it.failure.is_some()) => "a guarantee is broken",
-            Some(_) => "a run could not be finished",
-            None => "every guarantee holds in the runs below",
-        };
-        writeln!(f, "{}: {verdict}.\n", self.title)?;
-        for Finding { kind, says, failure } in &self.findings {
-            if let Some(failure) = failure {
-                writeln!(f, "BROKEN  {says}")?;
-                self.explain(f, failure, *kind)?;
-            }
-        }
-        if let Some(failure) = &self.stopped {
-            writeln!(f, "STOPPED before all guarantees could be checked")?;
-            self.explain(f, failure, Kind::Safety)?;
-        }
-        for Finding { says, failure, .. } in &self.findings {
-            if failure.is_none() && self.stopped.is_none() {
-                writeln!(f, "holds   {says}")?;
-            }
-        }
-        writeln!(f, "\nRuns tried:")?;
-        for (index, Tried { count, about }) in self.tried.iter().enumerate() {
-            let mark =
-                if matches!(self.example(), Some(it) if it.runs == index) { '*' } else { ' ' };
-            writeln!(f, "{count:>5} {mark} {about}")?;
-        }
-        if !self.printed.is_empty() {
-            write!(f, "\nFrom the first run that printed something:\n{}", self.printed)?;
-        }
-        Ok(())
+/// Compares runs that pass. The best one prints something and is of the simplest kind. Among those, its nodes have
+/// the most to remember, as they do when packets are late or lost.
+fn tells_more(run: &Journal, earlier: &Journal) -> bool {
+    if run.printed.is_empty() != earlier.printed.is_empty() {
+        return earlier.printed.is_empty();
     }
+    earlier.trace.nodes == 0 || run.kind == earlier.kind && run.state_bytes > earlier.state_bytes
 }

@@ -1,18 +1,13 @@
 //! One run of a harness: its nodes, requests and faults.
 
 use crate::ideal::{Ideal, Order, Promises};
-use crate::printed::{self, Printed};
 use contract::layer::{Layer, Links, NodeId, RequestOf, SECONDS, Time};
 use contract::service::AtLeast;
 use contract::stack::Stack;
 use simulator::{Delay, Fault, FaultMenu, Network, Node, Trace, World};
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The requests of a run, each with its time and its node.
 pub type Workload<R> = Vec<(Time, NodeId, R)>;
-
-/// A run with more records is given up, so that nodes that send more and more get a verdict within a second.
-const MOST_RECORDS: usize = 100_000;
 
 /// A run before its first event.
 #[must_use]
@@ -27,8 +22,7 @@ pub struct Setup<N: Node> {
     /// Whether an ideal service relies on the network to lose and duplicate nothing.
     is_reliable: bool,
     /// Returns the state of the algorithm in a node.
-    describe: fn(&N) -> String,
-    pub(crate) printed: Vec<Printed>,
+    pub(crate) describe: fn(&N) -> String,
 }
 
 impl<U: Layer<Uses: Promises>, S> Setup<Stack<U, Ideal<S>>>
@@ -57,15 +51,7 @@ impl<N: Node> Setup<N> {
     /// Like [`Setup::new`], but a report shows of each node only what `describe` returns.
     pub fn described(seed: u64, nodes: Vec<N>, describe: fn(&N) -> String) -> Self {
         let world = World::new(seed, nodes);
-        Setup {
-            world,
-            seed,
-            planned: 0,
-            settling: 2 * SECONDS,
-            is_reliable: false,
-            describe,
-            printed: Vec::new(),
-        }
+        Setup { world, seed, planned: 0, settling: 2 * SECONDS, is_reliable: false, describe }
     }
 
     /// Chooses delays that make packets arrive in this order, for nodes with [ideal](crate::ideal) services in them.
@@ -152,44 +138,8 @@ impl<N: Node> Setup<N> {
         self.world.trace.as_ref().expect("a harness needs the trace of its runs")
     }
 
-    /// Plays the run to its end, and for this much `longer`. The error says why that was impossible.
-    pub(crate) fn play(&mut self, longer: Time) -> Result<(), String> {
-        let end = self.planned + self.settling + longer;
-        while matches!(self.world.agenda.peek(), Some((due, _)) if due <= end) {
-            self.step()?;
-            if self.trace().records.len() > MOST_RECORDS {
-                return Err(format!(
-                    "the nodes are still busy after {MOST_RECORDS} steps: does a message or a timer always lead to another?"
-                ));
-            }
-        }
-        Ok(())
-    }
-
-    /// Plays the next event, and keeps what it prints.
-    fn step(&mut self) -> Result<(), String> {
-        let event = self.trace().records.len();
-        printed::collect();
-        let result = catch_unwind(AssertUnwindSafe(|| self.world.step()));
-        for text in &printed::collected() {
-            self.printed.push(Printed { event, text: text.clone() });
-        }
-        match result {
-            Ok(Ok(_)) => Ok(()),
-            Ok(Err(error)) => Err(format!("{error}")),
-            Err(_) => Err(String::from("the code panicked in the last event of the run")),
-        }
-    }
-
-    /// Returns the state of each node.
-    pub(crate) fn states(&self) -> Vec<String> {
-        let mut states = Vec::new();
-        for number in 0..self.trace().nodes {
-            states.push(match self.world.node(NodeId(number)) {
-                Some(node) => format!("{}  {}", NodeId(number), (self.describe)(node)),
-                None => format!("{}  is down", NodeId(number)),
-            });
-        }
-        states
+    /// Returns the time at which the run ends, unless a guarantee needs longer.
+    pub(crate) fn end(&self) -> Time {
+        self.planned + self.settling
     }
 }

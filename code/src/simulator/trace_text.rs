@@ -39,6 +39,14 @@ impl<V: Terms> Trace<V> {
     }
 }
 
+impl<V: Terms> Record<V> {
+    /// Returns the same record with every value as text.
+    pub fn as_text(&self) -> Record<Text> {
+        let what = self.what.translated::<Text, Printed>();
+        Record { at: self.at, node: self.node, cause: self.cause, what }
+    }
+}
+
 /// Terms of a trace of which only the requests and indications are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Outline<Q, I>(PhantomData<(Q, I)>);

@@ -37,6 +37,12 @@ pub(crate) use write::{derive_without_serde, names_serde};
 /// The last line of a bundle that has the owner's crate.
 pub(crate) const OWN_IMPORT: &str = "#[allow(unused)] use distsys::my_code;\n";
 
+/// The items that `src/edit/program.js` calls in a program with a harness.
+const FOR_EDITOR: &str = "use distsys::harness::{print_text, run_for_page};";
+
+/// The constant of the harness that decides whether the compiler generates the code of its text report.
+const TEXT_SWITCH: &str = "const CHECK_PRINTS_TEXT: bool = ";
+
 /// The texts of all sources.
 pub struct Sources {
     folder: PathBuf,
@@ -115,7 +121,7 @@ impl<'t, 'a> Library<'t, 'a> {
             reach.has_serde = names_serde(&tokens);
             reach.extend(&needs);
         }
-        Ok(Bundle { library: self, reach, named: needs.items })
+        Ok(Bundle { library: self, reach, named: needs.items, is_for_editor: false })
     }
 
     fn needs(&self, tokens: &[Token<'_>]) -> Needs<'a> {
@@ -132,9 +138,25 @@ pub struct Bundle<'l, 't, 'a> {
     reach: Reach<'l, 't, 'a>,
     /// The items that the program names.
     named: Vec<Id>,
+    /// Whether its harness prints only data.
+    is_for_editor: bool,
 }
 
 impl Bundle<'_, '_, '_> {
+    /// Returns whether the program calls `Harness::check`.
+    pub fn checks_a_harness(&self) -> bool {
+        self.text().contains(TEXT_SWITCH)
+    }
+
+    /// Adapts the harness, if there is one, to the editor of a page, which wants its verdicts as data.
+    pub fn for_editor(mut self) -> Self {
+        if self.checks_a_harness() {
+            self.reach.extend(&self.library.needs(&tokens::tokens_of_piece(FOR_EDITOR)));
+            self.is_for_editor = true;
+        }
+        self
+    }
+
     /// Adds every public function of the types that the program uses, so that a reader's edits compile.
     pub fn with_types(mut self) -> Self {
         self.reach.extend(&widen::to_types(&self.library.graph, self.named.clone()));
@@ -167,7 +189,15 @@ impl Bundle<'_, '_, '_> {
     /// Returns `mod distsys { … }`; empty if the program does not use the crate.
     pub fn text(&self) -> String {
         let Reach { kept, has_serde, .. } = &self.reach;
-        if kept[ROOT] { self.library.texts.bundle(kept, *has_serde) } else { String::new() }
+        if !kept[ROOT] {
+            return String::new();
+        }
+        let text = self.library.texts.bundle(kept, *has_serde);
+        if self.is_for_editor {
+            text.replace(&format!("{TEXT_SWITCH}true"), &format!("{TEXT_SWITCH}false"))
+        } else {
+            text
+        }
     }
 }
 

@@ -55,7 +55,7 @@ pub fn judge(project: &Project, programs: &[(&str, Runnable)]) -> Result<(usize,
                 Err("there, `distsys` needs the edition 2024".to_owned())
             }
             (_, Some(words)) => Ok(words.clone()),
-            (Ok(bundle), None) => judge.wide_or_narrow(&buttons, code, &bundle)?,
+            (Ok(bundle), None) => judge.wide_or_narrow(&buttons, code, *breadth, &bundle)?,
         };
         match &verdict {
             Ok(_) => passed += 1,
@@ -85,11 +85,12 @@ impl Judge<'_> {
         &mut self,
         buttons: &Buttons<'_>,
         code: &str,
+        breadth: Breadth,
         bundle: &str,
     ) -> Result<Result<String, String>> {
         let wide = self.verdict(code, bundle)?;
         if wide.is_err()
-            && let Ok(narrow) = buttons.sent("", code, Breadth::Reached)?.bundle
+            && let Ok(narrow) = buttons.sent("", code, breadth.narrowest())?.bundle
             && narrow != bundle
         {
             return Ok(self.verdict(code, &narrow)?.map(|words| words + NARROW));

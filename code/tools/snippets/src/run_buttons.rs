@@ -44,10 +44,22 @@ const MOST_WITH_MODULES: usize = 200_000;
 pub enum Breadth {
     /// Nothing.
     Reached,
-    /// Every public function of the types that the program uses.
+    /// What the editor of `{{#edit}}` adds to a program.
+    Editor,
+    /// Also every public function of the types that the program uses.
     Types,
-    /// Also the rest of the modules that it uses, if they fit.
+    /// For a snippet: those functions, and the rest of the modules that it uses, if they fit.
     Modules,
+}
+
+impl Breadth {
+    /// Returns the least breadth with which the same kind of program runs.
+    pub(crate) fn narrowest(self) -> Self {
+        match self {
+            Breadth::Reached | Breadth::Modules => Breadth::Reached,
+            Breadth::Editor | Breadth::Types => Breadth::Editor,
+        }
+    }
 }
 
 /// The lines of each file that only hidden solutions show.
@@ -115,7 +127,7 @@ impl<'a> Buttons<'a> {
         let Sent { hash, mut bundle, recorded } = self.sent(page, code, breadth)?;
         let verdict = self.verdicts.get_or_init(|| playground::verdicts(self.project)).get(&hash);
         if verdict.is_some_and(|words| words.contains(NARROW)) {
-            bundle = self.sent(page, code, Breadth::Reached)?.bundle;
+            bundle = self.sent(page, code, breadth.narrowest())?.bundle;
         }
         let mut button =
             Button { words: verdict.cloned().unwrap_or_default(), ..Button::default() };
@@ -155,6 +167,12 @@ impl<'a> Buttons<'a> {
         hash_of(code, &reached.map(|it| it.text()).unwrap_or_default())
     }
 
+    /// Returns whether a program prints verdicts as data in its page.
+    pub(crate) fn prints_verdicts(&self, code: &str, breadth: Breadth) -> bool {
+        breadth.narrowest() == Breadth::Editor
+            && matches!(self.reached(code), Ok(Some(reached)) if reached.checks_a_harness())
+    }
+
     /// Returns whether a program of the course has run with exactly the code that it reaches now.
     pub fn is_recorded(&self, page: &str, code: &str) -> bool {
         self.recording(page, &self.hash(code)).is_ok_and(|it| it.is_some())
@@ -179,6 +197,9 @@ impl<'a> Buttons<'a> {
                 Err(format!(
                     "it needs {size} kB of `distsys`, and only {most} kB compile there in time"
                 ))
+            }
+            Ok(Some(reached)) if breadth.narrowest() == Breadth::Editor => {
+                self.widened(&reached.for_editor(), breadth)
             }
             Ok(Some(reached)) => self.widened(&reached, breadth),
             Ok(None) => Ok(String::new()),
@@ -216,7 +237,7 @@ impl<'a> Buttons<'a> {
         let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules());
         (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
             .or_else(|| {
-                public(&(breadth != Breadth::Reached).then(|| reached.clone().with_types())?)
+                public(&(breadth != breadth.narrowest()).then(|| reached.clone().with_types())?)
             })
             .or_else(|| public(reached))
             .ok_or_else(|| "it needs the code of a hidden solution".to_owned())

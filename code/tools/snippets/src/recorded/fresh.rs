@@ -10,10 +10,14 @@ use front::course::is_of_the_course;
 use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
+use serde_json::{Map, Value};
 
 use super::{FILE, Recording, Recordings, read, text_of};
 use crate::externs::Externs;
 use crate::run_buttons::{Buttons, Runnable, programs};
+
+/// The beginning of a line with a verdict.
+const VERDICT: &str = "@verdict ";
 
 /// A snippet that can be run.
 struct Snippet {
@@ -22,6 +26,8 @@ struct Snippet {
     line: usize,
     code: String,
     hash: String,
+    /// Whether it is a harness in an editor.
+    prints_verdicts: bool,
 }
 
 /// Writes the recordings anew; returns whether that has changed the file.
@@ -74,10 +80,17 @@ fn snippets(project: &Project, pages: &[Page]) -> Vec<Snippet> {
     let mut snippets: Vec<Snippet> = Vec::new();
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let all = programs(project, &page.with_includes(project));
-        for Runnable { line, code, .. } in all.into_iter().filter(ends_well) {
+        for Runnable { line, code, breadth, .. } in all.into_iter().filter(ends_well) {
             let hash = buttons.hash(&code);
             if snippets.iter().all(|snippet| snippet.hash != hash) {
-                snippets.push(Snippet { page: page.name.clone(), line, code, hash });
+                let prints_verdicts = buttons.prints_verdicts(&code, breadth);
+                snippets.push(Snippet {
+                    page: page.name.clone(),
+                    line,
+                    code,
+                    hash,
+                    prints_verdicts,
+                });
             }
         }
     }
@@ -100,6 +113,7 @@ fn run(
     let rounds = [outputs(&program, snippets.len())?, outputs(&program, snippets.len())?];
     let recording = |(i, snippet): (usize, &Snippet)| {
         let output = rounds[0][i].clone().filter(|output| rounds[1][i].as_ref() == Some(output))?;
+        let output = if snippet.prints_verdicts { without_runs(&output) } else { output };
         // Two runs may read the same time from a clock.
         let is_timed = snippet.code.contains("::now()");
         let page = snippet.page.clone();
@@ -108,20 +122,38 @@ fn run(
     Ok(snippets.iter().enumerate().filter_map(recording).collect())
 }
 
+/// Removes the run from each verdict in an output, because runs would be most of the file.
+fn without_runs(output: &str) -> String {
+    let shortened = |line: &str| {
+        let mut verdict: Map<String, Value> =
+            serde_json::from_str(line.strip_prefix(VERDICT)?).ok()?;
+        // The remarks of a pass are about its run.
+        verdict.retain(|key, _| key != "run" && key != "remarks");
+        for tried in verdict.get_mut("tried")?.as_array_mut()? {
+            tried.as_object_mut()?.retain(|key, _| key != "isShown");
+        }
+        Some(format!("{VERDICT}{}", Value::Object(verdict)))
+    };
+    let lines = output.lines().filter(|line| !line.is_empty());
+    lines.map(|line| shortened(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
+}
+
 /// Returns a program that runs the snippet whose number it is given.
 fn program(snippets: &[Snippet]) -> String {
     let mut text = "#![allow(warnings)]\n".to_owned();
     let mut arms = String::new();
-    for (i, Snippet { code, .. }) in snippets.iter().enumerate() {
+    for (i, Snippet { code, prints_verdicts, .. }) in snippets.iter().enumerate() {
         // Its module takes the place of its crate.
         let code = code.replace("crate::", &format!("crate::snippet_{i}::"));
         let code = code.replace("pub(crate)", &format!("pub(in crate::snippet_{i})"));
         let has_main = code.contains("fn main()");
         let (begin, end) = if has_main { ("", "") } else { ("fn main() {", "}") };
+        let switch =
+            if *prints_verdicts { "distsys::harness::run_for_page(run_main);" } else { "" };
         let _ = write!(
             text,
             "mod snippet_{i} {{\n{begin}{code}{end}\n\
-             pub fn run_main() -> std::process::ExitCode {{ std::process::Termination::report(main()) }}\n}}\n"
+             pub fn run_main() -> std::process::ExitCode {{ {switch} std::process::Termination::report(main()) }}\n}}\n"
         );
         let _ = writeln!(arms, "Some(\"{i}\") => snippet_{i}::run_main(),");
     }
