@@ -53,6 +53,7 @@ pub mod quorums;
 pub mod raft;
 mod raft_deliveries;
 mod raft_progress;
+pub mod raft_recovery;
 #[cfg(feature = "histories")]
 pub mod registers;
 pub mod reliable_broadcast;
@@ -66,7 +67,9 @@ pub mod rpc;
 #[cfg(feature = "generals")]
 pub mod sale;
 pub(crate) mod shared_data;
+pub mod shared_indications;
 pub mod shared_map;
+pub mod shared_outcomes;
 pub mod shared_text;
 #[cfg(feature = "histories")]
 pub mod short_histories;

@@ -65,6 +65,7 @@ pub mod consensus;
 pub mod detectors;
 #[cfg(feature = "generals")]
 pub mod generals;
+pub mod graded;
 mod letters;
 #[cfg(feature = "link")]
 pub mod links;

@@ -1,7 +1,5 @@
 //! The runs for the eventually consistent store, CRDTs and operational transformation.
 
-mod guarantees;
-mod indications;
 mod situations;
 mod workloads;
 mod world;

@@ -1,10 +1,10 @@
 //! Workloads that only the grader uses: with reads, many keys, long texts, and values that repeat.
 
-use super::guarantees::Written;
 use distsys::layer::{MILLIS, NodeId, Time, Value};
 use distsys::random::{Purpose, below, draws};
 use distsys::scenarios::{Parameter, Parameters, Scenario};
 use distsys::service::{Edit, MapRequest};
+use distsys::spec::shared_outcomes::Written;
 
 type Workload<R> = Vec<(Time, NodeId, R)>;
 

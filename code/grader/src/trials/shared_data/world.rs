@@ -1,16 +1,13 @@
 //! Worlds of shared data with the grader's guarantees.
 
-use super::guarantees::{self, Written};
-use super::indications::{at_once, listed_once, one_value};
 use crate::trials::world::World;
 use distsys::layer::{Service, Value};
-use distsys::scenarios::{Guarantee, Judge, Property, Scenario};
+use distsys::scenarios::{Guarantee, Judge, Property, Scenario, graded};
 use distsys::service::{SharedMap, SharedText};
-use distsys::sim::erased::ServiceTerms;
-use distsys::sim::trace::Trace;
-use distsys::spec::{Kind, Verdict};
+use distsys::spec::Kind;
+use distsys::spec::shared_outcomes::{Written, repeats_a_character};
 
-/// A service with guarantees that only the grader checks.
+/// A service with guarantees beyond those of its scenario.
 pub(super) trait Graded: Service + Sized {
     /// The guarantees of the scenario that assume more than the grader's runs keep to, such as values that all differ.
     const DOUBTFUL: &[&str];
@@ -20,32 +17,16 @@ pub(super) trait Graded: Service + Sized {
     fn guarantees() -> Vec<Property<Self>>;
 }
 
-fn in_the_end<S: Service>(
-    name: &'static str,
-    says: &'static str,
-    check: fn(&Trace<ServiceTerms<S>>) -> Verdict,
-) -> Property<S> {
-    Property { promise: Guarantee { name, says, kind: Kind::Liveness }, check }
-}
-
 impl<K: Value + Ord, V: Written> Graded for SharedMap<K, V> {
     const DOUBTFUL: &[&str] = &["shared_map::overwritten"];
 
     fn confirmation() -> Property<Self> {
-        let says = "a write that was acknowledged is lost only to a later or concurrent one";
-        in_the_end("map::latest", says, guarantees::latest)
+        graded::no_lost_write()
     }
 
     fn guarantees() -> Vec<Property<Self>> {
-        let reads = in_the_end("map::reads", "every read is answered", guarantees::reads);
-        let says = "in the end, a node that has recovered has the same values as the others";
-        let recovered = in_the_end("map::recovered", says, guarantees::recovered);
         // Only the store has removals, and only its nodes recover.
-        if V::REMOVAL.is_some() {
-            vec![reads, Self::confirmation(), one_value(), recovered]
-        } else {
-            vec![reads, Self::confirmation(), listed_once()]
-        }
+        if V::REMOVAL.is_some() { graded::of_store() } else { graded::of_map() }
     }
 }
 
@@ -57,16 +38,15 @@ impl Graded for SharedText {
     ];
 
     fn confirmation() -> Property<Self> {
-        in_the_end(
-            "text::repeats",
-            "a character is inserted twice",
-            guarantees::repeats_a_character,
-        )
+        let (name, says) = ("text::repeats", "a character is inserted twice");
+        Property {
+            promise: Guarantee { name, says, kind: Kind::Liveness },
+            check: repeats_a_character,
+        }
     }
 
     fn guarantees() -> Vec<Property<Self>> {
-        let says = "in the end, the text has no character more often than it was inserted";
-        vec![in_the_end("text::only_inserted", says, guarantees::only_inserted), at_once()]
+        graded::of_text()
     }
 }
 

@@ -1,17 +1,17 @@
 //! Guarantees about what the user of a map or a text sees. Values may repeat, and nodes may crash within a handler.
 
-use distsys::layer::{NodeId, Value};
-use distsys::service::{Edit, Holds, MapRequest, SharedMap, SharedText, Shows};
-use distsys::sim::erased::ServiceTerms;
-use distsys::sim::trace::{Trace, What};
-use distsys::spec::{Verdict, Violation};
+use crate::{Verdict, Violation};
+use contract::layer::{NodeId, Value};
+use contract::service::{Edit, Holds, MapRequest, SharedMap, SharedText, Shows};
+use simulator::erased::ServiceTerms;
+use simulator::trace::{Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) type OfMap<K, V> = Trace<ServiceTerms<SharedMap<K, V>>>;
-pub(super) type OfText = Trace<ServiceTerms<SharedText>>;
+pub(crate) type OfMap<K, V> = Trace<ServiceTerms<SharedMap<K, V>>>;
+pub(crate) type OfText = Trace<ServiceTerms<SharedText>>;
 
 /// A value of a map.
-pub(super) trait Written: Value + Ord {
+pub trait Written: Value + Ord {
     /// The value that removes a key, if there is one.
     const REMOVAL: Option<Self>;
     /// Returns the value in words.
@@ -37,12 +37,12 @@ fn listed<V: Written>(values: &[V]) -> String {
     if values.is_empty() { "nothing".into() } else { values.join(" and ") }
 }
 
-pub(super) fn broken(explanation: String, records: impl IntoIterator<Item = u64>) -> Verdict {
+pub(crate) fn broken(explanation: String, records: impl IntoIterator<Item = u64>) -> Verdict {
     Err(Violation { explanation, records: records.into_iter().collect() })
 }
 
 /// Checks that every read is answered, unless its node crashes first.
-pub(super) fn reads<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
+pub fn reads<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
     let mut open = BTreeMap::new();
     for (index, record) in (0..).zip(&trace.records) {
         match &record.what {
@@ -162,7 +162,7 @@ impl<'a, K: Value + Ord, V: Written> History<'a, K, V> {
 
 /// Checks that no write is lost: in the end, a key has only values of writes that no other write replaces. A write
 /// counts if its node is up in the end, and did not crash before it had acknowledged the write.
-pub(super) fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
+pub fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
     let history = History::of(trace);
     for (name, key) in &history.keys {
         let counts =
@@ -193,7 +193,7 @@ pub(super) fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict
 }
 
 /// Checks that the nodes agree in the end, including those that have crashed within a handler.
-pub(super) fn recovered<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
+pub fn recovered<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
     let history = History::of(trace);
     let present = |values: &[V]| -> BTreeSet<V> {
         values.iter().filter(|value| Some(*value) != V::REMOVAL.as_ref()).cloned().collect()
@@ -214,7 +214,7 @@ pub(super) fn recovered<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verd
 }
 
 /// Checks that the final text of no node has a character more often than it was inserted at a place that existed.
-pub(super) fn only_inserted(trace: &OfText) -> Verdict {
+pub fn only_inserted(trace: &OfText) -> Verdict {
     let (mut shown, mut inserted) = (BTreeMap::<_, (&str, u64)>::new(), BTreeMap::new());
     for (number, record) in (0..).zip(&trace.records) {
         match &record.what {
@@ -242,7 +242,7 @@ pub(super) fn only_inserted(trace: &OfText) -> Verdict {
 }
 
 /// Checks that some character is inserted twice, so that single characters cannot be followed through the run.
-pub(super) fn repeats_a_character(trace: &OfText) -> Verdict {
+pub fn repeats_a_character(trace: &OfText) -> Verdict {
     let mut seen = BTreeSet::new();
     let repeats = trace.records.iter().any(|record| match record.what {
         What::Request { request: Edit::Insert { value, .. }, .. } => !seen.insert(value),

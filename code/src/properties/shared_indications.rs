@@ -1,20 +1,14 @@
 //! Guarantees about single indications of a map or a text: what they list, and when they come.
 
-use super::guarantees::{OfMap, OfText, broken};
-use distsys::layer::Value;
-use distsys::scenarios::{Guarantee, Property};
-use distsys::service::{Edit, Holds, MapRequest, SharedMap, SharedText, Shows};
-use distsys::sim::trace::What;
-use distsys::spec::{Kind, Verdict};
+use crate::Verdict;
+use crate::shared_outcomes::{OfMap, OfText, broken};
+use contract::layer::Value;
+use contract::service::{Edit, Holds, MapRequest, Shows};
+use simulator::trace::What;
 use std::collections::BTreeMap;
 
-/// Returns the guarantee of the store, in which one of several concurrent values wins.
-pub(super) fn one_value<K: Value + Ord, V: Value>() -> Property<SharedMap<K, V>> {
-    let (name, says) = ("map::one_value", "a key has at most one value");
-    Property { promise: Guarantee { name, says, kind: Kind::Safety }, check: has_one_value }
-}
-
-fn has_one_value<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
+/// Checks that a key has at most one value.
+pub fn has_one_value<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
     for (index, record) in (0..).zip(&trace.records) {
         if let What::Deliver { indication: Holds { key, values } } = &record.what
             && values.len() > 1
@@ -26,13 +20,8 @@ fn has_one_value<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
     Ok(())
 }
 
-/// Returns the guarantee of maps that may keep all concurrent values.
-pub(super) fn listed_once<K: Value + Ord, V: Value + Ord>() -> Property<SharedMap<K, V>> {
-    let (name, says) = ("map::listed_once", "no value is listed more often than it was set");
-    Property { promise: Guarantee { name, says, kind: Kind::Safety }, check: is_listed_once }
-}
-
-fn is_listed_once<K: Value + Ord, V: Value + Ord>(trace: &OfMap<K, V>) -> Verdict {
+/// Checks that no value is listed more often than it was set.
+pub fn is_listed_once<K: Value + Ord, V: Value + Ord>(trace: &OfMap<K, V>) -> Verdict {
     let mut sets = BTreeMap::new();
     for (index, record) in (0..).zip(&trace.records) {
         match &record.what {
@@ -55,13 +44,8 @@ fn is_listed_once<K: Value + Ord, V: Value + Ord>(trace: &OfMap<K, V>) -> Verdic
     Ok(())
 }
 
-/// Returns the guarantee that a node does not wait for other nodes before it shows its own edit.
-pub(super) fn at_once() -> Property<SharedText> {
-    let (name, says) = ("text::at_once", "a node shows its own edit without delay");
-    Property { promise: Guarantee { name, says, kind: Kind::Liveness }, check: shows_at_once }
-}
-
-fn shows_at_once(trace: &OfText) -> Verdict {
+/// Checks that a node does not wait for other nodes before it shows its own edit.
+pub fn shows_at_once(trace: &OfText) -> Verdict {
     let mut shown = BTreeMap::new();
     for (number, record) in trace.records.iter().enumerate() {
         let node = record.node;
