@@ -5,7 +5,7 @@ use contract::layer::Value;
 use contract::node::{NodeId, Time};
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace, What};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Facts about a run that the properties of broadcasts need.
 #[derive(Debug)]
@@ -14,7 +14,7 @@ pub(crate) struct Broadcasts<M> {
     pub(crate) sent: Vec<Sent<M>>,
     /// Steps of each node, in order.
     pub(crate) nodes: BTreeMap<NodeId, Vec<BroadcastEvent<M>>>,
-    crashed: BTreeSet<NodeId>,
+    crashed: Vec<NodeId>,
     paused: Vec<NodeId>,
 }
 
@@ -56,7 +56,7 @@ impl<M: Value> Broadcasts<M> {
         let mut view = Broadcasts {
             sent: Vec::new(),
             nodes: BTreeMap::new(),
-            crashed: BTreeSet::new(),
+            crashed: Vec::new(),
             paused: Vec::new(),
         };
         for node in NodeId::all(trace.nodes) {
@@ -75,9 +75,7 @@ impl<M: Value> Broadcasts<M> {
                     let delivered = Delivered { record: index, at, from, msg, sent };
                     view.step(by, BroadcastEvent::Deliver(delivered));
                 }
-                What::Crash { .. } => {
-                    view.crashed.insert(by);
-                }
+                What::Crash { .. } => view.crashed.push(by),
                 What::Pause => view.paused.push(by),
                 What::Resume => view.paused.retain(|node| *node != by),
                 _ => {}

@@ -4,8 +4,8 @@ use crate::outages::Outages;
 use contract::layer::Value;
 use contract::node::{NodeId, Time};
 use contract::service::{Deliver, SendTo};
-use simulator::trace::{Terms, Trace, What};
-use std::collections::{BTreeMap, BTreeSet};
+use simulator::trace::{Record, Terms, Trace, What};
+use std::collections::BTreeMap;
 
 /// Messages from one node to another.
 #[derive(Debug)]
@@ -40,13 +40,18 @@ pub(crate) struct Links<M> {
     outages: Outages,
 }
 
+/// Returns whether one of the records is a store of this event.
+fn has_stored<V: Terms>(records: &[Record<V>], event: Option<u64>) -> bool {
+    event.is_some()
+        && records.iter().any(|it| it.cause == event && matches!(it.what, What::Store { .. }))
+}
+
 impl<M: Value> Links<M> {
     pub(crate) fn of<V>(trace: &Trace<V>) -> Self
     where
         V: Terms<Request = SendTo<M>, Indication = Deliver<M>>,
     {
         let mut view = Links { links: BTreeMap::new(), outages: Outages::default() };
-        let mut stored = BTreeSet::new();
         for (index, record) in (0..).zip(&trace.records) {
             let node = record.node;
             view.outages.read(index, record);
@@ -61,11 +66,10 @@ impl<M: Value> Links<M> {
                     view.link(*from, node).delivered.push(delivered);
                 }
                 What::Crash { .. }
-                    if !record.cause.is_some_and(|cause| stored.contains(&cause)) =>
+                    if !has_stored(&trace.records[..index as usize], record.cause) =>
                 {
                     view.interrupt(node, record.cause);
                 }
-                What::Store { .. } => stored.extend(record.cause),
                 _ => {}
             }
         }

@@ -92,8 +92,12 @@ pub(crate) fn spelled(entry: &Entry) -> String {
 
 /// Lists the messages of entries: `"m1", "m2"`, or `nothing`.
 pub(crate) fn listed(entries: &[Entry]) -> String {
-    let messages: Vec<_> = entries.iter().map(|entry| entry.message).collect();
-    if messages.is_empty() { "nothing".to_string() } else { messages.join(", ") }
+    let [first, others @ ..] = entries else { return "nothing".to_string() };
+    let mut text = first.message.to_string();
+    for entry in others {
+        text = text + ", " + entry.message;
+    }
+    text
 }
 
 /// State of all nodes at one moment of a run.

@@ -2,11 +2,10 @@
 
 use contract::node::NodeId;
 use simulator::trace::{Record, Terms, What};
-use std::collections::BTreeMap;
 
-/// The crashes and pauses in the records that have been read so far.
+/// The crashes and pauses in the records that have been read so far, by the numbers of their nodes.
 #[derive(Debug, Default)]
-pub(crate) struct Outages(BTreeMap<NodeId, OfNode>);
+pub(crate) struct Outages(Vec<OfNode>);
 
 #[derive(Debug, Default)]
 struct OfNode {
@@ -22,7 +21,10 @@ impl Outages {
             What::Recover | What::Resume => false,
             _ => return,
         };
-        let node = self.0.entry(record.node).or_default();
+        while self.0.len() <= record.node.0 as usize {
+            self.0.push(OfNode::default());
+        }
+        let node = &mut self.0[record.node.0 as usize];
         node.is_down = is_down;
         if let What::Crash { .. } = record.what {
             node.crashes.push(index);
@@ -31,11 +33,11 @@ impl Outages {
 
     /// Returns the indices of the node's crashes, in order.
     pub(crate) fn crashes(&self, node: NodeId) -> &[u64] {
-        self.0.get(&node).map_or(&[], |node| &node.crashes)
+        self.0.get(node.0 as usize).map_or(&[], |node| &node.crashes)
     }
 
     /// Returns whether the node is neither crashed nor paused.
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        self.0.get(&node).is_none_or(|node| !node.is_down)
+        self.0.get(node.0 as usize).is_none_or(|node| !node.is_down)
     }
 }

@@ -6,8 +6,8 @@ use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
 use contract::node::{MILLIS, NodeId, PerNode, SECONDS, Time};
 use contract::service::{Broadcast, Deliver};
+use simulator::PacketId;
 use simulator::trace::{Record, Terms, Trace, What};
-use std::collections::BTreeMap;
 
 /// Time that a node must have led before anything is expected of it, and the longest time without a
 /// leader.
@@ -44,10 +44,8 @@ where
         return end.no_endless_elections();
     };
     let (State { log, term, .. }, since) = (&end.states[leader], ms(since));
-    let mut known = BTreeMap::new();
-    known.extend(log.iter().map(|entry| (entry.message, entry.term)));
     for (record, node, msg) in &end.broadcast {
-        if !end.paused[*node] && !known.contains_key(&**msg) {
+        if !end.paused[*node] && !log.iter().any(|entry| entry.message == msg) {
             let explanation = format!(
                 "node {leader} has been the leader since {since}, but its log lacks {msg}, which {node} broadcast"
             );
@@ -159,13 +157,8 @@ const QUICK: Time = 50 * MILLIS;
 
 /// Returns whether all nodes were up, and every packet arrived once and in time.
 fn is_calm<V: Terms>(records: &[Record<V>]) -> bool {
-    let mut sent = BTreeMap::new();
-    records.iter().all(|record| match &record.what {
-        What::Send { id, .. } => {
-            sent.insert(id, record.at);
-            true
-        }
-        What::Receive { id, .. } => sent.get(id).is_some_and(|at| record.at <= at + QUICK),
+    (0..records.len()).all(|index| match records[index].what {
+        What::Receive { id, .. } => was_just_sent(&records[..index], id, records[index].at),
         What::Duplicate { .. }
         | What::Lose { .. }
         | What::Forge { .. }
@@ -176,6 +169,19 @@ fn is_calm<V: Terms>(records: &[Record<V>]) -> bool {
         | What::Betray => false,
         _ => true,
     })
+}
+
+/// Returns whether the records send a packet shortly before this time.
+fn was_just_sent<V: Terms>(mut records: &[Record<V>], packet: PacketId, now: Time) -> bool {
+    while let [earlier @ .., last] = records
+        && now <= last.at + QUICK
+    {
+        if matches!(last.what, What::Send { id, .. } if id == packet) {
+            return true;
+        }
+        records = earlier;
+    }
+    false
 }
 
 /// Returns whether the node changed because of a packet from the leader of the same term.

@@ -2,10 +2,9 @@
 
 use crate::Verdict;
 use crate::shared_outcomes::{OfMap, OfText, broken};
-use contract::layer::Value;
+use contract::layer::{PerNode, Value};
 use contract::service::{Edit, Holds, MapRequest, Shows};
 use simulator::trace::What;
-use std::collections::BTreeMap;
 
 /// Checks that a key has at most one value.
 pub fn has_one_value<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
@@ -22,39 +21,41 @@ pub fn has_one_value<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
 
 /// Checks that no value is listed more often than it was set.
 pub fn is_listed_once<K: Value + Ord, V: Value + Ord>(trace: &OfMap<K, V>) -> Verdict {
-    let mut sets = BTreeMap::new();
     for (index, record) in (0..).zip(&trace.records) {
-        match &record.what {
-            What::Request { request: MapRequest::Set { key, value }, .. } => {
-                *sets.entry((key, value)).or_insert(0) += 1;
+        let What::Deliver { indication: Holds { key, values } } = &record.what else { continue };
+        for value in values {
+            let listed = values.iter().filter(|it| *it == value).count();
+            if listed > 1 && (1..listed).contains(&times_set(trace, index, (key, value))) {
+                let what = format!("lists {value:?} for {key:?} more often than it was set");
+                return broken(format!("node {} {what}", record.node), [index]);
             }
-            What::Deliver { indication: Holds { key, values } } => {
-                for value in values {
-                    let listed = values.iter().filter(|it| *it == value).count();
-                    if sets.get(&(key, value)).is_some_and(|set| listed > *set) {
-                        let what =
-                            format!("lists {value:?} for {key:?} more often than it was set");
-                        return broken(format!("node {} {what}", record.node), [index]);
-                    }
-                }
-            }
-            _ => {}
         }
     }
     Ok(())
 }
 
+/// Counts the requests before a record that set a key to a value.
+fn times_set<K: Value + Ord, V: Value>(trace: &OfMap<K, V>, before: u64, entry: (&K, &V)) -> usize {
+    let mut count = 0;
+    for record in &trace.records[..before as usize] {
+        if let What::Request { request: MapRequest::Set { key, value }, .. } = &record.what {
+            count += usize::from((key, value) == entry);
+        }
+    }
+    count
+}
+
 /// Checks that a node does not wait for other nodes before it shows its own edit.
 pub fn shows_at_once(trace: &OfText) -> Verdict {
-    let mut shown = BTreeMap::new();
+    let mut shown = PerNode::new(trace.nodes, "");
     for (number, record) in trace.records.iter().enumerate() {
         let node = record.node;
-        let length = || shown.get(&node).map_or(0, |text: &&String| text.chars().count() as u64);
+        let length = || shown[node].chars().count() as u64;
         match &record.what {
             What::Request { request: Edit::Insert { index, .. }, .. } if *index <= length() => {}
             What::Request { request: Edit::Delete { index }, .. } if *index < length() => {}
             What::Deliver { indication: Shows { text } } => {
-                shown.insert(node, text);
+                shown[node] = text;
                 continue;
             }
             _ => continue,

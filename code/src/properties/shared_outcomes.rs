@@ -1,7 +1,8 @@
 //! Guarantees about what the user of a map or a text sees. Values may repeat, and nodes may crash within a handler.
 
+use crate::shared_data::listed_as_up;
 use crate::{Verdict, Violation};
-use contract::layer::{NodeId, Value};
+use contract::layer::{NodeId, PerNode, Value};
 use contract::service::{Edit, Holds, MapRequest, SharedMap, SharedText, Shows};
 use simulator::erased::ServiceTerms;
 use simulator::trace::{Trace, What};
@@ -43,18 +44,22 @@ pub(crate) fn broken(explanation: String, records: impl IntoIterator<Item = u64>
 
 /// Checks that every read is answered, unless its node crashes first.
 pub fn reads<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
-    let mut open = BTreeMap::new();
+    let mut open = Vec::new();
     for (index, record) in (0..).zip(&trace.records) {
         match &record.what {
             What::Request { request: MapRequest::Read { key }, .. } => {
-                open.insert((record.node, key), index);
+                open.push((record.node, key, index));
             }
-            What::Deliver { indication } => _ = open.remove(&(record.node, &indication.key)),
-            What::Crash { .. } => open.retain(|(node, _), _| *node != record.node),
+            What::Deliver { indication } => {
+                open.retain(|it| (it.0, it.1) != (record.node, &indication.key))
+            }
+            What::Crash { .. } => open.retain(|it| it.0 != record.node),
             _ => {}
         }
     }
-    let Some(((node, key), index)) = open.pop_first() else { return Ok(()) };
+    let Some(&(node, key, index)) = open.iter().rev().min_by_key(|it| (it.0, it.1)) else {
+        return Ok(());
+    };
     broken(format!("node {node} is asked to read {key:?}, and never answers"), [index])
 }
 
@@ -72,6 +77,7 @@ struct Write<'a, V> {
 }
 
 /// The last indication about a key at one node.
+#[derive(Clone)]
 struct Shown<V> {
     values: Vec<V>,
     record: u64,
@@ -82,12 +88,12 @@ struct Shown<V> {
 /// The history of one key.
 struct Key<'a, V> {
     writes: Vec<Write<'a, V>>,
-    shown: BTreeMap<NodeId, Shown<V>>,
+    shown: PerNode<Option<Shown<V>>>,
 }
 
 impl<'a, V: Written> Key<'a, V> {
     fn set(&mut self, by: NodeId, value: &'a V, record: u64) {
-        let mut replaces = self.shown.get(&by).map(|it| it.writes.clone()).unwrap_or_default();
+        let mut replaces = self.shown[by].as_ref().map(|it| it.writes.clone()).unwrap_or_default();
         replaces.extend(self.places(|write| write.by == by && write.is_acknowledged));
         let (is_acknowledged, is_interrupted) = (false, false);
         self.writes.push(Write { by, value, record, replaces, is_acknowledged, is_interrupted });
@@ -96,33 +102,45 @@ impl<'a, V: Written> Key<'a, V> {
     fn show(&mut self, node: NodeId, values: &[V], record: u64) {
         let mut values = values.to_vec();
         // A node may indicate a removed key as one without values.
-        if values.is_empty() && self.shown.get(&node).is_some_and(|it| !it.values.is_empty()) {
+        if values.is_empty() && self.shown[node].as_ref().is_some_and(|it| !it.values.is_empty()) {
             values.extend(V::REMOVAL);
         }
         for write in self.writes.iter_mut().filter(|it| it.by == node && !it.is_interrupted) {
             write.is_acknowledged |= values.contains(write.value);
         }
-        let sources = values.iter().map(|value| self.places(|write| write.value == value));
-        let writes = sources.filter(|places| places.len() == 1).flatten().collect();
-        self.shown.insert(node, Shown { values, record, writes });
+        let mut writes = Vec::new();
+        for value in &values {
+            if let [only] = self.places(|write| write.value == value)[..] {
+                writes.push(only);
+            }
+        }
+        self.shown[node] = Some(Shown { values, record, writes });
     }
 
     fn places(&self, is_meant: impl Fn(&Write<V>) -> bool) -> Vec<usize> {
-        (0..self.writes.len()).filter(|place| is_meant(&self.writes[*place])).collect()
+        let mut places = Vec::new();
+        for place in 0..self.writes.len() {
+            if is_meant(&self.writes[place]) {
+                places.push(place);
+            }
+        }
+        places
     }
 }
 
 /// The history of all keys.
 struct History<'a, K, V> {
     keys: BTreeMap<&'a K, Key<'a, V>>,
-    /// The nodes that are up in the end, each with the record of its last crash within a handler.
-    up: BTreeMap<NodeId, Option<u64>>,
+    /// The nodes that are up in the end.
+    up: Vec<NodeId>,
+    /// The record of each node's last crash within a handler.
+    torn: PerNode<Option<u64>>,
 }
 
 impl<'a, K: Value + Ord, V: Written> History<'a, K, V> {
     fn of(trace: &'a OfMap<K, V>) -> Self {
-        let (mut keys, mut down, mut torn) = (BTreeMap::new(), BTreeSet::new(), BTreeMap::new());
-        let new = || Key { writes: Vec::new(), shown: BTreeMap::new() };
+        let (mut keys, mut torn) = (BTreeMap::new(), PerNode::new(trace.nodes, None));
+        let new = || Key { writes: Vec::new(), shown: PerNode::new(trace.nodes, None) };
         for (index, record) in (0..).zip(&trace.records) {
             let node = record.node;
             match &record.what {
@@ -133,30 +151,33 @@ impl<'a, K: Value + Ord, V: Written> History<'a, K, V> {
                     keys.entry(key).or_insert_with(new).show(node, values, index);
                 }
                 What::Crash { after_effects, .. } => {
-                    down.insert(node);
-                    torn.extend(after_effects.map(|_| (node, index)));
+                    if after_effects.is_some() {
+                        torn[node] = Some(index);
+                    }
                     for write in keys.values_mut().flat_map(|key| &mut key.writes) {
                         write.is_interrupted |= write.by == node && !write.is_acknowledged;
                     }
                 }
-                What::Pause => _ = down.insert(node),
-                What::Recover | What::Resume => _ = down.remove(&node),
                 _ => {}
             }
         }
-        let up = NodeId::all(trace.nodes).filter(|node| !down.contains(node));
-        History { keys, up: up.map(|node| (node, torn.get(&node).copied())).collect() }
+        History { keys, up: listed_as_up(trace), torn }
     }
 
     /// Returns the final values of a key at the nodes that are up, each with the record that shows them. A node that has
     /// crashed within a handler may have stored more than it has indicated, so only later indications count.
     fn finally<'k>(&self, key: &'k Key<V>) -> Vec<(NodeId, &'k [V], Option<u64>)> {
-        let known = self.up.iter().filter_map(|(node, torn)| {
-            let shown = key.shown.get(node);
-            let record = shown.map(|it| it.record);
-            (record >= *torn).then(|| (*node, shown.map_or(&[][..], |it| &it.values), record))
-        });
-        known.collect()
+        let mut known = Vec::new();
+        for &node in &self.up {
+            let (values, record) = match &key.shown[node] {
+                Some(shown) => (&shown.values[..], Some(shown.record)),
+                None => (&[][..], None),
+            };
+            if record >= self.torn[node] {
+                known.push((node, values, record));
+            }
+        }
+        known
     }
 }
 
@@ -165,8 +186,7 @@ impl<'a, K: Value + Ord, V: Written> History<'a, K, V> {
 pub fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
     let history = History::of(trace);
     for (name, key) in &history.keys {
-        let counts =
-            |write: &&Write<V>| history.up.contains_key(&write.by) && !write.is_interrupted;
+        let counts = |write: &&Write<V>| history.up.contains(&write.by) && !write.is_interrupted;
         let counted = || key.writes.iter().filter(counts);
         let Some(last) = counted().next_back() else { continue };
         let replacing = |place: &usize| counted().find(|write| write.replaces.contains(place));
@@ -195,13 +215,13 @@ pub fn latest<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
 /// Checks that the nodes agree in the end, including those that have crashed within a handler.
 pub fn recovered<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
     let history = History::of(trace);
-    let present = |values: &[V]| -> BTreeSet<V> {
-        values.iter().filter(|value| Some(*value) != V::REMOVAL.as_ref()).cloned().collect()
+    let covers = |all: &[V], some: &[V]| {
+        some.iter().all(|value| Some(value) == V::REMOVAL.as_ref() || all.contains(value))
     };
     for (name, key) in &history.keys {
         for pair in history.finally(key).windows(2) {
             let [(one, ours, first), (other, theirs, second)] = *pair else { continue };
-            if present(ours) != present(theirs) {
+            if !covers(ours, theirs) || !covers(theirs, ours) {
                 let (ours, theirs) = (listed(ours), listed(theirs));
                 let explanation = format!(
                     "in the end, node {one} has {ours} for {name:?}, and node {other} has {theirs}"
@@ -215,20 +235,20 @@ pub fn recovered<K: Value + Ord, V: Written>(trace: &OfMap<K, V>) -> Verdict {
 
 /// Checks that the final text of no node has a character more often than it was inserted at a place that existed.
 pub fn only_inserted(trace: &OfText) -> Verdict {
-    let (mut shown, mut inserted) = (BTreeMap::<_, (&str, u64)>::new(), BTreeMap::new());
+    let (mut shown, mut inserted) = (PerNode::new(trace.nodes, ("", 0)), BTreeMap::new());
     for (number, record) in (0..).zip(&trace.records) {
         match &record.what {
             What::Request { request: Edit::Insert { index, value }, .. } => {
-                let length = shown.get(&record.node).map_or(0, |(text, _)| text.chars().count());
+                let length = shown[record.node].0.chars().count();
                 *inserted.entry(*value).or_insert(0) += usize::from(*index <= length as u64);
             }
             What::Deliver { indication: Shows { text } } => {
-                shown.insert(record.node, (text, number));
+                shown[record.node] = (text, number);
             }
             _ => {}
         }
     }
-    for (node, (text, record)) in shown {
+    for (node, &(text, record)) in shown.iter() {
         let is_extra = |it: &char| text.matches(*it).count() > *inserted.get(it).unwrap_or(&0);
         let Some(extra) = text.chars().find(is_extra) else { continue };
         let why = match inserted.get(&extra) {

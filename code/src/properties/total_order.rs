@@ -100,7 +100,13 @@ where
 
 /// Returns each pair of nodes once.
 fn pairs<M>(view: &Broadcasts<M>) -> Vec<(NodeId, NodeId)> {
-    let nodes = || view.nodes.keys().copied();
-    let pairs = nodes().flat_map(|one| nodes().map(move |other| (one, other)));
-    pairs.filter(|(one, other)| one < other).collect()
+    let mut pairs = Vec::new();
+    for &one in view.nodes.keys() {
+        for &other in view.nodes.keys() {
+            if one < other {
+                pairs.push((one, other));
+            }
+        }
+    }
+    pairs
 }

@@ -64,8 +64,11 @@ impl Fault {
             | Fault::Betray(node) => vec![*node],
             Fault::Cut(from, to) | Fault::Heal(from, to) => [from.as_slice(), to].concat(),
             Fault::AtLeader(node, faults) => {
-                let others = faults.iter().flat_map(|(_, fault)| fault.nodes());
-                std::iter::once(*node).chain(others).collect()
+                let mut nodes = vec![*node];
+                for (_, fault) in faults {
+                    nodes.extend_from_slice(&fault.nodes());
+                }
+                nodes
             }
             Fault::LeaveMajority(nodes) => nodes.clone(),
         }
