@@ -30,9 +30,12 @@ fn main() {
         .scenario("abd-multi-writer")
         .guarantees(scenarios::registers::short_guarantees())
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))
-        .runs(2, "a set has reached only A when first A and then C gets", move |seed| {
-            two_gets(run(3, seed, 1, 0), 15 * seed * MILLIS)
-        })
+        .scripted(
+            2,
+            "a set has reached only A when first A and then C gets",
+            move |seed| two_gets(run(3, seed, 1, 0), 15 * seed * MILLIS),
+            registers::only_a_has_stored,
+        )
         .runs(3, "one of three nodes is down", move |seed| {
             run(3, seed, 8, 30).with_faults(vec![(0, Fault::Crash(C))])
         })

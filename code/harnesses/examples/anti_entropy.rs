@@ -44,6 +44,7 @@ fn main() {
     Harness::new("Anti-entropy")
         .scenario("anti-entropy")
         .guarantees(scenarios::stores::guarantees())
+        .guarantees(scenarios::graded::of_store())
         .runs(3, "B writes a value, and A overwrites it later", |seed| {
             nodes(2, seed).with_requests(write('x', &[(B, Some(1)), (A, Some(2))], 50))
         })
@@ -52,6 +53,10 @@ fn main() {
         })
         .runs(10, "A writes a value and removes it", |seed| {
             nodes(2, seed).with_requests(write('x', &[(A, Some(1)), (A, None)], 5))
+        })
+        .runs(1, "A writes a value, and B reads it", |seed| {
+            let read = (SECONDS, B, MapRequest::Read { key: 'x' });
+            nodes(2, seed).with_requests(write('x', &[(A, Some(1))], 0)).with_requests(vec![read])
         })
         .runs(12, "three nodes write and remove, quickly or slowly", |seed| {
             nodes(3, seed).with_requests(write('x', &MANY, 2 * seed))

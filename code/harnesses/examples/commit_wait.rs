@@ -65,6 +65,7 @@ fn main() {
     Harness::new("Commit wait")
         .scenario("commit-wait")
         .guarantees(scenarios::transactions::strict_guarantees())
+        .guarantees(scenarios::transactions::committing_guarantees())
         .runs(60, "two transactions, while A's clock is ahead and B's is behind", move |seed| {
             run(seed, 2, seed % 12)
         })

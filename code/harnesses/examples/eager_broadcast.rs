@@ -27,7 +27,7 @@ fn main() {
             let crash = (MILLIS / 2, Fault::CrashWithin(A, seed as u32));
             nodes(4, seed).with_requests(in_turn(&[A, B], 2, 1)).with_faults(vec![crash])
         })
-        .runs(16, "A crashes while it broadcasts, and B while it relays", move |seed| {
+        .runs(16, "A crashes while it broadcasts, and B as soon as it acts", move |seed| {
             let faults = vec![
                 (MILLIS / 2, Fault::CrashWithin(A, seed as u32 / 4)),
                 (MILLIS / 2, Fault::CrashWithin(B, seed as u32 % 4)),

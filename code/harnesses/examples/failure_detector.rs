@@ -32,7 +32,7 @@ fn main() {
         .scenario("failure-detector-perfect")
         .guarantees(scenarios::detectors::perfect_guarantees())
         .runs(3, "two nodes run without faults", move |seed| nodes(2, safe, seed))
-        .runs(10, "B pauses for 200 ms just before a heartbeat", move |seed| {
+        .runs(10, "B pauses for 200 ms just before the first period ends", move |seed| {
             nodes(2, safe, seed).with_faults(pause(B, PERIOD - MILLIS, BOUND))
         })
         .runs(5, "one of three nodes crashes", move |seed| {

@@ -3,6 +3,9 @@
 #[path = "../../src/algorithms/commit/fault_tolerant.rs"]
 mod fault_tolerant;
 
+#[path = "shared/commits.rs"]
+mod commits;
+
 use distsys::beside::Both;
 use distsys::harness::{Harness, Setup, Workload, ideal};
 use distsys::layer::names::{A, B, C, D};
@@ -112,20 +115,21 @@ fn main() {
             requests.remove(1);
             nodes(seed, None).with_requests(requests)
         })
-        .runs(10, "votes overtake the client's packets to D", |seed| {
+        .runs(10, "the client's packets to D are slow", |seed| {
             let mut run = nodes(seed, None).with_requests(transactions(2, 10 * seed));
             // The client broadcasts nothing, so the total order does not depend on its links.
             let slow = Network { delay: Delay::Fixed(150 * MILLIS), ..Network::reliable() };
             run.world.links_apart.insert((A, D), slow);
             run
         })
-        .runs(
+        .scripted(
             3,
             "D pauses unsuspected, while C is prepared and a conflicting transaction begins",
             |seed| {
                 let faults = vec![(0, Fault::Pause(D)), (7 * SECONDS, Fault::Resume(D))];
                 nodes(seed, None).with_requests(transactions(2, 6_000)).with_faults(faults)
             },
+            commits::begins_while_c_is_ready,
         )
         .runs(20, "D crashes, and is suspected from then on", |seed| {
             let at = 6 * seed * MILLIS;

@@ -21,6 +21,11 @@ use words::send;
 /// Change this to `AtLeastOnce` to try the other variant, with its own guarantees.
 const BOUNDARY: durable::Boundary = durable::Boundary::AtMostOnce;
 
+const SCENARIO: &str = match BOUNDARY {
+    durable::Boundary::AtMostOnce => "fifo-link-at-most-once",
+    durable::Boundary::AtLeastOnce => "fifo-link-at-least-once",
+};
+
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
 const LINKS: [(NodeId, NodeId); 5] = [(A, B), (A, C), (B, A), (C, B), (A, A)];
 
@@ -34,21 +39,20 @@ fn nodes(n: u32, seed: u64) -> Setup<impl sim::Node<Implements = service::FifoLi
 fn main() {
     let harness = if const { matches!(BOUNDARY, durable::Boundary::AtMostOnce) } {
         Harness::new("FIFO link with crash-recovery, at most once")
-            .scenario("fifo-link-at-most-once")
             .guarantees(scenarios::links::at_most_once_guarantees())
             .runs(2, "A sends the same word twice", |seed| {
                 nodes(2, seed).with_requests(send(&["alfa"; 2], &[(A, B)], 1))
             })
     } else {
         Harness::new("FIFO link with crash-recovery, at least once")
-            .scenario("fifo-link-at-least-once")
             .guarantees(scenarios::links::at_least_once_guarantees())
     };
     harness
+        .scenario(SCENARIO)
         .runs(10, "A sends three words to B", |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..3], &[(A, B)], 1))
         })
-        .runs(8, "B crashes as it receives a word, and A sends another later", |seed| {
+        .runs(8, "A sends a word, B crashes and recovers, and A sends another", |seed| {
             nodes(2, seed)
                 .with_requests(send(&WORDS[..2], &[(A, B)], 200))
                 .with_network(Network::calm())

@@ -17,10 +17,7 @@ use distsys::*;
 
 fn main() {
     let nodes = |n, seed| {
-        let below = Beside::new(
-            ideal::fifo_link::<String>(),
-            ideal::fifo_broadcast::<(String, NodeId)>().among(n),
-        );
+        let below = Beside::new(ideal::fifo_link(), ideal::fifo_broadcast().among(n));
         let nodes = vec![leader::Leader::new(A).over(below); n as usize];
         Setup::described(seed, nodes, |node| format!("{:?}", node.upper))
             .with_order(ideal::Order::Fifo)

@@ -3,11 +3,11 @@
 #[path = "../../src/algorithms/crdt/multi_value_map.rs"]
 mod multi_value_map;
 
-use distsys::harness::{Event, Events, Harness, Setup, Workload, ideal};
+use distsys::harness::{Harness, Setup, Workload, ideal};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS};
 use distsys::random::{Draws, below};
-use distsys::service::shared_data::{Holds, MapRequest};
+use distsys::service::shared_data::MapRequest;
 use distsys::sim::Fault;
 use distsys::*;
 
@@ -25,37 +25,6 @@ fn updates(nodes: u32, seed: u64, count: u64, apart: u64) -> Workload<MapRequest
     requests
 }
 
-/// Checks that a node that is asked for a key indicates its values, unless it crashes first.
-fn reads_are_answered(
-    events: &Events<MapRequest<String, String>, Holds<String, String>>,
-) -> Result<(), String> {
-    let mut open = Vec::new();
-    for (_, node, event) in events.all() {
-        match event {
-            Event::Request(MapRequest::Read { key }) => open.push((node, key)),
-            Event::Indication(Holds { key, .. }) => open.retain(|read| *read != (node, key)),
-            Event::Crash => open.retain(|read| read.0 != node),
-            _ => {}
-        }
-    }
-    match open.first() {
-        Some((node, key)) => Err(format!("node {node} never answers the read of {key:?}")),
-        None => Ok(()),
-    }
-}
-
-/// Checks that no value is listed twice. All values in these runs differ.
-fn listed_once(
-    events: &Events<MapRequest<String, String>, Holds<String, String>>,
-) -> Result<(), String> {
-    for (node, Holds { key, values }) in events.indications() {
-        if (1..values.len()).any(|index| values[..index].contains(&values[index])) {
-            return Err(format!("node {node} lists {values:?} for {key:?}"));
-        }
-    }
-    Ok(())
-}
-
 fn main() {
     let run = |n, seed, count, apart| {
         let nodes = vec![multi_value_map::MultiValueMap::new(); n as usize];
@@ -66,8 +35,7 @@ fn main() {
     Harness::new("Multi-value map")
         .scenario("multi-value-map")
         .guarantees(scenarios::shared_guarantees::multi_value())
-        .safety("no value is listed more often than it was set", listed_once)
-        .liveness("every read is answered", reads_are_answered)
+        .guarantees(scenarios::graded::of_map())
         .runs(30, "two nodes, two updates", move |seed| run(2, seed, 2, seed))
         .runs(5, "after three updates, B reads their key and one that was never set", move |seed| {
             let read = |key: &str| (SECONDS, B, MapRequest::Read { key: key.into() });

@@ -9,7 +9,7 @@ mod replica;
 #[path = "shared/registers.rs"]
 mod registers;
 
-use distsys::harness::{Events, Harness, Setup, Workload};
+use distsys::harness::{Event, Events, Harness, Setup, Workload};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult, Return};
@@ -34,7 +34,18 @@ fn concurrent_sets() -> Workload<Invoke<RegisterOp<u64>>> {
 fn late_gets_agree(
     events: &Events<Invoke<RegisterOp<u64>>, Return<RegisterResult<u64>>>,
 ) -> Result<(), String> {
-    let mut first = None;
+    let (mut first, mut open_sets) = (None, 0);
+    for (_, _, event) in events.all() {
+        match event {
+            // A slow design may not have finished its sets by then.
+            Event::Request(Invoke { op, .. }) if op.client >= LATE && open_sets > 0 => {
+                return Ok(());
+            }
+            Event::Request(Invoke { op, .. }) if op.client < LATE => open_sets += 1,
+            Event::Indication(Return { op, .. }) if op.client < LATE => open_sets -= 1,
+            _ => {}
+        }
+    }
     for (node, Return { op, result }) in events.indications() {
         match first {
             _ if op.client < LATE => {}
@@ -58,6 +69,7 @@ fn main() {
     Harness::new("Quorum reads and writes")
         .scenario("quorum")
         .guarantees(scenarios::quorums::guarantees())
+        .guarantees(scenarios::quorums::overlap_guarantees())
         .safety("once all sets have ended, all gets return the same value", late_gets_agree)
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))
         .runs(15, "three nodes set at once, and get a second later", move |seed| {
@@ -66,15 +78,20 @@ fn main() {
         .runs(3, "one of three nodes is down", move |seed| {
             run(3, seed, 8, 30).with_faults(vec![(0, Fault::Crash(C))])
         })
-        .runs(12, "B and C crash while they handle A's set, and then A gets", move |seed| {
-            let crash = |node| {
-                vec![(MILLIS, Fault::CrashWithin(node, 1)), (50 * MILLIS, Fault::Recover(node))]
-            };
-            run(3, seed, 1, 0)
-                .with_faults(crash(B))
-                .with_faults(crash(C))
-                .with_requests(late_get(A))
-        })
+        .scripted(
+            12,
+            "B and C crash while they handle A's set, and then A gets",
+            move |seed| {
+                let crash = |node| {
+                    vec![(MILLIS, Fault::CrashWithin(node, 1)), (50 * MILLIS, Fault::Recover(node))]
+                };
+                run(3, seed, 1, 0)
+                    .with_faults(crash(B))
+                    .with_faults(crash(C))
+                    .with_requests(late_get(A))
+            },
+            registers::two_crash_on_receipt,
+        )
         .runs(60, "A sets and later gets, while packets are lost and duplicated", move |seed| {
             let network = Network { duplication: Rate::percent(100), ..lossy() };
             run(3, seed, 1, 0).with_requests(late_get(A)).with_network(network)

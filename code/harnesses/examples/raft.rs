@@ -4,6 +4,9 @@
 #[path = "../../src/algorithms/raft/course/mod.rs"]
 mod course;
 
+#[path = "shared/situations.rs"]
+mod situations;
+
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C, D, E};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
@@ -177,19 +180,65 @@ fn main() {
     Harness::new("Raft")
         .scenario("raft")
         .guarantees(scenarios::raft::guarantees())
+        .guarantees(scenarios::graded::of_raft())
         .runs(2, "three nodes broadcast, and nothing goes wrong", |seed| {
             cluster(3, seed, &[(A, 1), (B, 1_200), (B, 1_201), (C, 1_202)])
         })
-        .runs(1, "A and C are candidates in the same term", two_candidates)
-        .runs(1, "the same, and C hears late that A has won", late_leader)
-        .runs(4, "B votes for A and restarts before C asks for its vote", voter_restarts)
-        .runs(1, "a vote for A in term 1 arrives in term 2", late_vote)
-        .runs(1, "B restarts between its broadcasts", sender_restarts)
-        .runs(2, "C is cut off, and returns with a high term and a short log", isolated_follower)
-        .runs(1, "a deposed leader has an entry that no other node has", unshared_entry)
-        .runs(1, "A has a longer log than C, but lacks a committed entry", longer_log)
-        .runs(1, "an entry of an old term reaches a majority (figure 8 of the paper)", figure_8)
-        .runs(1, "a follower's log conflicts with the middle of a request", doubled_refusal)
+        .scripted(
+            1,
+            "A and C are candidates in the same term",
+            two_candidates,
+            situations::two_candidates,
+        )
+        .scripted(
+            1,
+            "the candidate C hears late that A has won",
+            late_leader,
+            situations::late_leader,
+        )
+        .scripted(
+            4,
+            "B votes for A and restarts before C asks for its vote",
+            voter_restarts,
+            situations::voter_restarts,
+        )
+        .scripted(1, "a vote for A in term 1 arrives in term 2", late_vote, situations::late_vote)
+        .scripted(
+            1,
+            "B restarts between its broadcasts",
+            sender_restarts,
+            situations::sender_restarts,
+        )
+        .scripted(
+            2,
+            "C is cut off, and returns with a high term and a short log",
+            isolated_follower,
+            situations::isolated_follower,
+        )
+        .scripted(
+            1,
+            "a deposed leader has an entry that no other node has",
+            unshared_entry,
+            situations::unshared_entry,
+        )
+        .scripted(
+            1,
+            "A has a longer log than C, but lacks a committed entry",
+            longer_log,
+            situations::longer_log,
+        )
+        .scripted(
+            1,
+            "an entry of an old term reaches a majority (figure 8 of the paper)",
+            figure_8,
+            situations::figure_8,
+        )
+        .scripted(
+            1,
+            "a follower's log conflicts with the leader's, and its reply arrives twice",
+            doubled_refusal,
+            situations::doubled_refusal,
+        )
         .runs(1, "four nodes are split into two halves", |seed| {
             cluster(4, seed, &[(A, 1), (C, 1)])
                 .with_faults(cut(&[A, B], &[C, D], 0, 2_000))

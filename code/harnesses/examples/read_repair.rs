@@ -26,22 +26,27 @@ fn main() {
         .scenario("read-repair")
         .guarantees(scenarios::quorums::repair_guarantees())
         .runs(6, "three nodes, one operation at a time", move |seed| run(3, seed, 6, 100))
-        .runs(20, "B misses the first sets, and then a node gets", move |seed| {
+        .runs(20, "B is down at first, and then a node gets", move |seed| {
             let faults = vec![(0, Fault::Crash(B)), (200 * MILLIS, Fault::Recover(B))];
             run(3, seed, 3, 5).with_faults(faults).with_requests(late_get(NodeId(seed as u32 % 3)))
         })
         .runs(3, "one of three nodes is down", move |seed| {
             run(3, seed, 8, 30).with_faults(vec![(0, Fault::Crash(C))])
         })
-        .runs(12, "B and C crash while they handle A's set, and then A gets", move |seed| {
-            let crash = |node| {
-                vec![(MILLIS, Fault::CrashWithin(node, 1)), (50 * MILLIS, Fault::Recover(node))]
-            };
-            run(3, seed, 1, 0)
-                .with_faults(crash(B))
-                .with_faults(crash(C))
-                .with_requests(late_get(A))
-        })
+        .scripted(
+            12,
+            "B and C crash while they handle A's set, and then A gets",
+            move |seed| {
+                let crash = |node| {
+                    vec![(MILLIS, Fault::CrashWithin(node, 1)), (50 * MILLIS, Fault::Recover(node))]
+                };
+                run(3, seed, 1, 0)
+                    .with_faults(crash(B))
+                    .with_faults(crash(C))
+                    .with_requests(late_get(A))
+            },
+            registers::two_crash_on_receipt,
+        )
         .runs(60, "A sets and later gets, while packets are lost and duplicated", move |seed| {
             let network = Network { duplication: Rate::percent(100), ..lossy() };
             run(3, seed, 1, 0).with_requests(late_get(A)).with_network(network)

@@ -40,28 +40,20 @@ fn main() {
             vec![connection::Connection::new(Till(0), matching); 3],
         )
     };
-    Harness::new("Calls on one connection")
+    let harness = |title, matching| {
+        Harness::new(title)
+            .guarantees(scenarios::rpc::connection_guarantees())
+            .runs(1, "A makes a slow call and then a quick one", move |seed| {
+                nodes(matching, seed).with_requests(calls(&[A], &["charlie", "echo"], 1))
+            })
+            .runs(10, "A and C make six calls each", move |seed| {
+                nodes(matching, seed).with_requests(calls(&[A, C], &WORDS, seed))
+            })
+    };
+    harness("Calls on one connection, matched by order", connection::Matching::ByOrder)
         .scenario("shared-connection-by-order")
-        .guarantees(scenarios::rpc::connection_guarantees())
-        .runs(1, "matching by order: A makes a slow call and then a quick one", move |seed| {
-            nodes(connection::Matching::ByOrder, seed).with_requests(calls(
-                &[A],
-                &["charlie", "echo"],
-                1,
-            ))
-        })
-        .runs(10, "matching by order: A and C make six calls each", move |seed| {
-            nodes(connection::Matching::ByOrder, seed).with_requests(calls(&[A, C], &WORDS, seed))
-        })
-        .runs(1, "matching by number: A makes a slow call and then a quick one", move |seed| {
-            nodes(connection::Matching::ByNumber, seed).with_requests(calls(
-                &[A],
-                &["charlie", "echo"],
-                1,
-            ))
-        })
-        .runs(10, "matching by number: A and C make six calls each", move |seed| {
-            nodes(connection::Matching::ByNumber, seed).with_requests(calls(&[A, C], &WORDS, seed))
-        })
+        .check();
+    harness("Calls on one connection, matched by number", connection::Matching::ByNumber)
+        .scenario("shared-connection-by-number")
         .check();
 }

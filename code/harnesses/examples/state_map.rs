@@ -7,7 +7,7 @@ mod state_map;
 mod updates;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::layer::names::{A, C};
+use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, SECONDS};
 use distsys::sim::Fault;
 use distsys::*;
@@ -22,7 +22,12 @@ fn main() {
     Harness::new("Map CRDT by states")
         .scenario("state-map")
         .guarantees(scenarios::shared_guarantees::exchanged())
+        .guarantees(scenarios::graded::of_map())
         .runs(30, "two nodes, three updates", move |seed| run(2, seed, 3, seed))
+        .runs(2, "after three updates, B reads their key", move |seed| {
+            let read = service::MapRequest::Read { key: "title".into() };
+            run(2, seed, 3, 1).with_requests(vec![(SECONDS, B, read)])
+        })
         .runs(30, "three nodes, twelve updates, quickly or slowly", move |seed| {
             run(3, seed, 12, seed)
         })

@@ -23,6 +23,7 @@ fn main() {
     Harness::new("Text CRDT")
         .scenario("text")
         .guarantees(scenarios::shared_guarantees::identified())
+        .guarantees(scenarios::graded::of_text())
         .runs(3, "A replaces a character while B deletes it", move |seed| {
             run(2, seed, 0, 0).with_requests(replace_and_delete())
         })

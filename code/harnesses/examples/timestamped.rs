@@ -62,6 +62,7 @@ fn main() {
     Harness::new("Last-writer-wins register")
         .scenario("anti-entropy")
         .guarantees(scenarios::stores::guarantees())
+        .guarantees(scenarios::graded::of_store())
         .runs(3, "B writes a value, and A overwrites it later", move |seed| {
             nodes(2, seed).with_requests(write(&[(B, Some(1)), (A, Some(2))], 50))
         })
@@ -70,6 +71,10 @@ fn main() {
         })
         .runs(10, "A writes a value and removes it", move |seed| {
             nodes(2, seed).with_requests(write(&[(A, Some(1)), (A, None)], 5))
+        })
+        .runs(1, "A writes a value, and B reads it", move |seed| {
+            let read = (SECONDS, B, MapRequest::Read { key: 'x' });
+            nodes(2, seed).with_requests(write(&[(A, Some(1))], 0)).with_requests(vec![read])
         })
         .runs(12, "three nodes write and remove, quickly or slowly", move |seed| {
             nodes(3, seed).with_requests(write(&MANY, 2 * seed))

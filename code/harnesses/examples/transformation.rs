@@ -42,6 +42,7 @@ fn main() {
     Harness::new("Operational transformation")
         .scenario("transformation")
         .guarantees(scenarios::shared_guarantees::ordered())
+        .guarantees(scenarios::graded::of_text())
         .runs(100, "two nodes, four edits", move |seed| run(2, seed, 4, seed % 30))
         .runs(60, "three nodes, twelve edits, quickly or slowly", move |seed| {
             run(3, seed, 12, seed % 30)

@@ -3,6 +3,9 @@
 #[path = "../../src/algorithms/commit/two_phase.rs"]
 mod two_phase;
 
+#[path = "shared/commits.rs"]
+mod commits;
+
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::names::{A, B, C, D, E};
 use distsys::layer::{MICROS, MILLIS, NodeId, SECONDS, Time};
@@ -38,10 +41,14 @@ fn restart(node: NodeId, seed: u64) -> Vec<(Time, Fault)> {
 }
 
 fn main() {
-    let nodes = |seed| Setup::new(seed, vec![two_phase::TwoPhaseCommit::new(B, 200 * MILLIS); 5]);
+    let nodes = |seed| {
+        let node = two_phase::TwoPhaseCommit::new(B, 200 * MILLIS);
+        Setup::new(seed, vec![scenarios::commit::Readable::new(node, |it| it.data().clone()); 5])
+    };
     Harness::new("Two-phase commit")
         .scenario("two-phase-commit")
         .guarantees(scenarios::commit::strict_guarantees())
+        .guarantees(scenarios::commit::data_guarantees())
         .runs(3, "one transaction", move |seed| nodes(seed).with_requests(transactions(1, 0)))
         .runs(12, "two transactions write the same key", move |seed| {
             nodes(seed).with_requests(transactions(2, 15 * seed))
@@ -62,7 +69,7 @@ fn main() {
                 vec![((55 + 5 * seed) * MILLIS, Fault::Pause(B)), (10 * SECONDS, Fault::Resume(B))];
             nodes(seed).with_requests(transactions(2, 5)).with_faults(faults)
         })
-        .runs(
+        .scripted(
             8,
             "C is cut off after its vote, and a conflicting transaction begins much later",
             move |seed| {
@@ -70,6 +77,7 @@ fn main() {
                 let faults = vec![((55 + 2 * seed) * MILLIS, cut), (6_030 * MILLIS, heal)];
                 nodes(seed).with_requests(transactions(2, 6_000)).with_faults(faults)
             },
+            commits::begins_while_c_is_ready,
         )
         .runs(20, "packets are lost, duplicated and delayed", move |seed| {
             let (loss, duplication) = (Rate::percent(8), Rate::percent(40));
@@ -79,7 +87,7 @@ fn main() {
                 ..Network::fair_loss()
             })
         })
-        .runs(5, "copies of packets arrive after their transaction has ended", move |seed| {
+        .runs(5, "copies of packets arrive very late", move |seed| {
             let (delay, stale_duplication) = (Delay::Fixed(95 * MICROS), Rate::percent(100));
             nodes(seed).with_requests(transactions(4, 100)).with_network(Network {
                 delay,

@@ -41,7 +41,7 @@ mod words;
 
 use contract::layer::{IndicationOf, RequestOf};
 use properties::{Kind, Verdict};
-use scenarios::Property;
+use scenarios::{Guarantee, Property};
 use simulator::erased::ServiceTerms;
 use simulator::{Node, Text, Trace};
 
@@ -73,6 +73,8 @@ struct Runs<N: Node> {
 pub struct Harness<N: Node> {
     /// One check for each of the report's findings.
     checks: Vec<Check<N::Implements>>,
+    /// The guarantees that scenarios have contributed.
+    known: Vec<Guarantee>,
     runs: Vec<Runs<N>>,
     report: Report,
 }
@@ -80,7 +82,12 @@ pub struct Harness<N: Node> {
 impl<N: Node> Harness<N> {
     /// Creates a harness without guarantees or runs.
     pub fn new(title: &'static str) -> Self {
-        Harness { checks: Vec::new(), runs: Vec::new(), report: Report::new(title) }
+        Harness {
+            checks: Vec::new(),
+            known: Vec::new(),
+            runs: Vec::new(),
+            report: Report::new(title),
+        }
     }
 
     /// Names the course's scenario of this algorithm. A page draws the runs with its labels, and `cargo book serve` judges
@@ -90,10 +97,13 @@ impl<N: Node> Harness<N> {
         self
     }
 
-    /// Adds the guarantees of one of the course's scenarios.
+    /// Adds the guarantees of one of the course's scenarios, except those that it has from another.
     pub fn guarantees(mut self, properties: Vec<Property<N::Implements>>) -> Self {
         for Property { promise, check } in properties {
-            self = self.guarantee(promise.kind, promise.says, Box::new(check));
+            if !self.known.contains(&promise) {
+                self.known.push(promise);
+                self = self.guarantee(promise.kind, promise.says, Box::new(check));
+            }
         }
         self
     }

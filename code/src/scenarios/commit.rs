@@ -14,7 +14,7 @@ use contract::beside::{Beside, Both};
 use contract::layer::{Layer, MILLIS, NodeId, Service, Time, Value};
 use contract::node::names::{A, B};
 use contract::service::*;
-use data::Readable;
+pub use data::Readable;
 use figures::label::label_by;
 use figures::story::Flight;
 use figures::{Doubt, Show, Style};
@@ -167,7 +167,8 @@ fn no_orphaned_locks() -> Property<AtomicCommit> {
     property!(Safety, atomic_commit::no_orphaned_locks, says)
 }
 
-fn data_guarantees() -> Vec<Property<AtomicCommit>> {
+/// Returns the guarantees of [`two_phase_with_data`], whose nodes are [`Readable`].
+pub fn data_guarantees() -> Vec<Property<AtomicCommit>> {
     let says =
         "the writes of committed transactions can be read, and no others, even after a crash";
     let data = property!(Safety, committed_data::readable, says);

@@ -80,7 +80,8 @@ pub fn guarantees() -> Vec<Property<Registers<u64>>> {
     vec![property!(Safety, quorums::read_after_write, sees), termination()]
 }
 
-fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
+/// Returns the guarantees of [`overlapping`].
+pub fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
     let sees = "once a set has ended, every get returns its value or one that is not older";
     vec![property!(Safety, quorums::no_stale_read, sees), termination()]
 }

@@ -103,7 +103,8 @@ pub(crate) fn future_reads_wait() -> Property<Transactions> {
     )
 }
 
-fn committing_guarantees() -> Vec<Property<Transactions>> {
+/// Returns the guarantees of [`committing`].
+pub fn committing_guarantees() -> Vec<Property<Transactions>> {
     let says = "a transaction aborts only in a conflict, and a snapshot of a given time has this timestamp";
     guarantees().into_iter().chain([property!(Safety, transactions::as_requested, says)]).collect()
 }

@@ -5,7 +5,7 @@ use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::random::{Draws, below};
 use distsys::service::{Invoke, OpId, RegisterOp, Registers};
-use distsys::sim::{Delay, Fault, Network, Node, Rate};
+use distsys::sim::{Delay, Fault, Network, Node, Rate, Text, Trace, What};
 
 /// Asks A to set, and then random nodes to set and get, every `apart` milliseconds.
 pub fn operations(
@@ -44,6 +44,32 @@ pub fn two_gets<N: Node<Implements = Registers<u64>>>(setup: Setup<N>, cut_at: T
     ];
     let gets = vec![(50 * MILLIS, A, get(1)), (200 * MILLIS, C, get(2))];
     setup.with_network(Network::calm()).with_faults(faults).with_requests(gets)
+}
+
+/// Returns whether A, and no other node, has stored something before the second request.
+pub fn only_a_has_stored(trace: &Trace<Text>) -> bool {
+    let mut has_stored = false;
+    for record in &trace.records {
+        match record.what {
+            What::Request { ordinal: 1, .. } => break,
+            What::Store { .. } if record.node != A => return false,
+            What::Store { .. } => has_stored = true,
+            _ => {}
+        }
+    }
+    has_stored
+}
+
+/// Returns whether two nodes crash while they handle a packet.
+pub fn two_crash_on_receipt(trace: &Trace<Text>) -> bool {
+    let mut crashes = 0;
+    for record in &trace.records {
+        if let (What::Crash { .. }, Some(event)) = (&record.what, record.cause) {
+            crashes +=
+                u32::from(matches!(trace.records[event as usize].what, What::Receive { .. }));
+        }
+    }
+    crashes == 2
 }
 
 /// Returns a network on which a write often reaches only some replicas until it is repeated.

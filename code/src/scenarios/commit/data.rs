@@ -9,13 +9,14 @@ use std::hash::{Hash, Hasher};
 
 /// A node that also reports its data as a fact. In all other respects it is the node itself.
 #[derive(Clone)]
-pub(crate) struct Readable<N> {
+pub struct Readable<N> {
     node: N,
     data: fn(&N) -> BTreeMap<char, u64>,
 }
 
 impl<N: Layer> Readable<N> {
-    pub(crate) fn new(node: N, data: fn(&N) -> BTreeMap<char, u64>) -> Self {
+    /// Wraps a node, whose committed data `data` returns.
+    pub fn new(node: N, data: fn(&N) -> BTreeMap<char, u64>) -> Self {
         Readable { node, data }
     }
 
