@@ -75,7 +75,8 @@ fn read<'a, Q: Deserialize<'a>>(question: &'a str) -> Result<Q, String> {
     serde_json::from_str(question).map_err(|error| error.to_string())
 }
 
-fn response(answer: Result<String, String>) -> String {
+/// Wraps an answer in JSON, or an error, as a page expects it.
+pub fn response(answer: Result<String, String>) -> String {
     match answer {
         Ok(answer) => format!("{{\"ok\":{answer}}}"),
         Err(error) => format!("{{\"error\":{}}}", json(&error).unwrap_or_default()),

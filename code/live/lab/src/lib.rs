@@ -21,7 +21,7 @@ mod model;
 mod no_zoo;
 mod views;
 
-pub use answer::{answer, answer_simple};
+pub use answer::{answer, answer_simple, response};
 pub use catalogue as labs;
 pub use catalogue::puzzle::{judge, page as puzzle_page};
 pub use catalogue::{CHAPTERS, chapter_of};

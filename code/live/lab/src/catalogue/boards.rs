@@ -10,13 +10,13 @@ use distsys::sim::printed::Printed;
 use distsys::sim::{Record, What};
 
 /// The delivered and the buffered messages.
-pub(super) const BUFFERS: Board =
+pub const BUFFERS: Board =
     Board { draw: |moment| buffers(moment, |_| String::new()), reads_packets: false };
 /// The same with the vectors of causal broadcast.
 pub(super) const VECTORS: Board =
     Board { draw: |moment| buffers(moment, counts), reads_packets: false };
 /// Raft's logs and roles.
-pub(super) const LOGS: Board = Board { draw: raft, reads_packets: false };
+pub const LOGS: Board = Board { draw: raft, reads_packets: false };
 /// The quorums of the last operation and, for a read, of the write before it.
 pub(super) const QUORUMS: Board = Board { draw: super::overlap::draw, reads_packets: true };
 /// The last transaction of two-phase commit.

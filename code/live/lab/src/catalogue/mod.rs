@@ -1,7 +1,7 @@
 //! The labs of the course: for each algorithm, the controls and the challenges.
 
 mod asks;
-mod boards;
+pub mod boards;
 mod broadcasts;
 mod cases;
 mod consensus;

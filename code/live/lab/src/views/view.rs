@@ -73,6 +73,12 @@ pub struct Picture {
 }
 
 impl Picture {
+    /// Draws a trace from the record `first` on. Ids in the picture begin with `prefix`.
+    pub fn since(first: usize, prefix: &str, trace: &Trace<Text>, style: Style) -> Self {
+        let only = if first == 0 { BTreeSet::new() } else { drawn_since(first, trace).collect() };
+        Picture::of(prefix, trace, &Style { only, width: style.width.min(ROOM), ..style })
+    }
+
     fn of(prefix: &str, trace: &Trace<Text>, style: &Style) -> Self {
         let svg::Live { svg, heights, words } = svg::live(prefix, trace, style);
         let mut words: Vec<_> = words.into_iter().map(|it| (it.index, it.text)).collect();
@@ -231,12 +237,18 @@ fn notes(played: &Played) -> Vec<String> {
 const INTERLEAVED: &str = "The words that were typed at the same place are interleaved. Convergence does not rule that \
     out: it only promises that all editors show the same text.";
 
-/// Returns the records that the picture draws. Of those before its beginning, these are the ones that still shape a
-/// lifeline: each node's last role, and the faults that last.
+/// Returns the records that a lab's picture draws.
 pub(crate) fn drawn(lab: &Lab, played: &Played) -> BTreeSet<usize> {
-    let records = &played.trace.records;
+    let is_shown = |&index: &usize| !(lab.hides)(&played.trace.records[index].what);
+    drawn_since(played.first, &played.trace).filter(is_shown).collect()
+}
+
+/// Returns the records from `first` on, and the earlier ones that still shape a lifeline:
+/// each node's last role, and the faults that last.
+fn drawn_since(first: usize, trace: &Trace<Text>) -> impl Iterator<Item = usize> {
+    let records = &trace.records;
     let mut lasting = BTreeMap::new();
-    for (index, record) in records[..played.first].iter().enumerate() {
+    for (index, record) in records.iter().take(first).enumerate() {
         // A node has one role, one state of its own, and one for each link.
         let (role, own) = ((record.node, -2), (record.node, -1));
         match record.what {
@@ -248,8 +260,7 @@ pub(crate) fn drawn(lab: &Lab, played: &Played) -> BTreeSet<usize> {
             _ => None,
         };
     }
-    let all = lasting.into_values().chain(played.first..records.len());
-    all.filter(|&index| !(lab.hides)(&records[index].what)).collect()
+    lasting.into_values().chain(first..records.len())
 }
 
 fn pending(event: &PendingEvent, trace: &Trace<Text>, style: &Style) -> Pending {
