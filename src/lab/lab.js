@@ -22,6 +22,8 @@ class Lab {
         this.root = root;
         this.engine = engine;
         this.name = root.dataset.lab ?? "";
+        /** Whether an address can lead to this lab. That of a reader's edit is gone after a reload. */
+        this.hasAddress = !("transient" in root.dataset);
         this.prefix = `${root.id}-run`;
         const opened = engine.ask({ Open: { lab: this.name, address, prefix: this.prefix } });
         /** @type {About} */
@@ -266,6 +268,7 @@ class Lab {
 
     /** Puts the state into the page's address. Browsers refuse more than a few new addresses a second. */
     link() {
+        if (!this.hasAddress) return;
         clearTimeout(this.linked);
         // The mark survives a reload, but does not travel with the address.
         this.linked = setTimeout(() => history.replaceState({ ...history.state, isOwnRun: this.challenges.borrowed.size === 0 }, "", this.address()), 200);

@@ -174,7 +174,7 @@ class LabPanels {
             make(
                 "div",
                 { class: "lab-row" },
-                button("Copy link", () => copy(lab.address())),
+                lab.hasAddress && button("Copy link", () => copy(lab.address())),
                 lab.root.dataset.chapter !== "own" && button("Copy terminal command", () => copy(command())),
                 button("SVG", save("svg", `${lab.name}.svg`)),
                 button("JSON", save("json", `${lab.name}.json`)),

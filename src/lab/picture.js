@@ -2,11 +2,11 @@
 // The picture of a run: which event is chosen, and arrows that can be dragged.
 
 /**
- * @typedef {object} Hands callbacks for the reader's actions on the picture
+ * @typedef {object} Hands callbacks for the reader's actions on the picture; a recorded run has only `choose`
  * @property {(record: number) => void} choose
- * @property {(record: number, at: number) => void} arrive a packet is to arrive at another time
- * @property {(record: number) => void} take a packet that is still in flight was chosen
- * @property {(thing: Thing, at: number) => void} strike a node or a link was chosen at that time
+ * @property {(record: number, at: number) => void} [arrive] a packet is to arrive at another time
+ * @property {(record: number) => void} [take] a packet that is still in flight was chosen
+ * @property {(thing: Thing, at: number) => void} [strike] a node or a link was chosen at that time
  */
 
 /** The maximum width cropped from the time column at the left of a picture on a phone. */
@@ -56,7 +56,7 @@ class LabPicture {
         this.words = new Map();
     }
 
-    /** @param {View} view */
+    /** @param {Pick<View, "picture" | "pending" | "stages"> & { state: Pick<State, "everything"> }} view */
     show({ picture, pending, stages, state }) {
         const whole = Number(/ width="(\d+)"/.exec(picture.svg)?.[1]);
         // A phone has no room for the time column; the events' descriptions include the times.
@@ -81,8 +81,8 @@ class LabPicture {
         this.box.classList.remove("lab-past");
         this.equip = () => {
             this.prepare(drawn);
-            if (stages.length === 1) this.bands(drawn);
-            if (pending.length === 0 && !labDragged() && !this.box.closest(".lab-covered")) this.invite(drawn);
+            if (this.hands.strike && stages.length === 1) this.bands(drawn);
+            if (this.hands.arrive && pending.length === 0 && !labDragged() && !this.box.closest(".lab-covered")) this.invite(drawn);
         };
         // The picture shrinks to fit its box as long as its text stays readable. On a phone, letters are about ten pixels high.
         const letters = Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
@@ -123,7 +123,7 @@ class LabPicture {
             this.widen(arrow);
             const head = arrow.querySelector(".run-head")?.getAttribute("d");
             const tip = head && /^M(-?[\d.]+) (-?[\d.]+)/.exec(head);
-            if (tip) this.grip(arrow, record, Number(tip[1]), Number(tip[2]));
+            if (tip && this.hands.arrive) this.grip(arrow, record, Number(tip[1]), Number(tip[2]));
         }
         // A label ends at the same record as its arrow.
         for (const label of drawn.querySelectorAll("text.run-packet")) {
@@ -302,7 +302,7 @@ class LabPicture {
             time.remove();
             if (at < 0) return;
             labDragged(true);
-            this.hands.arrive(record, Math.round(at));
+            this.hands.arrive?.(record, Math.round(at));
         });
     }
 
@@ -330,12 +330,12 @@ class LabPicture {
         const band = target.closest(".lab-band");
         if (band instanceof SVGGraphicsElement) {
             const thing = JSON.parse(band.dataset.thing ?? "");
-            return this.hands.strike(thing, this.timeAt(this.heightOf(event, band)));
+            return this.hands.strike?.(thing, this.timeAt(this.heightOf(event, band)));
         }
         const part = target.closest("[data-index]");
         if (!part) return;
         const record = Number(part.getAttribute("data-index"));
-        if (part.classList.contains("lab-open")) this.hands.take(record);
+        if (part.classList.contains("lab-open")) this.hands.take?.(record);
         else this.hands.choose(Number(part.getAttribute("data-end") ?? record));
     }
 
