@@ -49,8 +49,16 @@ pub const PYTHON: Module = Module {
     command: "labs --python",
 };
 
+/// The viewer of the runs that *Edit and run* reports.
+pub const VIEWER: Module = Module {
+    path: "src/lab/generated/viewer.js",
+    stamp: "code/live/viewer/sources.txt",
+    key: Key::Module("viewer"),
+    command: "labs --viewer",
+};
+
 /// All modules.
-pub const MODULES: [Module; 2] = [LABS, PYTHON];
+pub const MODULES: [Module; 3] = [LABS, PYTHON, VIEWER];
 
 /// The number of changed files that a message names.
 const NAMED: usize = 5;

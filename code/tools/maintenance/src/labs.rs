@@ -10,6 +10,7 @@ pub(crate) mod python;
 mod share;
 mod toolchain;
 mod traces;
+pub(crate) mod viewer;
 mod wasm;
 
 use std::fs;

@@ -24,6 +24,7 @@ fn labs(mut arguments: Parser) -> Result<()> {
         None | Some(Arg::Long("record")) => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
         Some(Arg::Long("python")) => labs::python::write(&project),
+        Some(Arg::Long("viewer")) => labs::viewer::write(&project),
         Some(Arg::Long("check")) => report("compiled modules", || labs::check(&project)),
         Some(Arg::Long("compare")) => report("runs of the labs", || labs::compare(&project)),
         Some(other) => Err(unexpected(other)),

@@ -56,7 +56,7 @@ impl Built {
     }
 }
 
-/// Inputs of both modules: code, embedded data, manifests, a build script that may be added, and the compiler's flags.
+/// Inputs of the labs and of the grader: code, embedded data, manifests, a build script that may be added, and the compiler's flags.
 const OF_BOTH: [&str; 9] = [
     "code/src/algorithms/link/retransmit.rs",
     "code/src/histories/history/linearizability/search.rs",
@@ -80,6 +80,17 @@ fn the_labs_are_stale_after_an_edit_of_any_input_or_of_a_module() {
 fn the_grader_for_python_is_stale_after_an_edit_of_any_input_or_of_itself() {
     let own = ["code/grader/known-runs.jsonl", "code/python/bridge/src/lib.rs", PYTHON.path];
     Built::new(PYTHON).assert_notices(&[&OF_BOTH[..], &own].concat());
+}
+
+#[test]
+fn the_viewer_is_stale_after_an_edit_of_its_pictures_or_of_itself() {
+    Built::new(VIEWER).assert_notices(&[
+        "code/live/viewer/src/run.rs",
+        "code/live/lab/src/catalogue/boards.rs",
+        "code/src/figures/transcript.rs",
+        "code/src/scenarios/raft/labels.rs",
+        VIEWER.path,
+    ]);
 }
 
 #[test]

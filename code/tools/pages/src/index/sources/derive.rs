@@ -25,19 +25,21 @@ const NOTEBOOK: (&str, &str) = ("notebook", "examples/notebook/lib.rs");
 const GENERAL: [&str; 3] = ["examples/notebook", "src", "tests/golden.rs"];
 
 /// The other crates that tests and modules import.
-const CRATES: [(&str, &str); 5] = [
+const CRATES: [(&str, &str); 6] = [
     ("bridge", "python/bridge/src/lib.rs"),
     ("grader", "grader/src/lib.rs"),
     ("lab", "live/lab/src/lib.rs"),
     ("templates", "grader/templates/src/lib.rs"),
     ("tests", "tests/lib.rs"),
+    ("viewer", "live/viewer/src/lib.rs"),
 ];
 
 /// The folders of the test programs that write recordings.
 const TESTS: [&str; 2] = ["tests", "tools/check-history/tests"];
 
 /// Each compiled module, with the folder of its own code.
-const MODULES: [(&str, &str); 2] = [("labs", "live/lab/src"), ("python", "python/bridge/src")];
+const MODULES: [(&str, &str); 3] =
+    [("labs", "live/lab/src"), ("python", "python/bridge/src"), ("viewer", "live/viewer/src")];
 
 /// Returns the map for the code as it is, with the recordings and examples that the course's `pages` show.
 pub fn current(project: &Project, pages: &[Page]) -> Result<SourceMap> {

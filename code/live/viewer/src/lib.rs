@@ -1,0 +1,52 @@
+//! Turns a run that a judge has recorded into the stage, the diagram and the boards of the labs.
+//!
+//! The module contains no algorithm and plays nothing, so it can show any code. `src/edit/run-view.js` starts an
+//! instance for each run, opens the run once, and then asks for the pictures of single moments.
+
+mod buffers;
+mod fields;
+mod looks;
+mod run;
+
+use std::cell::RefCell;
+
+use serde::{Deserialize, Serialize};
+
+use run::{JudgedRun, Run};
+
+lab::exports!(respond);
+
+thread_local! {
+    /// A run can have a megabyte, which is too much to send with each question.
+    static OPENED: RefCell<Option<Run>> = const { RefCell::new(None) };
+}
+
+#[derive(Deserialize)]
+enum Question {
+    /// Opens the run to which the other questions refer.
+    Open(JudgedRun),
+    /// The space-time diagram of a range of records. Its ids begin with `prefix`.
+    Diagram { prefix: String, start: usize, end: usize, everything: bool },
+    /// The board after this many records.
+    Board { records: usize },
+}
+
+fn respond(question: &str) -> String {
+    let question = serde_json::from_str(question).map_err(|error| error.to_string());
+    lab::response(OPENED.with_borrow_mut(|opened| answered(question?, opened)))
+}
+
+fn answered(question: Question, opened: &mut Option<Run>) -> Result<String, String> {
+    match (question, opened) {
+        (Question::Open(run), opened) => json(&opened.insert(Run::new(run)).overview()),
+        (Question::Diagram { prefix, start, end, everything }, Some(run)) => {
+            json(&run.diagram(&prefix, start..end, everything))
+        }
+        (Question::Board { records }, Some(run)) => json(&run.board(records)),
+        (_, None) => Err("no run is open".to_string()),
+    }
+}
+
+fn json(answer: &impl Serialize) -> Result<String, String> {
+    serde_json::to_string(answer).map_err(|error| error.to_string())
+}
