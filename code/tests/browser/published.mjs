@@ -13,6 +13,7 @@ import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
 import { testReports } from "./reports.mjs";
 import { testReviewFromDisk } from "./review.mjs";
+import { testRunView } from "./run-view.mjs";
 import { testSearch } from "./search.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
@@ -54,6 +55,7 @@ async function serveFiles(folder) {
 export async function testPublished({ root, all, browser, test }) {
     const folder = process.env.SITE ?? build(root);
     await testReviewFromDisk({ browser, folder, test });
+    await testRunView({ browser, folder, test });
     await test("a published page has the figure and no lab", async () => {
         const [page, errors] = [await browser.newPage(), []];
         page.on("pageerror", (error) => errors.push(String(error)));

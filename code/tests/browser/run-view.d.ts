@@ -1,0 +1,49 @@
+// Types of the view of a judged run (src/edit/run-view.js).
+
+/** The viewer's answer to `Open`, as code/live/viewer/src/run.rs defines it. */
+interface RunOverview {
+    names: string[];
+    stage: Stage;
+    /** The packets of all layers. */
+    trips: Trip[];
+    /** The records of lower layers. */
+    hidden: number[];
+    times: string[];
+    sentences: (string | null)[];
+    /** The fields of each of the run's `states`. */
+    fields: StateField[][];
+}
+
+/** A field whose value reads `open`, the `items` with commas between them, and `close`. */
+interface StateField {
+    name: string;
+    open: string;
+    items: string[];
+    close: string;
+}
+
+/** A record of a trace. `kind` and `details` are the variant of its `What` and that variant's fields. */
+interface RunRecord {
+    at: number;
+    node: number;
+    cause: number | null;
+    kind: string;
+    details: any;
+}
+
+/** An event with its effects, a fault, or the end of the run. */
+interface RunEvent extends ReportedEvent {
+    /** Its own records, which the end of the run does not have. */
+    records: number[];
+    /** The number of records that have happened once it is over. */
+    end: number;
+    at: number;
+    /** The node that handles it. */
+    node?: number;
+    /** The `{:?}` of its request or packet, of which the sentence has only a label. */
+    value?: string;
+    /** Whether only the picture of all layers shows it. */
+    isHidden?: boolean;
+    /** Whether it concerns only lower layers, so that Back and Next may skip it. */
+    isRoutine?: boolean;
+}

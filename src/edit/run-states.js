@@ -1,0 +1,82 @@
+// The fields of the nodes in a judged run, and how each event changes them.
+/* global fill, make */
+/* exported RunStates */
+
+class RunStates {
+    /** The change of a collection with a longer text leaves out the items that stay. */
+    static #LONG = 60;
+
+    element = make("div", { class: "run-view-states", role: "group", "aria-label": "The fields of the nodes", tabIndex: 0 });
+    #names;
+    /** The states of each node, in order. @type {{ record: number, fields: StateField[] }[][]} */
+    #histories;
+
+    /** @param {JudgedRun} run @param {RunOverview} overview */
+    constructor({ states }, { names, fields }) {
+        this.#names = names;
+        this.#histories = names.map(() => []);
+        const types = RunStates.#typeNames(fields);
+        for (const [index, [record, node]] of states.entries()) {
+            this.#histories[node]?.push({ record, fields: fields[index].filter(({ name }) => !types.has(name)) });
+        }
+    }
+
+    /** Returns the fields that an event has changed. @param {number} record its first record @param {number} node */
+    changes(record, node) {
+        const before = this.#fieldsBefore(record, node);
+        const after = this.#fieldsBefore(record + 1, node);
+        if (!before || !after || before === after) return [];
+        return after.flatMap((field) => {
+            const old = before.find(({ name }) => name === field.name);
+            if (old && RunStates.#text(old) === RunStates.#text(field)) return [];
+            return [{ name: field.name, before: old && RunStates.#difference(old, field), after: RunStates.#difference(field, old) }];
+        });
+    }
+
+    /** Shows the fields of all nodes after an event. @param {RunEvent} event @param {Scene[]} scenes */
+    show(event, scenes) {
+        fill(this.element, ...scenes.map(({ node, is }) => {
+            const fields = this.#fieldsBefore(event.end, node);
+            if (!fields) return undefined;
+            const changed = node === event.node ? event.changes ?? [] : [];
+            const rows = fields.map((field) => make("div", { class: "report-row" },
+                make("span", {}, field.name && `${field.name}: `),
+                changed.some(({ name }) => name === field.name) ? make("mark", {}, RunStates.#text(field)) : RunStates.#text(field)));
+            const status = { up: "", paused: " is paused", down: " is down. Before its crash:" }[is];
+            return make("div", { "data-node": is }, make("p", {}, make("b", {}, this.#names[node]), status), ...rows);
+        }));
+        const card = this.element.querySelector(":scope > :has(mark)");
+        if (card instanceof HTMLElement) this.element.scrollTop = card.offsetTop;
+    }
+
+    /** Returns the fields that only name the type of a nested struct. Unlike a variant, it is the same in all states. @param {StateField[][]} states */
+    static #typeNames(states) {
+        const [first = []] = states;
+        const parents = first.filter(({ name }, index) => first[index + 1]?.name.startsWith(`${name}.`));
+        const constant = parents.filter(({ name, items }) => states.every((fields) => fields.find((it) => it.name === name)?.items[0] === items[0]));
+        return new Set(constant.map(({ name }) => name));
+    }
+
+    /** @param {number} record @param {number} node */
+    #fieldsBefore(record, node) {
+        return this.#histories[node].findLast((state) => state.record < record)?.fields;
+    }
+
+    /** @param {StateField} field */
+    static #text({ open, items, close }) {
+        return open + items.join(", ") + close;
+    }
+
+    /** Returns a field's value. If it is long, the items that it shares with `other` at either end are only counted. @param {StateField} field @param {StateField} [other] */
+    static #difference(field, other) {
+        if (!other || [field, other].every((it) => RunStates.#text(it).length <= RunStates.#LONG)) return RunStates.#text(field);
+        const { items } = field;
+        const most = Math.min(items.length, other.items.length);
+        let head = 0;
+        while (head < most && items[head] === other.items[head]) head += 1;
+        let tail = 0;
+        while (head + tail < most && items.at(-1 - tail) === other.items.at(-1 - tail)) tail += 1;
+        const counted = (/** @type {number} */ count) => (count > 0 ? [`‹${count} unchanged›`] : []);
+        return RunStates.#text({ ...field, items: [...counted(head), ...items.slice(head, items.length - tail), ...counted(tail)] });
+    }
+}

@@ -1,0 +1,167 @@
+// Shows the run of a verdict, event by event, with the pictures of the labs. It asks no program, so it also works on a published site.
+/* global button, fill, make, labEngine, labFiles, labLoad, EventList, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates */
+/* exported RunView */
+
+class RunView {
+    static #FILES = ["lab.css", "diagram.css", "picture", "lettering", "stage",
+        "../edit/run-view.css", "../edit/report-events", "../edit/run-events", "../edit/run-pictures", "../edit/run-states"];
+    /** The number of latest events whose output is unfolded at first. */
+    static #PRINTS_SHOWN = 10;
+    /** The number of views so far, which makes the ids in their pictures unique. */
+    static #count = 0;
+
+    /**
+     * Draws a run into an element of the page.
+     * @param {HTMLElement} element @param {JudgedRun} run @param {{ goTo: (place: CodePlace) => void }} actions
+     */
+    static async open(element, run, { goTo }) {
+        // Pictures measure their labels, so they need the fonts.
+        const fonts = [400, 600].map((weight) => document.fonts.load(`${weight} 1em "Open Sans"`).catch(() => {}));
+        await Promise.all([labLoad([...labFiles().chapter, ...RunView.#FILES]), ...fonts]);
+        const { module } = await labEngine("viewer");
+        // An instance holds one run.
+        return new RunView(element, run, new LabEngine(module), goTo);
+    }
+
+    #id = `judged-run-${RunView.#count++}`;
+    #host;
+    #goTo;
+    #events;
+    #states;
+    #pictures;
+    #list;
+    #index = 0;
+    #root = make("div", { class: "lab run lab-live run-view", role: "group", "aria-label": "The run" });
+    #caption = make("div", { class: "run-view-caption", "aria-live": "polite" });
+    #pager = new LabPager(this.#root, (by) => this.#show(this.#neighbour(by) ?? this.#index));
+    /** @type {HTMLInputElement} */
+    #slider = make("input", { type: "range", min: "0", "aria-label": "Event", input: () => this.#show(this.#slider.valueAsNumber) });
+    #everything = make("input", { type: "checkbox", change: () => this.#show(this.#index) });
+    /** The lab in which the reader has taken over. @type {Lab | undefined} */
+    #lab;
+
+    /** @param {HTMLElement} element @param {JudgedRun} run @param {LabEngine} viewer @param {(place: CodePlace) => void} goTo */
+    constructor(element, run, viewer, goTo) {
+        /** @type {RunOverview} */
+        const overview = viewer.ask({ Open: run });
+        this.#host = element;
+        this.#goTo = goTo;
+        this.#states = new RunStates(run, overview);
+        const events = new RunEvents(run, overview, this.#states);
+        this.#events = events.all;
+        this.#pictures = new RunPictures(viewer, overview, { id: this.#id, marked: run.marked, choose: (record) => this.#show(events.indexOf(record)) });
+        this.#list = this.#listOf(events.all);
+        this.#slider.max = String(events.all.length - 1);
+        fill(this.#root, this.#pictures.element, this.#bar(run), this.#caption, this.#states.element, this.#output(), this.#listHead(run), this.#list.element);
+        RunView.#keepKeys(this.#root);
+        fill(element, this.#root);
+        this.#show(events.opening());
+        // The caption already has the violation, and the list tells how the run got there.
+        this.#list.element.scrollTop = 0;
+    }
+
+    close() {
+        this.#lab?.time.pause();
+        fill(this.#host);
+    }
+
+    /** Keeps mdBook from turning the page with the arrow keys. @param {HTMLElement} element */
+    static #keepKeys(element) {
+        element.addEventListener("keydown", (event) => event.key.startsWith("Arrow") && event.stopPropagation());
+    }
+
+    /** @param {JudgedRun} run */
+    #bar({ live }) {
+        const layers = make("label", { title: "Packets and timers of lower layers, and packets from a node to itself" }, this.#everything, " Show everything");
+        return make("div", { class: "lab-bar" }, this.#pager.element, this.#slider, this.#events.some(({ isHidden }) => isHidden) && layers,
+            live && button("Take over", () => this.#takeOver(live), { title: "Drop packets and crash nodes yourself" }));
+    }
+
+    /** @param {ReportedEvent[]} events */
+    #listOf(events) {
+        return new EventList(events, { goTo: this.#goTo, onSelect: (index) => this.#reveal(index) });
+    }
+
+    /** @param {JudgedRun} run */
+    #listHead({ about }) {
+        /** @type {HTMLInputElement} */
+        const all = make("input", { type: "checkbox", change: () => this.#listAll(all.checked) });
+        const hasGaps = this.#list.element.querySelector(".report-gap") !== null;
+        return make("div", { class: "lab-head" }, make("p", {}, make("b", {}, about ? "This run: " : "The events"), about), hasGaps && make("label", {}, all, " List all"));
+    }
+
+    /** Lists all events, or only the main ones. @param {boolean} all */
+    #listAll(all) {
+        const old = this.#list.element;
+        this.#list = this.#listOf(all ? this.#events.map((event) => ({ ...event, isMain: true })) : this.#events);
+        old.replaceWith(this.#list.element);
+        this.#list.select(this.#index);
+    }
+
+    /** Lists everything that the code has printed. */
+    #output() {
+        const indexes = [...this.#events.keys()].filter((index) => this.#events[index].printed);
+        if (indexes.length === 0) return undefined;
+        const rows = indexes.map((index, row) => {
+            const { time, says, printed } = this.#events[index];
+            return { time, says, printed, isMain: row >= indexes.length - RunView.#PRINTS_SHOWN };
+        });
+        const list = new EventList(rows, { goTo: this.#goTo, onSelect: (row) => this.#reveal(indexes[row]) });
+        return make("details", { class: "run-view-output", open: true }, make("summary", {}, make("b", {}, "Printed output")), list.element);
+    }
+
+    /** Returns the event to which Back or Next leads, if any. @param {number} by */
+    #neighbour(by) {
+        let index = this.#index + by;
+        while (this.#events[index]?.isRoutine && !this.#everything.checked) index += by;
+        return this.#events[index] ? index : undefined;
+    }
+
+    /** Shows an event that was chosen in a list, from where the pictures may be out of sight. @param {number} index */
+    #reveal(index) {
+        this.#show(index);
+        this.#pictures.element.scrollIntoView({ block: "nearest" });
+    }
+
+    /** @param {number} index */
+    #show(index) {
+        const event = this.#events[index];
+        const says = `${event.time}: ${event.says}`;
+        this.#index = index;
+        this.#slider.value = String(index);
+        this.#slider.setAttribute("aria-valuetext", says);
+        this.#pager.show(this.#neighbour(-1) !== undefined, this.#neighbour(1) !== undefined);
+        const tone = event.isMarked || event.isFault ? "harm" : undefined;
+        fill(this.#caption, make("p", { class: "lab-says" }, make("span", { "data-tone": tone }, says)),
+            event.value && make("div", { class: "report-row run-view-value" }, event.value), ...EventList.details(event, this.#goTo));
+        const scenes = this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
+        this.#states.show(event, scenes);
+        this.#list.select(index);
+    }
+
+    /** Replaces the view by a lab whose nodes run the reader's code. @param {NonNullable<JudgedRun["live"]>} live */
+    async #takeOver({ lab, program, address }) {
+        const box = make("div", { class: "lab run", id: `${this.#id}-lab` });
+        Object.assign(box.dataset, { lab, program, chapter: "own", transient: "" });
+        RunView.#keepKeys(box);
+        const back = button("Back to the judged run", () => this.#handBack(), { class: "report-more" });
+        fill(this.#host, back, box);
+        back.focus();
+        try {
+            await labLoad([...labFiles().lab, ...labFiles().program]);
+            const engine = await ProgramEngine.start(box);
+            // The reader may have left while the program was compiled.
+            if (box.isConnected) this.#lab = new Lab(box, engine, address);
+        } catch (error) {
+            const why = error instanceof Error ? error.message : "Its scripts cannot be loaded.";
+            fill(box, make("p", { role: "alert" }, `The lab cannot be started. ${why}`));
+        }
+    }
+
+    #handBack() {
+        this.close();
+        this.#host.append(this.#root);
+        this.#show(this.#index);
+        this.#pager.buttons[0].focus();
+    }
+}
