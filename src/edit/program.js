@@ -45,7 +45,7 @@ class JoinedProgram {
         /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
         this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
         const code = files.map(({ text }) => masked(text)).join("\n");
-        const isHarness = !isPlain && !this.unbalanced && [/\bdistsys\b/, /\bharness::/, /\bHarness\b/, /\.check\(\)/].every((it) => it.test(code));
+        const isHarness = !isPlain && !this.unbalanced && [/\bdistsys\b/, /\bharness\b/, /\bHarness\b/, /\.check\(\)/].every((it) => it.test(code));
         this.#add(this.unbalanced ?? (isHarness ? this.#forPage(files[0]) : files[0]));
         if (isHarness) this.#addPrinting();
         this.code = this.#lines.join("\n");

@@ -197,7 +197,7 @@ impl<N: Node> Harness<N> {
         let mut has_run = false;
         for kind in 0..self.runs.len() {
             let (runs, mut seed) = (&self.runs[kind], 0);
-            while seed < runs.count && progress().report.accident.is_none() {
+            while seed < runs.count && progress().admits(seed) {
                 judge::judge(&self.checks, runs, kind, seed);
                 (seed, has_run) = (seed + 1, true);
             }

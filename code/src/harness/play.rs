@@ -26,7 +26,7 @@ pub(crate) struct Player<N: Node> {
     noted: usize,
 }
 
-/// Runs code of the algorithm under the eyes of the watchdog, and catches its panic.
+/// Runs code of the algorithm while the watchdog times it, and catches its panic.
 pub(crate) fn guarded(code: &mut dyn FnMut() -> Option<Accident>) -> Option<Accident> {
     progress().is_playing = true;
     let result = catch_unwind(AssertUnwindSafe(code));

@@ -13,7 +13,7 @@ pub fn print_line(text: String) {
     print_text(&(text + "\n"));
 }
 
-/// Like [`print_line`], but ends no line. In the editor of a page, `print!`, `dbg!` and their kin call this function.
+/// Like [`print_line`], but ends no line. In the editor of a page, `print!`, `dbg!` and similar macros call this function.
 pub fn print_text(text: &str) {
     let progress = &mut *progress();
     if let Some(Record { node, .. }) = progress.journal.handling {

@@ -4,6 +4,10 @@ use crate::journal::Journal;
 use crate::report::Report;
 use std::sync::{Mutex, MutexGuard};
 
+/// Once a course's harness has played this many records for a page, it tries only one run of each remaining kind. Otherwise
+/// a correct edit with short periods would use up the Playground's time.
+const RECORDS_FOR_PAGE: usize = 160_000;
+
 pub(crate) struct Progress {
     /// The result of the runs that have ended.
     pub(crate) report: Report,
@@ -53,8 +57,21 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl Progress {
+    /// Returns whether the run with this seed is still to be played, and notes if there is no time for it.
+    pub(crate) fn admits(&mut self, seed: u64) -> bool {
+        let report = &mut self.report;
+        if report.accident.is_some() {
+            return false;
+        }
+        let is_limited = self.page.is_some() && report.scenario.is_some();
+        let is_skipped = is_limited && seed > 0 && report.records > RECORDS_FOR_PAGE;
+        report.has_skipped |= is_skipped;
+        !is_skipped
+    }
+
     /// Returns the journal of the current run, which ends.
     pub(crate) fn take_journal(&mut self) -> Journal {
+        self.report.records += self.journal.trace.records.len();
         std::mem::replace(&mut self.journal, Journal::EMPTY)
     }
 

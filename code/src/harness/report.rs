@@ -10,6 +10,10 @@ pub struct Report {
     pub(crate) scenario: Option<&'static str>,
     pub(crate) findings: Vec<Finding>,
     pub(crate) tried: Vec<Tried>,
+    /// The number of records in all runs.
+    pub(crate) records: usize,
+    /// Whether runs were left out to save time.
+    pub(crate) has_skipped: bool,
     /// Why the last run could not be finished.
     pub(crate) accident: Option<Accident>,
     /// The line and the column of a panic.
@@ -62,6 +66,8 @@ impl Report {
             scenario: None,
             findings: Vec::new(),
             tried: Vec::new(),
+            records: 0,
+            has_skipped: false,
             accident: None,
             place: None,
             shown: Journal::EMPTY,

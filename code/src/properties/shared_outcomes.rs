@@ -51,7 +51,7 @@ pub fn reads<K: Value + Ord, V: Value>(trace: &OfMap<K, V>) -> Verdict {
                 open.push((record.node, key, index));
             }
             What::Deliver { indication } => {
-                open.retain(|it| (it.0, it.1) != (record.node, &indication.key))
+                open.retain(|it| (it.0, it.1) != (record.node, &indication.key));
             }
             What::Crash { .. } => open.retain(|it| it.0 != record.node),
             _ => {}

@@ -22,7 +22,7 @@ struct Node<'a> {
 fn ever(trace: &Trace<Text>, holds: fn(&[Node; 5], &What<Text>) -> bool) -> bool {
     let mut nodes = [Node::default(); 5];
     for record in &trace.records {
-        let node = &mut nodes[record.node.0 as usize];
+        let Some(node) = nodes.get_mut(record.node.0 as usize) else { continue };
         match &record.what {
             What::Recover => node.has_restarted = true,
             What::Receive { id, .. } if node.first_heard.is_none() => {

@@ -12,7 +12,7 @@ use json::Json;
 const MOST_OUTPUT: usize = 560_000;
 
 /// A run that passes gets only this fraction of the remaining room, because further harnesses may follow.
-const SHARE_OF_PASS: usize = 6;
+const SHARE_OF_PASS: usize = 3;
 
 /// An explanation is cut off after this many bytes.
 const LONGEST_EXPLANATION: usize = 1_500;
@@ -26,6 +26,12 @@ impl Report {
         add_outcome(&mut json, self);
         if let (Some(accident), Some(_)) = (&self.accident, self.broken) {
             remarks.string("", &sentence(&format!("in addition, {}", accident.explanation)));
+        }
+        if self.has_skipped {
+            remarks.string(
+                "",
+                "These nodes take many steps, so there was time for fewer runs than usual.",
+            );
         }
         if let (Some((line, column)), Some(_)) = (&self.place, &self.accident) {
             json.begin_list("places").begin_object("").plain("line", line).plain("column", column);

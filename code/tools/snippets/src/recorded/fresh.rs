@@ -127,8 +127,7 @@ fn without_runs(output: &str) -> String {
     let shortened = |line: &str| {
         let mut verdict: Map<String, Value> =
             serde_json::from_str(line.strip_prefix(VERDICT)?).ok()?;
-        // The remarks of a pass are about its run.
-        verdict.retain(|key, _| key != "run" && key != "remarks");
+        verdict.retain(|key, _| key != "run");
         for tried in verdict.get_mut("tried")?.as_array_mut()? {
             tried.as_object_mut()?.retain(|key, _| key != "isShown");
         }
