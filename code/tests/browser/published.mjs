@@ -73,6 +73,8 @@ export async function testPublished({ root, all, browser, test }) {
     const site = await serveFiles(folder);
     const playground = await startPlayground(join(folder, "../playground/stand-in"), join(root, "code/Cargo.lock"));
     const context = await browser.newContext();
+    // The stand-in has its own limit. On a busy machine, the page's limit in wall time would expire before it.
+    await context.addInitScript(() => (AbortSignal.timeout = () => new AbortController().signal));
     await context.route("https://play.rust-lang.org/**", async (route) => {
         const request = route.request();
         const answer = await fetch(new URL(new URL(request.url()).pathname, playground.url), {
