@@ -72,7 +72,7 @@ class VerdictReport {
      * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>>} [own] what a language adds to the verdict, and below the picture
      */
     show(verdict, { notes = [], details = [] } = {}) {
-        const { outcome, headline, broken, remarks, places, guarantees, tried, steps, run } = verdict;
+        const { outcome, headline, broken, remarks, places, guarantees, steps, run } = verdict;
         this.clear(steps ?? []);
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
@@ -82,7 +82,7 @@ class VerdictReport {
             ...this.places(places ?? []),
             ...(remarks ?? []).map(VerdictReport.prose),
             ...notes);
-        fill(this.#details, ...details, VerdictReport.#output(verdict), VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(tried ?? []));
+        fill(this.#details, ...details, VerdictReport.#output(verdict), VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(verdict));
         if (run) void this.#draw(run);
     }
 
@@ -142,11 +142,11 @@ class VerdictReport {
         return rows.length > 0 && VerdictReport.fold("The guarantees", make("ul", { class: "report-pairs report-guarantees" }, ...rows));
     }
 
-    /** @param {NonNullable<Verdict["tried"]>} tried */
-    static #tried(tried) {
-        const rows = tried.map(({ count, about, isShown }) => make("li", {},
+    /** @param {Verdict} verdict */
+    static #tried({ tried, run }) {
+        const rows = (tried ?? []).map(({ count, about, isShown }) => make("li", {},
             make("b", {}, count === 1 ? "1 run" : `${count.toLocaleString("en")} runs`), " ",
-            make("span", {}, ...VerdictReport.#words(about), isShown && make("small", {}, "The run above is of this kind."))));
+            make("span", {}, ...VerdictReport.#words(about), isShown && run && make("small", {}, "The run above is of this kind."))));
         return rows.length > 0 && VerdictReport.fold("What was tried", make("ul", { class: "report-pairs report-tried" }, ...rows));
     }
 

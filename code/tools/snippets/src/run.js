@@ -158,7 +158,8 @@
         // mdBook adds the book's edition to a block that names none.
         const edition = /\bedition(\d+)/.exec(block.querySelector("code")?.className ?? "")?.[1] ?? "2024";
         const execution = await execute({ code, tests, edition }, block.querySelector("code")?.className ?? "");
-        return execution.text;
+        const isSilent = execution.end === "failed" && !execution.text.trim();
+        return isSilent ? "The program was stopped before it printed anything. Does it run for ever, and fill the memory?" : execution.text;
     }
 
     /**
@@ -211,8 +212,7 @@
         if (after === undefined) return said;
         const [panic = "", line] = /^\n?thread .* panicked at (?:src\/main\.rs:(\d+))?[^]*?\nnote: run with `RUST_BACKTRACE.*\n/.exec(after) ?? [];
         const inside = Number(line) > own ? `That line is in \`distsys\`: ${whole.split("\n")[line - 1]}\n` : "";
-        const text = after.slice(panic.length) + panic.replace(/note: run with.*\n$/, "") + inside;
-        return text.trim() ? text : "The program was stopped before it printed anything. Does it run for ever, and fill the memory?";
+        return after.slice(panic.length) + panic.replace(/note: run with.*\n$/, "") + inside;
     }
 
     /** Returns code with blanks in the place of its comments, strings and characters. @param {string} code */
