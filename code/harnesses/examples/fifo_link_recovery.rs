@@ -23,7 +23,7 @@ const BOUNDARY: durable::Boundary = durable::Boundary::AtMostOnce;
 
 const SCENARIO: &str = match BOUNDARY {
     durable::Boundary::AtMostOnce => "fifo-link-at-most-once",
-    durable::Boundary::AtLeastOnce => "fifo-link-at-least-once",
+    _ => "fifo-link-at-least-once",
 };
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
