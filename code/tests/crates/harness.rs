@@ -1,5 +1,7 @@
 //! The harness behind *Edit and run*, and its ideal services.
 
+mod verdicts;
+
 use contract::layer::names::{A, B};
 use contract::layer::*;
 use contract::service::{Broadcast, Deliver, FifoLink, ReliableLink, SendTo};
@@ -15,6 +17,8 @@ enum Link {
     Drops,
     Dawdles,
     Echoes,
+    Relays,
+    Prints,
     Panics,
 }
 
@@ -32,8 +36,15 @@ impl Layer for Link {
         match self {
             Link::Delivers => ctx.deliver(from, msg),
             Link::Drops => {}
-            Link::Dawdles => ctx.set_timer(msg, 10 * SECONDS..10 * SECONDS + 1),
+            Link::Dawdles => ctx.set_timer(msg, 90 * SECONDS..90 * SECONDS + 1),
             Link::Echoes => (0..2).for_each(|_| ctx.send(from, msg.clone())),
+            Link::Relays => {
+                (0..2).for_each(|_| ctx.send(from, msg.clone()));
+                if from == A {
+                    ctx.deliver(from, msg);
+                }
+            }
+            Link::Prints => harness::print_text(&msg),
             Link::Panics => panic!("on purpose"),
         }
     }
