@@ -1,4 +1,4 @@
-// Compiles everything that a built notebook sends to the Rust Playground, by turns with the yardstick, and prints a table.
+// Compiles and runs everything that a built notebook sends to the Rust Playground, by turns with the yardstick, and prints a table.
 // Fails if a program is over the budget although its page does not warn of that. Needs GNU time.
 //
 //     node budget.mjs FOLDER [PATTERN OF PAGES] [PATTERN OF PROGRAMS]
@@ -7,9 +7,16 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { launch } from "./chromium.mjs";
-import { startPlayground, YARDSTICK } from "./playground.mjs";
+import { SECONDS_FOR_PROGRAM, startPlayground, YARDSTICK } from "./playground.mjs";
 
+/** For the compiler alone. */
 const MOST_YARDSTICKS = 2;
+/** The speed of the Playground is unknown. The budget assumes that it compiles the yardstick in this time, as our machine does. */
+const SECONDS_OF_YARDSTICK = 2.4;
+/** The time that a wrong edit may add to a harness before its watchdog ends it: `MOST_IN_RUN` in src/harness/watchdog.rs. */
+const SECONDS_OF_ACCIDENT = 2.5;
+/** For compiling and running together. */
+const MOST_YARDSTICKS_WITH_RUN = (SECONDS_FOR_PROGRAM - SECONDS_OF_ACCIDENT) / SECONDS_OF_YARDSTICK;
 const MOST_MEGABYTES = 400;
 /** Times vary by a fifth, so a program fails only if it is too slow this many times in a row. The table has the mean. */
 const TRIES = Number(process.env.TRIES ?? 4);
@@ -38,14 +45,20 @@ async function programsOf(page, path) {
     return programs;
 }
 
+/** Runs a command, and returns its processor time and its memory. */
+function timed(...command) {
+    const env = { ...process.env, CARGO_TARGET_DIR: join(folder, "target"), CARGO_INCREMENTAL: "0" };
+    const { status, stderr } = spawnSync("time", ["-f", "\n%U %S %M", ...command], { cwd: folder, env, encoding: "utf8" });
+    const [user, system, kilobytes] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
+    return { status, stderr, seconds: user + system, megabytes: Math.round(kilobytes / 1000) };
+}
+
 /** Returns the processor time that the compiler takes for a program, and its memory. */
 function cost(code) {
     writeFileSync(join(folder, "src/main.rs"), code);
-    const env = { ...process.env, CARGO_TARGET_DIR: join(folder, "target"), CARGO_INCREMENTAL: "0" };
-    const { status, stderr } = spawnSync("time", ["-f", "%U %S %M", "cargo", "build", "--quiet"], { cwd: folder, env, encoding: "utf8" });
-    if (status !== 0) throw new Error(`a program does not compile:\n${stderr}`);
-    const [user, system, kilobytes] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
-    return { seconds: user + system, megabytes: Math.round(kilobytes / 1000) };
+    const compiled = timed("cargo", "build", "--quiet");
+    if (compiled.status !== 0) throw new Error(`a program does not compile:\n${compiled.stderr}`);
+    return compiled;
 }
 
 const browser = await launch("the budget of the Playground");
@@ -59,21 +72,23 @@ for (const path of readdirSync(site, { recursive: true }).filter((it) => /(?<!pr
 await browser.close();
 (await startPlayground(folder, fileURLToPath(new URL("../../Cargo.lock", import.meta.url)))).stop();
 
-console.log("| program | lines | kB sent | seconds | ÷ yardstick | MB | |\n| --- | --: | --: | --: | --: | --: | --- |");
+console.log("| program | lines | kB sent | seconds | ÷ yardstick | seconds to run | MB | |\n| --- | --: | --: | --: | --: | --: | --: | --- |");
 const yardsticks = [cost(YARDSTICK).seconds, cost(YARDSTICK).seconds];
 let failed = 0;
 for (const [index, { name, text, isSlow, code }] of [...programs.values()].entries()) {
     if (index % 3 === 0) yardsticks.push(cost(YARDSTICK).seconds);
     const yardstick = yardsticks.slice(-3).sort((a, b) => a - b)[1];
     const { seconds, megabytes } = cost(code);
+    const running = timed("target/debug/playground").seconds;
+    const most = Math.min(MOST_YARDSTICKS, MOST_YARDSTICKS_WITH_RUN - running / yardstick);
     const ratios = [seconds / yardstick];
-    while (ratios.length < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && Math.min(...ratios) > MOST_YARDSTICKS) {
+    while (ratios.length < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && Math.min(...ratios) > most) {
         ratios.push(cost(code).seconds / cost(YARDSTICK).seconds);
     }
-    const fails = !isSlow && (Math.min(...ratios) > MOST_YARDSTICKS || megabytes > MOST_MEGABYTES);
+    const fails = !isSlow && (Math.min(...ratios) > most || megabytes > MOST_MEGABYTES);
     const mean = ratios.reduce((sum, ratio) => sum + ratio) / ratios.length;
     failed += Number(fails);
-    const figures = [text.trimEnd().split("\n").length, Math.round(code.length / 1000), seconds.toFixed(1), mean.toFixed(2), megabytes];
+    const figures = [text.trimEnd().split("\n").length, Math.round(code.length / 1000), seconds.toFixed(1), mean.toFixed(2), running.toFixed(1), megabytes];
     console.log(`| ${[name, ...figures, fails ? "OVER" : isSlow ? "slow" : ""].join(" | ")} |`);
 }
 console.log(`\n${programs.size - failed} passed, ${failed} failed`);
