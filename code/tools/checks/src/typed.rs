@@ -1,5 +1,9 @@
 //! Tests that type a mistake into a program of the pages, as a reader would, and expect the program to say so.
 
+#[cfg(target_os = "linux")]
+mod accidents;
+mod judges;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::process::Command;
