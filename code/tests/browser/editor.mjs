@@ -63,6 +63,10 @@ async function testListings({ open, test }) {
         await press(box, "Close");
         await box.locator(".why summary").first().click();
         assert.equal(await box.locator(".cm-editor").count(), 0, "a mark opens no editor");
+        // The editor is loaded now, so it opens between the two clicks.
+        await box.locator(".listing-edited .hljs-keyword", { hasText: "while" }).dblclick();
+        const { text, from, to } = await stateOf(box);
+        assert.equal(text.slice(from, to), "while");
         assert.deepEqual(troubles, []);
     });
 
