@@ -97,7 +97,7 @@ class RunEvents {
             for (const event of this.#eventsOf([record])) event.printed = event.printed ? `${event.printed.trimEnd()}\n${text}` : text;
         }
         for (const [record, text, place] of effects) {
-            for (const event of this.#eventsOf([record])) (event.effects ??= []).push({ text, place });
+            for (const event of this.#eventsOf([record])) (event.lines ??= []).push({ text, place });
         }
     }
 
@@ -105,7 +105,7 @@ class RunEvents {
     #describe(event, states) {
         const [first] = event.records;
         const { kind, node, details } = this.#records[first];
-        const reachesLayer = Boolean(event.effects || event.printed) || event.records.some((record) => !this.#hidden.has(record));
+        const reachesLayer = Boolean(event.lines || event.printed) || event.records.some((record) => !this.#hidden.has(record));
         event.says = this.#sentence(event);
         event.value = details.request ?? details.packet;
         event.node = RunEvents.#OF_NETWORK.has(kind) ? undefined : node;
@@ -113,7 +113,10 @@ class RunEvents {
         event.isFault = !RunEvents.#HANDLED.has(kind);
         event.isHidden = this.#hidden.has(first);
         event.isRoutine = !reachesLayer && !event.isFault && !event.isMarked && event.changes.length === 0;
-        event.effects = this.#effects(event);
+        const effects = event.records.slice(1).filter((record) => RunEvents.#EFFECTS.has(this.#records[record].kind));
+        const shown = effects.filter((record) => event.isHidden || !this.#hidden.has(record));
+        event.effects = RunEvents.#abridged(this.#sentencesOfEffects(shown).map((text) => ({ text })));
+        event.lines &&= RunEvents.#abridged(event.lines);
     }
 
     /** @param {RunEvent} event */
@@ -129,16 +132,8 @@ class RunEvents {
         return undone.length > 0 ? `${says}, which prevents ${labList(undone)}` : says;
     }
 
-    /** Returns an event's effects: those with lines if the judge knows them, and otherwise those in the trace. @param {RunEvent} event */
-    #effects({ records, effects: withLines, isHidden }) {
-        const told = records.slice(1).filter((record) => {
-            const { kind } = this.#records[record];
-            // A new role has no line.
-            if (withLines) return kind === "Facts";
-            return RunEvents.#EFFECTS.has(kind) && (isHidden || !this.#hidden.has(record));
-        });
-        const sentences = this.#sentencesOfEffects(told);
-        const all = [...(withLines ?? []), ...sentences.map((text) => ({ text }))];
+    /** Returns the first effects, and counts the others. @param {{ text: string }[]} all */
+    static #abridged(all) {
         const more = all.length - RunEvents.#MOST_EFFECTS;
         return more > 1 ? [...all.slice(0, RunEvents.#MOST_EFFECTS), { text: `and ${more} more effects` }] : all;
     }
@@ -192,11 +187,11 @@ class RunEvents {
         const { main, marked, isStandstill } = this.#run;
         const notable = this.all.filter((event) => !event.isRoutine && !this.#has(event, "Start"));
         if (notable.length <= RunEvents.#FEW) return notable;
-        if (main?.length) return this.#eventsOf(main);
         const ofApplication = notable.filter((event) => this.#has(event, "Request") || this.#has(event, "Deliver"));
+        const context = ofApplication.length <= RunEvents.#FEW ? ofApplication : [];
+        if (main?.length) return [...this.#eventsOf(main), ...context];
         if (marked.length === 0 && !isStandstill) return ofApplication.slice(0, RunEvents.#FEW);
         const causes = this.#eventsOf(marked).flatMap((event) => this.#causeOf(event) ?? []);
-        const context = ofApplication.length <= RunEvents.#FEW ? ofApplication : [];
         return [...causes, ...context, ...this.#elections(), ...(isStandstill ? this.#lastProgress(notable) : [])];
     }
 

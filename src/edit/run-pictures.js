@@ -37,8 +37,7 @@ class RunPictures {
         const look = names.length === 2 && hasBoard ? { height: RunPictures.#FLAT_STAGE } : undefined;
         this.#stage = new LabStage(stage, names, undefined, { look, isTerse: hasBoard });
         this.#diagram = new LabPicture({ choose: options.choose });
-        // The diagram of more than two nodes needs the whole width.
-        this.element.classList.toggle("run-view-narrow", names.length <= 2);
+        this.element.dataset.nodes = String(names.length);
         fill(this.element,
             make("div", { class: "lab-exhibit" }, make("div", {}, this.#stage.element, this.#crowd), hasBoard && this.#board),
             make("figure", { class: "run lab-diagram" }, this.#extent, this.#diagram.box));
@@ -82,7 +81,7 @@ class RunPictures {
         this.#diagram.show({ picture: this.#viewer.ask(question), pending: [], stages: [stage], state: { everything: true } });
         this.#diagram.finish();
         this.#diagram.prove(this.#options.marked);
-        fill(this.#extent, end - start < times.length && `The diagram shows the run from ${times[start]} to ${times[end - 1]}, and moves with Back and Next.`);
+        fill(this.#extent, end - start < times.length && `The part of the run from ${times[start]} to ${times[end - 1]}`);
     }
 
     /** Highlights an event in the diagram, veils the later ones, and scrolls there. @param {RunEvent} event */

@@ -133,7 +133,8 @@ class RunView {
         this.#pager.show(this.#neighbour(-1) !== undefined, this.#neighbour(1) !== undefined);
         const tone = event.isMarked || event.isFault ? "harm" : undefined;
         fill(this.#caption, make("p", { class: "lab-says" }, make("span", { "data-tone": tone }, says)),
-            event.value && make("div", { class: "report-row run-view-value" }, event.value), ...EventList.details(event, this.#goTo));
+            event.value && make("div", { class: "report-row run-view-value" }, event.value),
+            ...EventList.details({ ...event, effects: event.lines ?? event.effects }, this.#goTo));
         const scenes = this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
         this.#states.show(event, scenes);
         this.#list.select(index);

@@ -42,6 +42,8 @@ interface RunEvent extends ReportedEvent {
     node?: number;
     /** The `{:?}` of its request or packet, of which the sentence has only a label. */
     value?: string;
+    /** The effects in full, with their lines. The list has only their shorter sentences. */
+    lines?: ReportedEvent["effects"];
     /** Whether only the picture of all layers shows it. */
     isHidden?: boolean;
     /** Whether it concerns only lower layers, so that Back and Next may skip it. */
