@@ -19,8 +19,8 @@ use distsys::scenarios::Scenario;
 use output::{Outcome, Verdict};
 use std::process::ExitCode;
 
-/// Judges the reader's code in each of these scenarios, up to the first in which it fails.
-pub fn judge(scenarios: &[fn() -> Scenario]) -> ExitCode {
+/// Judges the reader's code in each scenario whose name is `chosen`, up to the first in which it fails.
+pub fn judge(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> ExitCode {
     // A worker and a witness get the index of their scenario after the argument that names their role.
     let index = std::env::args().nth(2).and_then(|index| index.parse::<usize>().ok());
     if let Some(make) = index.and_then(|index| scenarios.get(index)) {
@@ -31,16 +31,20 @@ pub fn judge(scenarios: &[fn() -> Scenario]) -> ExitCode {
         }
         return witness::work(&scenario);
     }
-    let verdict =
-        verdict_in_all(scenarios).unwrap_or_else(|reason| Verdict::new(Outcome::Unjudged, &reason));
+    let verdict = verdict_in_all(scenarios, chosen)
+        .unwrap_or_else(|reason| Verdict::new(Outcome::Unjudged, &reason));
     output::say("verdict", &verdict);
     if verdict.outcome == Outcome::Holds { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn verdict_in_all(scenarios: &[fn() -> Scenario]) -> Result<Verdict, String> {
+fn verdict_in_all(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> Result<Verdict, String> {
     let mut passes = Vec::new();
     for (index, make) in scenarios.iter().enumerate() {
-        let verdict = grading::verdict(index, &watched(make()))?;
+        let scenario = make();
+        if !chosen.contains(&scenario.name) {
+            continue;
+        }
+        let verdict = grading::verdict(index, &watched(scenario))?;
         if verdict.outcome != Outcome::Holds {
             return Ok(verdict);
         }

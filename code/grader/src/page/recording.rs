@@ -4,6 +4,7 @@ use super::output::{JudgedRun, Place};
 use super::printing;
 use crate::report::cause::{self, Broken, Details};
 use crate::report::shown::{Show, ending, with_nodes};
+use crate::verdict::earliest::first_showing;
 use distsys::draw::explanation::in_words;
 use distsys::layer::NodeId;
 use distsys::scenarios::{AnyWorld, Run, Scenario};
@@ -83,8 +84,14 @@ pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Reco
 }
 
 fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording, String> {
-    let (mut trace, violation) =
+    let (mut trace, mut violation) =
         Show { run, guarantee, events: None, colour: false }.played(scenario)?;
+    let last_cited =
+        violation.iter().flat_map(|it| &it.records).max().map_or(0, |&last| last as usize);
+    if let Some(shorter) = first_showing(scenario, run, guarantee, last_cited) {
+        trace = shorter.trace();
+        violation = shorter.breaks(guarantee, false);
+    }
     let violation = violation.ok_or("it went differently the second time")?;
     let panic = PANIC.take();
     let is_liveness =

@@ -4,7 +4,7 @@
 use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
 use crate::trials::assumptions::{excuse, fair};
-use crate::verdict::earliest::moments;
+use crate::verdict::earliest::{first_showing, moments};
 use distsys::scenarios::{AnyWorld, Run, Scenario};
 use distsys::search::Smallest;
 use distsys::sim::{EventId, Move, Script, What};
@@ -21,7 +21,12 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
     let kind = promise.map_or(Kind::Safety, |it| it.kind);
     let mut world = scenario.open(run)?;
     let _ = run.finish(&mut *world);
-    let (length, flaws) = examined(scenario, run, &mut *world, guarantee);
+    let (mut length, flaws) = examined(scenario, run, &mut *world, guarantee);
+    if kind == Kind::Safety
+        && let Some(shorter) = first_showing(scenario, run, guarantee, length)
+    {
+        length = shorter.records();
+    }
     let failing = vec![run.clone()];
     let mut trials = Trials { scenario, guarantee, kind, flaws, length, left: BUDGET, failing };
     let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?.run;

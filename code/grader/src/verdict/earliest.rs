@@ -2,6 +2,7 @@
 
 use crate::solution::guard::NO_PANIC;
 use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::sim::Move;
 use distsys::sim::trace::What;
 use distsys::spec::Kind;
 use std::collections::BTreeMap;
@@ -38,6 +39,27 @@ pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, Stri
         });
     }
     Ok(broken.into_iter().map(str::to_string).collect())
+}
+
+/// Returns the run up to the first event after which a safety guarantee is broken, if `cited` records are far more
+/// than that. A violation may cite each of its repetitions, and a flood has thousands.
+pub(crate) fn first_showing(
+    scenario: &Scenario,
+    run: &Run,
+    guarantee: &str,
+    cited: usize,
+) -> Option<Box<dyn AnyWorld>> {
+    const MANY: usize = 5_000;
+    if cited < MANY {
+        return None;
+    }
+    let broken_within = |records: usize| {
+        let mut world = scenario.open(run).ok()?;
+        while world.records() < records && world.play(Move::Next).is_ok() {}
+        world.breaks(guarantee, false).map(|_| world)
+    };
+    let lengths = Vec::from_iter(0..cited / 2);
+    broken_within(lengths.partition_point(|&records| broken_within(records).is_none()))
 }
 
 fn has_a_step(guarantee: &str) -> bool {

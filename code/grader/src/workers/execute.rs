@@ -8,6 +8,7 @@ use crate::solution::limits;
 use crate::trials::Trials;
 use crate::verdict::earliest::broken;
 use crate::verdict::task::{Answer, Task};
+use distsys::model::Timing;
 use distsys::node::ms;
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::{Guided, Rounds, Systematic};
@@ -106,6 +107,10 @@ fn vary(
     let mut tried = 0;
     for next in Systematic::of(scenario, 2).at_most(most).of_run(scenario, run) {
         let run = next?.run;
+        // A change may delay a packet beyond the bound on which a synchronous algorithm relies.
+        if scenario.model.timing == Timing::Synchronous && !run.stays_within(scenario)? {
+            continue;
+        }
         on_progress(Answer::Trying(run.clone()));
         tried += 1;
         let broken = broken(scenario, &run)?;

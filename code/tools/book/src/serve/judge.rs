@@ -9,9 +9,9 @@ use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Error, Result};
 use front::project::Project;
-use pages::index::zoo::places;
+use pages::index::zoo::{Place, places};
 use serde::Deserialize;
-use snippets::editable::{File, Program};
+use snippets::editable::Program;
 use snippets::externs::{self, Externs, LIBRARY};
 use templates::Template;
 
@@ -41,11 +41,12 @@ impl Judge {
     /// Returns the program that judges `code`, which is the edited and joined program of the file `main`.
     /// Returns `None` if no scenario is known for it.
     pub fn program(&self, main: &str, code: &str) -> Option<String> {
-        let scenarios = self.scenarios(main);
-        if scenarios.is_empty() {
+        let scenarios = self.scenarios(main).join(", ");
+        let chosen = chosen_scenarios(code).join(", ");
+        if scenarios.is_empty() || chosen.is_empty() {
             return None;
         }
-        with_main(code, &format!("::grader::page::judge(&[{}])", scenarios.join(", ")))
+        with_main(code, &format!("::grader::page::judge(&[{scenarios}], &[{chosen}])"))
     }
 
     /// Compiles the crates that such a program needs.
@@ -75,22 +76,21 @@ impl Judge {
         })
     }
 
-    /// Returns a closure in Rust for each scenario in which a program is judged.
+    /// Returns a closure in Rust for each way to put a module of a program into a scenario that it mentions.
     fn scenarios(&self, main: &str) -> Vec<String> {
         let Ok(Program { files }) = Program::read(&self.0, main, None, &|_| ()) else {
             return Vec::new();
         };
         let mut closures = Vec::new();
-        for scenario in named_scenarios(&files[0].text) {
-            // A submodule is judged with the module that declares it.
-            for file in files.iter().filter(|file| file.module.matches("::").count() == 1) {
-                let Some(made_by) = made_by(scenario, file) else { continue };
+        // A submodule is judged with the module that declares it.
+        for file in files.iter().filter(|file| file.module.matches("::").count() == 1) {
+            let path = file.path.strip_prefix("code/src/algorithms/");
+            for place in places().filter(|place| Some(place.module) == path) {
+                let name = format!("{:?}", place.scenario);
                 let module = format!("crate{}", file.module);
-                let made = made_by
-                    .replace("{name}", &format!("{scenario:?}"))
-                    .replace("{mutant}", &module);
+                let made = made_by(place).replace("{name}", &name).replace("{mutant}", &module);
                 let closure = format!("|| {made}");
-                if !closures.contains(&closure) {
+                if files[0].text.contains(&name) && !closures.contains(&closure) {
                     closures.push(closure);
                 }
             }
@@ -99,18 +99,17 @@ impl Judge {
     }
 }
 
-/// Returns the names in the calls of `Harness::scenario`.
-fn named_scenarios(main: &str) -> impl Iterator<Item = &str> {
-    main.split(".scenario(\"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0))
+/// Returns the arguments of the calls of `Harness::scenario`. A constant among them lets the reader choose a variant.
+fn chosen_scenarios(code: &str) -> Vec<&str> {
+    code.split(".scenario(").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect()
 }
 
-/// Returns the expression that puts a file into a scenario. A project's comes first, because it may check more.
-fn made_by(scenario: &str, file: &File) -> Option<&'static str> {
-    let path = file.path.strip_prefix("code/src/algorithms/")?;
-    let place = places().find(|place| place.scenario == scenario && place.module == path)?;
-    let is_its_source = |project: &&Template| project.sources.iter().any(|it| it.ends_with(path));
-    let project = Template::of_scenario(scenario).ok().filter(is_its_source);
-    Some(project.map_or(place.made_by, |project| project.made_by))
+/// Returns the expression that puts a file into a scenario. A project's comes first, because the grader relies on it.
+fn made_by(place: &Place) -> &'static str {
+    let has_the_file =
+        |project: &&Template| project.sources.iter().any(|it| it.ends_with(place.module));
+    let project = Template::of_scenario(place.scenario).ok().filter(has_the_file);
+    project.map_or(place.made_by, |project| project.made_by)
 }
 
 /// Gives a joined program another `main`. The old one is still checked, but no code is generated for it.
