@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 
+mod edits;
+
 use crate::tool;
 use anyhow::anyhow;
 use front::project;
@@ -85,6 +87,14 @@ impl Site {
     }
 
     fn start_with(limits: Limits, compile_crates: Arc<serve::CompileCrates>) -> Self {
+        Self::start_judging(limits, compile_crates, None)
+    }
+
+    fn start_judging(
+        limits: Limits,
+        compile_crates: Arc<serve::CompileCrates>,
+        judge: Option<serve::Judge>,
+    ) -> Self {
         let folder = Folder::new();
         let port = serve::free_port().unwrap();
         let setup = Setup {
@@ -94,7 +104,7 @@ impl Site {
             compile_crates,
             compile_run: Arc::new(|run| Err(anyhow!("{run} does not compile"))),
             make_downloads: Arc::new(append_to_deck),
-            judge: None,
+            judge,
             limits,
         };
         let notebook = Arc::new(Notebook::new(setup).unwrap());

@@ -1,0 +1,256 @@
+//! Edits of the course's algorithms, sent to the server as a page sends them.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, LazyLock};
+use std::time::Duration;
+
+use book::serve::{Judge, Limits};
+use front::project::Project;
+use serde_json::{Value, json};
+use snippets::editable::Program;
+
+use super::{Site, patient};
+
+static SITE: LazyLock<Site> = LazyLock::new(|| {
+    let limits = Limits { answer: Duration::from_secs(3_000), waiting: 100, ..patient() };
+    Site::start_judging(limits, Arc::new(|| Ok(Vec::new())), Some(Judge(Project::find().unwrap())))
+});
+
+const BUFFERS: &str = "self.buffer.insert(";
+
+/// A program as the page has joined it.
+struct Edit {
+    main: String,
+    code: String,
+}
+
+impl Edit {
+    fn of(harness: &str, changes: &[(&str, &str)]) -> Self {
+        Self::of_starter(harness, None, changes)
+    }
+
+    fn of_starter(harness: &str, starter: Option<&str>, changes: &[(&str, &str)]) -> Self {
+        let main = format!("code/harnesses/examples/{harness}.rs");
+        let program = Program::read(&Project::find().unwrap(), &main, starter, &|_| ()).unwrap();
+        let mut code = format!("#![allow(warnings)]\n{}", program.joined());
+        for (old, new) in changes {
+            assert!(code.contains(old), "{harness} has no {old}");
+            code = code.replace(old, new);
+        }
+        Edit { main, code }
+    }
+
+    fn start(&self) -> Value {
+        order(&json!({ "start": { "code": self.code, "main": self.main } }))
+    }
+
+    fn verdict(&self) -> Value {
+        let mut news = self.start();
+        while news["end"].is_null() {
+            news = order(&json!({ "news": news["id"] }));
+        }
+        let mut lines = news["output"].as_str().unwrap_or_default().lines();
+        let verdict = lines.find_map(|line| line.strip_prefix("@verdict "));
+        serde_json::from_str(verdict.unwrap_or_else(|| panic!("{}: {news}", self.main))).unwrap()
+    }
+
+    #[track_caller]
+    fn expect(&self, outcome: &str, words: &str) -> Value {
+        let verdict = self.verdict();
+        let headline = verdict["headline"].as_str().unwrap();
+        assert!(
+            verdict["outcome"] == outcome && headline.contains(words),
+            "{}: {headline}",
+            self.main
+        );
+        assert!(verdict["run"].is_object(), "{}: {}", self.main, verdict["remarks"]);
+        verdict
+    }
+
+    fn line(&self, place: &Value) -> &str {
+        self.code.lines().nth(place["line"].as_u64().unwrap() as usize - 1).unwrap()
+    }
+}
+
+fn order(order: &Value) -> Value {
+    let answer = SITE.post_to("/edit.json", &SITE.own_headers(), &order.to_string());
+    serde_json::from_str(&answer.body).unwrap()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
+/// Opens the lab of a verdict's run, and returns its view.
+fn taken_over(Edit { main, code }: &Edit, verdict: &Value) -> Value {
+    let lab = format!("edit-{}", notes::hash::sha256(code, 8));
+    let run = json!({ "main": main, "code": code, "replay": verdict["replay"] }).to_string();
+    let body =
+        json!({ "run": run, "question": { "Open": { "lab": lab, "address": "", "prefix": "p" } } });
+    let answer = SITE.post_to(&format!("/ask/{lab}"), &SITE.own_headers(), &body.to_string());
+    let mut answer: Value = serde_json::from_str(&answer.body).unwrap();
+    assert_eq!([&answer["error"], &answer["ok"]["trouble"]], [&Value::Null; 2], "{main}");
+    answer["ok"]["view"].take()
+}
+
+#[test]
+fn a_failure_comes_with_its_smallest_run_which_can_be_taken_over() {
+    let prints = format!("print!(\"got \"); println!(\"{{number}}\"); {BUFFERS}");
+    let edit = Edit::of("fifo_link", &[("while let", "if let"), (BUFFERS, &prints)]);
+    let verdict = edit.expect("broken", "bravo");
+    let run = &verdict["run"];
+    assert_eq!(Vec::from_iter(list(&run["printed"]).iter().map(|it| &it[1])), ["got 2", "got 1"]);
+    let state_of_b = list(&run["states"]).iter().rfind(|it| it[1] == 1).unwrap();
+    assert!(
+        state_of_b[2].as_str().unwrap().contains(r#"buffer: {(A, 2): "bravo"}"#),
+        "{state_of_b}"
+    );
+    assert!(edit.line(&list(&run["effects"]).last().unwrap()[2]).contains("ctx.deliver"));
+    let view = taken_over(&edit, &verdict);
+    assert!(
+        list(&view["verdicts"]).iter().any(|it| it["verdict"] == "broken"),
+        "{}",
+        view["verdicts"]
+    );
+}
+
+#[test]
+fn an_algorithm_without_a_project_is_searched() {
+    let verdict = Edit::of("lamport_clock", &[]).expect("holds", "runs");
+    assert!(list(&verdict["tried"]).len() > 2 && list(&verdict["steps"]).is_empty());
+    Edit::of("lamport_clock", &[(".max(", ".min(")]).expect("broken", "");
+}
+
+#[test]
+fn an_endless_loop_names_its_event_and_keeps_what_was_printed() {
+    let waits = format!(
+        "print!(\"got {{number}}\"); while number > self.next_received[from] {{}} {BUFFERS}"
+    );
+    let verdict = Edit::of("fifo_link", &[(BUFFERS, &waits)])
+        .expect("accident", "never returns when B receives");
+    let last = list(&verdict["run"]["trace"]["records"]).len() - 1;
+    assert_eq!(list(&verdict["run"]["printed"]).last().unwrap()[0], last);
+}
+
+#[test]
+fn a_flood_names_its_event() {
+    let echoes = format!("for _ in 0..2 {{ ctx.send(from, (msg.clone(), 0)); }} {BUFFERS}");
+    Edit::of("fifo_link", &[(BUFFERS, &echoes)]).expect("accident", "flood");
+}
+
+#[test]
+fn a_flood_that_breaks_safety_is_shown_up_to_the_first_violation() {
+    let verdict = Edit::of("eager_broadcast", &[("return;", "")]).expect("broken", "only once");
+    assert!(list(&verdict["run"]["trace"]["records"]).len() < 200, "{}", verdict["headline"]);
+}
+
+#[test]
+fn a_starter_fails_at_its_gap() {
+    let edit = Edit::of_starter("fifo_link", Some("code/harnesses/starters/fifo.rs"), &[]);
+    let verdict = edit.expect("accident", "not yet implemented");
+    assert!(edit.line(&verdict["places"][0]).contains("todo!"));
+}
+
+#[test]
+fn only_the_notebook_s_pages_may_start_a_run() {
+    let mut headers = SITE.own_headers();
+    headers.retain(|(name, _)| *name != "X-Notebook-Token");
+    assert_eq!(SITE.post_to("/edit.json", &headers, r#"{"start":{"code":""}}"#).status, 403);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn progress_comes_while_a_program_runs_and_stop_ends_its_processes() {
+    let seconds = format!("7{}", std::process::id());
+    let waits = r#"println!("@progress {{\"says\":\"half\"}}"); loop { std::thread::park() }"#;
+    // Without a time limit, only Stop can end the program.
+    let site = Site::start(Limits {
+        answer: Duration::from_secs(9_000),
+        run: Duration::from_secs(9_000),
+        ..patient()
+    });
+    let order = |order: Value| -> Value {
+        serde_json::from_str(
+            &site.post_to("/edit.json", &site.own_headers(), &order.to_string()).body,
+        )
+        .unwrap()
+    };
+    let mut news =
+        order(json!({ "start": { "code": super::program_with_children(&seconds, waits) } }));
+    let sleepers = || super::processes_with(&format!("sleep {seconds}"));
+    while news["progress"]["says"] != "half" || sleepers().is_empty() {
+        assert!(news["end"].is_null(), "{news}");
+        news = order(json!({ "news": news["id"] }));
+    }
+    assert_eq!(order(json!({ "stop": news["id"] }))["end"], "unjudged");
+    let mut looks = (0..6_000).inspect(|_| std::thread::sleep(Duration::from_millis(20)));
+    assert!(looks.any(|_| sleepers().is_empty()), "{:?}", sleepers());
+}
+
+/// Returns the names of the harnesses that have a thorough judge, and of the others.
+fn harnesses() -> (BTreeSet<String>, BTreeSet<String>) {
+    let project = Project::find().unwrap();
+    let entries = std::fs::read_dir(project.code().join("harnesses/examples")).unwrap();
+    let files = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    files.filter_map(|file| Some(file.strip_suffix(".rs")?.to_owned())).partition(|name| {
+        let Edit { main, code } = Edit::of(name, &[]);
+        Judge(project.clone()).program(&main, &code).is_some()
+    })
+}
+
+#[test]
+fn every_harness_with_a_scenario_has_a_thorough_judge() {
+    let (judged, others) = harnesses();
+    assert!(judged.len() >= 47, "{others:?}");
+    for edit in others.iter().map(|name| Edit::of(name, &[])) {
+        assert!(!edit.code.contains(".scenario("), "{}", edit.main);
+        assert_eq!(edit.start()["end"], "no-judge");
+    }
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn every_unedited_algorithm_passes_and_can_be_taken_over() {
+    for name in harnesses().0 {
+        let edit = Edit::of(&name, &[]);
+        taken_over(&edit, &edit.expect("holds", ""));
+    }
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn another_design_of_each_exercise_passes() {
+    for (harness, design) in [
+        ("abd", "abd"),
+        ("deduplication", "dedup"),
+        ("fifo_link", "fifo"),
+        ("fifo_link_recovery", "durable"),
+        ("lamport_order", "lamport_order"),
+        ("multi_value_map", "multi_value_map"),
+    ] {
+        Edit::of_starter(harness, Some(&format!("code/harnesses/other-designs/{design}.rs")), &[])
+            .expect("holds", "");
+    }
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn verdicts_depend_neither_on_timeouts_nor_on_hand_made_runs() {
+    const ELECTION: &str = "500 * MILLIS..1_000 * MILLIS";
+    let heartbeat = ("200 * MILLIS..200 * MILLIS + 1", "50 * MILLIS..50 * MILLIS + 1");
+    Edit::of("raft", &[(ELECTION, "150 * MILLIS..300 * MILLIS"), heartbeat]).expect("holds", "");
+    let any_term = (" && self.last_term(ready) == self.current_term", "");
+    for edit in [
+        Edit::of("raft", &[(ELECTION, "600 * MILLIS..1_200 * MILLIS"), any_term]),
+        Edit::of("raft", &[("ctx.store(RaftWrite::Truncate(length));", "")]),
+        Edit::of(
+            "two_phase_commit",
+            &[("if outcome == Outcome::Commit {", "if outcome != Outcome::Commit {")],
+        ),
+    ] {
+        taken_over(&edit, &edit.expect("broken", ""));
+    }
+    let forgets = ("None => node.decide(tx, Outcome::Abort, ctx),", "None => {}");
+    let run = &Edit::of("two_phase_commit", &[forgets]).expect("broken", "")["run"];
+    assert!(run["trace"].to_string().contains("Crash"), "{run}");
+}
