@@ -1,8 +1,7 @@
-// Takes the picture of README and that of the link previews, both from the front page of a built notebook:
+// Takes the picture of README and that of the link previews, from a running `cargo book serve`:
 //
-//     node screenshots.mjs ../../target/book
-import { resolve } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+//     node screenshots.mjs http://127.0.0.1:3000/
+import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 
 /** Leaves only the title, the first sentences and the pictures of twelve labs. */
@@ -16,21 +15,35 @@ const PREVIEW = `
     .content ul.gallery { grid-template-columns: repeat(6, 1fr) !important; margin-top: 40px !important; }
     .gallery svg { max-height: none !important; margin: 0 !important; padding: 16px 8px !important; }`;
 
-const folder = process.argv[2];
-if (!folder) {
-    console.error("usage: node screenshots.mjs FOLDER, where FOLDER is the one that `cargo book build` names");
+/** Pixels around the editor and its report. */
+const MARGIN = 8;
+
+const address = process.argv[2];
+if (!address) {
+    console.error("usage: node screenshots.mjs ADDRESS, where ADDRESS is the one that `cargo book serve` prints");
     process.exit(2);
 }
 const inRepository = (/** @type {string} */ path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 const browser = await launch("screenshots");
-const page = await browser.newPage({ viewport: { width: 1280, height: 1400 }, colorScheme: "light" });
-await page.goto(pathToFileURL(resolve(folder, "index.html")).href);
-// The shop plays by itself, until it shows its result.
-await page.locator("#start output", { hasText: "paid twice" }).waitFor({ timeout: 120_000 });
-await page.locator(".lab-live").getByRole("button", { name: "Replay" }).waitFor({ timeout: 120_000 });
-await page.screenshot({ path: inRepository("code/tools/book/front-page.png") });
+const page = await browser.newPage({ viewport: { width: 1280, height: 3000 }, colorScheme: "light" });
+// README's three steps.
+await page.goto(new URL("ch02-models/2.4-fifo-links.html", address).href);
+const solution = page.locator("details.solution").first();
+await solution.locator("> summary").click();
+await solution.locator(".algorithm .hljs-keyword", { hasText: "while" }).dblclick();
+await solution.locator(".cm-focused").waitFor();
+await page.keyboard.type("if");
+await solution.locator(".program-run").click();
+const picture = solution.locator(".report[data-outcome=broken] .run-view-states");
+await picture.waitFor({ timeout: 600_000 });
+await solution.locator(".program-panel").evaluate((panel) => panel.scrollIntoView({ behavior: "instant" }));
+const [panel, line, end] = await Promise.all([solution.locator(".program-panel"), solution.locator(".cm-line", { hasText: "fn on_receive" }), picture].map((it) => it.boundingBox()));
+if (!panel || !line || !end) throw new Error("the editor or its report is not shown");
+const clip = { x: panel.x - MARGIN, y: line.y, width: panel.width + 2 * MARGIN, height: end.y + end.height - line.y + MARGIN };
+await page.screenshot({ path: inRepository("code/tools/book/edit-and-run.png"), clip });
 
+await page.goto(address);
 await page.setViewportSize({ width: 1200, height: 630 });
 await page.addStyleTag({ content: PREVIEW });
 await page.screenshot({ path: inRepository("src/preview.png") });

@@ -87,9 +87,9 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
     if BUILT.iter().any(|built| to.starts_with(project.src().join(built))) {
         return Ok(());
     }
-    // A text to highlight may follow the id, and `lab=…` is the state of a live lab.
+    // A text to highlight may follow the id, `lab=…` is the state of a live lab, and `edit=…` opens an editor.
     let id = decoded(fragment.split(":~:").next().unwrap_or_default());
-    let is_no_id = id.is_empty() || id.starts_with("lab=");
+    let is_no_id = id.is_empty() || id.starts_with("lab=") || id.starts_with("edit=");
     match sources(&to).iter().find_map(|source| ids.get(source.as_path())) {
         Some(ids) if is_no_id || ids.contains(&id) => Ok(()),
         Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
