@@ -5,6 +5,7 @@ use super::recording::{Part, Recording};
 use super::{accident, witness};
 use crate::report::explain::smallest;
 use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
+use crate::trials::Trials;
 use crate::trials::plan::Effort;
 use crate::verdict::charges::{Why, judged};
 use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps};
@@ -21,7 +22,7 @@ const REPORTS: usize = 10;
 
 /// The grading of a scenario that has no project: its own random runs, and then the searches.
 const WITHOUT_PROJECT: Template = Template {
-    name: "",
+    name: Trials::NO_PROJECT,
     scenario: "",
     title: "",
     page: "",

@@ -41,6 +41,8 @@ pub(crate) struct Trials {
     pub(crate) events: u64,
     /// The number of events for the search in rounds.
     pub(crate) reordered: u64,
+    /// Whether the searches judge progress too. The workload must then outlast any outage that they choose.
+    pub(crate) searches_progress: bool,
     /// Whether safety depends on clocks that are as exact as the nodes assume.
     pub(crate) trusts_clocks: bool,
 }
@@ -55,11 +57,18 @@ impl Trials {
         situations: &[],
         events: 120_000,
         reordered: 0,
+        searches_progress: true,
         trusts_clocks: false,
     };
 
+    /// The name of the template for scenarios without a project.
+    pub(crate) const NO_PROJECT: &str = "no project";
+
     /// Returns the runs of the template with this name.
     pub(crate) fn of(name: &str) -> Trials {
+        if name == Trials::NO_PROJECT {
+            return Trials { reordered: 145_000, searches_progress: false, ..Trials::USUAL };
+        }
         let topics = [
             raft::trials,
             beyond_raft::trials,

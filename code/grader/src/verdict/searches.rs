@@ -1,9 +1,10 @@
 //! The runs of the last step: small changes to short runs, the guided search and the search in rounds.
 
-use super::charges::{Why, judged, why};
+use super::charges::{Why, is_liveness, judged, why};
 use super::task::{Answer, Player, Task};
 use crate::trials::Trials;
 use crate::trials::plan::{Effort, Plan};
+use distsys::model::Timing;
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::Tried;
 use templates::{Runs, Template};
@@ -52,8 +53,9 @@ pub(super) fn search(
     in_vain: &mut InVain,
 ) -> Option<(Run, Why)> {
     let steps = template.steps.iter().filter(|step| step.runs == Runs::Crashes);
-    let judged: Vec<_> = steps.flat_map(|step| judged(step, scenario)).collect();
+    let mut judged: Vec<_> = steps.flat_map(|step| judged(step, scenario)).collect();
     let (trials, mut tasks) = (Trials::of(template.name), Vec::new());
+    judged.retain(|name| trials.searches_progress || !is_liveness(name, scenario));
     for (seed, events) in shares(effort.of(trials.events), 150_000) {
         tasks.push(Task::Aim {
             runs: plan.targets.clone(),
@@ -63,8 +65,10 @@ pub(super) fn search(
             is_aloud: false,
         });
     }
+    // The search in rounds keeps no bound on delays.
+    let reordered = if scenario.model.timing == Timing::Synchronous { 0 } else { trials.reordered };
     // These are longer, because the search goes deeper as it goes on.
-    for (seed, events) in shares(effort.of(trials.reordered), 400_000) {
+    for (seed, events) in shares(effort.of(reordered), 400_000) {
         tasks.push(Task::Reorder {
             runs: plan.targets.clone(),
             seed,
