@@ -13,6 +13,8 @@ class RunEvents {
     static #UNDONE = { Send: "a send", Deliver: "a delivery", Store: "a write", TornStore: "the end of a write", SetTimer: "setting a timer", CancelTimer: "cancelling a timer" };
     /** The number of events of one sort that a reader takes in at a glance. */
     static #FEW = 10;
+    /** The number of events with a change of state up to which a shrunk run lists all of them. */
+    static #MOST_CHANGES = 30;
     /** The number of an event's effects that are listed. A flood has thousands. */
     static #MOST_EFFECTS = 20;
 
@@ -114,7 +116,10 @@ class RunEvents {
         event.isHidden = this.#hidden.has(first);
         event.isRoutine = !reachesLayer && !event.isFault && !event.isMarked && event.changes.length === 0;
         const effects = event.records.slice(1).filter((record) => RunEvents.#EFFECTS.has(this.#records[record].kind));
-        const shown = effects.filter((record) => event.isHidden || !this.#hidden.has(record));
+        // The picture leaves out what a node sends to itself, but a list of receivers must be complete.
+        const packetOf = (/** @type {number} */ record) => this.#records[record].details.packet;
+        const drawnPackets = new Set(effects.filter((record) => !this.#hidden.has(record)).flatMap((record) => packetOf(record) ?? []));
+        const shown = effects.filter((record) => event.isHidden || !this.#hidden.has(record) || drawnPackets.has(packetOf(record)));
         event.effects = RunEvents.#abridged(this.#sentencesOfEffects(shown).map((text) => ({ text })));
         event.lines &&= RunEvents.#abridged(event.lines);
     }
@@ -189,7 +194,11 @@ class RunEvents {
         if (notable.length <= RunEvents.#FEW) return notable;
         const ofApplication = notable.filter((event) => this.#has(event, "Request") || this.#has(event, "Deliver"));
         const context = ofApplication.length <= RunEvents.#FEW ? ofApplication : [];
-        if (main?.length) return [...this.#eventsOf(main), ...context];
+        if (main?.length) {
+            // A judge that names main events has shrunk the run, so each change of state is likely to matter.
+            const changing = notable.filter(({ changes }) => changes?.length);
+            return [...this.#eventsOf(main), ...context, ...(changing.length <= RunEvents.#MOST_CHANGES ? changing : [])];
+        }
         if (marked.length === 0 && !isStandstill) return ofApplication.slice(0, RunEvents.#FEW);
         const causes = this.#eventsOf(marked).flatMap((event) => this.#causeOf(event) ?? []);
         return [...causes, ...context, ...this.#elections(), ...(isStandstill ? this.#lastProgress(notable) : [])];
@@ -228,7 +237,7 @@ class RunEvents {
         const { omitted, isStandstill } = this.#run;
         const { at, time } = this.all.at(-1) ?? { at: 0, time: "0 ms" };
         const says = omitted
-            ? `the run goes on for ${omitted.toLocaleString("en")} more records, which are left out`
+            ? `the run goes on with at least ${omitted.toLocaleString("en")} more events and effects, which are left out`
             : `the run ends with ${this.#pending()}`;
         return { records: [], end: this.#records.length, at, time, says, isMain: true, isMarked: isStandstill };
     }
