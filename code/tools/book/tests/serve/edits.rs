@@ -145,8 +145,8 @@ fn a_flood_that_breaks_safety_is_shown_up_to_the_first_violation() {
 }
 
 #[test]
-fn a_starter_fails_at_its_gap() {
-    let edit = Edit::of_starter("fifo_link", Some("code/harnesses/starters/fifo.rs"), &[]);
+fn a_panic_names_its_line() {
+    let edit = Edit::of("fifo_link", &[("ctx.deliver(from, msg);", "todo!();")]);
     let verdict = edit.expect("accident", "not yet implemented");
     assert!(edit.line(&verdict["places"][0]).contains("todo!"));
 }
