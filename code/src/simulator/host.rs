@@ -7,6 +7,7 @@ use crate::pending::{CrashPoint, Pending};
 use crate::random::number_of;
 use contract::facts::Fact;
 use contract::node::{NodeId, Time};
+use std::collections::BTreeSet;
 
 /// The number of timers that are found faster by a scan than by their numbers.
 const FEW: usize = 32;
@@ -36,8 +37,8 @@ pub(crate) struct Host<N: Node> {
     state_of_facts: Option<N>,
     /// Oldest first. A long run can have thousands.
     timers: Vec<Timer<N>>,
-    /// The number and the position of each timer after the first [`FEW`], sorted by number.
-    later_timers: Vec<(u32, usize)>,
+    /// The number and the position of each timer after the first [`FEW`].
+    later_timers: BTreeSet<(u32, usize)>,
 }
 
 /// A timer that has been set at least once.
@@ -66,7 +67,7 @@ impl<N: Node> Host<N> {
             facts: Vec::new(),
             state_of_facts: None,
             timers: Vec::new(),
-            later_timers: Vec::new(),
+            later_timers: BTreeSet::new(),
         }
     }
 
@@ -75,8 +76,7 @@ impl<N: Node> Host<N> {
         let position = self.position_of(name).unwrap_or_else(|| {
             let number = number_of(name);
             if self.timers.len() >= FEW {
-                self.later_timers
-                    .insert(self.first_later_timer(number), (number, self.timers.len()));
+                self.later_timers.insert((number, self.timers.len()));
             }
             self.timers.push(Timer { name: name.clone(), number, ordinal: 0, running: false });
             self.timers.len() - 1
@@ -105,20 +105,8 @@ impl<N: Node> Host<N> {
             return early;
         }
         let number = number_of(name);
-        for &(other, position) in &self.later_timers[self.first_later_timer(number)..] {
-            if other != number {
-                break;
-            }
-            if self.timers[position].name == *name {
-                return Some(position);
-            }
-        }
-        None
-    }
-
-    /// Returns the index in `later_timers` at which the timers with this number begin.
-    fn first_later_timer(&self, number: u32) -> usize {
-        self.later_timers.partition_point(|&(other, _)| other < number)
+        let candidates = self.later_timers.range((number, 0)..=(number, usize::MAX));
+        candidates.map(|&(_, position)| position).find(|&it| self.timers[it].name == *name)
     }
 
     /// Returns the facts about the node if they have changed since the last call.
