@@ -28,7 +28,7 @@ function recordedVerdict(program) {
 
 class ProgramJudge {
     static #OUTCOMES = ["holds", "broken", "accident", "invalid", "unjudged", "ran"];
-    /** The folder of the course's programs. An owner's programs have no thorough judge. */
+    /** The folder of the course's programs. Only those of them that name a scenario have a thorough judge. */
     static #COURSE = "code/harnesses/";
     static #QUICK = "This was a quick check, which can miss a bug.";
     static #THOROUGH = "For the thorough verdict, run it under `cargo book serve`.";
@@ -76,6 +76,10 @@ class ProgramJudge {
         const ending = await runLocally({ code: joined.code, files }, watch);
         if (ending.end === "no-judge") return undefined;
         const verdict = this.#verdictOf(ending, joined);
+        if (verdict.outcome === "holds") {
+            const unreached = this.#files.filter(({ module }) => ending.unreached?.includes(module));
+            verdict.remarks = [...unreached.map(({ tab }) => `These runs do not use \`${tab}\`, so that file got only a quick check.`), ...(verdict.remarks ?? [])];
+        }
         if (verdict.run && verdict.replay) {
             const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
             verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
@@ -96,7 +100,7 @@ class ProgramJudge {
     quickVerdict(ending) {
         const verdict = this.#verdictOf(ending, this.#quick);
         if (verdict.outcome !== "holds") return verdict;
-        const wouldServerHelp = !this.#runner.token && this.#program.main.startsWith(ProgramJudge.#COURSE);
+        const wouldServerHelp = !this.#runner.token && this.#program.main.startsWith(ProgramJudge.#COURSE) && this.#files[0].text.includes(".scenario(");
         const remark = wouldServerHelp ? `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}` : ProgramJudge.#QUICK;
         return ProgramJudge.#withRemark(verdict, remark);
     }

@@ -27,9 +27,9 @@ function judge(page, main = "", module = "") {
 }
 
 /** Returns the verdict if the Playground gives this reply, or none. @param {Page} page @param {object} [reply] */
-async function judgeReply(page, reply) {
+async function judgeReply(page, reply, main = "") {
     await page.route("**/evaluate.json", (route) => (reply ? route.fulfill(reply) : route.abort()), { times: 1 });
-    return judge(page);
+    return judge(page, main);
 }
 
 /** @param {Page} page */
@@ -102,11 +102,14 @@ async function randomOutputs(page) {
 
 /** @param {Page} page */
 async function twoJudges(page) {
-    assert.match(String((await judgeReply(page, exited(line(HOLDS)))).remarks), /quick check.*cargo book serve/);
+    const withScenario = await judgeReply(page, exited(line(HOLDS)), 'harness.scenario("fifo-link")');
+    assert.match(String(withScenario.remarks), /quick check.*cargo book serve/);
+    assert.match(String((await judgeReply(page, exited(line(HOLDS)))).remarks), /can miss a bug.$/);
     const ending = (/** @type {object} */ verdict) => ({ end: "exited", output: line(verdict) });
     const thoroughPass = ending({ ...HOLDS, judge: "thorough" });
     for (const [thorough, quick, expected] of /** @type {[object, object, RegExp][]} */ ([
         [thoroughPass, ending(HOLDS), /^holds thorough $/],
+        [{ ...thoroughPass, unreached: ["::node"] }, ending(HOLDS), /^holds thorough .*`node.rs`.*only a quick check/],
         [thoroughPass, ending(BROKEN), /^broken quick/],
         [thoroughPass, { end: "unjudged", output: line(HOLDS) }, /^unjudged/],
         [{ end: "unjudged", output: line({ ...BROKEN, judge: "thorough" }) }, ending(HOLDS), /^broken thorough/],

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Error, Result};
 use front::project::Project;
 use pages::index::zoo::{Place, places};
 use serde::Deserialize;
-use snippets::editable::Program;
+use snippets::editable::{File, Program};
 use snippets::externs::{self, Externs, LIBRARY};
 use templates::Template;
 
@@ -49,6 +49,23 @@ impl Judge {
         with_main(code, &format!("::grader::page::judge(&[{scenarios}], &[{chosen}])"))
     }
 
+    /// Returns the modules of the course in a program that no scenario is made with, and that no other module imports.
+    pub fn unreached(&self, main: &str) -> Vec<String> {
+        let Ok(Program { files }) = Program::read(&self.0, main, None, &|_| ()) else {
+            return Vec::new();
+        };
+        let scenarios = self.scenarios(main).concat();
+        let mut unreached = Vec::new();
+        for file in files.iter().filter(|file| algorithm_of(file).is_some()) {
+            let is_placed = scenarios.contains(&format!("crate{}::", file.module));
+            let import = format!("super{}::", file.module);
+            if !is_placed && !files.iter().any(|it| it.text.contains(&import)) {
+                unreached.push(file.module.clone());
+            }
+        }
+        unreached
+    }
+
     /// Compiles the crates that such a program needs.
     pub fn crates(&self) -> Result<Externs> {
         self.crates_with(["--example", "judge_for_pages"], &["grader"])
@@ -82,9 +99,8 @@ impl Judge {
             return Vec::new();
         };
         let mut closures = Vec::new();
-        // A submodule is judged with the module that declares it.
-        for file in files.iter().filter(|file| file.module.matches("::").count() == 1) {
-            let path = file.path.strip_prefix("code/src/algorithms/");
+        for file in &files {
+            let path = algorithm_of(file);
             for place in places().filter(|place| Some(place.module) == path) {
                 let name = format!("{:?}", place.scenario);
                 let module = format!("crate{}", file.module);
@@ -97,6 +113,12 @@ impl Judge {
         }
         closures
     }
+}
+
+/// Returns a file's path below the course's algorithms. A submodule has none, because it is judged with its parent.
+fn algorithm_of(file: &File) -> Option<&str> {
+    let is_submodule = file.module.matches("::").count() > 1;
+    file.path.strip_prefix("code/src/algorithms/").filter(|_| !is_submodule)
 }
 
 /// Returns the arguments of the calls of `Harness::scenario`. A constant among them lets the reader choose a variant.

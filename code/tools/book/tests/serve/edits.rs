@@ -199,6 +199,17 @@ fn harnesses() -> (BTreeSet<String>, BTreeSet<String>) {
 }
 
 #[test]
+fn the_page_learns_which_files_the_grader_never_runs() {
+    let judge = Judge(Project::find().unwrap());
+    let all =
+        harnesses().0.into_iter().flat_map(|name| judge.unreached(&Edit::of(&name, &[]).main));
+    assert_eq!(Vec::from_iter(all), ["::stub", "::machines"]);
+    let started = Edit::of("remote_call", &[]).start();
+    order(&json!({ "stop": started["id"] }));
+    assert_eq!(started["unreached"], json!(["::stub"]));
+}
+
+#[test]
 fn every_harness_with_a_scenario_has_a_thorough_judge() {
     let (judged, others) = harnesses();
     assert!(judged.len() >= 47, "{others:?}");
