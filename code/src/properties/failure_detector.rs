@@ -24,22 +24,35 @@ pub fn strong_accuracy<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -> Ve
 ///
 /// A liveness property: check it only when the system has been synchronous for a while. "After some
 /// moment" means here that every false suspicion from before the last [`CALM`] of the run is withdrawn, and
-/// that none begins later. Only a node's first two mistakes about another node may come later: a timeout that is
-/// slightly too short can go unnoticed for any length of time.
+/// that none begins later. A timeout that is slightly too short can go unnoticed for any length of time, so a later
+/// mistake is excused if the detector is still learning: if it has made fewer than two mistakes about that node, or has
+/// now waited longer than before one of the last two.
 pub fn eventual_strong_accuracy<V: Terms<Indication = Suspicion>>(trace: &Trace<V>) -> Verdict {
     let end = trace.records.last().map_or(0, |record| record.at);
-    let mut mistakes = BTreeMap::new();
+    let mut silences = BTreeMap::new();
     for (record, node) in false_suspicions(trace) {
         let by = &trace.records[record as usize];
-        let count = mistakes.entry((by.node, node)).or_insert(0);
-        *count += 1;
+        let silence = silence_before(trace, record, node);
+        let earlier = silences.entry((by.node, node)).or_insert([None; 2]);
+        // A late timer makes one wait seem longer than it was meant to be, so a single comparison would not do.
+        let is_learning = earlier.iter().any(|earlier| *earlier < Some(silence));
+        *earlier = [earlier[1], Some(silence)];
         let is_wrong =
-            if by.at + CALM > end { *count > 2 } else { is_lasting(trace, record, node) };
+            if by.at + CALM > end { !is_learning } else { is_lasting(trace, record, node) };
         if is_wrong {
             return Err(suspected(trace, record, node));
         }
     }
     Ok(())
+}
+
+/// Returns for how long a detector had received nothing from a node when it suspected that node.
+fn silence_before<V: Terms>(trace: &Trace<V>, suspicion: u64, node: NodeId) -> Time {
+    let by = &trace.records[suspicion as usize];
+    let last_heard = trace.records[..suspicion as usize].iter().rfind(|record| {
+        record.node == by.node && matches!(record.what, What::Receive { id, .. } if id.from == node)
+    });
+    by.at - last_heard.map_or(0, |record| record.at)
 }
 
 /// Time without a new false suspicion after which the detector counts as accurate.

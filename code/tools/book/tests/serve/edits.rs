@@ -265,3 +265,14 @@ fn verdicts_depend_neither_on_timeouts_nor_on_hand_made_runs() {
     let run = &Edit::of("two_phase_commit", &[forgets]).expect("broken", "")["run"];
     assert!(run["trace"].to_string().contains("Crash"), "{run}");
 }
+
+#[test]
+#[ignore = "needs --thorough"]
+fn a_detector_may_learn_slowly_but_must_keep_learning() {
+    for growth in ["growth: period / 10", "growth: period / 100"] {
+        Edit::of("failure_detector", &[("growth: period / 2", growth)]).expect("holds", "");
+    }
+    for timeout in ["+= 0", "= (self.timeout[from] + self.growth / 20).min(self.period - 2)"] {
+        Edit::of("failure_detector", &[("+= self.growth", timeout)]).expect("broken", "");
+    }
+}
