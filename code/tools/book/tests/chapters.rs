@@ -12,7 +12,7 @@ const LIBRARY: &str =
     "[package]\nname = 'library'\nedition = '2024'\n[dependencies]\ndistsys.path = '..'\n";
 const OWN: &str = "code/my_code/src/lib.rs";
 
-const DRAWS: &str = r##"fn main() {
+pub(crate) const DRAWS: &str = r##"fn main() {
     std::fs::write(std::env::var("NOTEBOOK_FIGURE").unwrap(), r#"{"html":""}"#).unwrap();
 }"##;
 
@@ -47,7 +47,7 @@ const FILES: [(&str, &str); 18] = [
     ("src/glossary.md", "\n{{#include good.md:no}}\n"),
 ];
 
-fn notebook(name: &str) -> PathBuf {
+pub(crate) fn notebook(name: &str) -> PathBuf {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&root);
     let command = format!("'{}' preprocess", tool::TOOL.display());
@@ -64,8 +64,18 @@ fn notebook(name: &str) -> PathBuf {
 
 /// Returns whether `mdbook test` passes with these arguments, and its messages; `None` without mdBook.
 fn test(root: &Path, arguments: &[&str]) -> Option<(bool, String)> {
+    test_with(root, arguments, &[])
+}
+
+/// Like [`test`], with these environment variables.
+pub(crate) fn test_with(
+    root: &Path,
+    arguments: &[&str],
+    variables: &[(&str, &str)],
+) -> Option<(bool, String)> {
     let mut mdbook = Command::new("mdbook");
     mdbook.arg("test").args(arguments).current_dir(root).env_remove("CARGO_TARGET_DIR");
+    mdbook.env_remove("DISTSYS_FRESH").envs(variables.iter().copied());
     let output = mdbook.env("CARGO_MANIFEST_DIR", root.join("code/tools/pages")).output().ok()?;
     Some((output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned()))
 }

@@ -2,6 +2,8 @@
 
 mod chapters;
 mod commands;
+#[cfg(test)]
+mod remembering;
 mod serve;
 #[cfg(test)]
 #[cfg(unix)]

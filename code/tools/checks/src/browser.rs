@@ -41,7 +41,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult> {
             bail!("{}", String::from_utf8_lossy(&output.stderr));
         }
     }
-    Ok(CheckResult::Tested { passed, problems, skipped: Vec::new() })
+    Ok(CheckResult::Tested { passed, remembered: 0, problems, skipped: Vec::new() })
 }
 
 /// Returns the name under which npm starts. On Windows it is usually a batch file, and Rust adds only `.exe` by itself.

@@ -12,6 +12,7 @@ use front::{examples, names};
 use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
+use snippets::passes::{Key, Passes};
 
 use crate::edits::Edits;
 use crate::needs;
@@ -35,6 +36,8 @@ struct Program {
     filter: Option<String>,
     /// Whether it tests the course's examples, whose searches are short unless the test is thorough.
     has_designs: bool,
+    /// Whether it reads only the course's code, so that its pass can be remembered. The tests of the tools also read pages.
+    reads_only_code: bool,
 }
 
 /// The test targets with all that a reader or an owner can break, apart from an owner's examples: the guarantees of the
@@ -149,14 +152,14 @@ impl Compiled {
     ///
     /// `cargo test` runs one program after the other, and most of them end with one long test that keeps a single core
     /// busy. So here as many programs as there are cores run side by side.
-    pub fn run(&self, mode: Mode) -> Result<Report> {
+    pub fn run(&self, mode: Mode, passes: &Passes) -> Result<Report> {
         let variables = self.variables();
         let programs = programs(&self.artifacts, &self.tests, self.edits.as_ref());
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
             let start = Instant::now();
-            let report = run_all(mode, |arguments| program.run(mode, arguments, &variables));
+            let report = program.test(mode, &variables, passes);
             if let seconds @ SLOW.. = start.elapsed().as_secs() {
                 eprintln!("{} took {seconds} s", program.file.display());
             }
@@ -167,7 +170,7 @@ impl Compiled {
         for report in side_by_side(programs, run) {
             all.add(report.context(NOT_STARTED)?);
         }
-        if all.passed.is_empty() && all.problems.is_empty() {
+        if all.passed.is_empty() && all.remembered == 0 && all.problems.is_empty() {
             bail!("no test has run");
         }
         Ok(all)
@@ -194,6 +197,30 @@ pub(crate) fn check_documentation(project: &Project) -> Result<Report> {
 }
 
 impl Program {
+    /// Runs its tests, unless they have passed before.
+    fn test(
+        &self,
+        mode: Mode,
+        variables: &BTreeMap<&str, String>,
+        passes: &Passes,
+    ) -> io::Result<Report> {
+        let key = if self.reads_only_code {
+            let options = (mode, &self.filter, variables.get(EDITED));
+            passes.key_of_program(&self.file, &format!("{options:?}"))
+        } else {
+            Key::default()
+        };
+        if let Some(remembered) = key.remembered() {
+            return Ok(Report { remembered, ..Report::default() });
+        }
+        let report = run_all(mode, |arguments| self.run(mode, arguments, variables))?;
+        // What a skipped test needs may be installed by the next run.
+        if report.problems.is_empty() && report.skipped.is_empty() {
+            passes.note([(key, report.passed.len())]);
+        }
+        Ok(report)
+    }
+
     /// Runs it as `cargo test` does.
     fn run(
         &self,
@@ -245,6 +272,8 @@ fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Pr
             package: package.into(),
             filter,
             has_designs: name == "designs",
+            reads_only_code: artifact["target"]["kind"][0] == "test"
+                && (OF_READERS.contains(&name) || edits.is_some_and(|it| it.topics.contains(name))),
         })
     };
     artifacts.iter().filter_map(program).collect()
@@ -278,6 +307,7 @@ mod tests {
             package: "/n/tests".into(),
             filter: None,
             has_designs: false,
+            reads_only_code: false,
         };
         assert_eq!(programs(&artifacts(report), &Tests::All, None), [link()]);
         assert_eq!(programs(&artifacts(report), &Tests::Topic("link".into()), None), [link()]);
@@ -302,6 +332,31 @@ mod tests {
         };
         assert_eq!(run(Tests::Rest), ["link None"]);
         assert_eq!(run(Tests::Topic("link".into())), ["guarantees Some(\"link::\")", "link None"]);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_program_s_pass_is_remembered_for_its_mode_and_its_failure_is_not() {
+        let fixture = notes::fixture::Fixture::new(&[]);
+        let project = fixture.project();
+        let program = Program {
+            file: "/bin/sh".into(),
+            package: project.code(),
+            filter: Some("tests.sh".into()),
+            has_designs: false,
+            reads_only_code: true,
+        };
+        let counts = |result: &str, mode| {
+            std::fs::write(project.code().join("tests.sh"), format!("echo test a ... {result}"))
+                .unwrap();
+            let passes = Passes::open(project, &[]).unwrap();
+            let report = program.test(mode, &BTreeMap::new(), &passes).unwrap();
+            [report.passed.len(), report.remembered, report.problems.len()]
+        };
+        assert_eq!(counts("ok", Mode::Quick), [1, 0, 0]);
+        assert_eq!(counts("ok", Mode::Quick), [0, 1, 0]);
+        assert_eq!(counts("ok", Mode::Usual), [1, 0, 0]);
+        assert_eq!([(); 2].map(|()| counts("FAILED", Mode::Quick)), [[0, 0, 1]; 2]);
     }
 
     #[test]

@@ -23,6 +23,7 @@ mod pseudocode;
 mod registry;
 mod rendered;
 mod report;
+mod rust_on_pages;
 pub mod stamps;
 mod summary;
 pub mod tables;
@@ -31,23 +32,19 @@ mod typed;
 mod variants;
 
 pub use crates::{Mode, Tests, compile, side_by_side};
-use std::cell::Cell;
 use std::time::Instant;
 pub use summary::{CheckResult, Summary};
 
 use anyhow::Result;
 use crates::Compiled;
 use front::project::Project;
-use notes::document::Document;
 use notes::include;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
-use pages::steps::{buttons, diagrams};
-use report::Skip;
+use pages::steps::diagrams;
 use snippets::Snippet;
-use snippets::editable::{self, Editor, Program};
-use snippets::run_buttons::Buttons;
+use snippets::passes::Passes;
 
 /// Says in one line what a plain `cargo book test` leaves out.
 fn print_left_out(project: &Project) {
@@ -69,8 +66,10 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     let mut summary = Summary::default();
     let sum = &mut summary;
     let (of_readers, the_rest) = (*tests != Tests::Rest, *tests != Tests::OfReaders);
+    let mut passes = Passes::default();
     if of_readers {
         check_pages(project, &pages, sum);
+        passes = rust_on_pages::check(project, sum)?;
         sum.add("mdbook build", || rendered::check(project));
     }
     if the_rest {
@@ -85,18 +84,16 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
         anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
     if let Some(compiled) = &compiled {
-        if of_readers {
-            check_rust(project, &pages, compiled, sum);
-        }
         if the_rest {
             check_the_rest(project, &pages, compiled, sum);
         }
         if mode == Mode::Thorough {
             // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
-            let usual = || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual)?.problems));
+            let usual =
+                || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual, &passes)?.problems));
             sum.add("tests with the usual seeds", usual);
         }
-        sum.add("tests", || compiled.run(mode).map(CheckResult::from));
+        sum.add("tests", || compiled.run(mode, &passes).map(CheckResult::from));
     }
     if mode == Mode::Thorough {
         sum.add("browser", || browser::check(project));
@@ -108,60 +105,13 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Compiles and runs the Rust on the pages, and the tests of an owner's crate and modules.
-fn check_rust(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
-    let (marked, plain) = marked_and_plain(project, pages);
-    plain.first().inspect(|first| println!("note: {first}"));
-    sum.add("snippets", || {
-        let edition = book::book_toml::edition(project)?;
-        let marked = marked.into_iter().map(|it| it.in_edition(edition.as_deref()));
-        let marked = Vec::from_iter(marked);
-        if marked.is_empty() {
-            return Ok(CheckResult::Counted(0, Vec::new()));
-        }
-        tested(project, &marked, compiled)
-    });
-    sum.add("programs to edit", || edited_programs(project, pages, compiled));
-    sum.add("Run buttons of a published copy", || {
-        buttons::check(project, pages).map(|passed| CheckResult::Counted(passed, Vec::new()))
-    });
-    sum.add("tests of your crate", || {
-        snippets::own_crate::test(project).map(result_of).map(if_any)
-    });
-    if modules::have_tests(project) {
-        sum.add("tests of your modules", || {
-            modules::test(project, &compiled.externs).map(CheckResult::from).map(if_any)
-        });
-    }
-}
-
-/// Tests the programs of `{{#edit}}`. One with a recording has passed with exactly this code, and the house rules run it again.
-fn edited_programs(project: &Project, pages: &[Page], compiled: &Compiled) -> Result<CheckResult> {
-    let (buttons, unchanged) = (Buttons::new(project), Cell::new(0));
-    let is_wanted = |page: &Document, editor: &Editor| {
-        let is_recorded = |program: Program| buttons.is_recorded(page.name(), &program.joined());
-        let is_unchanged = editor.program(project, false, &|_| ()).is_ok_and(is_recorded);
-        unchanged.update(|count| count + usize::from(is_unchanged));
-        !is_unchanged
-    };
-    let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
-    let outcome = editable::test(project, &whole, &compiled.externs.arguments(), &is_wanted)?;
-    if unchanged.get() > 0 {
-        println!(
-            "note: {} programs to edit are not run again, because their code is as it was recorded",
-            unchanged.get()
-        );
-    }
-    Ok(CheckResult::Counted(outcome.passed, outcome.problems))
-}
-
 /// Checks the library's interface and dependencies, and that the snippets of the lessons are strict enough.
 fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
     house_rules::check_snippets(project, pages, &compiled.externs, sum);
     sum.add("oldest Rust", || oldest::check(project));
     sum.add("snippets of earlier releases", || {
         let old = Page::read(project, &project.code().join("tests/released.md"))?;
-        tested(project, &snippets_of(project, &old), compiled)
+        snippets::test(project, [&old], &compiled.externs.arguments()).map(CheckResult::from)
     });
     sum.add("pairs of a lesson and a broken variant", || {
         variants::check(project, pages, &compiled.with_zoo()?)
@@ -183,25 +133,6 @@ fn marked_and_plain(project: &Project, pages: &[Page]) -> (Vec<Snippet>, Vec<Pro
     (marked, plain.iter().map(|it| Problem::at(&it.page, it.line, what)).collect())
 }
 
-fn tested(project: &Project, snippets: &[Snippet], compiled: &Compiled) -> Result<CheckResult> {
-    snippets::run(project, snippets, &compiled.externs.arguments()).map(result_of)
-}
-
-fn result_of(snippets::Outcome { passed, problems, skipped }: snippets::Outcome) -> CheckResult {
-    let skipped = skipped.into_iter().map(|it| Skip { test: it.file, reason: it.what }).collect();
-    CheckResult::Tested { passed, problems, skipped }
-}
-
-/// Skips a check that has found no test to run, since an owner need not write any.
-fn if_any(result: CheckResult) -> CheckResult {
-    match result {
-        CheckResult::Tested { passed: 0, problems, .. } if problems.is_empty() => {
-            CheckResult::Skipped("there is no test to run".into())
-        }
-        other => other,
-    }
-}
-
 /// Checks that the pages show what their author meant them to.
 fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
     sum.add("includes", || anyhow::Ok(includes(project, pages)));
@@ -209,10 +140,6 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
         let checked = pages.iter().map(|page| diagrams::check(&page.with_includes(project)));
         let (passed, problems): (Vec<_>, Vec<_>) = checked.unzip();
         anyhow::Ok(CheckResult::Counted(passed.iter().sum(), problems.concat()))
-    });
-    sum.add("runs on the pages", || {
-        let (passed, problems) = pages::steps::runs::check(project, pages);
-        anyhow::Ok(CheckResult::Counted(passed, problems))
     });
     sum.add("links", || links::check(project, pages));
 }
@@ -235,7 +162,7 @@ pub fn run_commands(project: &Project) -> Result<()> {
 /// Runs the compiled tests, and no other check.
 pub fn run_only(compiled: &Compiled, mode: Mode) -> Result<()> {
     let mut summary = Summary::default();
-    summary.add("tests", || compiled.run(mode).map(CheckResult::from));
+    summary.add("tests", || compiled.run(mode, &Passes::default()).map(CheckResult::from));
     summary.end()
 }
 

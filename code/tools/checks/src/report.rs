@@ -15,6 +15,8 @@ pub struct Skip {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Report {
     pub(crate) passed: Vec<String>,
+    /// The number of tests that were not run, because they have passed before.
+    pub(crate) remembered: usize,
     /// One for each test that failed, and for each program that failed outside a test.
     pub problems: Vec<Problem>,
     pub(crate) skipped: Vec<Skip>,
@@ -62,6 +64,7 @@ impl Report {
 
     pub(super) fn add(&mut self, other: Self) {
         self.passed.extend(other.passed);
+        self.remembered += other.remembered;
         self.problems.extend(other.problems);
         self.skipped.extend(other.skipped);
     }

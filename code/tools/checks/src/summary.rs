@@ -6,6 +6,8 @@ use std::time::Instant;
 use anyhow::Result;
 use notes::problem::Problem;
 use shell::Progress;
+use snippets::Outcome;
+use snippets::passes::FRESH;
 
 use super::report::{Report, Skip};
 
@@ -19,6 +21,8 @@ pub enum CheckResult {
     Tested {
         /// How many passed.
         passed: usize,
+        /// How many were not run, because they have passed before.
+        remembered: usize,
         /// Those that failed.
         problems: Vec<Problem>,
         /// Those that did not run.
@@ -29,8 +33,16 @@ pub enum CheckResult {
 }
 
 impl From<Report> for CheckResult {
-    fn from(Report { passed, problems, skipped }: Report) -> Self {
-        Self::Tested { passed: passed.len(), problems, skipped }
+    fn from(Report { passed, remembered, problems, skipped }: Report) -> Self {
+        Self::Tested { passed: passed.len(), remembered, problems, skipped }
+    }
+}
+
+impl From<Outcome> for CheckResult {
+    fn from(Outcome { passed, remembered, problems, skipped }: Outcome) -> Self {
+        let skipped =
+            skipped.into_iter().map(|it| Skip { test: it.file, reason: it.what }).collect();
+        Self::Tested { passed, remembered, problems, skipped }
     }
 }
 
@@ -53,12 +65,19 @@ struct Tally {
     passed: usize,
     failed: usize,
     skipped: usize,
+    remembered: usize,
 }
 
 impl fmt::Display for Tally {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} passed, {} failed", self.passed, self.failed)?;
-        if self.skipped > 0 { write!(f, ", {} skipped", self.skipped) } else { Ok(()) }
+        if self.skipped > 0 {
+            write!(f, ", {} skipped", self.skipped)?;
+        }
+        if self.remembered > 0 {
+            write!(f, ", {} remembered", self.remembered)?;
+        }
+        Ok(())
     }
 }
 
@@ -97,11 +116,15 @@ impl Summary {
             CheckResult::Counted(0, problems) if problems.is_empty() => {
                 return self.record(name, CheckResult::Skipped("there is nothing to check".into()));
             }
-            CheckResult::Tested { passed: 0, problems, .. } if problems.is_empty() => {
+            CheckResult::Tested { passed: 0, remembered: 0, problems, .. }
+                if problems.is_empty() =>
+            {
                 (String::new(), vec![Problem::new(name, "not a single one has run")])
             }
-            CheckResult::Tested { passed, problems, skipped } => {
-                let tally = Tally { passed, failed: problems.len(), skipped: skipped.len() };
+            CheckResult::Tested { passed, remembered, problems, skipped } => {
+                let tally =
+                    Tally { passed, failed: problems.len(), skipped: skipped.len(), remembered };
+                self.tests.remembered += tally.remembered;
                 self.tests.passed += tally.passed;
                 self.tests.failed += tally.failed;
                 self.tests.skipped += tally.skipped;
@@ -120,6 +143,11 @@ impl Summary {
 
     /// Prints the closing line, and fails if a check did.
     pub fn end(self) -> Result<()> {
+        if self.tests.remembered > 0 {
+            println!(
+                "remembered: tests that have passed with the same inputs. {FRESH}=1 runs them again."
+            );
+        }
         println!("{}", self.closing_line());
         if self.tests.failed == 0 && self.failed.is_empty() {
             Ok(())
@@ -163,7 +191,7 @@ mod tests {
 
     fn tested(passed: usize, failed: usize, skipped: usize) -> CheckResult {
         let skip = Skip { test: "t".into(), reason: "why".into() };
-        Tested { passed, problems: wrong(failed), skipped: vec![skip; skipped] }
+        Tested { passed, remembered: 0, problems: wrong(failed), skipped: vec![skip; skipped] }
     }
 
     fn wrong(number: usize) -> Vec<Problem> {
@@ -177,6 +205,13 @@ mod tests {
         assert_eq!(closing(results), ("5 passed, 0 failed, 1 skipped".into(), true));
         assert_eq!(closing([("tests", tested(3, 2, 0))]), ("3 passed, 2 failed".into(), false));
         assert_eq!(closing([("tidy", Checked(Vec::new()))]), ("no problem found".into(), true));
+    }
+
+    #[test]
+    fn remembered_passes_are_counted_apart() {
+        let remembered = Outcome { remembered: 4, ..Outcome::default() }.into();
+        let results = [("snippets", remembered), ("tests", tested(3, 0, 1))];
+        assert_eq!(closing(results), ("3 passed, 0 failed, 1 skipped, 4 remembered".into(), true));
     }
 
     #[test]

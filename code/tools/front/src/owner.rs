@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use crate::course::is_of_the_course;
 use crate::project::Project;
 
 /// The name of the owner's crate.
@@ -16,6 +17,11 @@ const OF_THE_COURSE: [&str; 3] = ["clock", "formats", "old_names"];
 /// Returns whether the notebook has the owner's crate.
 pub fn has_crate(project: &Project) -> bool {
     project.root().join(FOLDER).join("Cargo.toml").is_file()
+}
+
+/// Returns whether a page, named from the root, is the owner's: one that they have added, or the one that shows their crate.
+pub fn has_page(name: &str) -> bool {
+    name == "src/my-code.md" || !is_of_the_course(name)
 }
 
 /// Returns the names of the modules that an owner has added to `distsys`. They may use any topic, so that the library

@@ -20,6 +20,7 @@ use notes::page::Page;
 use notes::problem::Problem;
 
 use crate::deadline::{Ended, tests_in_time, too_long};
+use crate::passes::Passes;
 
 /// The file that rustdoc gets. It is Markdown, as in a stock book: in a crate, some blocks would be read differently.
 const FILE: &str = "snippets.md";
@@ -29,10 +30,22 @@ const FILE: &str = "snippets.md";
 pub struct Outcome {
     /// The number of snippets and of their tests that passed.
     pub passed: usize,
+    /// The number of those that were not run, because they have passed before.
+    pub remembered: usize,
     /// The snippets that failed.
     pub problems: Vec<Problem>,
     /// The tests that could not be run.
     pub skipped: Vec<Problem>,
+}
+
+impl Outcome {
+    /// Adds the results of further tests.
+    pub fn add(&mut self, other: Self) {
+        self.passed += other.passed;
+        self.remembered += other.remembered;
+        self.problems.extend(other.problems);
+        self.skipped.extend(other.skipped);
+    }
 }
 
 /// Runs the snippets of all `pages` in one run of rustdoc, which merges most of them into one program. `crates` are
@@ -43,40 +56,85 @@ pub fn test<'a>(
     crates: &[String],
 ) -> Result<Outcome> {
     let of_page = |page: &Page| snippets_of(&page.with_includes(project));
-    run(project, &Vec::from_iter(pages.into_iter().flat_map(of_page)), crates)
+    run(project, &Vec::from_iter(pages.into_iter().flat_map(of_page)), crates, &Passes::default())
 }
 
-/// Like [`test()`], for a selection of snippets.
-pub fn run(project: &Project, snippets: &[Snippet], crates: &[String]) -> Result<Outcome> {
+/// Like [`test()`], for a selection of snippets, and without those that have passed before.
+pub fn run(
+    project: &Project,
+    snippets: &[Snippet],
+    crates: &[String],
+    passes: &Passes,
+) -> Result<Outcome> {
+    let mut remembered = 0;
+    let mut keys = Vec::new();
+    let mut due = Vec::new();
+    for snippet in snippets {
+        let key = snippet.key(passes);
+        if let Some(count) = key.remembered() {
+            remembered += count;
+        } else {
+            keys.push(key);
+            due.push(snippet.clone());
+        }
+    }
+    if due.is_empty() {
+        return Ok(Outcome { remembered, ..Outcome::default() });
+    }
+    let (outcome, counts) = run_afresh(project, &due, crates)?;
+    // The tests of an included file run once for its page, so their failure concerns all snippets there.
+    let is_clean =
+        |page: &str| outcome.problems.iter().chain(&outcome.skipped).all(|it| it.file != page);
+    let passed = counts.into_iter().filter(|&(index, _)| is_clean(&due[index].page));
+    passes.note(passed.map(|(index, count)| (keys[index].clone(), count)));
+    Ok(Outcome { remembered, ..outcome })
+}
+
+/// Runs all these snippets. Also returns the index of each that rustdoc has passed, with its number of tests.
+fn run_afresh(
+    project: &Project,
+    snippets: &[Snippet],
+    crates: &[String],
+) -> Result<(Outcome, Vec<(usize, usize)>)> {
     // `mdbook test` and `cargo book test` may run at the same time.
     let dir = project.target().join("doctests").join(process::id().to_string());
     fs::create_dir_all(&dir).with_context(|| dir.display().to_string())?;
-    let outcome = run_in(&dir, snippets, crates).and_then(|mut outcome| {
-        harness::Harness { project, dir: &dir, crates }.run(snippets, &mut outcome)?;
-        Ok(outcome)
+    let result = run_in(&dir, snippets, crates).and_then(|(passed, problems)| {
+        let mut outcome = Outcome { passed: passed.len(), problems, ..Outcome::default() };
+        let unit_tests =
+            harness::Harness { project, dir: &dir, crates }.run(snippets, &mut outcome)?;
+        Ok((outcome, passed.into_iter().map(|index| (index, 1 + unit_tests[index])).collect()))
     });
     // A leftover folder does no harm.
     let _ = fs::remove_dir_all(&dir);
-    outcome
+    result
 }
 
-/// Runs the snippets in `dir`. If one hangs, the others are run again without it.
-fn run_in(dir: &Path, snippets: &[Snippet], crates: &[String]) -> Result<Outcome> {
-    let (mut left, mut problems) = (snippets.to_vec(), Vec::new());
+/// Runs the snippets in `dir`, and returns the indices of those that pass, and the problems of the others. If one hangs, the
+/// others are run again without it.
+fn run_in(
+    dir: &Path,
+    snippets: &[Snippet],
+    crates: &[String],
+) -> Result<(Vec<usize>, Vec<Problem>)> {
+    let mut indices = Vec::from_iter(0..snippets.len());
+    let mut problems = Vec::new();
     loop {
+        let left = Vec::from_iter(indices.iter().map(|&index| snippets[index].clone()));
         let Ended { has_passed, said: report, hanging } = rustdoc(dir, &left, crates)?;
         if let Some(number) = hanging.as_deref().and_then(number_in) {
-            let Snippet { page, line, .. } = left.remove(number);
-            problems.push(Problem::at(&page, line, too_long("this snippet")?));
+            let Snippet { page, line, .. } = &snippets[indices.remove(number)];
+            problems.push(Problem::at(page, *line, too_long("this snippet")?));
             continue;
         }
-        let passed =
-            report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
-        let (passed, failed) = (passed.filter_map(number_in).count(), failures(&report, &left));
+        let failed = failures(&report, &left);
         if !has_passed && failed.is_empty() {
             bail!("rustdoc failed:\n{report}");
         }
-        return Ok(Outcome { passed, problems: [failed, problems].concat(), skipped: Vec::new() });
+        let passed =
+            report.lines().filter_map(|it| it.strip_prefix("test ")?.strip_suffix("... ok"));
+        let passed = passed.filter_map(|name| indices.get(number_in(name)?).copied());
+        return Ok((passed.collect(), [failed, problems].concat()));
     }
 }
 

@@ -16,7 +16,7 @@ use notes::document::{Directive, Document};
 
 pub use files::{File, Program};
 pub use listings::{ShownLines, mark_listings};
-pub use test::test;
+pub use test::{keys, test};
 pub use widget::{Widget, widget};
 
 /// The name of the directive.

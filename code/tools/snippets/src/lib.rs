@@ -7,6 +7,7 @@ mod doctests;
 pub mod editable;
 pub mod externs;
 pub mod own_crate;
+pub mod passes;
 pub mod playground;
 mod program;
 pub mod recorded;

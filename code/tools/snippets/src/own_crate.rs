@@ -9,12 +9,31 @@ use notes::problem::Problem;
 
 use crate::Outcome;
 use crate::deadline::{Ended, tests_in_time};
+use crate::passes::{Key, Passes, Test};
 
 /// Cargo cannot select the examples in the documentation together with other tests.
 const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];
 
-/// Runs all tests of the crate, including those of its examples and its documentation.
-pub fn test(project: &Project) -> Result<Outcome> {
+/// Returns the key under which a pass of all its tests is remembered.
+pub fn key(passes: &Passes) -> Key {
+    passes.key(&Test { page: owner::FOLDER, text: owner::CRATE, files: Vec::new() })
+}
+
+/// Runs all tests of the crate, including those of its examples and its documentation, unless they have passed before.
+pub fn test(project: &Project, passes: &Passes) -> Result<Outcome> {
+    let key = key(passes);
+    if let Some(remembered) = key.remembered() {
+        return Ok(Outcome { remembered, ..Outcome::default() });
+    }
+    let outcome = test_afresh(project)?;
+    // An ignored test is named in every run, which a remembered pass could not do.
+    if outcome.problems.is_empty() && outcome.skipped.is_empty() {
+        passes.note([(key, outcome.passed)]);
+    }
+    Ok(outcome)
+}
+
+fn test_afresh(project: &Project) -> Result<Outcome> {
     for (name, _) in examples::all(project) {
         examples::check_unique(project, &name).map_err(Error::msg)?;
     }
@@ -78,15 +97,15 @@ mod tests {
         ];
         let fixture = Fixture::new(&files);
         let project = fixture.project();
-        let Outcome { passed, problems, skipped } = test(project).unwrap();
+        let Outcome { passed, problems, skipped, .. } = test_afresh(project).unwrap();
         assert_eq!((passed, problems, skipped.len()), (4, Vec::new(), 1));
         for ((file, text), wrong) in files[2..].iter().zip(["false", "missing", "false", "false"]) {
             fs::write(project.root().join(file), text.replace("true", wrong)).unwrap();
-            let said = test(project).unwrap().problems[0].what.replace('\\', "/");
+            let said = test_afresh(project).unwrap().problems[0].what.replace('\\', "/");
             assert!(said.contains(&file["code/".len()..]), "{said}");
             fs::write(project.root().join(file), text).unwrap();
         }
         fs::write(project.code().join("examples/c.rs"), "").unwrap();
-        assert!(test(project).unwrap_err().to_string().contains("rename"));
+        assert!(test_afresh(project).unwrap_err().to_string().contains("rename"));
     }
 }

@@ -4,8 +4,10 @@
 //! chapter is replaced by one small test, which starts this program again with a *job*: to report on that page.
 //!
 //! The first job runs the snippets of its own page, which is all that `--chapter` needs. A second job shows that the
-//! whole book is being tested. It runs the snippets of all remaining pages together, because rustdoc then compiles them
-//! as one program, and leaves their results for the later jobs.
+//! whole book is being tested. It runs the snippets of all the owner's remaining pages together, or of all the course's,
+//! because rustdoc then compiles them as one program, and leaves their results for the later jobs.
+//!
+//! A chapter whose passes are all remembered gets no test, because even that would take a third of a second to compile.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -20,20 +22,22 @@ use notes::include::{Verdict, warn};
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
+use snippets::passes::{FRESH, Key, Passes};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
 use crate::steps::diagrams;
 use crate::steps::runs;
 
-/// The environment variable by which a chapter's test passes on its job.
-const JOB: &str = "DISTSYS_TEST_JOB";
+/// The environment variable by which a chapter's test passes on its job. Its name is unlike those of the settings, which
+/// are part of a remembered pass's key.
+const JOB: &str = "CHAPTER_TEST_JOB";
 
 /// The messages about each page that has been tested, by its name, and those about the owner's crate, by its folder.
 type Results = BTreeMap<String, Vec<String>>;
 
 /// The order to report on one page.
 struct Job {
-    /// That page, and all that follow it.
+    /// That page, and those after it that may be tested with it.
     pages: Vec<String>,
     /// The compiler's arguments that name the crates.
     crates: Vec<String>,
@@ -59,28 +63,47 @@ pub(crate) fn stand_ins(
     let results = format!("results-{}-{}.json", process::id(), now.as_nanos());
     let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
     let is_own_crate_unused = !whole.iter().any(uses_own_crate);
+    let passes = Passes::open(project, crates)?;
+    let own_crate = owner::has_crate(project).then(|| own_crate::key(&passes).remembered());
+    let is_own_crate_due = own_crate == Some(None);
+    let mut remembered = own_crate.flatten().unwrap_or(0);
     let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
         warn(&includes(page, whole).warnings);
         // mdBook shows nothing of a test that passes, so this cannot wait for the job.
         warn(&snippets::left_to_their_crates(project, &snippets_of(whole)));
         let has_own_crate =
-            owner::has_crate(project) && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
-        if !has_own_crate
-            && snippets_of(whole).is_empty()
-            && whole.directives("run").is_empty()
-            && whole.directives(editable::DIRECTIVE).is_empty()
-            && mistakes(page, whole).is_empty()
-        {
-            return String::new();
+            is_own_crate_due && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
+        let snippets = for_jobs(whole, crates, edition);
+        let mut keys = Vec::from_iter(snippets.iter().map(|snippet| snippet.key(&passes)));
+        keys.extend(editable::keys(project, whole, &passes));
+        keys.extend(runs::key(project, page, &passes));
+        let counts = Vec::from_iter(keys.iter().filter_map(Key::remembered));
+        remembered += counts.iter().sum::<usize>();
+        if !has_own_crate && counts.len() == keys.len() && mistakes(page, whole).is_empty() {
+            return for_mdbook(whole, crates);
         }
-        let names: Vec<_> = pages[i..].iter().map(|page| &page.name).collect();
+        let names = pages[i..].iter().map(|page| &page.name);
+        let names =
+            Vec::from_iter(names.filter(|it| owner::has_page(it) == owner::has_page(&page.name)));
         let job = json!({
             "pages": names, "crates": crates, "edition": edition, "own": has_own_crate, "results": results,
         });
         for_mdbook(whole, crates)
             + &starter(&program, &project.code().join("tools/pages"), &job.to_string())
     };
-    Ok(pages.iter().zip(&whole).enumerate().map(stand_in).collect())
+    let stand_ins = pages.iter().zip(&whole).enumerate().map(stand_in).collect();
+    if remembered > 0 {
+        eprintln!(
+            "note: {remembered} of the notebook's tests have passed with the same inputs, and are remembered. {FRESH}=1 runs them again."
+        );
+    }
+    Ok(stand_ins)
+}
+
+/// Returns the snippets that a job tests.
+fn for_jobs(page: &Document, crates: &[String], edition: Option<&str>) -> Vec<Snippet> {
+    let snippets = snippets_of(page).into_iter().filter(|it| !it.needs_search_path(crates));
+    snippets.map(|snippet| snippet.in_edition(edition)).collect()
 }
 
 /// Returns whether a page includes a file of the owner's crate, or has a snippet that names it.
@@ -144,8 +167,8 @@ impl Job {
         }
         let mut messages = results[page].clone();
         if self.has_own_crate && !results.contains_key(owner::FOLDER) {
-            let failures =
-                Vec::from_iter(own_crate::test(project)?.problems.iter().map(Problem::to_string));
+            let outcome = own_crate::test(project, &Passes::open(project, &self.crates)?)?;
+            let failures = Vec::from_iter(outcome.problems.iter().map(Problem::to_string));
             messages.extend(failures.clone());
             results.insert(owner::FOLDER.into(), failures);
         }
@@ -162,14 +185,15 @@ impl Job {
         let read = |name: &String| Page::read(project, &project.root().join(name));
         let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
         let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
-        let ours =
-            whole.iter().flat_map(snippets_of).filter(|it| !it.needs_search_path(&self.crates));
-        let ours = Vec::from_iter(ours.map(|it| it.in_edition(self.edition.as_deref())));
-        let mut failures = snippets::run(project, &ours, &self.crates)?.problems;
-        failures.extend(editable::test(project, &whole, &self.crates, &|_, _| true)?.problems);
+        let passes = Passes::open(project, &self.crates)?;
+        let ours = whole.iter().flat_map(|it| for_jobs(it, &self.crates, self.edition.as_deref()));
+        let mut failures =
+            snippets::run(project, &Vec::from_iter(ours), &self.crates, &passes)?.problems;
+        failures
+            .extend(editable::test(project, &whole, &self.crates, &passes, &|_, _| true)?.problems);
         let messages = |(page, whole): (&Page, &Document)| {
             let mut mistakes = mistakes(page, whole);
-            mistakes.extend(runs::check(project, slice::from_ref(page)).1);
+            mistakes.extend(runs::check(project, slice::from_ref(page), &passes).problems);
             let failures = failures.iter().filter(|failure| failure.file == page.name);
             mistakes.iter().chain(failures).map(Problem::to_string).collect()
         };

@@ -10,11 +10,13 @@ use std::io::{self, Read as _, Write as _};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
+use front::owner;
 use front::project::Project;
 use notes::include;
 use notes::page::Page;
 use serde_json::{Value, json};
 use snippets::externs::Externs;
+use snippets::passes::Passes;
 
 use super::settings::Settings;
 use super::{beside, cards, chapters, notice, previews, prose, refusals, theme};
@@ -98,6 +100,7 @@ fn each_chapter(
 
 /// Returns the tests that stand in for the pages, as JSON.
 fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
+    put_own_pages_first(book)?;
     let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
@@ -108,11 +111,29 @@ fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<Strin
     include::warn(&Vec::from_iter(
         pages.iter().flat_map(|page| runs::mistyped(project, &page.document())),
     ));
+    Passes::forget_if_asked(project)?;
+    runs::dates::renew(project);
     let crates = Externs::build(project)?.arguments();
     let mut stand_ins =
         chapters::stand_ins(project, &pages, &crates, config["rust"]["edition"].as_str())?;
     stand_ins.resize(pages.len(), String::new());
     Ok(stand_ins.iter().map(|text| json!(text).to_string()).collect())
+}
+
+/// Makes a flat list of the chapters, in which the owner's come before the course's, because mdBook tests them in this order.
+fn put_own_pages_first(book: &mut Value) -> Result<()> {
+    let mut items = Vec::new();
+    each_chapter(&mut book["items"], &mut |chapter| {
+        // The tests replace the texts, so copying these would only cost time.
+        chapter["content"] = json!("");
+        let mut alone = chapter.clone();
+        alone["sub_items"] = json!([]);
+        items.push(json!({ "Chapter": alone }));
+        Ok(())
+    })?;
+    items.sort_by_key(|item| !owner::has_page(&format!("src/{}", page_of(&item["Chapter"]))));
+    book["items"] = json!(items);
+    Ok(())
 }
 
 /// Prepares the pages for their readers, and returns their texts as JSON. `config` is book.toml.

@@ -1,6 +1,6 @@
 //! `{{#run NAME --seed 3}}` on a page: the picture of a run of an example or a scenario, as its code stands on disk.
 
-mod dates;
+pub mod dates;
 pub mod program;
 pub mod recorded;
 
@@ -15,6 +15,8 @@ use notes::document::{Directive, Document, Edits};
 use notes::hash::sha256;
 use notes::page::Page;
 use notes::problem::Problem;
+use snippets::Outcome;
+use snippets::passes::{Key, Passes, Test};
 
 use crate::cache::{Cache, kept};
 use crate::index::originals;
@@ -74,16 +76,35 @@ pub(crate) fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
     page.directives("run").into_iter().filter_map(problem).collect()
 }
 
-/// Returns the number of runs on these pages that can be drawn, and the problems of the others.
-pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
-    let (mut all, mut problems, cache) = (0, Vec::new(), Cache::none(project));
+/// Checks that the runs on these pages can be drawn, unless they have been drawn before.
+pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
+    let cache = Cache::none(project);
     let runs = Runs::new(&cache);
+    let mut outcome = Outcome::default();
     for page in pages {
+        let Some(key) = key(project, page, passes) else { continue };
+        if let Some(count) = key.remembered() {
+            outcome.remembered += count;
+            continue;
+        }
         let page = super::with_seed(&page.document(), 1);
-        all += page.directives("run").len();
-        problems.extend(runs.edits(&page).problems(&page));
+        let problems = runs.edits(&page).problems(&page);
+        let passed = page.directives("run").len() - problems.len();
+        passes.note(problems.is_empty().then_some((key, passed)));
+        outcome.passed += passed;
+        outcome.problems.extend(problems);
     }
-    (all - problems.len(), problems)
+    outcome
+}
+
+/// Returns the key under which a pass of all runs on a page is remembered, if the page has any.
+pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key> {
+    let runs = Vec::from_iter(page.document().directives("run").into_iter().map(|it| it.words));
+    let examples = runs.iter().flatten().filter_map(|run| program::example_in(project, run));
+    let examples = Vec::from_iter(examples.map(|(_, file)| project.name_of(&file)));
+    let files = examples.iter().map(String::as_str).collect();
+    (!runs.is_empty())
+        .then(|| passes.key(&Test { page: &page.name, text: &format!("{runs:?}"), files }))
 }
 
 /// Like [`Runs::edits`], with the function that draws a picture from its id and the words of its directive.

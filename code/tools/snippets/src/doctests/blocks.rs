@@ -1,10 +1,13 @@
 //! The blocks of code on a page that rustdoc takes for Rust.
 
+use std::collections::BTreeSet;
+
 use front::course::is_of_the_course;
 use notes::document::Document;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use crate::bundle::tokens::tokens_of_piece;
+use crate::passes::{Key, Passes, Test};
 use crate::program::{count_tests, unhidden, without_statements};
 
 /// A piece of Rust on a page, with the includes in their places.
@@ -40,6 +43,13 @@ impl Snippet {
         };
         let tokens = tokens_of_piece(&self.code);
         tokens.windows(3).any(|it| it[0].is("extern") && it[1].is("crate") && !is_known(it[2].text))
+    }
+
+    /// Returns the key under which its pass is remembered. An included file counts as a whole, because its tests run too.
+    pub fn key(&self, passes: &Passes) -> Key {
+        let files = BTreeSet::from_iter(self.origins.iter().map(|(file, _)| file.as_str()));
+        let files = files.into_iter().filter(|file| !file.ends_with(".md")).collect();
+        passes.key(&Test { page: &self.page, text: &self.block(), files })
     }
 
     /// Returns it as Markdown.

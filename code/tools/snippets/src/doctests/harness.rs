@@ -25,10 +25,12 @@ pub(super) struct Harness<'a> {
 }
 
 impl Harness<'_> {
-    /// Runs the tests of the snippets that have not failed already.
-    pub(super) fn run(&self, snippets: &[Snippet], outcome: &mut Outcome) -> Result<()> {
+    /// Runs the tests of the snippets that have not failed already. Returns how many of each snippet's have passed.
+    pub(super) fn run(&self, snippets: &[Snippet], outcome: &mut Outcome) -> Result<Vec<usize>> {
         let mut done = BTreeSet::new();
-        for snippet @ Snippet { page, line, info, .. } in snippets {
+        let mut passed = vec![0; snippets.len()];
+        for (index, snippet @ Snippet { page, line, info, .. }) in snippets.iter().enumerate() {
+            let passed_before = outcome.passed;
             let has_failed = |it: &Problem| (&it.file, it.line) == (page, Some(*line));
             if !snippet.is_meant_to_pass() || outcome.problems.iter().any(has_failed) {
                 continue;
@@ -57,8 +59,9 @@ impl Harness<'_> {
                     }
                 }
             }
+            passed[index] = outcome.passed - passed_before;
         }
-        Ok(())
+        Ok(passed)
     }
 
     /// Runs the tests among the items of a snippet. Only the compiler knows whether an unknown macro makes items.

@@ -10,9 +10,10 @@ use front::project::Project;
 use notes::document::Document;
 use notes::problem::Problem;
 
-use super::{Editor, Placed, editors};
+use super::{Editor, Placed, Program, editors};
 use crate::Outcome;
 use crate::deadline::output_in_time;
+use crate::passes::{Key, Passes, Test};
 
 /// Runs the program of each directive that is `wanted`, and compiles its starters. `crates` are the compiler's arguments
 /// that name the crates.
@@ -20,6 +21,7 @@ pub fn test(
     project: &Project,
     pages: &[Document],
     crates: &[String],
+    passes: &Passes,
     wanted: &dyn Fn(&Document, &Editor) -> bool,
 ) -> Result<Outcome> {
     let folder = project.target().join("programs").join(process::id().to_string());
@@ -31,8 +33,16 @@ pub fn test(
             if editor.as_ref().is_ok_and(|editor| !wanted(page, editor)) {
                 continue;
             }
+            let key = key(project, page, editor.as_ref().ok(), passes);
+            if let Some(count) = key.remembered() {
+                outcome.remembered += count;
+                continue;
+            }
             match editor.and_then(|editor| tester.test(&editor)) {
-                Ok(()) => outcome.passed += 1,
+                Ok(()) => {
+                    outcome.passed += 1;
+                    passes.note([(key, 1)]);
+                }
                 Err(what) => {
                     let line = page.origin(bytes.start).line_of_page;
                     outcome.problems.push(Problem::at(
@@ -47,6 +57,21 @@ pub fn test(
     // A leftover folder does no harm.
     let _ = fs::remove_dir_all(&folder);
     Ok(outcome)
+}
+
+/// Returns the keys under which the passes of a page's programs are remembered.
+pub fn keys(project: &Project, page: &Document, passes: &Passes) -> Vec<Key> {
+    editors(page).iter().map(|it| key(project, page, it.editor.as_ref().ok(), passes)).collect()
+}
+
+fn key(project: &Project, page: &Document, editor: Option<&Editor>, passes: &Passes) -> Key {
+    let Some(editor) = editor else { return Key::default() };
+    let Ok(program) = Program::read(project, &editor.main, None, &|_| ()) else {
+        return Key::default();
+    };
+    let files = program.files.iter().map(|file| &file.path);
+    let files = files.chain(&editor.starter).chain(&editor.bare_starter).map(String::as_str);
+    passes.key(&Test { page: page.name(), text: &format!("{editor:?}"), files: files.collect() })
 }
 
 struct Tester<'a> {

@@ -64,8 +64,14 @@ fn the_test_of_a_page_names_each_mistake_with_its_line() {
     let good = "{{#edit ../code/my ring/main.rs --starter ../code/starter.rs}}\n";
     let page = String::from_iter(cases.map(|(words, _)| format!("{{{{#edit {words}}}}}\n"))) + good;
     let fixture = Fixture::new(&FILES);
-    let outcome =
-        test(fixture.project(), &[Document::new("src/a.md", &page)], &[], &|_, _| true).unwrap();
+    let outcome = test(
+        fixture.project(),
+        &[Document::new("src/a.md", &page)],
+        &[],
+        &crate::passes::Passes::default(),
+        &|_, _| true,
+    )
+    .unwrap();
     assert_eq!((outcome.passed, outcome.problems.len()), (1, cases.len()));
     for ((line, (_, said)), problem) in (1..).zip(cases).zip(outcome.problems) {
         assert!(problem.line == Some(line) && problem.what.contains(said), "{problem}");

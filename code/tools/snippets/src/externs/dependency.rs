@@ -1,6 +1,6 @@
 //! The dependencies of `distsys` and of the owner's crate that a snippet may name.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
 use front::owner;
@@ -16,6 +16,8 @@ pub(crate) struct Dependency {
     requirement: String,
     /// Whether it comes from a registry, under this name.
     pub(crate) is_published: bool,
+    /// Its folder, if the manifest gives a path.
+    pub(crate) folder: Option<PathBuf>,
 }
 
 impl Dependency {
@@ -44,6 +46,7 @@ impl Dependency {
             package: package.to_owned(),
             requirement: entry["req"].as_str()?.to_owned(),
             is_published: source.starts_with("registry+") && alias.is_none(),
+            folder: entry["path"].as_str().map(PathBuf::from),
         })
     }
 

@@ -1,5 +1,5 @@
 //! Makes cargo notice a source that was restored with its old date, as by `mv` or from an archive. Cargo goes by dates
-//! alone, so it would run the program of the other version, and the page would show that one's picture.
+//! alone, so it would run the program of the other version, and a page would show that one's picture, or pass its test.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -11,7 +11,7 @@ use crate::cache;
 use crate::index::code_hash;
 
 /// Gives the present date to each source that has changed since the last call, and is dated before that call.
-pub(super) fn renew(project: &Project) {
+pub fn renew(project: &Project) {
     let record = project.target().join(cache::FOLDER).join("compiled.txt");
     let (old, mut new) = (fs::read_to_string(&record).unwrap_or_default(), String::new());
     let (known, last) =

@@ -1,0 +1,104 @@
+//! The checks that `cargo book test` shares with `mdbook test`: the Rust on the pages, and the owner's code.
+
+use std::cell::Cell;
+
+use anyhow::Result;
+use front::owner;
+use front::project::Project;
+use notes::document::Document;
+use notes::page::Page;
+use pages::steps::{buttons, runs};
+use snippets::editable::{self, Editor, Program};
+use snippets::externs::Externs;
+use snippets::passes::Passes;
+use snippets::run_buttons::Buttons;
+use snippets::{Outcome, own_crate};
+
+use crate::{CheckResult, Summary, marked_and_plain, modules};
+
+/// Makes the checks, and those of the owner's work first. Returns the passes for the notebook's present state.
+pub(crate) fn check(project: &Project, sum: &mut Summary) -> Result<Passes> {
+    Passes::forget_if_asked(project)?;
+    runs::dates::renew(project);
+    let mut externs = None;
+    sum.add("compiling the library", || {
+        externs = Some(Externs::build(project)?);
+        anyhow::Ok(CheckResult::Checked(Vec::new()))
+    });
+    let Some(externs) = externs else { return Ok(Passes::default()) };
+    let crates = externs.arguments();
+    let passes = Passes::open(project, &crates)?;
+    let tester = Tester { project, crates: &crates, passes: &passes };
+
+    let mut pages = Page::all(project)?;
+    pages.sort_by_key(|page| !owner::has_page(&page.name));
+    let (own, of_the_course) =
+        pages.split_at(pages.partition_point(|it| owner::has_page(&it.name)));
+    sum.add("Rust on your pages", || tester.test(own));
+    sum.add("tests of your crate", || own_crate::test(project, &passes).map(if_any));
+    if modules::have_tests(project) {
+        sum.add("tests of your modules", || modules::test(project, &externs).map(if_any));
+    }
+    sum.add("Rust on the course's pages", || tester.test(of_the_course));
+    sum.add("Run buttons of a published copy", || {
+        buttons::check(project, &pages).map(|passed| CheckResult::Counted(passed, Vec::new()))
+    });
+    Ok(passes)
+}
+
+struct Tester<'a> {
+    project: &'a Project,
+    crates: &'a [String],
+    passes: &'a Passes,
+}
+
+impl Tester<'_> {
+    /// Tests the snippets, the programs to edit and the runs on these pages.
+    fn test(&self, pages: &[Page]) -> Result<CheckResult> {
+        let mut outcome = self.snippets(pages)?;
+        outcome.add(self.programs(pages)?);
+        outcome.add(runs::check(self.project, pages, self.passes));
+        Ok(if_any(outcome))
+    }
+
+    fn snippets(&self, pages: &[Page]) -> Result<Outcome> {
+        let (marked, plain) = marked_and_plain(self.project, pages);
+        plain.first().inspect(|first| println!("note: {first}"));
+        let edition = book::book_toml::edition(self.project)?;
+        let marked = Vec::from_iter(marked.into_iter().map(|it| it.in_edition(edition.as_deref())));
+        snippets::run(self.project, &marked, self.crates, self.passes)
+    }
+
+    /// Tests the programs of `{{#edit}}`. One with a recording has passed with exactly this code, and the house rules run it again.
+    fn programs(&self, pages: &[Page]) -> Result<Outcome> {
+        let Self { project, crates, passes } = *self;
+        let buttons = Buttons::new(project);
+        let unchanged = Cell::new(0);
+        let is_wanted = |page: &Document, editor: &Editor| {
+            let is_recorded =
+                |program: Program| buttons.is_recorded(page.name(), &program.joined());
+            let is_unchanged = editor.program(project, false, &|_| ()).is_ok_and(is_recorded);
+            unchanged.update(|count| count + usize::from(is_unchanged));
+            !is_unchanged
+        };
+        let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
+        let outcome = editable::test(project, &whole, crates, passes, &is_wanted)?;
+        if unchanged.get() > 0 {
+            println!(
+                "note: {} programs to edit are left to --house-rules, because their code is as it was recorded",
+                unchanged.get()
+            );
+        }
+        Ok(outcome)
+    }
+}
+
+/// Skips a check that has found no test to run, since an owner need not write any.
+fn if_any(result: impl Into<CheckResult>) -> CheckResult {
+    match result.into() {
+        CheckResult::Tested { passed: 0, remembered: 0, problems, .. } if problems.is_empty() => {
+            CheckResult::Skipped("there is no test to run".into())
+        }
+        other => other,
+    }
+}

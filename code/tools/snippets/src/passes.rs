@@ -1,0 +1,130 @@
+//! Remembers which tests have passed, for `mdbook test` and for `cargo book test`.
+//!
+//! A pass is a file in the build folder. Its name is a hash of the test's own code and of its [`Surroundings`], so after any
+//! change the test has another name, and runs again. A failure leaves no file.
+
+mod surroundings;
+#[cfg(test)]
+mod tests;
+
+use std::cmp::Reverse;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+use anyhow::{Context as _, Result};
+use front::course::is_of_the_course;
+use front::owner;
+use front::project::Project;
+
+use surroundings::{Surroundings, hash, hash_of_file, is_course_code, reaches_outside};
+
+/// The environment variable that makes every test run again.
+pub const FRESH: &str = "DISTSYS_FRESH";
+
+/// The folder of all passes, below that of all build results. It has a folder for each version of the course's code.
+const FOLDER: &str = "passes";
+
+/// The number of versions whose passes are kept, so that they count again when an edit is undone.
+const VERSIONS: usize = 8;
+
+/// A test of Rust on a page, or of the owner's crate.
+pub struct Test<'a> {
+    /// The name of its page.
+    pub page: &'a str,
+    /// Its code and its options.
+    pub text: &'a str,
+    /// The files from which it takes code, named from the root of the notebook.
+    pub files: Vec<&'a str>,
+}
+
+/// The identity of a test with all its inputs. The default is that of a test which is never remembered.
+#[derive(Clone, Debug, Default)]
+pub struct Key(Option<PathBuf>);
+
+impl Key {
+    /// Returns the number of tests that have passed under this key, if a pass is remembered.
+    pub fn remembered(&self) -> Option<usize> {
+        fs::read_to_string(self.0.as_ref()?).ok()?.parse().ok()
+    }
+}
+
+/// The passes that hold for the notebook as it is now. The default remembers nothing.
+#[derive(Default)]
+pub struct Passes(Option<(Project, Surroundings)>);
+
+impl Passes {
+    /// Forgets all passes if [`FRESH`] is set. Merely ignoring them would let an old pass outlive a new failure.
+    pub fn forget_if_asked(project: &Project) -> Result<()> {
+        if env::var_os(FRESH).is_none_or(|value| value.is_empty() || value == "0") {
+            return Ok(());
+        }
+        let folder = project.target().join(FOLDER);
+        match fs::remove_dir_all(&folder) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed.with_context(|| format!("cannot empty {}", folder.display())),
+        }
+    }
+
+    /// Reads the notebook's files. `crates` are the compiler's arguments that name the compiled crates.
+    pub fn open(project: &Project, crates: &[String]) -> Result<Self> {
+        let surroundings = Surroundings::read(project, crates)?;
+        Ok(Self(Some((project.clone(), surroundings))))
+    }
+
+    /// Returns the key of a test. One that may read what no key covers, such as any file on the disk, is never remembered.
+    pub fn key(&self, Test { page, text, files }: &Test<'_>) -> Key {
+        let Some((project, surroundings)) = &self.0 else { return Key::default() };
+        let read = |file: &&str| shell::read_text(project.root().join(file)).unwrap_or_default();
+        let mut code = Vec::from_iter(files.iter().map(read));
+        code.push((*text).to_owned());
+        let uses_own_code = code.iter().any(|it| it.contains(owner::CRATE))
+            || !files.iter().all(|file| is_course_code(file));
+        let is_elsewhere = |file: &&str| Path::new(file).has_root() || file.starts_with("../");
+        if code.iter().any(|it| reaches_outside(it))
+            || files.iter().any(is_elsewhere)
+            || uses_own_code && surroundings.own_code_reaches_outside
+        {
+            return Key::default();
+        }
+        let is_owner_s = uses_own_code || !is_of_the_course(page);
+        let own_files = if is_owner_s { &surroundings.own } else { "" };
+        self.named(&hash(&(page, files, code, own_files)))
+    }
+
+    /// Returns the key of a compiled program of the course's tests. It must read no files but the course's code.
+    pub fn key_of_program(&self, program: &Path, options: &str) -> Key {
+        self.named(&hash(&(hash_of_file(program), options)))
+    }
+
+    /// Remembers passes, each with its number of tests.
+    pub fn note(&self, passes: impl IntoIterator<Item = (Key, usize)>) {
+        let Some((project, surroundings)) = &self.0 else { return };
+        let files = passes.into_iter().filter_map(|(key, count)| Some((key.0?, count)));
+        let files = Vec::from_iter(files);
+        // If a file was saved meanwhile, the tests may have seen other code than their keys describe.
+        if files.is_empty() || surroundings.has_changed(project) {
+            return;
+        }
+        for (file, count) in files {
+            // A test whose pass cannot be stored runs again.
+            let _ = fs::create_dir_all(file.with_file_name(""))
+                .and_then(|()| fs::write(file, count.to_string()));
+        }
+        forget_old_versions(project);
+    }
+
+    fn named(&self, name: &str) -> Key {
+        let Some((project, surroundings)) = &self.0 else { return Key::default() };
+        Key(Some(project.target().join(FOLDER).join(&surroundings.course).join(name)))
+    }
+}
+
+fn forget_old_versions(project: &Project) {
+    let versions = fs::read_dir(project.target().join(FOLDER)).into_iter().flatten().flatten();
+    let mut versions = Vec::from_iter(versions);
+    versions.sort_by_cached_key(|it| Reverse(it.metadata().and_then(|it| it.modified()).ok()));
+    for version in versions.iter().skip(VERSIONS) {
+        // A leftover folder does no harm.
+        let _ = fs::remove_dir_all(version.path());
+    }
+}

@@ -1,0 +1,175 @@
+//! All that a test depends on besides its own code: the notebook's files, the compiled crates, the compiler and the settings.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::fs::File;
+use std::hash::{Hash, Hasher};
+use std::io::{self, BufRead as _, BufReader};
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+use anyhow::{Context as _, Result};
+use front::owner;
+use front::project::Project;
+use walkdir::{DirEntry, WalkDir};
+use xxhash_rust::xxh64::Xxh64;
+
+use crate::externs::Dependency;
+
+/// The beginnings of the environment variables that change how a test is compiled or run.
+const SETTINGS: [&str; 9] = [
+    "CARGO_BUILD_",
+    "CARGO_PROFILE_",
+    "DISTSYS_",
+    "NOTEBOOK_",
+    "RUSTC_",
+    "RUSTDOCFLAGS",
+    "RUSTFLAGS",
+    "RUST_MIN_STACK",
+    "RUST_TEST_",
+];
+
+/// The files and folders that the notebook's commands write outside the build folder.
+const WRITTEN: [&str; 4] =
+    ["book", "code/projects.txt", "code/tools/book/theme/head.hbs", "src/bundles"];
+
+/// The folders that other tools write, wherever they are.
+const OF_OTHER_TOOLS: [&str; 2] = ["__pycache__", "node_modules"];
+
+/// The signs of code that uses the disk, the environment, the network or another program. A false alarm only costs time.
+const OUTSIDE: [&str; 13] = [
+    "::env",
+    "::fs",
+    "Command::new",
+    "Path::",
+    "PathBuf",
+    "TcpStream",
+    "UdpSocket",
+    "env!",
+    "env::",
+    "fs::",
+    "include!",
+    "include_bytes!",
+    "include_str!",
+];
+
+/// Two hashes, so that an edit of the owner's files does not repeat the course's tests.
+pub(super) struct Surroundings {
+    /// The hash of the course's code, the compiled library, the compiler and the settings.
+    pub(super) course: String,
+    /// The hash of the owner's compiled crate, and of all other files that are not pages.
+    pub(super) own: String,
+    /// Whether the owner's Rust may depend on more than these.
+    pub(super) own_code_reaches_outside: bool,
+    /// The dates and lengths of the files, from before they were read.
+    files: Vec<shell::File>,
+}
+
+impl Surroundings {
+    pub(super) fn read(project: &Project, crates: &[String]) -> Result<Self> {
+        let files = files(project);
+        let mut course = Vec::new();
+        let mut own = Vec::new();
+        let mut own_code_reaches_outside = has_dependency_elsewhere(project)?;
+        for (path, ..) in &files {
+            let name = project.name_of(path);
+            if is_course_code(&name) {
+                course.push((name, hash_of_file(path)));
+            } else {
+                own_code_reaches_outside |= name.ends_with(".rs")
+                    && fs::read_to_string(path).is_ok_and(|code| reaches_outside(&code));
+                own.push((name, hash_of_file(path)));
+            }
+        }
+        // The compiled crates reflect what the sources do not show, such as features and Cargo's global configuration.
+        let named = crates.iter().filter_map(|it| it.strip_prefix("--extern=")?.split_once('='));
+        for (name, file) in named {
+            let part = if name == owner::CRATE { &mut own } else { &mut course };
+            part.push((name.to_owned(), hash_of_file(Path::new(file))));
+        }
+        let compilers = [version(Project::rustc())?, version(Command::new(Project::rustdoc()))?];
+        let course = hash(&(course, compilers, settings()));
+        Ok(Self { course, own: hash(&own), own_code_reaches_outside, files })
+    }
+
+    /// Returns whether a file has been saved, added or removed since they were read.
+    pub(super) fn has_changed(&self, project: &Project) -> bool {
+        files(project) != self.files
+    }
+}
+
+/// Returns whether the course's own tests may depend on a file.
+pub(super) fn is_course_code(name: &str) -> bool {
+    let path = Path::new(name);
+    ["code", ".cargo", "book.toml"].iter().any(|it| path.starts_with(it))
+        && !path.starts_with(owner::FOLDER)
+}
+
+pub(super) fn reaches_outside(code: &str) -> bool {
+    OUTSIDE.iter().any(|sign| code.contains(sign))
+}
+
+fn has_dependency_elsewhere(project: &Project) -> Result<bool> {
+    if !owner::has_crate(project) {
+        return Ok(false);
+    }
+    let mut folders = Dependency::all(project)?.into_iter().filter_map(|it| it.folder);
+    Ok(folders.any(|folder| !folder.starts_with(project.root())))
+}
+
+/// Lists the notebook's files, apart from the pages and from what tools and editors write.
+fn files(project: &Project) -> Vec<shell::File> {
+    let written = WRITTEN.iter().map(|name| project.root().join(name));
+    let written = Vec::from_iter(written.chain([project.target()]));
+    let src = project.src();
+    let counts = |entry: &DirEntry| {
+        let name = entry.file_name().to_string_lossy();
+        let is_left_out = if entry.file_type().is_dir() {
+            // Cargo marks each of its build folders with this file.
+            OF_OTHER_TOOLS.contains(&&*name) || entry.path().join("CACHEDIR.TAG").exists()
+        } else {
+            name.trim_end_matches('~').ends_with(".md") && entry.path().starts_with(&src)
+        };
+        let is_hidden = name.starts_with('.') && name != ".cargo";
+        !is_left_out && !is_hidden && !written.iter().any(|path| path == entry.path())
+    };
+    let all = WalkDir::new(project.root()).follow_links(true).sort_by_file_name();
+    let entries = all.into_iter().filter_entry(|entry| entry.depth() == 0 || counts(entry));
+    let described = |entry: DirEntry| {
+        let file = entry.metadata().ok().filter(fs::Metadata::is_file)?;
+        Some((entry.into_path(), file.modified().ok(), file.len()))
+    };
+    entries.flatten().filter_map(described).collect()
+}
+
+fn version(mut compiler: Command) -> Result<Vec<u8>> {
+    let output = compiler.arg("-vV").output();
+    Ok(output.with_context(|| format!("cannot start {}", compiler.get_program().display()))?.stdout)
+}
+
+fn settings() -> BTreeMap<OsString, OsString> {
+    let is_setting =
+        |name: &str| name != super::FRESH && SETTINGS.iter().any(|start| name.starts_with(start));
+    env::vars_os().filter(|(name, _)| is_setting(&name.to_string_lossy())).collect()
+}
+
+pub(super) fn hash(value: &impl Hash) -> String {
+    let mut hasher = Xxh64::new(0);
+    value.hash(&mut hasher);
+    format!("{:016x}", hasher.finish())
+}
+
+/// Hashes a file in pieces, because an attachment may be a video. Returns `None` if it cannot be read.
+pub(super) fn hash_of_file(path: &Path) -> Option<u64> {
+    let read = || -> io::Result<u64> {
+        let mut file = BufReader::with_capacity(1 << 16, File::open(path)?);
+        let mut hasher = Xxh64::new(0);
+        while !file.fill_buf()?.is_empty() {
+            hasher.update(file.buffer());
+            file.consume(file.buffer().len());
+        }
+        Ok(hasher.digest())
+    };
+    read().ok()
+}
