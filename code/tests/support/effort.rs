@@ -10,9 +10,10 @@ pub fn thorough() -> bool {
     std::env::var_os("DISTSYS_THOROUGH").is_some()
 }
 
-/// Returns whether the tests leave out repetitions, as they do in a plain `cargo book test`.
+/// Returns whether the tests leave out repetitions, as they do unless more is requested. Golden files are written with
+/// all seeds, because pages show their figures.
 pub fn quick() -> bool {
-    std::env::var_os("DISTSYS_QUICK").is_some()
+    !thorough() && ["DISTSYS_FULL", "BLESS"].iter().all(|name| std::env::var_os(name).is_none())
 }
 
 /// Returns how many of these seeds to try: all, or a quarter in a quick test.

@@ -10,6 +10,23 @@ use distsys::spec::Kind;
 use std::any::Any;
 use std::fmt::Debug;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
+
+/// The number of events that a search plays unless it is told otherwise.
+const USUAL_EVENTS: u64 = 200_000;
+
+/// That number in the tests of the course's own examples, whose flaws are known to show early.
+const QUICK_EVENTS: u64 = 5_000;
+
+/// Returns whether this program is `code/tests/designs.rs`, without `--thorough`. The examples cannot say so themselves,
+/// because an owner's copy of one needs the whole search.
+fn is_quick_test_of_the_course() -> bool {
+    let program = std::env::current_exe().unwrap_or_default();
+    // A test runs in the folder of its package, which tells ours from an owner's test of the same name.
+    program.file_name().is_some_and(|name| name.to_string_lossy().starts_with("designs-"))
+        && Path::new("examples/notebook").is_dir()
+        && std::env::var_os("DISTSYS_THOROUGH").is_none()
+}
 
 /// How long a search goes on.
 #[derive(Clone, Copy)]
@@ -23,8 +40,9 @@ pub(super) struct Budget {
 impl Budget {
     /// Returns the budget without options. A test has none, so the environment can change it.
     pub(super) fn usual() -> Result<Self, String> {
+        let events = if is_quick_test_of_the_course() { QUICK_EVENTS } else { USUAL_EVENTS };
         let events = std::env::var_os("DISTSYS_EVENTS")
-            .map_or(Some(200_000), |it| it.to_str()?.trim().parse().ok());
+            .map_or(Some(events), |it| it.to_str()?.trim().parse().ok());
         Ok(Budget {
             seeds: 200,
             events: events.ok_or("DISTSYS_EVENTS must be a number of events, such as 2000000")?,
@@ -35,7 +53,7 @@ impl Budget {
     pub(super) fn in_vain(self, tried: &Tried, option: &str) -> String {
         let Budget { seeds, events } = self;
         let aimed = if tried.runs > seeds { " Nor does any run with aimed faults." } else { "" };
-        let more = events.saturating_mul(10).max(200_000);
+        let more = events.saturating_mul(10).max(USUAL_EVENTS);
         format!(
             "No run with the seeds 1 to {seeds} breaks a guarantee.{aimed}\n{tried}That is no proof. To search longer, use {option}{more}.\nTo test liveness after longer outages, raise `until=` among the faults; it is 1s by default. Safety is then tested only with faults up to that time.\n"
         )

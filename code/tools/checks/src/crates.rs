@@ -34,8 +34,6 @@ struct Program {
     package: PathBuf,
     /// The arguments that select its tests, unless all are run.
     filter: Option<String>,
-    /// Whether it tests the course's examples, whose searches are short unless the test is thorough.
-    has_designs: bool,
     /// Whether it reads only the course's code, so that its pass can be remembered. The tests of the tools also read pages.
     reads_only_code: bool,
 }
@@ -232,16 +230,13 @@ impl Program {
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);
         command.env_remove(EDITED).envs(variables);
         // If `BLESS` were inherited, every comparison with a golden file would pass.
-        command.env_remove("BLESS").env_remove("DISTSYS_QUICK").env_remove("DISTSYS_THOROUGH");
+        command.env_remove("BLESS").env_remove("DISTSYS_FULL").env_remove("DISTSYS_THOROUGH");
         command.envs(match mode {
-            Mode::Quick => Some(("DISTSYS_QUICK", "1")),
-            Mode::Usual => None,
+            Mode::Quick => None,
+            Mode::Usual => Some(("DISTSYS_FULL", "1")),
             Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
             Mode::Bless => Some(("BLESS", "1")),
         });
-        if self.has_designs && !matches!(mode, Mode::Thorough) {
-            command.env("DISTSYS_EVENTS", "5000");
-        }
         // An ignored test is named in full.
         command
             .args(self.filter.iter().filter(|_| arguments.is_empty()).flat_map(|it| it.split(' ')));
@@ -271,7 +266,6 @@ fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Pr
             file: file.into(),
             package: package.into(),
             filter,
-            has_designs: name == "designs",
             reads_only_code: artifact["target"]["kind"][0] == "test"
                 && (OF_READERS.contains(&name) || edits.is_some_and(|it| it.topics.contains(name))),
         })
@@ -306,7 +300,6 @@ mod tests {
             file: "/t/link-1".into(),
             package: "/n/tests".into(),
             filter: None,
-            has_designs: false,
             reads_only_code: false,
         };
         assert_eq!(programs(&artifacts(report), &Tests::All, None), [link()]);
@@ -343,7 +336,6 @@ mod tests {
             file: "/bin/sh".into(),
             package: project.code(),
             filter: Some("tests.sh".into()),
-            has_designs: false,
             reads_only_code: true,
         };
         let counts = |result: &str, mode| {

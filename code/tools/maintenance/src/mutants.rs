@@ -116,7 +116,7 @@ impl Group {
         let tests = |program, filter: &[&str]| Tests {
             program,
             names: filter.iter().map(|&word| word.to_owned()).collect(),
-            variables: Vec::new(),
+            variables: vec![("DISTSYS_FULL", "1")],
         };
         // The scripts are quick and notice most mutants.
         let tests = vec![

@@ -65,7 +65,7 @@ fn log_of(command: &mut Command) -> String {
     command
         .env("PROBE_LOG", log.path())
         .env("RAYON_NUM_THREADS", "1")
-        .env("DISTSYS_QUICK", "1")
+        .env_remove("DISTSYS_FULL")
         .env_remove("DISTSYS_THOROUGH")
         .output()
         .unwrap();
