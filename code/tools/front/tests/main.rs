@@ -1,4 +1,5 @@
 //! `cargo book`, as users start it.
 
 mod commands;
+mod plain_cargo;
 mod replaced;
