@@ -56,7 +56,9 @@ impl Tester<'_> {
     /// Tests the snippets, the programs to edit and the runs on these pages.
     fn test(&self, pages: &[Page]) -> Result<CheckResult> {
         let mut outcome = self.snippets(pages)?;
-        outcome.add(self.programs(pages)?);
+        let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(self.project)));
+        outcome.problems.extend(own_crate::uncompiled(self.project, &whole, self.crates)?);
+        outcome.add(self.programs(&whole)?);
         outcome.add(runs::check(self.project, pages, self.passes));
         Ok(if_any(outcome))
     }
@@ -70,7 +72,7 @@ impl Tester<'_> {
     }
 
     /// Tests the programs of `{{#edit}}`. One with a recording has passed with exactly this code, and the house rules run it again.
-    fn programs(&self, pages: &[Page]) -> Result<Outcome> {
+    fn programs(&self, pages: &[Document]) -> Result<Outcome> {
         let Self { project, crates, passes } = *self;
         let buttons = Buttons::new(project);
         let unchanged = Cell::new(0);
@@ -81,8 +83,7 @@ impl Tester<'_> {
             unchanged.update(|count| count + usize::from(is_unchanged));
             !is_unchanged
         };
-        let whole = Vec::from_iter(pages.iter().map(|page| page.with_includes(project)));
-        let outcome = editable::test(project, &whole, crates, passes, &is_wanted)?;
+        let outcome = editable::test(project, pages, crates, passes, &is_wanted)?;
         if unchanged.get() > 0 {
             println!(
                 "note: {} programs to edit are left to --house-rules, because their code is as it was recorded",

@@ -170,8 +170,13 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
         }
     }
     let problem = |(number, said): (usize, String)| {
-        let Snippet { page, line, .. } = snippets.get(number)?;
-        Some(Problem::at(page, *line, format!("this snippet fails:{}", said.trim_end())))
+        let Snippet { page, line, info, .. } = snippets.get(number)?;
+        let mut what = format!("this snippet fails:{}", said.trim_end());
+        // The edition of the book may have been added after the language.
+        if info.split(',').next() == Some("") {
+            what += "\n    This block has no language, so it is tested as Rust. If it is not Rust, mark it as `text`.";
+        }
+        Some(Problem::at(page, *line, what))
     };
     said.into_iter().filter_map(problem).collect()
 }

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, bail};
-pub(crate) use dependency::Dependency;
+pub(crate) use dependency::{Dependency, packages};
 use front::owner;
 use front::project::Project;
 use notes::page::Page;

@@ -1,5 +1,7 @@
 //! Runs the tests of the owner's crate with Cargo, for `mdbook test` and for `cargo book test`.
 
+mod uncompiled;
+
 use std::{fs, process};
 
 use anyhow::{Context as _, Error, Result};
@@ -10,6 +12,7 @@ use notes::problem::Problem;
 use crate::Outcome;
 use crate::deadline::{Ended, tests_in_time};
 use crate::passes::{Key, Passes, Test};
+pub use uncompiled::uncompiled;
 
 /// Cargo cannot select the examples in the documentation together with other tests.
 const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];

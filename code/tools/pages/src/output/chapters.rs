@@ -67,6 +67,7 @@ pub(crate) fn stand_ins(
     let own_crate = owner::has_crate(project).then(|| own_crate::key(&passes).remembered());
     let is_own_crate_due = own_crate == Some(None);
     let mut remembered = own_crate.flatten().unwrap_or(0);
+    let uncompiled = own_crate::uncompiled(project, &whole, crates)?;
     let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
         warn(&includes(page, whole).warnings);
         // mdBook shows nothing of a test that passes, so this cannot wait for the job.
@@ -79,7 +80,9 @@ pub(crate) fn stand_ins(
         keys.extend(runs::key(project, page, &passes));
         let counts = Vec::from_iter(keys.iter().filter_map(Key::remembered));
         remembered += counts.iter().sum::<usize>();
-        if !has_own_crate && counts.len() == keys.len() && mistakes(page, whole).is_empty() {
+        let has_mistakes =
+            !mistakes(page, whole).is_empty() || uncompiled.iter().any(|it| it.file == page.name);
+        if !has_own_crate && counts.len() == keys.len() && !has_mistakes {
             return for_mdbook(whole, crates);
         }
         let names = pages[i..].iter().map(|page| &page.name);
@@ -191,6 +194,7 @@ impl Job {
             snippets::run(project, &Vec::from_iter(ours), &self.crates, &passes)?.problems;
         failures
             .extend(editable::test(project, &whole, &self.crates, &passes, &|_, _| true)?.problems);
+        failures.extend(own_crate::uncompiled(project, &whole, &self.crates)?);
         let messages = |(page, whole): (&Page, &Document)| {
             let mut mistakes = mistakes(page, whole);
             mistakes.extend(runs::check(project, slice::from_ref(page), &passes).problems);

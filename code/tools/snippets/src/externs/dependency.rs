@@ -7,6 +7,15 @@ use front::owner;
 use front::project::Project;
 use serde_json::Value;
 
+/// Returns the packages of the workspace, as `cargo metadata` describes them.
+pub(crate) fn packages(project: &Project) -> Result<Vec<Value>> {
+    let output = project.cargo("metadata").args(["--no-deps", "--format-version=1"]).output();
+    let output = output.context("cannot start cargo")?;
+    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr).trim());
+    let mut metadata: Value = serde_json::from_slice(&output.stdout)?;
+    Ok(serde_json::from_value(metadata["packages"].take())?)
+}
+
 /// An entry of the manifest.
 pub(crate) struct Dependency {
     /// The name by which code knows it.
@@ -24,13 +33,8 @@ impl Dependency {
     /// Returns them all, apart from the crates in `code/src`, which `distsys` exports. The course's come last, because
     /// its snippets need its versions.
     pub(crate) fn all(project: &Project) -> Result<Vec<Self>> {
-        let output = project.cargo("metadata").args(["--no-deps", "--format-version=1"]).output();
-        let output = output.context("cannot start cargo")?;
-        ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr).trim());
-        let metadata: Value = serde_json::from_slice(&output.stdout)?;
-        let packages = metadata["packages"].as_array().into_iter().flatten();
-        let list =
-            |name| packages.clone().find(|it| it["name"] == name)?["dependencies"].as_array();
+        let packages = packages(project)?;
+        let list = |name| packages.iter().find(|it| it["name"] == name)?["dependencies"].as_array();
         let lists = [owner::CRATE, "distsys"].into_iter().filter_map(list);
         let is_exported =
             |path: &str| Path::new(path).parent().is_some_and(|it| it.ends_with("code/src"));
