@@ -1,5 +1,6 @@
 //! Reads a folder or a zip file into a list of files. Zip files are opened in memory, and appear as folders.
 
+use super::duplicates;
 use super::source::{Language, extension, file_name};
 use anyhow::{Context, Result, anyhow};
 use std::collections::BTreeSet;
@@ -7,6 +8,7 @@ use std::fs::{self, File};
 use std::io::{Cursor, Read, Seek};
 use std::path::Path;
 use zip::ZipArchive;
+use zip::result::ZipError;
 
 /// The file in which Gradescope names the students.
 pub(super) const METADATA: &str = "submission_metadata.yml";
@@ -49,6 +51,8 @@ const TOO_DEEP: Refusal = "too many zip files inside each other";
 const LINK: Refusal = "a symbolic link: replace it by a copy";
 const ARCHIVE: Refusal = "an archive other than zip: unpack it and grade again";
 const OUTSIDE: Refusal = "its path leads out of the zip file";
+const DUPLICATE: Refusal = "different files have this name: unpack the zip file, and keep one";
+const METHOD: Refusal = "an unsupported compression method: unpack the zip file and grade again";
 
 impl Entry {
     fn new(path: &str, content: Content) -> Self {
@@ -122,10 +126,11 @@ fn read_file(reader: impl Read, path: &str, budget: &mut Budget) -> Result<Vec<E
 
 /// Reads a zip file. The download itself has no shared budget, so that no student can use up another's.
 fn read_zip(
-    zip: impl Read + Seek,
+    mut zip: impl Read + Seek,
     prefix: &str,
     mut shared: Option<&mut Budget>,
 ) -> Result<Vec<Entry>, Refusal> {
+    let duplicates = duplicates::find(&mut zip).or(Err(UNREADABLE))?;
     let mut zip = ZipArchive::new(zip).or(Err(UNREADABLE))?;
     let names = (0..zip.len()).map(|index| name_in(&mut zip, index));
     let names = names.collect::<Result<Vec<_>, _>>()?;
@@ -148,7 +153,9 @@ fn read_zip(
             match zip.by_index(index) {
                 Ok(file) if file.is_symlink() => Err(LINK),
                 Ok(file) if file.is_dir() => Ok(Vec::new()),
+                Ok(_) if duplicates.contains(&index) => Err(DUPLICATE),
                 Ok(file) => read_file(file, &path, budget),
+                Err(ZipError::CompressionMethodNotSupported(_)) => Err(METHOD),
                 Err(_) => Err(UNREADABLE),
             }
         };
@@ -225,6 +232,22 @@ mod tests {
             let entries = opened(&file, Budget { bytes, depth: DEPTH });
             assert_eq!(entries[0].content, Content::Refused(refusal));
         }
+    }
+
+    /// 7-Zip has packed each file with the method in its name, as in `7z a -mm=LZMA methods.zip LZMA.py`.
+    #[test]
+    fn the_usual_compression_methods_are_read_and_another_is_named_as_the_cause() {
+        let entries = opened(include_bytes!("tests/methods.zip"), Budget::new());
+        let code = Content::Read(b"grade(Good)\n".repeat(50));
+        assert_eq!(
+            Vec::from_iter(entries.iter().map(|it| (file_name(&it.path), &it.content))),
+            [
+                ("BZip2.py", &code),
+                ("Deflate64.py", &code),
+                ("LZMA.py", &code),
+                ("PPMd.py", &Content::Refused(METHOD)),
+            ]
+        );
     }
 
     #[test]

@@ -13,6 +13,7 @@ macro_rules! pattern {
 mod choice;
 mod code;
 mod download;
+mod duplicates;
 mod fingerprint;
 mod graders;
 mod grading;

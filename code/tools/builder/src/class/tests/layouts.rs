@@ -146,6 +146,32 @@ fn a_choice_between_different_files_is_left_to_the_teacher() {
 }
 
 #[test]
+fn different_files_with_one_name_in_a_zip_file_are_left_to_the_teacher() {
+    let mut class = zip(&[
+        ("differs/MAIN.py", BAD),
+        ("repeats/MAIN.py", GOOD),
+        ("single/main.py", GOOD),
+        ("differs/main.py", GOOD),
+        ("repeats/main.py", GOOD),
+        ("spells/main.py", GOOD),
+        ("spells\\main.py", BAD),
+    ]);
+    // `ZipWriter` refuses to repeat a name.
+    while let Some(start) = class.windows(4).position(|it| it == b"MAIN") {
+        class[start..][..4].make_ascii_lowercase();
+    }
+    let desk = Desk::with(".", &[("class.zip", &class)]);
+    let expected = [
+        "differs||cannot read|",
+        "repeats||main.py|",
+        "single||main.py|",
+        "spells||unclear which|",
+    ];
+    assert_eq!(students(&desk, "class.zip"), expected);
+    assert_eq!(students(&desk, ""), expected);
+}
+
+#[test]
 fn an_untouched_handout_gives_way_to_a_solution() {
     let code = Project::find().unwrap().code();
     let python = shell::read_text(code.join("python/projects/fifo-link/starter.py")).unwrap();
