@@ -106,6 +106,42 @@ fn a_clone_passes_its_tests_without_the_notebook_s_folder() {
 }
 
 #[test]
+#[cfg(unix)]
+#[ignore = "needs git"]
+fn a_notebook_in_a_home_folder_is_fetched_with_the_builder_s_ssh_settings() {
+    let machine = Machine::new();
+    // This stand-in for ssh runs the server's command here. Only the git program knows of it.
+    machine.write("ssh", r#"cd "$(dirname "$0")" && HOME=$PWD sh -c "$2""#);
+    let ssh = machine.path("ssh").display().to_string();
+    let settings = format!("[core]\nsshCommand = sh '{ssh}'\n[ssh]\nvariant = simple\n");
+    machine.write("gitconfig", &(machine.read("gitconfig") + &settings));
+    machine.git("notebook", "remote set-url origin server.invalid:published");
+    machine.detach("mine").unwrap();
+    assert!(machine.read("mine/Cargo.toml").contains("ssh://server.invalid/~/published"));
+
+    machine.git("", "clone mine elsewhere");
+    assert!(machine.read("elsewhere/.cargo/config.toml").contains("git-fetch-with-cli = true"));
+    fs::remove_dir_all(machine.path("cargo/git")).unwrap();
+    machine.run(env!("CARGO"), "elsewhere", "fetch --locked").unwrap();
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_workflow_saves_its_cache_before_the_grading_can_fail() {
+    let machine = Machine::new();
+    machine.detach("mine").unwrap();
+    let workflow = yaml_rust2::YamlLoader::load_from_str(&machine.read(WORKFLOW)).unwrap();
+    let steps = workflow[0]["jobs"]["grade"]["steps"].as_vec().unwrap();
+    let [.., restore, fetch, save, grade] = &steps[..] else { panic!("too few steps") };
+    assert!(restore["uses"].as_str().unwrap().starts_with("actions/cache/restore@"));
+    assert_eq!(fetch["run"].as_str(), Some("cargo fetch"));
+    assert!(save["uses"].as_str().unwrap().starts_with("actions/cache/save@"));
+    assert_eq!(grade["run"].as_str(), Some("cargo test"));
+    // GitHub restores a cache only for the paths with which it was saved.
+    assert_eq!(restore["with"]["path"], save["with"]["path"]);
+}
+
+#[test]
 #[ignore = "needs git"]
 fn the_pin_is_the_newest_shared_commit_and_moves_only_on_request() {
     let machine = Machine::new();

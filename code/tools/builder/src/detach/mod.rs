@@ -1,5 +1,6 @@
 //! `cargo book detach`: turns a project into a repository of its own, which builds without the notebook's folder.
 
+mod config;
 mod git;
 mod manifest;
 mod pin;
@@ -32,6 +33,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     let manifest = Manifest::read(&folder)?;
     let pin = Pin::choose(notebook.root(), wanted.or(manifest.wanted()))?;
     save_and_lock(&folder, &manifest.pinned(&pin)?, &pin)?;
+    config::fetch_with_git(&folder)?;
     let is_committed = repository::create(&folder)?;
     println!("{} now gets the notebook from {pin}.", folder.display());
     println!("On GitHub, {} grades every push. To publish the project:\n", repository::WORKFLOW);
@@ -68,7 +70,8 @@ fn save_and_lock(folder: &Path, manifests: &[Manifest], pin: &Pin) -> Result<()>
     eprintln!("Fetching {pin} …");
     let locked = manifests.iter().try_for_each(Manifest::save).and_then(|()| {
         let mut cargo = shell::cargo();
-        shell::output_of(cargo.current_dir(folder).args(["update", "--workspace"])).context(
+        cargo.current_dir(folder).args(["update", "--workspace", config::FETCH_WITH_GIT]);
+        shell::output_of(&mut cargo).context(
             "the project is unchanged, because Cargo cannot use this version of the notebook; --git and --rev choose another",
         )
     });

@@ -39,8 +39,11 @@ impl Pin {
         let url = wanted.url.or_else(|| ask(notebook, &["remote", "get-url", "origin"])).context(
             "this copy of the notebook has no remote `origin`: add --git URL, with the address of the notebook's repository",
         )?;
-        let url =
-            if Path::new(&url).is_dir() { file_url(Path::new(&url))? } else { for_cargo(&url) };
+        let url = if Path::new(&url).is_dir() {
+            file_url(Path::new(&url))?
+        } else {
+            for_cargo(&url, |url| references(url).is_ok())
+        };
         let commit = match wanted.rev {
             Some(rev) => resolve(&url, &rev)?,
             None => newest_shared(notebook, resolve(&url, "HEAD")?),
@@ -71,10 +74,15 @@ fn newest_shared(notebook: &Path, tip: String) -> String {
     published.iter().find_map(|it| ask(notebook, &["merge-base", "HEAD", it])).unwrap_or(tip)
 }
 
+/// Returns git's list of the branches and tags of a repository.
+fn references(url: &str) -> Result<String> {
+    let listed = git::run(Path::new("."), &["ls-remote", "--", url]);
+    listed.with_context(|| format!("cannot read the repository {url}"))
+}
+
 /// Returns the commit that a name stands for in a repository.
 fn resolve(url: &str, rev: &str) -> Result<String> {
-    let listed = git::run(Path::new("."), &["ls-remote", "--", url]);
-    let listed = listed.with_context(|| format!("cannot read the repository {url}"))?;
+    let listed = references(url)?;
     // The first form is the commit behind an annotated tag.
     for name in [
         &format!("refs/tags/{rev}^{{}}"),
@@ -99,18 +107,27 @@ fn file_url(folder: &Path) -> Result<String> {
 }
 
 /// Returns a remote's address in a form that Cargo accepts, and without a token, which would be published.
-fn for_cargo(address: &str) -> String {
+fn for_cargo(address: &str, is_readable: impl Fn(&str) -> bool) -> String {
     match (address.split_once("://"), address.split_once(':')) {
         (Some((scheme @ ("http" | "https"), rest)), _) => {
             let authority = rest.split('/').next().unwrap_or(rest);
             format!("{scheme}://{}", &rest[authority.rfind('@').map_or(0, |at| at + 1)..])
         }
         // A single letter is a drive of Windows.
-        (None, Some((host, path))) if host.len() > 1 => {
-            format!("ssh://{host}/{}", path.trim_start_matches('/'))
-        }
+        (None, Some((host, path))) if host.len() > 1 => ssh_url(host, path, is_readable),
         _ => address.to_string(),
     }
+}
+
+/// Returns the URL for git's short form `host:path`.
+fn ssh_url(host: &str, path: &str, is_readable: impl Fn(&str) -> bool) -> String {
+    // A relative path starts in the home folder, but services such as GitHub have none. Only trying tells them apart.
+    let is_relative = !path.starts_with(['/', '~']);
+    let in_home = format!("ssh://{host}/~/{path}");
+    if is_relative && is_readable(&in_home) {
+        return in_home;
+    }
+    format!("ssh://{host}/{}", path.trim_start_matches('/'))
 }
 
 #[cfg(test)]
@@ -118,14 +135,26 @@ mod tests {
     use super::*;
 
     #[test]
+    fn only_a_relative_path_starts_in_the_home_folder() {
+        for (address, url) in [
+            ("host:a/b", "ssh://host/~/a/b"),
+            ("host:/a/b", "ssh://host/a/b"),
+            ("host:~/b", "ssh://host/~/b"),
+            ("host:~al/b", "ssh://host/~al/b"),
+        ] {
+            assert_eq!(for_cargo(address, |_| true), url);
+        }
+    }
+
+    #[test]
     fn an_address_becomes_a_url_without_a_token() {
         for host in ["example.org", "é.example"] {
             for path in ["", "a/b.git", "a@b/c:d"] {
                 let ssh = format!("ssh://git@{host}/{path}");
-                assert_eq!(for_cargo(&format!("git@{host}:{path}")), ssh);
-                assert_eq!(for_cargo(&ssh), ssh);
+                assert_eq!(for_cargo(&format!("git@{host}:{path}"), |_| false), ssh);
+                assert_eq!(for_cargo(&ssh, |_| true), ssh);
                 for user in ["", "token@", "me:p@ss@"] {
-                    let url = for_cargo(&format!("https://{user}{host}:8/{path}"));
+                    let url = for_cargo(&format!("https://{user}{host}:8/{path}"), |_| true);
                     assert_eq!(url, format!("https://{host}:8/{path}"));
                 }
             }
