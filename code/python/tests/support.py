@@ -10,6 +10,10 @@ from pathlib import Path
 PYTHON = Path(__file__).resolve().parent.parent
 FIFO = (PYTHON / "projects/fifo-link/solution.py").read_text(encoding="utf-8")
 
+IS_FULL = "DISTSYS_FULL" in os.environ
+#: Marks the remainder of a sweep, whose sample another test runs at every change.
+only_in_full = unittest.skipUnless(IS_FULL, "it needs DISTSYS_FULL=1")
+
 
 def edited(source, *edits):
     """Applies pairs of an old and a new text."""
@@ -27,7 +31,9 @@ class InFolder(unittest.TestCase):
 
     def main(self, source, *options, typed=""):
         (self.folder / "main.py").write_bytes(source.encode())
-        return self.python("main.py", *options, typed=typed)
+        # Most of these files fail at once, and each further worker would only start and meet the same mistake.
+        jobs = [] if IS_FULL else ["--jobs=1"]
+        return self.python("main.py", *jobs, *options, typed=typed)
 
     def python(self, *arguments, typed=""):
         return self.call([sys.executable, *arguments], typed)

@@ -4,7 +4,7 @@ import os
 import re
 from unittest import mock
 
-from support import InFolder, edited
+from support import InFolder, edited, only_in_full
 from test_projects import MISTAKES, source
 
 
@@ -20,7 +20,11 @@ class Marks(InFolder):
             with self.subTest(project):
                 self.assertRegex(self.signs(source(project, "starter.py")), r"^✗[✗?]{4,}$")
 
+    @only_in_full
+    def test_the_solution_gets_every_mark(self):
+        # At every change, test_submission.py checks the marks of the same solution.
+        self.assertEqual(self.signs(source("fifo-link", "solution.py")), "✓✓✓✓✓")
+
     def test_a_mistake_ranks_between_the_starter_and_the_solution(self):
         link = source("fifo-link", "solution.py")
-        self.assertEqual(self.signs(link), "✓✓✓✓✓")
         self.assertEqual(self.signs(edited(link, "while (", "if (")), "✓✗✗✗?")

@@ -4,11 +4,11 @@ import ast
 import json
 import re
 
-from support import PYTHON, InFolder, edited
+from support import PYTHON, InFolder, edited, only_in_full
 
 #: A test of the Rust grader writes this file.
 GOLDEN = (PYTHON / "../tests/golden/grader-zoo.txt").read_text(encoding="utf-8")
-STEP_IN_RUST = {it["twin"]: it["step"] for it in map(json.loads, GOLDEN.splitlines())}
+IN_RUST = {it["twin"]: it for it in map(json.loads, GOLDEN.splitlines())}
 
 #: For each project, mutants of the zoo as edits of its solution.
 MISTAKES = {
@@ -53,6 +53,15 @@ MISTAKES = {
         "raft-commits-old-terms": (" and self.last_term(ready) == self.term", ""),
     },
 }
+PROJECT_OF = {name: project for project, mistakes in MISTAKES.items() for name in mistakes}
+
+#: The scenarios that are not named after their project.
+SCENARIOS = {"eventual-consistency": "anti-entropy"}
+
+#: These are graded at every change. Other files of tests grade the solution of the FIFO link.
+SAMPLED_SOLUTIONS = {"multi-value-map"}
+SAMPLED_STARTERS = {"fifo-link", "raft"}
+SAMPLED_MISTAKES = {"fifo-if-for-while", "two-phase-locks-kept", "raft-votes-twice"}
 
 
 def source(project, file):
@@ -65,9 +74,18 @@ class Projects(InFolder):
         self.assertEqual(status, 1, output)
         return int(re.search(r"^✗ (\d+)\.", output, re.MULTILINE)[1]), output
 
-    def test_each_solution_passes(self):
+    def test_each_project_has_known_mistakes(self):
         self.assertEqual({it.parent.name for it in PYTHON.glob("projects/*/solution.py")}, set(MISTAKES))
-        for project in MISTAKES:
+
+    def test_sampled_solutions_pass(self):
+        self.check_solutions(SAMPLED_SOLUTIONS)
+
+    @only_in_full
+    def test_the_other_solutions_pass(self):
+        self.check_solutions(MISTAKES.keys() - SAMPLED_SOLUTIONS)
+
+    def check_solutions(self, projects):
+        for project in sorted(projects):
             with self.subTest(project):
                 status, output = self.main(source(project, "solution.py"))
                 self.assertEqual(status, 0, output)
@@ -82,8 +100,15 @@ class Projects(InFolder):
                         it.body = worked[it.name]
             self.assertEqual(ast.unparse(starter), ast.unparse(solution))
 
-    def test_each_starter_fails_early_and_gets_its_hints(self):
-        for project in MISTAKES:
+    def test_sampled_starters_fail_early_and_get_their_hints(self):
+        self.check_starters(SAMPLED_STARTERS)
+
+    @only_in_full
+    def test_the_other_starters_fail_early_and_get_their_hints(self):
+        self.check_starters(MISTAKES.keys() - SAMPLED_STARTERS)
+
+    def check_starters(self, projects):
+        for project in sorted(projects):
             with self.subTest(project):
                 starter = source(project, "starter.py")
                 step, output = self.failed_step(starter)
@@ -93,6 +118,10 @@ class Projects(InFolder):
                     self.assertIn(hint, self.main(starter, "--hint")[1])
 
     def test_the_report_does_not_depend_on_the_number_of_workers(self):
+        self.check_workers(edited(source("fifo-link", "solution.py"), *MISTAKES["fifo-link"]["fifo-if-for-while"]))
+
+    @only_in_full
+    def test_a_late_failure_and_a_pass_do_not_depend_on_the_number_of_workers(self):
         abd = source("abd", "solution.py")
         late_loop = "while stored: pass\n        self.last_set = stored.get"
         for code in [
@@ -100,8 +129,12 @@ class Projects(InFolder):
             edited(abd, "self.last_set = stored.get", late_loop),
             source("multi-value-map", "solution.py"),
         ]:
-            self.assertEqual(self.main(code, "--all", "--jobs=1"), self.main(code, "--all", "--jobs=4"))
+            self.check_workers(code)
 
+    def check_workers(self, code):
+        self.assertEqual(self.main(code, "--all", "--jobs=1"), self.main(code, "--all", "--jobs=4"))
+
+    @only_in_full
     def test_an_abd_that_stores_only_its_last_key_fails(self):
         code = edited(source("abd", "solution.py"), '"replica", self.replica)', '"replica", {key: pair})')
         step, output = self.failed_step(code)
@@ -109,22 +142,51 @@ class Projects(InFolder):
         self.assertIn("registers::linearizable", output)
 
     def test_a_recovery_that_raises_an_exception_removes_no_attributes(self):
-        output = self.failed_step(edited(source("abd", "solution.py"), 'stored.get("last_set", 0)', 'stored["last_set"]'))[1]
+        code = edited(source("abd", "solution.py"), 'stored.get("last_set", 0)', 'stored["last_set"]')
+        status, output = self.replay(code, "abd", "abd-replica-in-memory")
+        self.assertEqual(status, 1, output)
         self.assertRegex(output, r"recovers, and loses its timers\n +\^\^\^ ")
 
-    def test_mistakes_fail_at_the_same_step_as_in_rust(self):
+    def replay(self, code, project, name):
+        """Plays the run in which the Rust grader has caught a mistake."""
+        run = {**IN_RUST[name]["run"], "subject": SCENARIOS.get(project, project)}
+        (self.folder / "run.json").write_text(json.dumps(run), encoding="utf-8")
+        return self.main(code, "--replay", "run.json")
+
+    def test_each_mistake_breaks_the_same_guarantee_in_its_stored_run_as_in_rust(self):
+        for name, project in PROJECT_OF.items():
+            with self.subTest(name):
+                code = edited(source(project, "solution.py"), *MISTAKES[project][name])
+                status, output = self.replay(code, project, name)
+                self.assertEqual(status, 1, output)
+                self.assertRegex(output, rf"The broken guarantee: .*\({IN_RUST[name]['promise']}\)")
+
+    def test_each_solution_passes_the_stored_run_of_its_last_mistake(self):
         for project, mistakes in MISTAKES.items():
-            for name, edits in mistakes.items():
-                with self.subTest(name):
-                    code = edited(source(project, "solution.py"), *edits)
-                    step, output = self.failed_step(code)
-                    self.assertEqual(step, STEP_IN_RUST[name], output)
-                    self.assertIn("The broken guarantee", output)
-                    self.assertLessEqual(output[output.index("✗") :].count("\n"), 60, output)
-                    self.assertFalse("^^^ " in output and "What the nodes wait for" in output, output)
-                    self.assertIn("The main events", output)
-                    whole = (self.folder / "grade/report.txt").read_text(encoding="utf-8")
-                    effects = re.findall(r"^ +line (\d+): (?:\(lost\) )?(\w+)", whole, re.MULTILINE)
-                    self.assertTrue(effects, output)
-                    for line, method in effects:
-                        self.assertIn(f"self.{method}", code.splitlines()[int(line) - 1])
+            with self.subTest(project):
+                status, output = self.replay(source(project, "solution.py"), project, list(mistakes)[-1])
+                self.assertEqual(status, 0, output)
+
+    def test_sampled_mistakes_fail_at_the_same_step_as_in_rust(self):
+        self.check_mistakes(SAMPLED_MISTAKES)
+
+    @only_in_full
+    def test_the_other_mistakes_fail_at_the_same_step_as_in_rust(self):
+        self.check_mistakes(PROJECT_OF.keys() - SAMPLED_MISTAKES)
+
+    def check_mistakes(self, names):
+        for name in sorted(names):
+            with self.subTest(name):
+                project = PROJECT_OF[name]
+                code = edited(source(project, "solution.py"), *MISTAKES[project][name])
+                step, output = self.failed_step(code)
+                self.assertEqual(step, IN_RUST[name]["step"], output)
+                self.assertIn("The broken guarantee", output)
+                self.assertLessEqual(output[output.index("✗") :].count("\n"), 60, output)
+                self.assertFalse("^^^ " in output and "What the nodes wait for" in output, output)
+                self.assertIn("The main events", output)
+                whole = (self.folder / "grade/report.txt").read_text(encoding="utf-8")
+                effects = re.findall(r"^ +line (\d+): (?:\(lost\) )?(\w+)", whole, re.MULTILINE)
+                self.assertTrue(effects, output)
+                for line, method in effects:
+                    self.assertIn(f"self.{method}", code.splitlines()[int(line) - 1])
