@@ -72,9 +72,8 @@ export async function testEditing({ visit, test, where }) {
     });
 }
 
-/** Runs the tests under stock `mdbook serve`, in a context that has a Playground. */
-export async function testEditingUnderMdbook({ root, folder, context, test }) {
-    if (spawnSync("mdbook", ["--version"]).error) return console.log("skipped editing under mdbook serve: it needs mdBook on the PATH");
+/** Starts `mdbook serve`, and waits for its build. @param {string} root @param {string} folder */
+async function serveWithMdbook(root, folder) {
     const free = createServer().listen(0, "127.0.0.1");
     await once(free, "listening");
     const { port } = free.address();
@@ -83,8 +82,20 @@ export async function testEditingUnderMdbook({ root, folder, context, test }) {
     process.on("exit", () => server.kill());
     for await (const line of createInterface({ input: server.stderr })) if (/Watching for changes/.test(line)) break;
     server.stderr.resume();
-    await testEditing({ visit: visitor(context, `http://127.0.0.1:${port}/`), test, where: "published by mdbook serve" });
-    server.kill();
+    return { url: `http://127.0.0.1:${port}/`, stop: () => server.kill() };
+}
+
+/** Runs the tests under stock `mdbook serve`, in a context that has a Playground. */
+export async function testEditingUnderMdbook({ root, folder, context, test }) {
+    if (spawnSync("mdbook", ["--version"]).error) return console.log("skipped editing under mdbook serve: it needs mdBook on the PATH");
+    let server;
+    const visit = async (path) => {
+        // mdBook builds the whole notebook, so it starts only if one of the tests is selected.
+        server ??= await serveWithMdbook(root, folder);
+        return visitor(context, server.url)(path);
+    };
+    await testEditing({ visit, test, where: "published by mdbook serve" });
+    server?.stop();
 }
 
 /** Returns a function that opens a page of a site. */

@@ -297,18 +297,6 @@ export async function testLabs({ open, test, each, barriers }) {
             }
             assert.ok(seen > 8, `the words were there in ${seen} runs`);
         },
-        "an odd address gives a message and the usual lab": async () => {
-            const { page } = await open(LINKS);
-            const address = page.url();
-            for (const odd of ["fifo-link:eyJ4", "fifo-link:%3Cimg%3E", "nobody:", "<b>", "fifo-link:" + "A".repeat(60_000)]) {
-                await page.goto("about:blank");
-                await page.goto(`${address}#lab=${odd}`);
-                const box = page.locator(".lab-live").first();
-                await box.locator(".lab-message").getByText("This link cannot be opened").waitFor();
-                assert.doesNotMatch(await box.locator(".lab-message").innerText(), /EOF|line \d|column/);
-                assert.ok(await box.getByRole("button", { name: "Node A" }).isVisible());
-            }
-        },
         "a lab that comes does not push away what is read below it": async () => {
             const { page } = await open(RAFT);
             await page.evaluate(() => void (location.hash = "when-the-leader-fails"));
@@ -324,6 +312,17 @@ export async function testLabs({ open, test, each, barriers }) {
             assert.notEqual(await picture(box), before);
         },
     };
+    const oddAddresses = { "cut short": "fifo-link:eyJ4", "escaped markup": "fifo-link:%3Cimg%3E", "unknown lab": "nobody:", markup: "<b>", long: "fifo-link:" + "A".repeat(60_000) };
+    for (const [kind, odd] of Object.entries(oddAddresses)) {
+        special[`an odd address gives a message and the usual lab (${kind})`] = async () => {
+            const { page } = await open("glossary");
+            await page.goto(`${new URL(`${LINKS}.html`, page.url())}#lab=${odd}`);
+            const box = page.locator(".lab-live").first();
+            await box.locator(".lab-message").getByText("This link cannot be opened").waitFor();
+            assert.doesNotMatch(await box.locator(".lab-message").innerText(), /EOF|line \d|column/);
+            assert.ok(await box.getByRole("button", { name: "Node A" }).isVisible());
+        };
+    }
     for (const name of ["text", "transformation"]) {
         special[`a thousand characters typed into two editors of a shared ${name}, together and apart, are all there`] = async () => {
             const { box } = await lab(TEXTS, name);

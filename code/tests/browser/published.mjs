@@ -28,6 +28,9 @@ function build(root) {
     return folder;
 }
 
+/** The folder of the built notebook, once there is one. */
+let builtSite = process.env.SITE;
+
 /** Serves the files of a folder. @param {string} folder */
 async function serveFiles(folder) {
     const server = createServer(async (request, response) => {
@@ -45,6 +48,14 @@ async function serveFiles(folder) {
     return { url: `http://127.0.0.1:${address.port}/`, stop: () => server.close() };
 }
 
+/** Tests Python on a site that is not at the root of its server. @param {Parameters<typeof testPublished>[0]} tools */
+export async function testPublishedPython({ root, browser, test }) {
+    builtSite ??= build(root);
+    const above = await serveFiles(dirname(builtSite));
+    await testPython({ browser, test, url: `${above.url}${basename(builtSite)}/` });
+    above.stop();
+}
+
 /**
  * @param {object} tools
  * @param {string} tools.root the folder of the notebook
@@ -53,7 +64,8 @@ async function serveFiles(folder) {
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  */
 export async function testPublished({ root, all, browser, test }) {
-    const folder = process.env.SITE ?? build(root);
+    builtSite ??= build(root);
+    const folder = builtSite;
     await testReviewFromDisk({ browser, folder, test });
     await testRunView({ browser, folder, test });
     await test("a published page has the figure and no lab", async () => {
@@ -67,7 +79,6 @@ export async function testPublished({ root, all, browser, test }) {
         await page.close();
     });
     const above = await serveFiles(dirname(folder));
-    await testPython({ browser, test, url: `${above.url}${basename(folder)}/` });
     await testSearch({ browser, test, folder, url: `${above.url}${basename(folder)}/` });
     above.stop();
     const site = await serveFiles(folder);

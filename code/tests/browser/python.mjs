@@ -34,6 +34,15 @@ async function grade(page, code) {
     return page.locator(".report-verdict:not(:empty)").innerText({ timeout: 400_000 });
 }
 
+/** Grades the FIFO link with each of these lines in it, and expects its answer. */
+async function checkMistakes(page, mistakes) {
+    for (const [mistake, answer] of mistakes) {
+        const verdict = await grade(page, FIFO.replace(COUNT, mistake));
+        assert.ok(verdict.includes(answer) && verdict.includes(`line ${LINE}: ${mistake}`), verdict);
+        assert.equal((await page.locator(".code-faulty").innerText()).trim(), mistake);
+    }
+}
+
 async function downloaded(page, name) {
     const [download] = await Promise.all([page.waitForEvent("download"), press(page, name)]);
     return download.path();
@@ -108,24 +117,29 @@ export async function testPython(tools) {
         await skipUntil(lab.getByText("role: 'candidate'").filter({ visible: true }));
     }, "raft");
 
-    await test("any number of cores finds the same run, which is tried first the next time", async (page) => {
-        const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution("abd").replace('self.store("replica", self.replica)', "logging.info('unstored')")}`;
-        const verdicts = [];
-        const events = () => page.locator(".report-events").innerText();
-        for (const value of [1, 3]) {
-            await page.addInitScript((value) => Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), value);
-            await page.reload();
-            verdicts.push(await grade(page, code) + await events());
-            assert.equal(await steps(page), "pppfn");
-        }
-        assert.equal(verdicts[0], verdicts[1]);
-        assert.equal(await grade(page) + await events(), verdicts[0]);
-        assert.equal(await steps(page), "nnnfn");
-        await page.locator(".report-fault", { hasText: "B crashes" }).waitFor();
-        await page.getByText(/ms, [A-E]: INFO:root:unstored/).waitFor();
-        await press(page, "Grade all steps");
-        await page.getByText("3 of 5 steps passed").waitFor({ timeout: 400_000 });
-    }, "abd");
+    for (const { project, mistake, signs, fault } of [
+        { project: "fifo-link", mistake: ["while (", "logging.info('mistaken')\n        if ("], signs: "pfnnn" },
+        { project: "abd", mistake: ['self.store("replica", self.replica)', "logging.info('mistaken')"], signs: "pppfn", fault: "B crashes" },
+    ]) {
+        await test(`any number of cores finds the same run, which is tried first the next time (${project})`, async (page) => {
+            const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution(project).replace(...mistake)}`;
+            const verdicts = [];
+            const events = () => page.locator(".report-events").innerText();
+            for (const value of [1, 3]) {
+                await page.addInitScript((value) => Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), value);
+                await page.reload();
+                verdicts.push(await grade(page, code) + await events());
+                assert.equal(await steps(page), signs);
+            }
+            assert.equal(verdicts[0], verdicts[1]);
+            assert.equal(await grade(page) + await events(), verdicts[0]);
+            assert.equal(await steps(page), signs.replaceAll("p", "n"));
+            if (fault) await page.locator(".report-fault", { hasText: fault }).waitFor();
+            await page.getByText(/ms, [A-E]: INFO:root:mistaken/).first().waitFor();
+            await press(page, "Grade all steps");
+            await page.getByText(`${signs.indexOf("f")} of 5 steps passed`).waitFor({ timeout: 400_000 });
+        }, project);
+    }
 
     await test("if Python fails or hangs at its start, the page points to the download", async (page) => {
         await page.route("**/pyodide.mjs", (route) => route.fulfill({ body: "throw new Error('broken')" }));
@@ -139,16 +153,13 @@ export async function testPython(tools) {
         assert.match(await grade(page), /has not started.*Download/);
     });
 
+    await test("further mistakes of beginners get their line", (page) => checkMistakes(page, [
+        ["[][0]", "IndexError"], ["self.on_request(to, msg)", "calls itself"], ["input()", "EOFError"], ["while True: print(msg)", "prints more than"],
+        ["import time; time.sleep(99)", "time is simulated"], ["Fifo.sent = 1", "class attribute"],
+    ]));
+
     await test("beginners' mistakes get their line, and keep the draft", async (page) => {
-        for (const [mistake, answer] of [
-            ["if to = 1: pass", "SyntaxError"], ["[][0]", "IndexError"], ["self.on_request(to, msg)", "calls itself"], ["input()", "EOFError"],
-            ["while True: print(msg)", "prints more than"], ["import time; time.sleep(99)", "time is simulated"], ["Fifo.sent = 1", "class attribute"],
-            ["while True: pass", "endless loop"], ["raise SystemExit(0)", "SystemExit"],
-        ]) {
-            const verdict = await grade(page, FIFO.replace(COUNT, mistake));
-            assert.ok(verdict.includes(answer) && verdict.includes(`line ${LINE}: ${mistake}`), verdict);
-            assert.equal((await page.locator(".code-faulty").innerText()).trim(), mistake);
-        }
+        await checkMistakes(page, [["if to = 1: pass", "SyntaxError"], ["while True: pass", "endless loop"], ["raise SystemExit(0)", "SystemExit"]]);
         const loopInC = FIFO.replace(COUNT, "sum(iter(int, 1))");
         await type(page, loopInC);
         await page.reload();

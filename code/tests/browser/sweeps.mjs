@@ -1,22 +1,32 @@
-// The long sweeps, which repeat one test for every lab, lesson or theme. `.ci/run browser` runs a sample of each and all
-// other tests, and `.ci/run sweeps` the remainder.
+// The long sweeps, which repeat one test for every lab, lesson, theme, server or input. `.ci/run` runs a sample of each
+// and all other tests, and `.ci/run all` also the remainder.
 
 /** The names of each sweep's tests, and those of its sample. @type {[RegExp, RegExp?][]} */
 const SWEEPS = [
-    [/the three things that a visitor tries first/, /^(fifo-link|raft):/],
-    [/legible and true to its trace at every moment/, /^fifo-link: .* 1280 |^raft: .* 390 /],
-    [/no packet crosses a drawn cut/, /^(causal-broadcast|raft):/],
-    [/all abilities, one after the other/, /^(fifo-link|raft):/],
+    [/the three things that a visitor tries first/, /^raft:/],
+    [/legible and true to its trace at every moment/, /^fifo-link: .* 390 /],
+    [/no packet crosses a drawn cut/, /^causal-broadcast:/],
+    [/all abilities, one after the other/, /^fifo-link:/],
+    [/break it: a counterexample/, /^two-phase-commit:/],
+    [/^an odd address/, /\(cut short\)/],
     [/everybody can use its labs/, /6\.2-raft/],
-    [/picture and sentence answer the reader/, / 390 /],
-    [/opens without errors, and all can read it|all can read the front page and the manual/, /\((light|navy)\)/],
+    [/picture and sentence answer the reader/, /^(quorums|linearizable): .* 390 /],
+    [/opens without errors, and all can read it/, /\(light\)/],
+    [/^all can read the front page|^pseudocode is legible|^review: all can read it|^timestamps: the fields/, /\(navy/],
+    [/^the front page (begins with|shows a counterexample)|^Run shows without/, /\(390 /],
+    [/^timestamps: exercise/, /10 is solved|12 explains/],
     [/Tab leads through/, /5\.2-quorums/],
     [/^review: fresh-/, /fresh-lamport/],
-    [/has short lines, large labels/, /4\.1-logical-time|6\.2-raft /],
+    [/has short lines, large labels/, /6\.2-raft /],
     [/^an owner's site /, / with folded chapters/],
     [/^editor: every listing/, /6\.2-five-bugs/],
     [/^editor: all can use/, /\(navy\)/],
     [/^no figure of a lesson scrolls/],
+    [/^(served|published|published by mdbook serve): editing /, /^served: editing (exercise|a file)|^published: editing (exercise|a starter)/],
+    [/^Python: any number of cores/, /\(fifo-link\)/],
+    [/^Python: (further mistakes|beginners' mistakes)/, /keep the draft/],
+    // These repeat an action many times. Other tests type, drag and play in the same labs at every change.
+    [/^a thousand characters typed|^the words that invite to drag an arrow|^Raft runs on and on/],
 ];
 
 /** Returns whether a test is in the part that the variable PART names: `sample`, `sweeps`, or both if it is not set. @param {string} name */

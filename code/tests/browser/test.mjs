@@ -5,7 +5,8 @@
 // The page is a path in the book without its extension. With --all, every snippet of the notebook is run as on a
 // published site, and not only a few. CHROMIUM names the browser; NOTEBOOK a
 // server that runs already; SITE the folder of a notebook that is built already; ONLY a pattern for the names of the
-// tests to run; PART the sample or the sweeps (sweeps.mjs).
+// tests to run; PART the sample or the sweeps (sweeps.mjs); AREA one of python, labs and pages. Without SITE, the tests
+// of a built notebook run only if ONLY also matches the word "published".
 // @ts-check
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
@@ -23,11 +24,12 @@ import { testFigures } from "./figures.mjs";
 import { testFirstClicks } from "./first-clicks.mjs";
 import { testKeyboard } from "./keyboard.mjs";
 import { testLabs } from "./labs.mjs";
+import { inLane, LANES } from "./lanes.mjs";
 import { testOwnSite } from "./own-site.mjs";
 import { testPace } from "./pace.mjs";
 import { testPlaying } from "./playing.mjs";
 import { testPrinting } from "./printing.mjs";
-import { testPublished } from "./published.mjs";
+import { testPublished, testPublishedPython } from "./published.mjs";
 import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
 import { testServedRuns } from "./served-runs.mjs";
@@ -36,6 +38,7 @@ import { isInPart } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
 import { testTypography } from "./typography.mjs";
+import { PATIENCE } from "./visitor.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -57,12 +60,13 @@ async function serve() {
     process.on("exit", () => server.kill());
     for await (const line of createInterface({ input: server.stdout })) {
         const url = /at (http:\S+\/)/.exec(line)?.[1];
-        if (url) return { url, stop: () => server.kill("SIGINT") };
+        if (url) return { url, stop: () => server.killed || server.kill("SIGINT") };
     }
     throw new Error("the server ended before it gave its address");
 }
 
-const server = await serve();
+/** The first area that needs the server starts it. @type {Awaited<ReturnType<typeof serve>>} */
+let server;
 
 /** The contexts that the current test has opened: several tests run at once. @type {AsyncLocalStorage<import("playwright-core").BrowserContext[]>} */
 const opened = new AsyncLocalStorage();
@@ -74,7 +78,9 @@ const opened = new AsyncLocalStorage();
  */
 async function open(path, { theme = "light", width = 1200, height = 900, ...rest } = {}) {
     const viewport = { width, height };
+    // A used context would save little, because the server forbids caching, and would keep an earlier test's `page.clock`.
     const context = await browser.newContext({ viewport, ...rest });
+    context.setDefaultTimeout(PATIENCE);
     opened.getStore()?.push(context);
     await context.addInitScript(installClock);
     await context.addInitScript((theme) => {
@@ -125,13 +131,19 @@ async function run(page, code) {
 
 // ---- the tests ----
 
-const isWanted = (name) => new RegExp(process.env.ONLY ?? "").test(name) && isInPart(name);
+const ONLY = new RegExp(process.env.ONLY ?? "");
 let passed = 0;
 let failed = 0;
 
 /** Runs a test, which may have others in it. @param {string} name @param {() => Promise<void>} body */
 async function test(name, body) {
-    if (!opened.getStore() && !isWanted(name)) return;
+    const isNested = Boolean(opened.getStore());
+    if (isNested) await judge(name, body);
+    else if (ONLY.test(name) && isInPart(name)) await inLane(() => judge(name, body));
+}
+
+/** Runs the body of a test, reports its result, and closes its pages. @param {string} name @param {() => Promise<void>} body */
+async function judge(name, body) {
     /** @type {import("playwright-core").BrowserContext[]} */
     const contexts = [];
     const start = performance.now();
@@ -168,7 +180,7 @@ async function each(all, body) {
     const lane = async () => {
         for (const one of rest) await body(one);
     };
-    await Promise.all([lane(), lane(), lane()]);
+    await Promise.all(Array.from({ length: LANES }, lane));
 }
 
 /** Returns the serious problems of accessibility in a part of the page. @param {Page} page @param {string} [part] */
@@ -179,208 +191,235 @@ async function barriers(page, part) {
     return serious.flatMap((/** @type {any} */ { id, nodes }) => nodes.map((/** @type {any} */ node) => `${id}: ${node.html}`));
 }
 
-await each(THEMES, (theme) =>
-    test(`${PAGE} opens without errors, and all can read it (${theme})`, async () => {
-        const { page, troubles } = await open(PAGE, { theme });
-        assert.ok(await page.locator(`html.${theme} main h1`).first().isVisible());
+/** Tests reading a lesson, and the ways that lead to it and from it. */
+async function testReading() {
+    await each(THEMES, (theme) =>
+        test(`${PAGE} opens without errors, and all can read it (${theme})`, async () => {
+            const { page, troubles } = await open(PAGE, { theme });
+            assert.ok(await page.locator(`html.${theme} main h1`).first().isVisible());
+            assert.deepEqual(troubles, []);
+            // Folded parts are for reading too.
+            await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
+            assert.deepEqual(await barriers(page), []);
+        }),
+    );
+
+    await test("the search finds lessons first", async () => {
+        const { page } = await open(PAGE);
+        await page.locator("#mdbook-search-toggle").click();
+        const first = page.locator("#mdbook-searchresults li a").first();
+        for (const word of ["FIFO", "quorum", "Raft"]) {
+            await page.locator("#mdbook-searchbar").fill("");
+            await page.locator("#mdbook-searchbar").pressSequentially(word);
+            await first.filter({ hasText: new RegExp(word, "i") }).waitFor();
+            assert.match((await first.getAttribute("href")) ?? "", /\/ch\d/, word);
+        }
+    });
+
+    await test("the arrow keys scroll wide code, and do not turn the page", async () => {
+        const { page } = await open(PAGE, { width: 390 });
+        const address = page.url();
+        await page.locator("details.solution > summary").first().click();
+        await page.getByRole("button", { name: "Rust", exact: true }).first().click();
+        const code = page.locator("pre > code[tabindex='0']:visible").first();
+        await code.focus();
+        await page.keyboard.press("ArrowRight");
+        await page.waitForFunction((it) => /** @type {Element} */ (it).scrollLeft > 0, await code.elementHandle());
+        assert.equal(page.url(), address);
+    });
+
+    await test("a line of code leads to a run that shows why it is there", async () => {
+        const { page, troubles } = await open(PAGE);
+        await page.locator("details.solution > summary").first().click();
+        await page.getByRole("button", { name: "Rust", exact: true }).first().click();
+        await page.locator(".why summary:visible").first().press("Enter");
+        const link = page.locator(".why [open] a").first();
+        const mutant = (await link.getAttribute("href"))?.split("#")[1];
+        await link.click();
+        const picture = page.locator(`#${mutant} ~ figure img`).first();
+        await picture.scrollIntoViewIfNeeded();
+        await page.waitForFunction((one) => /** @type {HTMLImageElement} */ (one).naturalWidth > 0, await picture.elementHandle());
+        assert.match((await picture.getAttribute("src")) ?? "", new RegExp(`/${mutant}\\.svg$`));
         assert.deepEqual(troubles, []);
-        // Folded parts are for reading too.
-        await page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
-        assert.deepEqual(await barriers(page), []);
-    }),
-);
+    });
 
-await test("the search finds lessons first", async () => {
-    const { page } = await open(PAGE);
-    await page.locator("#mdbook-search-toggle").click();
-    const first = page.locator("#mdbook-searchresults li a").first();
-    for (const word of ["FIFO", "quorum", "Raft"]) {
-        await page.locator("#mdbook-searchbar").fill("");
-        await page.locator("#mdbook-searchbar").pressSequentially(word);
-        await first.filter({ hasText: new RegExp(word, "i") }).waitFor();
-        assert.match((await first.getAttribute("href")) ?? "", /\/ch\d/, word);
-    }
-});
+    await each([PAGE, "introduction", "index", "zoo/links"], (path) =>
+        test(`${path} does not scroll sideways at 390 pixels`, async () => {
+            const { page } = await open(path, { width: 390 });
+            const [content, screen] = await page.evaluate(() => {
+                const { scrollWidth, clientWidth } = document.documentElement;
+                return [scrollWidth, clientWidth];
+            });
+            assert.ok(content <= screen, `${content} pixels on ${screen}`);
+        }),
+    );
 
-await test("the arrow keys scroll wide code, and do not turn the page", async () => {
-    const { page } = await open(PAGE, { width: 390 });
-    const address = page.url();
-    await page.locator("details.solution > summary").first().click();
-    await page.getByRole("button", { name: "Rust", exact: true }).first().click();
-    const code = page.locator("pre > code[tabindex='0']:visible").first();
-    await code.focus();
-    await page.keyboard.press("ArrowRight");
-    await page.waitForFunction((it) => /** @type {Element} */ (it).scrollLeft > 0, await code.elementHandle());
-    assert.equal(page.url(), address);
-});
+    await test("an address of what has moved to another page leads there, a lab with its state", async () => {
+        const { page } = await open("ch02-models/2.4-fault-tolerance");
+        const old = page.url();
+        for (const [hash, now] of [["#exercise-4", "#exercise-4"], ["#lab=fifo-link:eyJ9", "#lab=fifo-link:eyJ9"]]) {
+            await page.goto("about:blank");
+            await page.goto(old + hash);
+            await page.waitForURL(`**/ch02-models/2.4-fifo-links.html${now}`);
+        }
+    });
+}
 
-await test("a line of code leads to a run that shows why it is there", async () => {
-    const { page, troubles } = await open(PAGE);
-    await page.locator("details.solution > summary").first().click();
-    await page.getByRole("button", { name: "Rust", exact: true }).first().click();
-    await page.locator(".why summary:visible").first().press("Enter");
-    const link = page.locator(".why [open] a").first();
-    const mutant = (await link.getAttribute("href"))?.split("#")[1];
-    await link.click();
-    const picture = page.locator(`#${mutant} ~ figure img`).first();
-    await picture.scrollIntoViewIfNeeded();
-    await page.waitForFunction((one) => /** @type {HTMLImageElement} */ (one).naturalWidth > 0, await picture.elementHandle());
-    assert.match((await picture.getAttribute("src")) ?? "", new RegExp(`/${mutant}\\.svg$`));
-    assert.deepEqual(troubles, []);
-});
-
-await each([PAGE, "introduction", "index", "zoo/links"], (path) =>
-    test(`${path} does not scroll sideways at 390 pixels`, async () => {
-        const { page } = await open(path, { width: 390 });
-        const [content, screen] = await page.evaluate(() => {
-            const { scrollWidth, clientWidth } = document.documentElement;
-            return [scrollWidth, clientWidth];
+/** Tests the editions of the whole notebook, which the server makes on request. */
+async function testEditions() {
+    await test("print.html is light, and whole on paper", async () => {
+        // The server compiles the program that makes this page on the first request, which may outlast the browser's patience.
+        await fetch(`${server.url}print.html`, { method: "HEAD" });
+        const { page, troubles } = await open("print");
+        const ids = await page.locator("[id]").evaluateAll((all) => all.map((one) => one.id));
+        assert.deepEqual(ids.filter((id, index) => ids.indexOf(id) !== index), []);
+        const elements = await page.locator("*").count();
+        assert.ok(elements < 30_000, `${elements} elements`);
+        assert.equal(await page.locator("details, button, .playground .buttons, .ace_editor").count(), 0);
+        // Every page of the course, with its folded parts.
+        assert.ok((await page.locator("main h1").count()) > 40);
+        for (const text of ["Solutions of the exercises of chapter 4", "Answers to the questions of chapter 8"]) {
+            assert.equal(await page.locator("h1", { hasText: text }).count(), 1, text);
+        }
+        const dead = await page.locator("a[href^='#']").evaluateAll((all) =>
+            all.map((one) => one.getAttribute("href") ?? "").filter((id) => !document.getElementById(decodeURIComponent(id.slice(1)))),
+        );
+        assert.deepEqual(dead, []);
+        await page.emulateMedia({ media: "print" });
+        const wide = await page.locator("main pre, main figure, main table, main svg, main img").evaluateAll((all) => {
+            // The widest pictures take 9 mm of the margins.
+            const edge = document.body.getBoundingClientRect().right + 35;
+            return all.filter((one) => one.getBoundingClientRect().right > edge).map((one) => one.outerHTML.slice(0, 200));
         });
-        assert.ok(content <= screen, `${content} pixels on ${screen}`);
-    }),
-);
-
-await test("an address of what has moved to another page leads there, a lab with its state", async () => {
-    const { page } = await open("ch02-models/2.4-fault-tolerance");
-    const old = page.url();
-    for (const [hash, now] of [["#exercise-4", "#exercise-4"], ["#lab=fifo-link:eyJ9", "#lab=fifo-link:eyJ9"]]) {
-        await page.goto("about:blank");
-        await page.goto(old + hash);
-        await page.waitForURL(`**/ch02-models/2.4-fifo-links.html${now}`);
-    }
-});
-
-await test("print.html is light, and whole on paper", async () => {
-    // The server compiles the program that makes this page on the first request, which may outlast the browser's patience.
-    await fetch(`${server.url}print.html`, { method: "HEAD" });
-    const { page, troubles } = await open("print");
-    const ids = await page.locator("[id]").evaluateAll((all) => all.map((one) => one.id));
-    assert.deepEqual(ids.filter((id, index) => ids.indexOf(id) !== index), []);
-    const elements = await page.locator("*").count();
-    assert.ok(elements < 30_000, `${elements} elements`);
-    assert.equal(await page.locator("details, button, .playground .buttons, .ace_editor").count(), 0);
-    // Every page of the course, with its folded parts.
-    assert.ok((await page.locator("main h1").count()) > 40);
-    for (const text of ["Solutions of the exercises of chapter 4", "Answers to the questions of chapter 8"]) {
-        assert.equal(await page.locator("h1", { hasText: text }).count(), 1, text);
-    }
-    const dead = await page.locator("a[href^='#']").evaluateAll((all) =>
-        all.map((one) => one.getAttribute("href") ?? "").filter((id) => !document.getElementById(decodeURIComponent(id.slice(1)))),
-    );
-    assert.deepEqual(dead, []);
-    await page.emulateMedia({ media: "print" });
-    const wide = await page.locator("main pre, main figure, main table, main svg, main img").evaluateAll((all) => {
-        // The widest pictures take 9 mm of the margins.
-        const edge = document.body.getBoundingClientRect().right + 35;
-        return all.filter((one) => one.getBoundingClientRect().right > edge).map((one) => one.outerHTML.slice(0, 200));
+        assert.deepEqual(wide, []);
+        const broken = await page.locator("main img").evaluateAll((all) =>
+            all.filter((one) => /** @type {HTMLImageElement} */ (one).naturalWidth === 0).length,
+        );
+        assert.equal(broken, 0);
+        assert.deepEqual(troubles, []);
     });
-    assert.deepEqual(wide, []);
-    const broken = await page.locator("main img").evaluateAll((all) =>
-        all.filter((one) => /** @type {HTMLImageElement} */ (one).naturalWidth === 0).length,
-    );
-    assert.equal(broken, 0);
-    assert.deepEqual(troubles, []);
-});
 
-await test("the Anki deck is offered, and is there", async () => {
-    for (const path of ["introduction", "review"]) {
-        const { page } = await open(path);
-        const address = await page.locator("main a[href$='.apkg']").evaluate((one) => /** @type {HTMLAnchorElement} */ (one).href);
-        const deck = await fetch(address);
-        assert.equal(deck.status, 200);
-        assert.equal(Buffer.from(await deck.arrayBuffer()).toString("latin1", 0, 2), "PK");
-    }
-});
-
-await testFirstClicks({ open, test, each });
-await testPlaying({ open, test, each });
-await testPace({ open, test });
-await testKeyboard({ open, test, each });
-await testExplorers({ open, test, each });
-await testCounterexample({ open, test });
-await testPrinting({ open, test });
-await testAlgorithms({ open, test, barriers });
-await testDesign({ root: ROOT, open, test, each, barriers });
-await testFigures({ open, test, each });
-await testTypography({ open, test, each });
-await testLabs({ open, test, each, barriers });
-await testReview({ open, test, each, barriers });
-await testTimestamps({ open, test, barriers });
-await testServedPython({ browser, test, barriers, url: server.url });
-
-// Last, since the server compiles the crate meanwhile.
-await test("Run prints what the snippet prints", async () => {
-    const { page, troubles } = await open(PAGE);
-    const result = await run(page);
-    assert.notEqual(result, "No output");
-    assert.doesNotMatch(result, /error|stopped|ended with|Playground/);
-    assert.deepEqual(troubles, []);
-});
-
-await test("an edited snippet runs, against the real crate", async () => {
-    const { page } = await open(PAGE);
-    const code = 'use distsys::layer::NodeId;\nprintln!("{} {}", NodeId(7).0, 6 * 7);';
-    assert.equal(await run(page, code), "7 42");
-});
-
-await testSnippets({ open, test, run });
-
-await test("a snippet that has only tests runs them", async () => {
-    const { page } = await open(PAGE);
-    assert.match(await run(page, "#[test]\nfn one_and_one() { assert_eq!(1 + 1, 2); }"), /test one_and_one \.\.\. ok/);
-});
-
-await test("a long output ends in its box, which the arrow keys scroll", async () => {
-    const { page } = await open(PAGE);
-    await run(page, 'for n in 0..3000 { println!("{n} {}", "x".repeat(300 * usize::from(n == 0))); }');
-    const box = page.locator(".result").first();
-    assert.ok(((await box.boundingBox())?.height ?? Infinity) < 900);
-    await box.focus();
-    assert.deepEqual(await navigationsAfter(page, "ArrowRight"), []);
-    await box.blur();
-    assert.equal((await navigationsAfter(page, "ArrowRight")).length, 1, "elsewhere, the key turns the page");
-});
-
-await test("the first link leads past the sidebar", async () => {
-    const { page } = await open(PAGE);
-    await page.keyboard.press("Tab");
-    assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Skip to the text");
-    await page.keyboard.press("Enter");
-    assert.equal(await page.evaluate(() => document.activeElement?.tagName), "MAIN");
-});
-
-await test("a compile error is shown as the compiler prints it", async () => {
-    const { page } = await open(PAGE);
-    const result = await run(page, "fn main() {\n    missing();\n}");
-    assert.match(result, /error\[E0425\]: cannot find function `missing`[^]*snippet\.rs:2:5/);
-});
-
-await test("a published page sends the snippet with the crate to the Playground", async () => {
-    const { page } = await open(PAGE, { bypassCSP: true });
-    /** @type {any} */
-    let sent;
-    await page.route("https://play.rust-lang.org/**", (route) => {
-        sent = route.request().postDataJSON();
-        return route.fulfill({ json: { result: "from afar", error: null } });
+    await test("the Anki deck is offered, and is there", async () => {
+        for (const path of ["introduction", "review"]) {
+            const { page } = await open(path);
+            const address = await page.locator("main a[href$='.apkg']").evaluate((one) => /** @type {HTMLAnchorElement} */ (one).href);
+            const deck = await fetch(address);
+            assert.equal(deck.status, 200);
+            assert.equal(Buffer.from(await deck.arrayBuffer()).toString("latin1", 0, 2), "PK");
+        }
     });
-    await page.evaluate(() => {
-        delete (/** @type {any} */ (window).notebook.token);
+}
+
+/** Tests the Run buttons of a served lesson. */
+async function testRunning() {
+    await test("Run prints what the snippet prints", async () => {
+        const { page, troubles } = await open(PAGE);
+        const result = await run(page);
+        assert.notEqual(result, "No output");
+        assert.doesNotMatch(result, /error|stopped|ended with|Playground/);
+        assert.deepEqual(troubles, []);
     });
-    assert.equal(await run(page, "println!(\"{}\", distsys::layer::NodeId(7).0);"), "from afar");
-    assert.match(sent.code, /^ fn main\(\) \{ println[^]*\nmod distsys \{/);
-    assert.equal(await run(page, "fn main() {}"), "from afar");
-    assert.equal(sent.code, "fn main() {}");
-    await page.context().setOffline(true);
-    assert.match(await run(page, "fn main() {}"), /^You are offline/);
-});
 
-await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
-await testEditor({ open, test, barriers });
-await testServedRuns({ open, test });
+    await test("an edited snippet runs, against the real crate", async () => {
+        const { page } = await open(PAGE);
+        const code = 'use distsys::layer::NodeId;\nprintln!("{} {}", NodeId(7).0, 6 * 7);';
+        assert.equal(await run(page, code), "7 42");
+    });
 
-server.stop();
-if (isWanted("published")) await testPublished({ root: ROOT, all: ALL, browser, test });
-await testOwnSite({ root: ROOT, browser, test });
+    await testSnippets({ open, test, run });
+
+    await test("a snippet that has only tests runs them", async () => {
+        const { page } = await open(PAGE);
+        assert.match(await run(page, "#[test]\nfn one_and_one() { assert_eq!(1 + 1, 2); }"), /test one_and_one \.\.\. ok/);
+    });
+
+    await test("a long output ends in its box, which the arrow keys scroll", async () => {
+        const { page } = await open(PAGE);
+        await run(page, 'for n in 0..3000 { println!("{n} {}", "x".repeat(300 * usize::from(n == 0))); }');
+        const box = page.locator(".result").first();
+        assert.ok(((await box.boundingBox())?.height ?? Infinity) < 900);
+        await box.focus();
+        assert.deepEqual(await navigationsAfter(page, "ArrowRight"), []);
+        await box.blur();
+        assert.equal((await navigationsAfter(page, "ArrowRight")).length, 1, "elsewhere, the key turns the page");
+    });
+
+    await test("the first link leads past the sidebar", async () => {
+        const { page } = await open(PAGE);
+        await page.keyboard.press("Tab");
+        assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Skip to the text");
+        await page.keyboard.press("Enter");
+        assert.equal(await page.evaluate(() => document.activeElement?.tagName), "MAIN");
+    });
+
+    await test("a compile error is shown as the compiler prints it", async () => {
+        const { page } = await open(PAGE);
+        const result = await run(page, "fn main() {\n    missing();\n}");
+        assert.match(result, /error\[E0425\]: cannot find function `missing`[^]*snippet\.rs:2:5/);
+    });
+
+    await test("a published page sends the snippet with the crate to the Playground", async () => {
+        const { page } = await open(PAGE, { bypassCSP: true });
+        /** @type {any} */
+        let sent;
+        await page.route("https://play.rust-lang.org/**", (route) => {
+            sent = route.request().postDataJSON();
+            return route.fulfill({ json: { result: "from afar", error: null } });
+        });
+        await page.evaluate(() => {
+            delete (/** @type {any} */ (window).notebook.token);
+        });
+        assert.equal(await run(page, "println!(\"{}\", distsys::layer::NodeId(7).0);"), "from afar");
+        assert.match(sent.code, /^ fn main\(\) \{ println[^]*\nmod distsys \{/);
+        assert.equal(await run(page, "fn main() {}"), "from afar");
+        assert.equal(sent.code, "fn main() {}");
+        await page.context().setOffline(true);
+        assert.match(await run(page, "fn main() {}"), /^You are offline/);
+    });
+}
+
+// ---- the areas ----
+
+const tools = { root: ROOT, all: ALL, browser, open, test, each, barriers };
+
+/** Runs groups of tests side by side. No group may block this process, or meet a limit in wall time. */
+const together = (...groups) => Promise.all(groups.map((group) => group(tools)));
+
+/** A few tests that ONLY selects should not have to wait for a build that they do not use. */
+const usesBuiltSite = Boolean(process.env.SITE) || ONLY.test("published");
+
+/** Every test is in exactly one area. */
+const AREAS = {
+    // These run alone, because the grader takes every core, and in a browser it finds endless loops by wall time.
+    async python() {
+        if (usesBuiltSite) await testPublishedPython(tools);
+    },
+    async labs() {
+        server ??= await serve();
+        await together(testLabs, testFirstClicks, testPlaying, testPace, testExplorers, testCounterexample);
+    },
+    async pages() {
+        server ??= await serve();
+        await testEditions();
+        await together(testReview, testDesign, testReading, testKeyboard, testPrinting, testAlgorithms, testFigures, testTypography, testTimestamps);
+        // A check of the editor's scroll position has failed beside other tests on a busy machine.
+        await testEditor(tools);
+        // These come late, since the server compiles the crate meanwhile, and alone, since it limits a program's wall time.
+        await testServedPython({ ...tools, url: server.url });
+        await testRunning();
+        await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
+        await testServedRuns(tools);
+        server.stop();
+        if (usesBuiltSite) await testPublished(tools);
+        await testOwnSite(tools);
+    },
+};
+
+for (const area of process.env.AREA ? [process.env.AREA] : Object.keys(AREAS)) {
+    assert.ok(Object.hasOwn(AREAS, area), `there is no area "${area}": AREA is one of ${Object.keys(AREAS).join(", ")}`);
+    await AREAS[area]();
+}
+server?.stop();
 await browser.close();
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed === 0 && passed > 0 ? 0 : 1);

@@ -7,7 +7,7 @@ import { layoutFaults } from "./layout.mjs";
 /** @typedef {import("playwright-core").Locator} Locator */
 
 /** The milliseconds for which a visitor waits, on the slowest machine. */
-const PATIENCE = Number(process.env.PATIENCE ?? 90_000);
+export const PATIENCE = Number(process.env.PATIENCE ?? 90_000);
 
 export class Visitor {
     /** @param {Locator} box the lab */
