@@ -14,4 +14,4 @@ pub mod fuzz {
     pub mod inputs;
 }
 
-pub use support::effort;
+pub use support::{effort, sample};

@@ -2,3 +2,4 @@
 
 pub mod effort;
 pub mod golden;
+pub mod sample;

@@ -9,6 +9,7 @@ use simulator::erased::ServiceTerms;
 use simulator::trace::Undone;
 use simulator::{Record, What};
 use std::sync::Arc;
+use support::{effort, sample};
 use toys::puppet::Strings;
 use toys::{Do, Puppet};
 
@@ -67,13 +68,13 @@ fn both_forget(records: &Records) -> bool {
 }
 
 #[test]
-fn two_exact_crashes_give_an_ordinary_run_that_depends_only_on_the_seed() {
+fn sampled_finds_of_two_exact_crashes_are_ordinary_runs_that_depend_only_on_the_seed() {
     let scenario = scenario(both_forget);
     let find =
         |seed| guided(&scenario, "crashes=2 recovery", seed).search(50_000).unwrap().unwrap();
     assert_eq!(find(1), find(1));
     assert_ne!(find(1), find(2));
-    for seed in 1..=10 {
+    for seed in sample::of(1..=10) {
         let run: Run = serde_json::from_str(&serde_json::to_string(&find(seed)).unwrap()).unwrap();
         let (small, report) = smallest(&scenario, &run, "good").unwrap();
         assert!(small.script.calm && report.promised && report.broken().is_some());
@@ -144,9 +145,9 @@ fn a_search_in_vain_says_what_never_happened() {
 }
 
 #[test]
-fn no_algorithm_of_the_course_is_broken() {
+fn sampled_searches_break_no_algorithm_of_the_course() {
     for scenario in scenarios::scenarios() {
-        let events = if support::effort::thorough() { 300_000 } else { 10_000 };
+        let events = if effort::thorough() { 300_000 } else { effort::share_of(10_000) };
         // This check allows one second for convergence, which a long partition exceeds.
         let names = scenario.promises.iter().map(|it| it.name);
         let names = names.filter(|it| *it != "registers::convergence_without_crash");

@@ -9,7 +9,7 @@ mod versions;
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use sha2::{Digest, Sha256};
-use tests::{effort, golden, mutants};
+use tests::{effort, golden, mutants, sample};
 use zoo::TOPICS;
 
 /// Number of seeds in the golden file for each hunt. An ordinary test checks only the first.
@@ -26,14 +26,14 @@ fn hash(scenario: &Scenario, run: &Run) -> String {
 }
 
 /// Returns the table of the golden file: a line with name and hash for each run, and for the first
-/// `seeds` seeds of each hunt.
+/// `seeds` seeds of each hunt in the sample.
 fn table(seeds: u64) -> String {
     let mut table = String::new();
     for scenario in scenarios() {
         for (scene, run) in scenario.scenes().iter().enumerate() {
             table += &format!("{} scene {scene} {}\n", scenario.name, hash(&scenario, run));
         }
-        for (hunt, run) in scenario.hunts().iter().enumerate() {
+        for (hunt, run) in sample::of(scenario.hunts().iter().enumerate()) {
             for seed in 0..seeds {
                 let hash = hash(&scenario, &run.with_seed(seed));
                 table += &format!("{} menu {hunt} seed {seed} {hash}\n", scenario.name);
@@ -50,7 +50,7 @@ fn table(seeds: u64) -> String {
 }
 
 #[test]
-fn hash_of_every_run_is_the_pinned_one() {
+fn sampled_runs_have_the_pinned_hashes() {
     if !effort::thorough() && std::env::var_os("BLESS").is_none() {
         return golden::check_lines("determinism.txt", &table(1));
     }
@@ -64,7 +64,7 @@ fn hash_of_every_run_is_the_pinned_one() {
 #[ignore = "needs --thorough"]
 fn hash_of_every_run_is_the_same_in_another_process() {
     // In another process, memory has other addresses and hash maps have other orders.
-    let test = "determinism::hash_of_every_run_is_the_pinned_one";
+    let test = "determinism::sampled_runs_have_the_pinned_hashes";
     let mut program = std::process::Command::new(std::env::current_exe().unwrap());
     let output = program.args(["--exact", test]).env("DISTSYS_THOROUGH", "1").output().unwrap();
     let said = String::from_utf8_lossy(&output.stdout);

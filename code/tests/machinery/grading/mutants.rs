@@ -2,7 +2,7 @@
 //! runs that find it.
 
 use crate::grading::sources;
-use crate::grading::start::{for_correct_solutions, graded};
+use crate::grading::start::{graded, graded_by_sample};
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::smallest;
 use grader::foreign::{carry_out, why_step_fails};
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use templates::{TEMPLATES, Template};
-use tests::{effort, golden, mutants};
+use tests::{effort, golden, mutants, sample};
 use zoo::{HARMLESS, Hunt, Mutant, TOPICS, mutants};
 
 const FOUND: &str = "grader-zoo.txt";
@@ -181,22 +181,44 @@ fn the_grader_rejects_every_mutant() {
                 && known.get(mutant.name).is_some_and(|found| is_rejected(found, template, mutant))
         };
         let new: Vec<_> = all().filter(|(template, mutant)| !stays(template, mutant)).collect();
+        let mut unrejected = Vec::new();
         for found in look_at_all(&new) {
             match found {
                 Ok(found) => drop(known.insert(found.mutant.clone(), found)),
-                Err(passes) => eprintln!("{passes}"),
+                Err(passes) => unrejected.push(passes),
             }
         }
         let found = all().filter_map(|(_, mutant)| known.get(mutant.name));
         golden::check(FOUND, &found.map(|found| line(found) + "\n").collect::<String>());
+        assert!(unrejected.is_empty(), "{unrejected:#?}");
     }
-    for (template, mutant) in all() {
+    for (_, mutant) in all() {
         let found = known.get(mutant.name);
         let found =
             found.unwrap_or_else(|| panic!("{} is new: run `cargo book bless`", mutant.name));
-        assert!(is_rejected(found, template, mutant), "{}: not any more at that step", mutant.name);
+        assert!(still_fails(found, mutant), "{}: not any more in that run", mutant.name);
     }
     golden::check("grader-zoo.md", &table(&known));
+}
+
+#[test]
+fn sampled_mutants_are_rejected_at_their_recorded_steps() {
+    // The test above is rewriting the file then, and makes this check for each line that it keeps.
+    if std::env::var_os("BLESS").is_some() {
+        return;
+    }
+    let known = known();
+    for (template, mutant) in sample::of(all()) {
+        let stays = known.get(mutant.name).is_some_and(|it| is_rejected(it, template, mutant));
+        assert!(stays, "{}: not any more at that step", mutant.name);
+    }
+}
+
+/// Returns whether the mutant breaks the guarantee in the recorded run.
+fn still_fails(found: &Found, mutant: &Mutant) -> bool {
+    let scenario = watched(mutant.scenario().expect("it is built"));
+    let broken = found.run.permanently_broken(&scenario).expect("it can be run");
+    broken.contains(&found.guarantee.as_str())
 }
 
 /// Returns whether the mutant breaks the guarantee in the recorded run, and the grader tries that
@@ -282,10 +304,10 @@ fn table(known: &BTreeMap<String, Found>) -> String {
 
 /// A grader that rejects one of these grades style.
 #[test]
-fn the_grader_accepts_harmless_changes() {
+fn sampled_runs_accept_harmless_changes() {
     for mutant in HARMLESS.iter().flat_map(|topic| topic.mutants).chain(Mutant::named(UNLUCKY)) {
         let template = Template::of_scenario(mutant.scenario).unwrap();
-        let failure = graded(template, mutant.scenario().unwrap(), for_correct_solutions());
+        let failure = graded_by_sample(template, mutant.scenario().unwrap());
         assert_eq!(failure, None, "{}: {}", mutant.name, mutant.bug);
     }
 }

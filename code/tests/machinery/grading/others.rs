@@ -1,7 +1,7 @@
 //! The notebook's other algorithms for the service of a template. A grader that rejects one of them
 //! grades style. `grader/solutions` has further correct solutions.
 
-use crate::grading::start::{for_correct_solutions, graded};
+use crate::grading::start::graded_by_sample;
 use distsys::crdt::{MultiValueMap, OperationMap};
 use distsys::quorum::AbdMultiWriter;
 use distsys::raft::{Options, Raft};
@@ -13,15 +13,14 @@ use templates::Template;
 
 /// Asserts that each scenario passes every step.
 fn accepts(others: Vec<(&str, Scenario)>) {
-    let effort = for_correct_solutions();
     for (name, scenario) in others {
         let template = Template::of_scenario(scenario.name).expect("it has a template");
-        assert_eq!(graded(template, scenario, effort), None, "{name}");
+        assert_eq!(graded_by_sample(template, scenario), None, "{name}");
     }
 }
 
 #[test]
-fn the_grader_accepts_other_rafts() {
+fn sampled_runs_accept_other_rafts() {
     accepts(vec![
         ("with a pre-vote", replicated("raft", |n| Raft::new(n).with(pre_vote()))),
         ("with batches", replicated("raft", |n| Raft::new(n).with(batches()))),
@@ -38,12 +37,12 @@ fn batches() -> Options<String> {
 }
 
 #[test]
-fn the_grader_accepts_other_registers() {
+fn sampled_runs_accept_other_registers() {
     accepts(vec![("of many writers", abd("abd", AbdMultiWriter::new))]);
 }
 
 #[test]
-fn the_grader_accepts_other_maps() {
+fn sampled_runs_accept_other_maps() {
     let (operations, states) = ("operation-map", "state-map");
     accepts(vec![
         ("of all values", map(operations, "", convergent, MultiValueMap::new)),

@@ -2,10 +2,10 @@
 
 use crate::grading::sources;
 use distsys::scenarios::{Scenario, scenarios};
-use grader::{Effort, Failure, InProcess, judge, watched};
+use grader::{Answer, Effort, Failure, InProcess, Player, Task, judge, watched};
 use std::fmt::Write;
 use templates::{Runs, TEMPLATES, Template};
-use tests::{effort, golden};
+use tests::{effort, golden, sample};
 use zoo::Mutant;
 
 fn worked(template: &Template) -> Scenario {
@@ -19,9 +19,27 @@ pub(crate) fn graded(template: &Template, scenario: Scenario, effort: Effort) ->
     judge(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be judged")
 }
 
-/// Returns the effort for solutions that pass, and so go through all runs.
-pub(crate) fn for_correct_solutions() -> Effort {
-    if effort::thorough() { Effort::Usual } else { Effort::Quick }
+/// A player that plays a sample of the planned runs, and all searches.
+struct Sampling<'a>(InProcess<'a>);
+
+impl Player for Sampling<'_> {
+    fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
+        let answer = |(index, task)| match task {
+            Task::Play { .. } | Task::Steer { .. } if !sample::includes(index) => {
+                vec![Answer::Broken(Vec::new())]
+            }
+            task => self.0.play(vec![task], enough),
+        };
+        tasks.into_iter().enumerate().flat_map(answer).collect()
+    }
+}
+
+/// Grades a solution that should pass, and so would go through all runs.
+pub(crate) fn graded_by_sample(template: &Template, scenario: Scenario) -> Option<Failure> {
+    let effort = if effort::thorough() { Effort::Usual } else { Effort::Quick };
+    let scenario = watched(scenario);
+    let mut player = Sampling(InProcess { scenario: &scenario, threads: 1 });
+    judge(template, &scenario, effort, &mut player, &mut |_, _, _| {}).expect("it can be judged")
 }
 
 /// `cargo book new` copies these tables into the README of a project.
@@ -53,10 +71,9 @@ fn who_has_written_nothing_fails_the_first_step_and_is_told_why() {
 }
 
 #[test]
-fn the_worked_solutions_pass_every_step() {
-    let effort = for_correct_solutions();
+fn sampled_runs_accept_the_worked_solutions() {
     for template in TEMPLATES {
-        assert_eq!(graded(template, worked(template), effort), None, "{}", template.name);
+        assert_eq!(graded_by_sample(template, worked(template)), None, "{}", template.name);
     }
 }
 

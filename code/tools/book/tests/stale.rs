@@ -2,6 +2,7 @@
 //!
 //! The notebook is a copy of the real one, with a few of its pages and some of an owner. `DISTSYS_SEED` chooses the
 //! order of the edits and the accidents that go with them, and `DISTSYS_ROUNDS` how often each edit is made.
+//! Without `DISTSYS_FULL=1`, only a sample of the edits is made.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -233,7 +234,7 @@ fn toggle(settings: &mut Settings, (name, value): (&'static str, &'static str)) 
 
 #[test]
 #[ignore = "needs mdBook"]
-fn no_edit_and_no_accident_leaves_a_stale_page() {
+fn sampled_edits_and_accidents_leave_no_stale_page() {
     let number = |name| std::env::var(name).map_or(1, |it| it.parse().unwrap());
     let mut state: u64 = number("DISTSYS_SEED");
     let mut below = |bound: usize| {
@@ -242,7 +243,8 @@ fn no_edit_and_no_accident_leaves_a_stale_page() {
         (state >> 33) as usize % bound
     };
     let (used, clean, mut settings) = (Notebook::new(), Notebook::new(), Settings::new());
-    let mut edits = EDITS.repeat(number("DISTSYS_ROUNDS") as usize);
+    let sample = Vec::from_iter(support::sample::of(EDITS));
+    let mut edits = sample.repeat(number("DISTSYS_ROUNDS") as usize);
     let (mut last, mut effects) = (used.build(&settings, "site"), 0);
     for turn in 0..edits.len() {
         let (edit, keeps_date) = (edits.remove(below(edits.len())), turn % 2 == 0 || below(2) == 0);
@@ -280,7 +282,7 @@ fn no_edit_and_no_accident_leaves_a_stale_page() {
         effects += usize::from(site != last);
         last = site;
     }
-    assert!(effects * 4 >= EDITS.len() * 3, "only {effects} edits have changed the site");
+    assert!(effects * 4 >= sample.len() * 3, "only {effects} edits have changed the site");
 }
 
 #[test]

@@ -268,9 +268,9 @@ fn check(project: &Project, snippets: &[Snippet]) {
 }
 
 #[test]
-fn all_snippets_compile_with_the_crates_of_the_playground() {
+fn sampled_snippets_compile_with_the_crates_of_the_playground() {
     let project = Project::find().unwrap();
-    let mut snippets = snippets(&project);
-    snippets.extend(edited(&project, &snippets));
-    check(&project, &snippets);
+    let snippets = snippets(&project);
+    let edited = edited(&project, &snippets);
+    check(&project, &Vec::from_iter(support::sample::of(snippets).chain(edited)));
 }
