@@ -13,6 +13,8 @@ mod requirements;
 #[cfg(feature = "requirements")]
 #[cfg(test)]
 mod searches;
+#[cfg(test)]
+mod shortcuts;
 #[cfg(feature = "requirements")]
 #[cfg(test)]
 mod steps;

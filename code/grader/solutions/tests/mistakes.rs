@@ -4,6 +4,7 @@
 //! The solutions set their timers at other times than those of the notebook, so scripts that
 //! identify a timer by how often it was set do not help here.
 
+use crate::shortcuts::Candidate;
 use distsys::facts::{Fact, FactValue};
 use distsys::layer::*;
 use distsys::quorum::{Abd, Quorum, abd, read_write};
@@ -15,7 +16,7 @@ use distsys::scenarios::stores::last_writer;
 use distsys::scenarios::{Scenario, quorums, registers, shared_data};
 use distsys::service::*;
 use distsys::transform::{Operation, transform};
-use grader::{Effort, Failure, InProcess, Why, judge, watched};
+use grader::{Effort, Failure, Why, watched};
 use solutions::{Packet, Raft, Timer};
 use std::collections::{BTreeSet, VecDeque};
 use templates::Template;
@@ -116,17 +117,11 @@ impl<M: Mistake> Layer for Mistaken<M> {
     }
 }
 
-/// Grades a solution, and returns the failure, if there is one.
-fn graded(scenario: Scenario, effort: Effort) -> Option<Failure> {
-    let template = Template::of_scenario(scenario.name).expect("it has a template");
-    let scenario = watched(scenario);
-    let mut here = InProcess { scenario: &scenario, threads: 2 };
-    judge(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be judged")
-}
-
 /// Returns the guarantee for which the grader rejects a solution, with the usual number of runs.
-fn rejected_for(scenario: Scenario) -> String {
-    match graded(scenario, Effort::Usual) {
+fn rejected_for(mistake: &str, scenario: Scenario) -> String {
+    let template = Template::of_scenario(scenario.name).expect("it has a template");
+    let candidate = Candidate { template, scenario: &watched(scenario) };
+    match candidate.grade_mistake(mistake).failure {
         Some(Failure { why: Why::Broken(guarantee), .. }) => guarantee,
         other => panic!("it is not rejected for a guarantee: {other:?}"),
     }
@@ -280,31 +275,48 @@ impl Mistake for HearsItselfLate {
 
 #[test]
 fn a_raft_may_set_its_timers_otherwise() {
-    assert_eq!(graded(OtherTimers::scenario(), Effort::Quick), None);
+    let template = Template::named("raft").unwrap();
+    let candidate = Candidate { template, scenario: &watched(OtherTimers::scenario()) };
+    assert_eq!(candidate.grade_correct(Effort::Quick).failure, None);
 }
 
 #[test]
 fn votes_of_an_earlier_term_do_not_count() {
-    assert_eq!(rejected_for(CountsOldVotes::scenario()), "raft::election_safety");
+    assert_eq!(rejected_for("CountsOldVotes", CountsOldVotes::scenario()), "raft::election_safety");
 }
 
 #[test]
 fn acknowledgements_of_an_earlier_leadership_do_not_count() {
-    assert_eq!(rejected_for(CountsOldAcknowledgements::scenario()), "raft::committed_is_kept");
+    assert_eq!(
+        rejected_for("CountsOldAcknowledgements", CountsOldAcknowledgements::scenario()),
+        "raft::committed_is_kept"
+    );
 }
 
 #[test]
 fn a_vote_is_stored_before_it_is_given() {
-    assert_eq!(rejected_for(AnswersBeforeItStores::scenario()), "raft::election_safety");
-    assert_eq!(rejected_for(StoresItsVoteLast::scenario()), "raft::election_safety");
+    assert_eq!(
+        rejected_for("AnswersBeforeItStores", AnswersBeforeItStores::scenario()),
+        "raft::election_safety"
+    );
+    assert_eq!(
+        rejected_for("StoresItsVoteLast", StoresItsVoteLast::scenario()),
+        "raft::election_safety"
+    );
 }
 
 #[test]
 fn a_leader_stays_while_nothing_goes_wrong() {
-    assert_eq!(rejected_for(StandsAgainstItself::scenario()), "raft::no_needless_election");
-    assert_eq!(rejected_for(HeartbeatsDoNotHelp::scenario()), "raft::no_needless_election");
+    assert_eq!(
+        rejected_for("StandsAgainstItself", StandsAgainstItself::scenario()),
+        "raft::no_needless_election"
+    );
+    assert_eq!(
+        rejected_for("HeartbeatsDoNotHelp", HeartbeatsDoNotHelp::scenario()),
+        "raft::no_needless_election"
+    );
     let late = replicated("raft", |n| Mistaken::<HearsItselfLate>::new(Raft::new(n)));
-    assert_eq!(rejected_for(late), "raft::no_needless_election");
+    assert_eq!(rejected_for("HearsItselfLate", late), "raft::no_needless_election");
 }
 
 // Reads of Raft.
@@ -389,7 +401,7 @@ fn a_log_delivers_its_entries() {
     let log = members("raft-members", |n, members| {
         Mistaken::<DeliversNothing>::new(Extended::new(n).with_members(members))
     });
-    assert_eq!(rejected_for(log), "replicated_log::termination");
+    assert_eq!(rejected_for("DeliversNothing", log), "replicated_log::termination");
 }
 
 #[test]
@@ -397,7 +409,7 @@ fn a_member_leaves_on_request() {
     let log = members("raft-members", |n, members| {
         Mistaken::<AsksForNoChange>::new(Extended::new(n).with_members(members))
     });
-    assert_eq!(rejected_for(log), "replicated_log::termination");
+    assert_eq!(rejected_for("AsksForNoChange", log), "replicated_log::termination");
 }
 
 #[test]
@@ -405,7 +417,7 @@ fn reads_end_even_if_the_members_never_change() {
     let log = members("raft-members", |n, members| {
         Mistaken::<NeverSure>::new(Extended::new(n).with_members(members))
     });
-    assert_eq!(rejected_for(log), "replicated_log::termination");
+    assert_eq!(rejected_for("NeverSure", log), "replicated_log::termination");
 }
 
 #[test]
@@ -413,7 +425,7 @@ fn a_leader_that_was_cut_off_answers_no_read() {
     let log = members("raft-members", |n, members| {
         Mistaken::<CountsLaterTerms>::new(Extended::new(n).with_members(members))
     });
-    assert_eq!(rejected_for(log), "replicated_log::fresh_reads");
+    assert_eq!(rejected_for("CountsLaterTerms", log), "replicated_log::fresh_reads");
 }
 
 // Stores.
@@ -458,9 +470,9 @@ impl Mistake for ComesBackAsleep {
 #[test]
 fn a_store_remembers_and_goes_on_after_a_crash() {
     let in_memory = store(|all, every| Mistaken::<OnlyInMemory>::new(Store::new(all, every)));
-    assert_eq!(rejected_for(in_memory), "map::latest");
+    assert_eq!(rejected_for("OnlyInMemory", in_memory), "map::latest");
     let asleep = store(|all, every| Mistaken::<ComesBackAsleep>::new(Store::new(all, every)));
-    assert_eq!(rejected_for(asleep), "shared_map::convergence");
+    assert_eq!(rejected_for("ComesBackAsleep", asleep), "shared_map::convergence");
 }
 
 /// A register in which a removal always wins against a value, or always loses.
@@ -490,9 +502,10 @@ impl<const WINS: bool> Register for Removal<WINS> {
 
 #[test]
 fn a_removal_wins_against_earlier_writes_only() {
-    for scenario in [store(Store::<Removal<true>>::new), store(Store::<Removal<false>>::new)] {
-        assert_eq!(rejected_for(scenario), "shared_map::overwritten");
-    }
+    let wins = store(Store::<Removal<true>>::new);
+    assert_eq!(rejected_for("RemovalWins", wins), "shared_map::overwritten");
+    let loses = store(Store::<Removal<false>>::new);
+    assert_eq!(rejected_for("RemovalLoses", loses), "shared_map::overwritten");
 }
 
 // Registers.
@@ -540,11 +553,11 @@ fn a_late_answer_does_not_count_for_another_operation() {
     let abd = registers::abd("abd", |all, patience| {
         Mistaken::<LateAnswersToAbd>::new(Abd::new(all, patience))
     });
-    assert_eq!(rejected_for(abd), "registers::linearizable");
+    assert_eq!(rejected_for("LateAnswersToAbd", abd), "registers::linearizable");
     let quorum = quorums::plain("quorum", |all, patience| {
         Mistaken::<LateAnswersToQuorum>::new(Quorum::new(all, patience))
     });
-    assert_eq!(rejected_for(quorum), "quorums::read_after_write");
+    assert_eq!(rejected_for("LateAnswersToQuorum", quorum), "quorums::read_after_write");
 }
 
 // Texts.
@@ -629,5 +642,5 @@ impl Layer for DeletesTwice {
 #[test]
 fn a_character_that_two_nodes_delete_takes_no_other_with_it() {
     let text = shared_data::text("transformation", "", shared_data::ordered, DeletesTwice::new);
-    assert_eq!(rejected_for(text), "shared_text::nothing_lost_without_crash");
+    assert_eq!(rejected_for("DeletesTwice", text), "shared_text::nothing_lost_without_crash");
 }

@@ -2,10 +2,11 @@
 //!
 //! `ONLY=part-of-name` selects the mistakes to grade.
 
+use crate::shortcuts::Candidate;
 use crate::verdicts::graded;
 use distsys::raft::{ELECTION, HEARTBEAT};
 use distsys::scenarios::Scenario;
-use grader::{Effort, Failure, InProcess, Why, judge, judged, watched};
+use grader::{Failure, Why, judged, watched};
 use solutions::SOLUTIONS;
 use std::collections::BTreeSet;
 use templates::{Judged, Step, TEMPLATES, Template};
@@ -99,15 +100,20 @@ fn is_for(failure: Option<&Failure>, guarantee: &str) -> bool {
 }
 
 /// Returns whether the steps that judge this guarantee find it broken, whichever others break first.
-fn breaks(template: &Template, mut scenario: Scenario, guarantee: &'static str) -> bool {
+fn breaks(
+    template: &Template,
+    mistake: &str,
+    mut scenario: Scenario,
+    guarantee: &'static str,
+) -> bool {
     scenario.name = template.scenario;
     let (scenario, only) = (watched(scenario), Judged::These(vec![guarantee].leak()));
     let judges = |step: &&Step| judged(step, &scenario).iter().any(|it| it == guarantee);
     let steps = template.steps.iter().filter(judges).map(|step| Step { judged: only, ..*step });
     let template = Template { steps: steps.collect::<Vec<_>>().leak(), ..*template };
-    let mut here = InProcess { scenario: &scenario, threads: 1 };
-    let failure = judge(&template, &scenario, Effort::Usual, &mut here, &mut |_, _, _| {});
-    is_for(failure.expect("it can be judged").as_ref(), guarantee)
+    let name = format!("{}/{mistake} for {guarantee}", template.name);
+    let grade = Candidate { template: &template, scenario: &scenario }.grade_mistake(&name);
+    is_for(grade.failure.as_ref(), guarantee)
 }
 
 /// Returns whether the mistake fails the check. The verdicts that other tests establish are reused.
@@ -115,7 +121,7 @@ fn fails(project: &str, guarantee: &'static str, mistake: &str) -> bool {
     let template = Template::named(project).expect("it is a project");
     if let Some(patch) = SOLUTIONS.iter().find(|it| it.name == format!("{project}/{mistake}")) {
         return is_for(graded(patch).failure.as_ref(), guarantee)
-            || breaks(template, (patch.scenario)(), guarantee);
+            || breaks(template, mistake, (patch.scenario)(), guarantee);
     }
     let mut all = zoo::mutants().chain(Topic::UNMET.iter().flat_map(|topic| topic.mutants));
     let mutant = all.find(|it| it.name == mistake && it.scenario == template.scenario);
@@ -124,7 +130,7 @@ fn fails(project: &str, guarantee: &'static str, mistake: &str) -> bool {
     let has_both =
         |line: &str| [mistake, guarantee].iter().all(|it| line.contains(&format!("{it:?}")));
     read("../../tests/golden/grader-zoo.txt").lines().any(has_both)
-        || breaks(template, mutant.scenario().expect("it is built"), guarantee)
+        || breaks(template, mistake, mutant.scenario().expect("it is built"), guarantee)
 }
 
 #[test]

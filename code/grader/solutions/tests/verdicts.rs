@@ -1,6 +1,7 @@
 //! The grader accepts every correct solution, and rejects every mistake without `--thorough`. There is a test for each.
 
-use grader::{Effort, Failure, Grade, InProcess, Why, grade, watched};
+use crate::shortcuts::Candidate;
+use grader::{Effort, Failure, Grade, Why, watched};
 use solutions::{SOLUTIONS, Solution};
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
@@ -15,14 +16,16 @@ pub(crate) fn graded(solution: &Solution) -> &'static Grade {
     GRADES[solution.name].get_or_init(|| {
         let template = Template::named(solution.template).expect("it has a template");
         let scenario = watched((solution.scenario)());
+        let candidate = Candidate { template, scenario: &scenario };
+        if solution.faulty.is_some() {
+            return candidate.grade_mistake(solution.name);
+        }
         // A correct solution goes through all runs, which takes long.
-        let effort = match (solution.faulty, std::env::var("DISTSYS_THOROUGH").as_deref()) {
-            (None, Err(_)) => Effort::Quick,
-            (None, Ok("grader")) => Effort::Thorough,
-            _ => Effort::Usual,
-        };
-        let mut here = InProcess { scenario: &scenario, threads: 1 };
-        grade(template, &scenario, effort, &mut here, &mut |_, _, _| {}).expect("it can be graded")
+        candidate.grade_correct(match std::env::var("DISTSYS_THOROUGH").as_deref() {
+            Err(_) => Effort::Quick,
+            Ok("grader") => Effort::Thorough,
+            Ok(_) => Effort::Usual,
+        })
     })
 }
 
