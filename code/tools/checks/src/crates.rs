@@ -16,6 +16,7 @@ use snippets::passes::{Key, Passes};
 
 use crate::edits::Edits;
 use crate::needs;
+use crate::parts::Part;
 use crate::report::{Report, Skip};
 
 /// The variable that turns off the comparisons with recordings, and names the edited scenarios.
@@ -49,12 +50,21 @@ pub enum Tests {
     OfReaders,
     /// All others.
     Rest,
-    /// Both of these.
+    /// A part of those others.
+    Part(Part),
+    /// Those of readers and all others.
     All,
     /// The tests of this topic.
     Topic(String),
     /// Those of a topic that depend on no recording and no mutant's code.
     Behaviour(String),
+}
+
+impl Tests {
+    /// Returns whether this part of the rest is among them.
+    pub(crate) fn include(&self, part: Part) -> bool {
+        matches!(self, Self::Rest | Self::All) || *self == Self::Part(part)
+    }
 }
 
 /// How the tests are run.
@@ -77,6 +87,8 @@ pub struct Compiled {
     pub externs: Externs,
     tests: Tests,
     edits: Option<Edits>,
+    /// The folder of the workspace.
+    code: PathBuf,
 }
 
 /// Compiles these tests and the programs that they start. Shows cargo's progress.
@@ -87,7 +99,7 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
     let mut cargo = project.cargo("test");
     match &tests {
         Tests::OfReaders => cargo.args(OF_READERS.map(|name| format!("--test={name}"))),
-        Tests::Rest | Tests::All => cargo.arg("--tests"),
+        Tests::Rest | Tests::Part(_) | Tests::All => cargo.arg("--tests"),
         Tests::Topic(topic) => {
             names::topics(project).check(topic).map_err(Error::msg)?;
             // For the target `programs`, cargo compiles the exercises.
@@ -114,7 +126,13 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
     let compiled = cargo.stderr(Stdio::inherit()).output().context(NOT_STARTED)?;
     ensure!(compiled.status.success(), "the tests do not compile: see above");
     let artifacts = artifacts(&String::from_utf8_lossy(&compiled.stdout));
-    Ok(Compiled { artifacts, externs: Externs::build(project)?, tests, edits })
+    Ok(Compiled {
+        artifacts,
+        externs: Externs::build(project)?,
+        tests,
+        edits,
+        code: project.code(),
+    })
 }
 
 impl Compiled {
@@ -152,7 +170,12 @@ impl Compiled {
     /// busy. So here as many programs as there are cores run side by side.
     pub fn run(&self, mode: Mode, passes: &Passes) -> Result<Report> {
         let variables = self.variables();
-        let programs = programs(&self.artifacts, &self.tests, self.edits.as_ref());
+        let mut programs = programs(&self.artifacts, &self.tests, self.edits.as_ref());
+        if let Tests::Part(part) = self.tests {
+            programs.retain(|Program { package, .. }| {
+                Part::of_package(package.strip_prefix(&self.code).unwrap_or(package)) == part
+            });
+        }
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
@@ -252,7 +275,7 @@ fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Pr
         let file =
             artifact["executable"].as_str().filter(|_| artifact["profile"]["test"] == true)?;
         let filter = match tests {
-            Tests::Rest if OF_READERS.contains(&name) => return None,
+            Tests::Rest | Tests::Part(_) if OF_READERS.contains(&name) => return None,
             Tests::Topic(topic) if name == "guarantees" => Some(format!("{topic}::")),
             Tests::Topic(topic) if name != topic => return None,
             _ if edits.is_some_and(|it| it.topics.contains(name)) => Some("--skip recorded".into()),

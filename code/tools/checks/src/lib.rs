@@ -18,6 +18,7 @@ mod needs;
 mod oldest;
 #[cfg(test)]
 mod owner;
+mod parts;
 mod performance;
 mod pseudocode;
 mod registry;
@@ -43,6 +44,7 @@ use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
 use pages::steps::diagrams;
+pub use parts::Part;
 use snippets::Snippet;
 use snippets::passes::Passes;
 
@@ -65,14 +67,13 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     let pages = Page::all(project)?;
     let mut summary = Summary::default();
     let sum = &mut summary;
-    let (of_readers, the_rest) = (*tests != Tests::Rest, *tests != Tests::OfReaders);
     let mut passes = Passes::default();
-    if of_readers {
+    if matches!(tests, Tests::OfReaders | Tests::All) {
         check_pages(project, &pages, sum);
         passes = rust_on_pages::check(project, sum)?;
         sum.add("mdbook build", || rendered::check(project));
     }
-    if the_rest {
+    if tests.include(Part::Tools) {
         house_rules::check_pages(project, &pages, sum);
     }
     if *tests == Tests::All {
@@ -84,7 +85,7 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
         anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
     if let Some(compiled) = &compiled {
-        if the_rest {
+        if tests.include(Part::Bundles) {
             check_the_rest(project, &pages, compiled, sum);
         }
         if mode == Mode::Thorough {
@@ -99,7 +100,7 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
         sum.add("browser", || browser::check(project));
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
-    if !the_rest {
+    if *tests == Tests::OfReaders {
         print_left_out(project);
     }
     summary.end()

@@ -35,7 +35,10 @@ fn test(mut arguments: Parser) -> Result<()> {
                 return no_more(arguments).and_then(|()| checks::house_rules::run(&project()?));
             }
             Arg::Long("all") => tier = Some(Tests::All),
-            Arg::Long("rest") => tier = tier.or(Some(Tests::Rest)),
+            Arg::Long("rest") => {
+                let part = arguments.optional_value().map(|name| name.to_string_lossy().parse());
+                tier = tier.or(Some(part.transpose()?.map_or(Tests::Rest, Tests::Part)));
+            }
             Arg::Long("thorough") => is_thorough = true,
             Arg::Value(name) if topic.is_none() => {
                 topic = Some(name.to_string_lossy().into_owned());
