@@ -21,12 +21,13 @@ jobs:
   everything:
     if: github.event_name == 'pull_request' || github.event_name == 'workflow_dispatch' || vars.DISTSYS_CI == 'full'
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'pull_request' && 60 || 120 }}
+    # On two cores, `.ci/run` takes up to an hour, and `all` over three.
+    timeout-minutes: ${{ github.event_name == 'pull_request' && 90 || 360 }}
     steps:
       - uses: actions/checkout@v5
         with:
-          # A pull request is checked out as a merge, whose first parent is the base.
-          fetch-depth: 2
+          # A pull request is checked out as a merge, whose first parent is the base. `all` needs the last release.
+          fetch-depth: ${{ github.event_name == 'pull_request' && 2 || 0 }}
       - run: rustup toolchain install stable --profile minimal --component rustfmt --component clippy
       - run: rustup default stable
       # `.ci/run` installs these only for root.

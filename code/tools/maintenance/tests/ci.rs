@@ -16,6 +16,8 @@ fn repository(more: &str) -> Fixture {
     let fixture = Fixture::new(&[
         (".ci/run", &read(".ci/run")),
         (".ci/checks", &(read(".ci/checks") + stubs + more)),
+        (".ci/resume", &read(".ci/resume")),
+        (".gitignore", "/target"),
         (".ci/pull-request", &read(".ci/pull-request")),
         (".git/bin/cargo", "#!/bin/sh\necho ran cargo \"$@\"\n"),
         ("code/lib.rs", "fn a() {}"),
@@ -32,7 +34,7 @@ fn repository(more: &str) -> Fixture {
 
 /// Returns whether a command succeeds, and its output.
 fn shell(repository: &Fixture, command: &str) -> (bool, String) {
-    let prelude = "unset $(git rev-parse --local-env-vars); PATH=$PWD/.git/bin:$PATH\n\
+    let prelude = "unset CI DISTSYS_FRESH $(git rev-parse --local-env-vars); PATH=$PWD/.git/bin:$PATH\n\
         export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME,EMAIL}=test\n";
     let mut bash = Command::new("bash");
     bash.arg("-c").arg(format!("{prelude}{command}")).current_dir(repository.project().root());
@@ -54,7 +56,7 @@ fn all_runs_every_check_once_and_the_stamps_come_first() {
     let (usual, mut all) = (checks_in(&usual), checks_in(&all));
     assert_eq!((usual[0], all[0]), ("stamps", "modules"));
     assert!(usual.iter().all(|name| all.contains(name)) && !usual.contains(&"modules"));
-    all.extend(["release", "budget"]);
+    all.extend(["rest", "browser", "sweeps", "release", "budget"]);
     all.sort_unstable();
     assert_eq!(all, Vec::from_iter(std::collections::BTreeSet::from_iter(defined)));
     assert_eq!(checks_in(&shell(&repository, ".ci/run python-lints").1), ["python_lints"]);
@@ -66,12 +68,12 @@ fn all_runs_every_check_once_and_the_stamps_come_first() {
 fn the_closing_lines_name_what_is_stale_skipped_or_has_failed() {
     let repository = repository(
         "check_stamps() { echo 'stale module: why'; }\ncheck_book() { echo '2 passed, 0 failed'; }\n\
-         check_browser() { return $SKIPPED; }\ncheck_python() { false; echo too late; }\n",
+         check_mdbook() { return $SKIPPED; }\ncheck_python() { false; echo too late; }\n",
     );
     let (passes, said) = shell(&repository, ".ci/run");
     assert!(!passes && !said.contains("too late"), "{said}");
     assert!(
-        said.ends_with("\n2 passed, 0 failed; FAILED: python; not checked: browser\n"),
+        said.ends_with("\n2 passed, 0 failed; FAILED: python; not checked: mdbook\n"),
         "{said}"
     );
     let (passes, said) = shell(&repository, ".ci/run stamps book");
@@ -110,4 +112,29 @@ fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
         assert_eq!(checks_in(&shell(&repository, &command).1)[0], first_check, "{change}");
     }
     assert_eq!(shell(&repository, ".ci/pull-request no-such-commit"), (false, String::new()));
+}
+
+#[test]
+#[ignore = "needs git"]
+fn all_resumes_with_the_checks_that_have_not_passed_on_these_files() {
+    let repository = repository(
+        "check_api() { echo ran api; false; echo too late; }\ncheck_webkit() { echo ran webkit; return $SKIPPED; }\n",
+    );
+    let watched = ["book", "swarm", "webkit", "api"];
+    for (change, expected) in [
+        ("", "book swarm webkit api"),
+        ("", "webkit api"),
+        ("mkdir src; echo a >'src/ä b.md';", "book webkit api"),
+        ("git add .; git commit -qm a;", "webkit api"),
+        ("echo b >'src/ä b.md';", "book webkit api"),
+        ("touch unclaimed;", "book swarm webkit api"),
+        ("rm code/lib.rs;", "book swarm webkit api"),
+        ("DISTSYS_FRESH=1", "book swarm webkit api"),
+        ("CI=true", "book swarm webkit api"),
+    ] {
+        let (passes, said) = shell(&repository, &format!("{change} .ci/run all"));
+        let ran = checks_in(&said).into_iter().filter(|name| watched.contains(name));
+        assert_eq!(Vec::from_iter(ran).join(" "), expected, "{change}\n{said}");
+        assert!(!passes && !said.contains("too late"), "{said}");
+    }
 }
