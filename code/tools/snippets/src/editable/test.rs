@@ -28,6 +28,7 @@ pub fn test(
     fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     let mut tester = Tester { project, folder: &folder, crates, results: BTreeMap::new() };
     let mut outcome = Outcome::default();
+    let mut passed = Vec::new();
     for page in pages {
         for Placed { bytes, editor } in editors(page) {
             if editor.as_ref().is_ok_and(|editor| !wanted(page, editor)) {
@@ -41,7 +42,7 @@ pub fn test(
             match editor.and_then(|editor| tester.test(&editor)) {
                 Ok(()) => {
                     outcome.passed += 1;
-                    passes.note([(key, 1)]);
+                    passed.push((key, 1));
                 }
                 Err(what) => {
                     let line = page.origin(bytes.start).line_of_page;
@@ -54,6 +55,7 @@ pub fn test(
             }
         }
     }
+    passes.note(passed);
     // A leftover folder does no harm.
     let _ = fs::remove_dir_all(&folder);
     Ok(outcome)
