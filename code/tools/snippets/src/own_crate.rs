@@ -17,6 +17,9 @@ pub use uncompiled::uncompiled;
 /// Cargo cannot select the examples in the documentation together with other tests.
 const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];
 
+/// What the compiler's warnings quote about a test inside a function, and about a mistyped `cfg(test)`.
+const NEVER_RUN: [&str; 2] = ["#[warn(unnameable_test_items)]", "#[cfg(tests)]"];
+
 /// Returns the key under which a pass of all its tests is remembered.
 pub fn key(passes: &Passes) -> Key {
     passes.key(&Test { page: owner::FOLDER, text: owner::CRATE, files: Vec::new() })
@@ -50,6 +53,11 @@ fn test_afresh(project: &Project) -> Result<Outcome> {
         count(&said, &mut outcome);
         if !has_passed {
             let what = format!("`cargo test` fails:\n    {}", complaints(&said).join("\n    "));
+            outcome.problems.push(Problem::new(owner::FOLDER, what));
+            break;
+        }
+        if NEVER_RUN.iter().any(|warning| said.contains(warning)) {
+            let what = format!("some tests never run:\n    {}", complaints(&said).join("\n    "));
             outcome.problems.push(Problem::new(owner::FOLDER, what));
             break;
         }
@@ -107,6 +115,10 @@ mod tests {
             let said = test_afresh(project).unwrap().problems[0].what.replace('\\', "/");
             assert!(said.contains(&file["code/".len()..]), "{said}");
             fs::write(project.root().join(file), text).unwrap();
+        }
+        for code in ["fn f() { #[test] fn it() {} }", "#[cfg(tests)] mod tests {}"] {
+            fs::write(project.code().join("my_code/tests/b.rs"), code).unwrap();
+            assert!(test_afresh(project).unwrap().problems[0].what.contains("never run"), "{code}");
         }
         fs::write(project.code().join("examples/c.rs"), "").unwrap();
         assert!(test_afresh(project).unwrap_err().to_string().contains("rename"));

@@ -80,7 +80,9 @@ impl Passes {
         let uses_own_code = code.iter().any(|it| it.contains(owner::CRATE))
             || !files.iter().all(|file| is_course_code(file));
         let is_elsewhere = |file: &&str| Path::new(file).has_root() || file.starts_with("../");
-        if code.iter().any(|it| reaches_outside(it))
+        // The modules of a program to edit are among its files, but those of a snippet are not.
+        if text.contains("#[path")
+            || code.iter().any(|it| reaches_outside(it))
             || files.iter().any(is_elsewhere)
             || uses_own_code && surroundings.own_code_reaches_outside
         {

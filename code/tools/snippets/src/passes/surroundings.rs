@@ -37,21 +37,19 @@ const WRITTEN: [&str; 4] =
 /// The folders that other tools write, wherever they are.
 const OF_OTHER_TOOLS: [&str; 2] = ["__pycache__", "node_modules"];
 
-/// The signs of code that uses the disk, the environment, the network or another program. A false alarm only costs time.
-const OUTSIDE: [&str; 13] = [
-    "::env",
-    "::fs",
-    "Command::new",
-    "Path::",
+/// The names by which code reaches the disk, the environment, the network or another program. A false alarm only costs time.
+const OUTSIDE: [&str; 11] = [
+    "Command",
+    "Path",
     "PathBuf",
     "TcpStream",
     "UdpSocket",
-    "env!",
-    "env::",
-    "fs::",
-    "include!",
-    "include_bytes!",
-    "include_str!",
+    "env",
+    "fs",
+    "include",
+    "include_bytes",
+    "include_str",
+    "option_env",
 ];
 
 /// Two hashes, so that an edit of the owner's files does not repeat the course's tests.
@@ -106,8 +104,15 @@ pub(super) fn is_course_code(name: &str) -> bool {
         && !path.starts_with(owner::FOLDER)
 }
 
+/// Returns whether code uses one of these names as a macro or in a path, or imports it under another name.
 pub(super) fn reaches_outside(code: &str) -> bool {
-    OUTSIDE.iter().any(|sign| code.contains(sign))
+    let is_used = |(at, name): (usize, &str)| {
+        let after = code[at + name.len()..].trim_start();
+        // Many algorithms have an enum `Command`, whose variants must not count.
+        let path = if name == "Command" { "::new" } else { "::" };
+        [path, "!", "as "].iter().any(|sign| after.starts_with(sign))
+    };
+    OUTSIDE.iter().any(|name| code.match_indices(name).any(is_used))
 }
 
 fn has_dependency_elsewhere(project: &Project) -> Result<bool> {

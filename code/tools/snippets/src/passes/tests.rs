@@ -45,9 +45,16 @@ fn a_change_ends_the_passes_that_may_depend_on_it_and_no_others() {
 #[test]
 fn code_that_may_read_anything_always_runs() {
     let fixture = Fixture::new(&[("code/my_code/src/lib.rs", "use std::{fs::File};")]);
-    let tests = [(OWN, "std::env::var(name)"), (OWN, "my_code::f()"), (OWN, "f()")];
+    let tests = [
+        "std::env::var(name)",
+        "use std::{fs as f};",
+        "#[path = \"/a.rs\"] mod a;",
+        "my_code::f()",
+        "let env = Command::Bid;",
+    ]
+    .map(|code| (OWN, code));
     pass(fixture.project(), tests);
-    assert_eq!(pass(fixture.project(), tests), [false, false, true]);
+    assert_eq!(pass(fixture.project(), tests), [false, false, false, false, true]);
 }
 
 #[test]
