@@ -120,7 +120,10 @@ fn all_resumes_with_the_checks_that_have_not_passed_on_these_files() {
     let repository = repository(
         "check_api() { echo ran api; false; echo too late; }\ncheck_webkit() { echo ran webkit; return $SKIPPED; }\n",
     );
-    let watched = ["book", "swarm", "webkit", "api"];
+    let few = "first=(book) later=(swarm webkit) beside=(api)";
+    let script = repository.project().root().join(".ci/run");
+    let text = fs::read_to_string(&script).unwrap();
+    fs::write(script, text.replace("\nesac\n", &format!("\nesac\n{few}\n"))).unwrap();
     for (change, expected) in [
         ("", "book swarm webkit api"),
         ("", "webkit api"),
@@ -133,7 +136,7 @@ fn all_resumes_with_the_checks_that_have_not_passed_on_these_files() {
         ("CI=true", "book swarm webkit api"),
     ] {
         let (passes, said) = shell(&repository, &format!("{change} .ci/run all"));
-        let ran = checks_in(&said).into_iter().filter(|name| watched.contains(name));
+        let ran = checks_in(&said).into_iter().filter(|name| *name != "leftovers");
         assert_eq!(Vec::from_iter(ran).join(" "), expected, "{change}\n{said}");
         assert!(!passes && !said.contains("too late"), "{said}");
     }
