@@ -2,6 +2,7 @@
 
 mod copy;
 mod record;
+mod selection;
 mod summary;
 #[cfg(test)]
 mod tests;
@@ -15,9 +16,8 @@ use front::course::{is_of_the_course, listed_pages};
 use front::project::{Project, clean};
 use snippets::run_buttons::FOLDER;
 
-/// The files and folders of editors and of Git, which mdBook would publish.
-const PRIVATE: [&str; 8] =
-    [".DS_Store", ".git", ".github", ".idea", ".obsidian", ".trash", ".vscode", "node_modules"];
+/// The folders that hold no notes, and are too large to be searched for any.
+const SKIPPED: [&str; 2] = [".git", "node_modules"];
 /// The notebook's folders below `src/` that have no page.
 const TAKEN: [&str; 3] = [FOLDER, "lab", "review"];
 
@@ -37,7 +37,12 @@ pub fn run(project: &Project, folder: &Path) -> Result<Vec<String>> {
         refuse_taken(project, &name)?;
         copy::run(project, &from, &name, &mut report)?;
     }
-    let Some(root) = tree::read(&src, &name, &mut report)? else {
+    let Some(root) = tree::read(project, &name, &mut report)? else {
+        // All pages of an earlier import may have become private.
+        let listed = listed_pages(project).map_err(Error::msg)?;
+        if listed.iter().any(|page| Path::new(page).starts_with(&name)) {
+            return Ok(report);
+        }
         bail!("src/{name} has no page to list: a page's name ends in .md\n{}", report.join("\n"));
     };
     let file = src.join("SUMMARY.md");
@@ -76,6 +81,15 @@ fn refuse_taken(project: &Project, name: &str) -> Result<()> {
     Ok(())
 }
 
+fn is_markdown(name: &str) -> bool {
+    [".md", ".markdown"].iter().any(|end| name.to_lowercase().ends_with(end))
+}
+
+/// Returns a path with forward slashes.
+fn key(file: &Path) -> String {
+    file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
 /// Returns the paths of the files below a folder, from that folder and in order.
 fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> {
     let (mut files, mut folders) = (Vec::new(), vec![PathBuf::new()]);
@@ -85,7 +99,7 @@ fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> 
             let entry = entry.with_context(|| path.display().to_string())?;
             let name = below.join(entry.file_name());
             match entry.file_type()? {
-                _ if PRIVATE.iter().any(|private| entry.file_name() == *private) => {}
+                _ if SKIPPED.iter().any(|skipped| entry.file_name() == *skipped) => {}
                 kind if kind.is_dir() => folders.push(name),
                 _ if entry.path().is_file() => files.push(name),
                 _ => report

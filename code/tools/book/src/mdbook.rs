@@ -1,16 +1,18 @@
 //! mdBook: the reader's own program if its version fits, else the package `renderer`. The renderer contains only the
 //! part of mdBook that builds pages, and is compiled here.
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::Duration;
+use std::{env, fs};
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
 use pages::index::outline::Outline;
-use pages::output::preprocess::{MAY_BE_ABANDONED, ONLY};
+use pages::index::public::{Files, Publication};
+use pages::output::left_out;
+use pages::output::preprocess::{MAY_BE_ABANDONED, ONLY, PREVIEW};
 use pages::output::refusals::REMOVES_FILES;
 
 use crate::book_toml;
@@ -39,32 +41,40 @@ pub fn find(project: &Project) -> Result<PathBuf> {
         .map_err(Error::msg)
 }
 
-/// Builds the notebook in `destination`.
-pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<()> {
+/// Builds the public pages in `destination`, and returns a report of what has been left out.
+pub fn build(publication: &Publication, program: &Path, destination: &Path) -> Result<String> {
+    let project = &publication.project;
     let status = command(project, program, destination)?.status();
-    judge(status.with_context(|| cannot_start(program))?.success())?;
-    remove_withheld(project, destination)
+    let status = status.with_context(|| cannot_start(program))?;
+    match judge(status.success()).and_then(|()| remove_private_files(project, destination)) {
+        Ok(files) => left_out::report(publication, &files),
+        Err(error) => {
+            // mdBook may have copied private files already, or an earlier site may have a page that is private now.
+            let _ = fs::remove_dir_all(destination);
+            Err(error)
+        }
+    }
 }
 
-/// Removes the files of hidden solutions, which mdBook has copied like all others.
-fn remove_withheld(project: &Project, site: &Path) -> Result<()> {
-    if !book_toml::settings(project)?.hides_solutions {
-        return Ok(());
-    }
-    Outline::kept(project, false)?.zoo_and_withheld()?.1.remove_from(project, site)
+/// Removes the private files from a site, because mdBook has copied them like all others.
+fn remove_private_files(project: &Project, site: &Path) -> Result<Files> {
+    let outline = Outline::kept(project, !book_toml::settings(project)?.hides_solutions)?;
+    let files = left_out::files(&outline, &outline.zoo_and_withheld()?.1)?;
+    files.remove_from(site)?;
+    Ok(files)
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
 pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) -> Result<bool> {
     let mut mdbook = command(project, program, build.folder)?;
-    mdbook.envs([PLAIN_NAMES, (MAY_BE_ABANDONED, "true")]);
+    mdbook.envs([PLAIN_NAMES, (MAY_BE_ABANDONED, "true")]).env(variable(PREVIEW), "true");
     if let Some(pages) = build.only {
         mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }
     let mut mdbook = mdbook.spawn().with_context(|| cannot_start(program))?;
     let is_done = wait(&mut mdbook, build.is_outdated)?;
-    if is_done && build.only.is_none() {
-        remove_withheld(project, build.folder)?;
+    if is_done && build.only.is_none() && book_toml::settings(project)?.hides_solutions {
+        remove_private_files(project, build.folder)?;
     }
     Ok(is_done)
 }
@@ -101,9 +111,9 @@ pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<
     mdbook.envs(book_toml::settings(project)?.for_mdbook());
     // This tool is the preprocessor, too: the one that book.toml names would have to be compiled first.
     mdbook.env(variable("command"), format!("{} preprocess", quoted(&tool)));
-    // A build without the preprocessor would publish hidden solutions.
+    // A build without the preprocessor would publish private pages, comments and hidden solutions.
     mdbook.env(variable("optional"), "false").env(variable("renderers"), r#"["html"]"#);
-    mdbook.env(variable(REMOVES_FILES), "true");
+    mdbook.env(variable(REMOVES_FILES), "true").env(variable(PREVIEW), "false");
     // The package `paper` finds the pages in print.html by these breaks, and then removes them.
     mdbook.env("MDBOOK_OUTPUT__HTML__PRINT__PAGE_BREAK", "true");
     Ok(mdbook)

@@ -124,12 +124,13 @@ fn an_owner_s_page_gets_their_crate_their_edition_and_their_search_path() {
 
 #[test]
 #[ignore = "needs mdBook"]
-fn a_forgotten_mod_and_a_forgotten_language_get_advice() {
+fn a_forgotten_language_or_mod_or_closing_mark_gets_advice() {
     let root = notebook("forgotten");
     fs::write(root.join("code/my_code/src/extra.rs"), "#[test] fn it() { panic!() }").unwrap();
     for (page, advice) in [
         ("```\non receiving m do\n```\n\n```rust\nmy_code::ONE;\n```\n", "mark it as `text`"),
         ("```rust,ignore\n{{#include ../code/my_code/src/extra.rs}}\n```\n", "`pub mod extra;`"),
+        ("Text %% to do\n", "src/mine.md:1: this `%%` has no partner"),
     ] {
         fs::write(root.join("src/mine.md"), page).unwrap();
         let (passes, said) = test(&root, &["--chapter", "Mine"]).unwrap();

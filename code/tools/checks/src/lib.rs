@@ -43,6 +43,7 @@ use notes::include;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
+use pages::index::public::doubts;
 use pages::steps::diagrams;
 pub use parts::Part;
 use snippets::Snippet;
@@ -137,6 +138,11 @@ fn marked_and_plain(project: &Project, pages: &[Page]) -> (Vec<Snippet>, Vec<Pro
 /// Checks that the pages show what their author meant them to.
 fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
     sum.add("includes", || anyhow::Ok(includes(project, pages)));
+    sum.add("comments and front matter", || {
+        let doubts =
+            pages.iter().flat_map(|page| doubts::of_page(project, &page.with_includes(project)));
+        anyhow::Ok(CheckResult::Checked(doubts.collect()))
+    });
     sum.add("diagrams", || {
         let checked = pages.iter().map(|page| diagrams::check(&page.with_includes(project)));
         let (passed, problems): (Vec<_>, Vec<_>) = checked.unzip();

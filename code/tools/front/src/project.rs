@@ -1,5 +1,6 @@
 //! Paths of the notebook, and the programs that come with `cargo`.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::ffi::OsString;
 
@@ -14,6 +15,7 @@ pub use shell::{File, list_files};
 pub struct Project {
     root: PathBuf,
     target: OnceLock<PathBuf>,
+    left_out: BTreeSet<String>,
 }
 
 impl Project {
@@ -36,7 +38,17 @@ impl Project {
 
     /// Creates the project with this root folder.
     pub fn at(root: &Path) -> Self {
-        Self { root: root.to_path_buf(), target: OnceLock::new() }
+        Self { root: root.to_path_buf(), target: OnceLock::new(), left_out: BTreeSet::new() }
+    }
+
+    /// Returns the notebook as if SUMMARY.md did not list these pages below `src/`.
+    pub fn without_pages(&self, left_out: BTreeSet<String>) -> Self {
+        Self { left_out, ..self.clone() }
+    }
+
+    /// Returns those pages.
+    pub fn left_out(&self) -> &BTreeSet<String> {
+        &self.left_out
     }
 
     /// Returns the folder with book.toml.

@@ -1,7 +1,9 @@
 //! Finds the parts of a page that are not Markdown to Obsidian, Typora and GitHub: front matter, comments and formulas.
 
 mod comments;
+mod footnotes;
 mod formulas;
+mod front_matter;
 
 use std::ops::Range;
 
@@ -10,17 +12,27 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use crate::document::{Document, Edits};
 pub use comments::Comments;
 pub use formulas::{Formula, formulas, masked};
+pub use front_matter::FrontMatter;
 
 /// Returns a page without the parts that no editor shows: its front matter, and Obsidian's `%%comments%%`. Their line
 /// breaks stay.
 pub fn visible(page: &Document) -> Document {
-    let front_matter = front::course::markdown::front_matter(page.text());
-    without_comments(&blanked(page, (1..=front_matter).map(|line| page.line(line)).collect()))
+    without_comments(&without_front_matter(page))
 }
 
-/// Returns a page without those comments.
+/// Returns a page with empty lines in the place of its front matter.
+pub fn without_front_matter(page: &Document) -> Document {
+    blanked(page, (1..=FrontMatter::of(page.text()).lines).map(|line| page.line(line)).collect())
+}
+
+/// Returns a page without those comments, and without the footnotes that only they refer to.
 pub fn without_comments(page: &Document) -> Document {
-    blanked(page, Comments::of(page).closed)
+    let comments = Comments::of(page).closed;
+    if comments.is_empty() {
+        return page.clone();
+    }
+    let page = blanked(page, comments);
+    blanked(&page, footnotes::unused(&page))
 }
 
 fn blanked(page: &Document, parts: Vec<Range<usize>>) -> Document {
@@ -38,22 +50,7 @@ fn blanked(page: &Document, parts: Vec<Range<usize>>) -> Document {
 
 /// Returns the values of a key in a page's front matter: one for `key: a`, and several for a list in either form.
 pub fn property(text: &str, key: &str) -> Vec<String> {
-    let lines = text.lines().take(front::course::markdown::front_matter(text));
-    let value_in = |line: &'_ str| {
-        line.strip_prefix(key)?.trim_start().strip_prefix([':', '=']).map(str::to_owned)
-    };
-    let mut lines = lines.skip_while(|line| value_in(line).is_none());
-    let value = lines.next().and_then(value_in).unwrap_or_default();
-    let values: Vec<&str> = match value.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'))
-    {
-        Some(list) => list.split(',').collect(),
-        None if value.trim().is_empty() => {
-            lines.map_while(|line| line.trim_start().strip_prefix("- ")).collect()
-        }
-        None => vec![&value],
-    };
-    let values = values.iter().map(|value| value.trim().trim_matches(['"', '\'']).to_owned());
-    values.filter(|value| !value.is_empty()).collect()
+    FrontMatter::of(text).values(key)
 }
 
 /// Returns the places that a pair of these marks encloses, with the marks. Marks in code or in a tag do not count.

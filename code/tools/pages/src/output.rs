@@ -5,6 +5,7 @@ pub mod cards;
 mod chapters;
 #[cfg(test)]
 mod hiding_tests;
+pub mod left_out;
 mod notice;
 pub mod preprocess;
 mod previews;

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use front::project::clean;
+use unicode_normalization::UnicodeNormalization as _;
 
 /// The page whose rows repeat the definitions of terms, below `src/`.
 pub(crate) const GLOSSARY: &str = "glossary.md";
@@ -13,6 +14,16 @@ pub const HEAD: &str = "code/tools/book/theme/head.hbs";
 
 pub(crate) fn with_slashes(path: &Path) -> String {
     path.display().to_string().replace('\\', "/")
+}
+
+/// Returns a name with each accent joined to its letter, as keyboards type it. macOS saves the two apart.
+pub(crate) fn composed(name: &str) -> String {
+    if name.is_ascii() { name.to_owned() } else { name.nfc().collect() }
+}
+
+/// Returns the form in which names are compared, because editors mind neither their case nor how their accents are saved.
+pub(crate) fn folded(name: &str) -> String {
+    composed(name).to_lowercase()
 }
 
 /// Returns the file that a relative path on `page` names.

@@ -14,6 +14,7 @@ mod riddles;
 pub mod runs;
 pub(crate) mod slides;
 pub mod tables;
+mod top;
 mod why;
 
 use std::collections::BTreeMap;
@@ -36,6 +37,7 @@ use crate::read::dialects::{self, Macros};
 use crate::read::solutions;
 use forms::Forms;
 use runs::Runs;
+pub(crate) use top::Top;
 
 /// The files that the pages load, by their paths in `src/bundles`.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
@@ -62,16 +64,17 @@ pub(crate) struct Steps<'a> {
     buttons: Buttons<'a>,
     map: SourceMap,
     edited: age::Edited,
-    /// Whether the site has all pages of the course.
+    /// Whether the site has all pages of the course, and all others that SUMMARY.md lists.
     is_complete: bool,
 }
 
 impl<'a> Steps<'a> {
     /// Asks each step for its edits. All see the same page, so none sees the text that another has made. Their order
     /// counts only where two add text at one place.
-    fn edits(&self, page: &Document) -> Result<Vec<Edits>> {
+    fn edits(&self, page: &Document, top: &Top<'_>) -> Result<Vec<Edits>> {
         let (outline, cache, path) = (self.outline, self.outline.cache(), page.below_src());
         Ok(vec![
+            top::edits(page, top),
             slides::edits(page),
             age::edits(page, &self.edited, &self.map, cache),
             self.all_drawn(page, diagrams::edits(page, &|html| self.translated(page, html)))?,
@@ -112,12 +115,14 @@ impl<'a> Steps<'a> {
         let map = SourceMap::read(cache.project());
         let edited = age::Edited::read(cache, &map);
         let prints = outline.reader.vault.has_print_page;
-        let is_complete =
-            prints && pages_of_the_course().all(|page| outline.pages.contains_key(&page));
+        let private = cache.project().left_out();
+        let is_complete = prints
+            && private.is_empty()
+            && pages_of_the_course().all(|page| outline.pages.contains_key(&page));
         let buttons = Buttons::new(cache.project()).withholding(withheld.rust(cache.project()));
         let (mermaid, secrets) = (outline.reader.vault.draws_mermaid, buttons.secrets_hash());
         let settings = format!(
-            "{seed} {mermaid} {mutants} {:?} {secrets} {prints} {is_complete}",
+            "{seed} {mermaid} {mutants} {:?} {secrets} {prints} {is_complete} {private:?}",
             edited.engine
         );
         let runs = Runs::new(cache);
@@ -126,22 +131,29 @@ impl<'a> Steps<'a> {
 
     /// Prepares the `content` that mdBook has for the page with this path below `src/`, and returns it as JSON. Prints
     /// its warnings, and adds the files that it loads to `files`.
-    pub(crate) fn page(&self, path: &str, content: &str, files: &mut Files) -> Result<String> {
+    pub(crate) fn page(
+        &self,
+        path: &str,
+        content: &str,
+        top: &Top<'_>,
+        files: &mut Files,
+    ) -> Result<String> {
         self.outline.pages.get(path).inspect(|facts| warn(&facts.warnings));
-        let arguments = [content, &self.settings, &self.taken_from_others(path)];
+        let arguments =
+            [content, &self.settings, &self.taken_from_others(path), &format!("{top:?}")];
         let page = self
             .outline
             .cache()
-            .get(&format!("page {path}"), &arguments, || self.prepare(path, content))?;
+            .get(&format!("page {path}"), &arguments, || self.prepare(path, content, top))?;
         warn(&page.warnings);
         files.extend(page.files.into_iter().map(|(name, text)| (name, text.into_bytes())));
         Ok(page.json)
     }
 
-    fn prepare(&self, path: &str, content: &str) -> Result<Prepared> {
+    fn prepare(&self, path: &str, content: &str, top: &Top<'_>) -> Result<Prepared> {
         let (page, mut warnings) = self.outline.reader.shown(path, content)?;
         let (page, mut all) = (with_seed(&page, self.seed), Edits::default());
-        for edits in self.edits(&page)? {
+        for edits in self.edits(&page, top)? {
             all.add(edits);
         }
         warnings.extend(all.problems(&page));

@@ -1,5 +1,7 @@
 //! `cargo book doc`: the API documentation, as a part of the built site.
 
+mod sources;
+
 use std::path::Path;
 use std::{env, fs};
 
@@ -37,7 +39,8 @@ const INDEX: &str = r#"<!DOCTYPE html>
 <a href="distsys/index.html">The API documentation of distsys</a>
 "#;
 
-/// Writes the documentation into the folder `api` of the site. It has no sources if solutions are hidden.
+/// Writes the documentation into the folder `api` of the site. If solutions are hidden, it has no sources, and does not
+/// describe the modules that only solutions show.
 pub fn add_to(project: &Project, site: &Path) -> Result<()> {
     let hides_solutions = book_toml::settings(project)?.hides_solutions;
     // Rustdoc never deletes a page, so it must not share its folder with an earlier run.
@@ -48,7 +51,11 @@ pub fn add_to(project: &Project, site: &Path) -> Result<()> {
     }
     // Rustdoc links only to crates that have a folder beside its own, and Cargo documents them in any order.
     PACKAGES.iter().try_for_each(|name| fs::create_dir_all(made.join(name)))?;
-    let mut cargo = project.cargo("doc");
+    let mut cargo = if hides_solutions {
+        sources::without_solutions(project, &target.join("sources"))?.cargo("doc")
+    } else {
+        project.cargo("doc")
+    };
     cargo.args(["--no-deps", "--lib", "--features", FEATURES, "--target-dir"]).arg(&target);
     cargo.args(PACKAGES.map(|name| format!("--package={name}")));
     if hides_solutions {

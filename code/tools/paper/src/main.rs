@@ -5,21 +5,19 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
 use book::command::{self, no_more, project, unexpected};
-use book::offers;
+use book::{book_toml, offers};
 use lexopt::{Arg, Parser};
 use notes::problem::Problem;
+use pages::index::public::Publication;
 use paper::{api, deck, published, site};
-
-/// The folder of the built notebook, below that of all build results.
-const SITE: &str = "book";
 
 fn main() -> ExitCode {
     command::main(|command, mut arguments| match command {
-        "build" => no_more(arguments).and_then(|()| site::build(SITE)),
-        "pdf" => site::pdf(arguments, SITE),
+        "build" => no_more(arguments).and_then(|()| site::build(site::FOLDER)),
+        "pdf" => site::pdf(arguments, site::FOLDER),
         "doc" => {
             let project = no_more(arguments).and_then(|()| project())?;
-            api::add_to(&project, &project.target().join(SITE))
+            api::add_to(&project, &project.target().join(site::FOLDER))
         }
         "cards" => deck(arguments),
         offers::MAKE_DOWNLOADS => site::make_downloads(&project()?, arguments.value()?.as_ref()),
@@ -43,6 +41,10 @@ fn main() -> ExitCode {
         }
         published::BUILD => site::build(published::FOLDER),
         published::PDF => site::pdf(arguments, published::FOLDER),
+        published::DOC => {
+            let project = project()?;
+            api::add_to(&project, &project.target().join(published::FOLDER))
+        }
         other => Err(command::unknown(other)),
     })
 }
@@ -59,7 +61,10 @@ fn deck(mut arguments: Parser) -> Result<()> {
         return Err(anyhow!("{}: Anki imports only files that end in .apkg", file.display()));
     }
     deck::refuse_other(&file)?;
-    let (cards, pictures) = deck::write_to(&project()?, &file)?;
+    let publication = Publication::of(&project()?)?;
+    // A deck gets passed on, so it stops at the same doubts as a site.
+    publication.outline(!book_toml::settings(&publication.project)?.hides_solutions)?;
+    let (cards, pictures) = deck::write_to(&publication.project, &file)?;
     println!("{cards} cards and {pictures} pictures are in {}.", file.display());
     println!(
         "In Anki, choose File, Import. Anki keeps what you have learnt. It updates a changed card unless you have edited or marked it since: see `cargo book help cards`."

@@ -7,6 +7,7 @@
 mod files;
 mod included;
 mod letters;
+mod lines;
 mod secrets;
 
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use front::project::Project;
 use notes::problem::Problem;
 
 use crate::paper::Chromium;
+use crate::site;
 use secrets::Secrets;
 
 /// The folder in which the check builds the notebook, below that of all build results.
@@ -27,6 +29,8 @@ pub const FOLDER: &str = "checked-solutions";
 pub const BUILD: &str = "build-for-the-check";
 /// See [`BUILD`].
 pub const PDF: &str = "pdf-for-the-check";
+/// The same for `cargo book doc`.
+pub const DOC: &str = "doc-for-the-check";
 
 /// Returns why the PDFs cannot be checked on this machine, if they cannot.
 pub fn without_pdfs() -> Option<String> {
@@ -38,9 +42,17 @@ pub fn without_pdfs() -> Option<String> {
 /// Builds the notebook with and without solutions, and searches the second for the solutions of the first.
 pub fn check(project: &Project, with_pdfs: bool) -> Result<Vec<Problem>> {
     let site = project.target().join(FOLDER);
-    build("shown", false)?;
+    build(BUILD, "shown")?;
     let secrets = Secrets::of(project, &site)?;
-    let said = build("hidden", with_pdfs)?;
+    let said = build(if with_pdfs { PDF } else { BUILD }, "hidden")?;
+    // The API documentation takes minutes to make, so it is searched only if the owner's site has it.
+    if project.target().join(site::FOLDER).join("api").exists() {
+        build(DOC, "hidden")?;
+    } else {
+        eprintln!(
+            "note: the API documentation is not searched, because `cargo book doc` has not added it to the site"
+        );
+    }
     // Only the owner can judge the things that this build lists.
     let is_notice = |line: &&str| {
         ["warning: src", "note: ", "  src/", "  code/", "  and "]
@@ -55,10 +67,10 @@ pub fn check(project: &Project, with_pdfs: bool) -> Result<Vec<Problem>> {
 }
 
 /// Builds the notebook in a process of its own, with the variable that a teacher sets. Returns its messages.
-fn build(solutions: &str, with_pdfs: bool) -> Result<String> {
+fn build(command: &str, solutions: &str) -> Result<String> {
     let lost = "cannot start the build";
     let mut tool = Command::new(env::current_exe().context(lost)?);
-    tool.arg(if with_pdfs { PDF } else { BUILD }).env("DISTSYS_SOLUTIONS", solutions);
+    tool.arg(command).env("DISTSYS_SOLUTIONS", solutions);
     let output = tool.output().context(lost)?;
     let said = String::from_utf8_lossy(&output.stderr);
     if output.status.success() {
@@ -198,6 +210,24 @@ mod tests {
         assert_eq!(found("{{#include b.md}} {{#include c.rs:x}}"), "a.html b.html c.rs");
         assert_eq!(found("\n> {{#include d.txt}}"), "a.html", "a line has left the callout");
         assert_eq!(found(""), "", "a solution may repeat a public line");
+    }
+
+    #[test]
+    fn a_line_of_a_solution_on_another_page_is_a_leak_unless_another_program_has_it() {
+        let line = "while let Some(message) = buffer.remove(next_expected) {";
+        let listing = format!("<pre><code class=\"language-rust\">{line}</code></pre>");
+        let solution = format!("<details class=\"solution\">{listing}</details>");
+        for (other_program, count) in [("", 1), (line, 0)] {
+            let fixture = Fixture::new(&[
+                ("shown/a.html", &solution),
+                ("shown/b.html", &listing),
+                ("hidden/b.html", &listing),
+                ("code/src/other.rs", other_program),
+            ]);
+            let root = fixture.project().root();
+            let secrets = Secrets::of(fixture.project(), &root.join("shown")).unwrap();
+            assert_eq!(leaks(&secrets, &root.join("hidden")).unwrap().len(), count);
+        }
     }
 
     #[test]

@@ -10,20 +10,25 @@ use front::course::{Chapter, Course};
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
+use pages::index::public::Publication;
 
 use crate::{deck, paper, published};
 
+/// The folder of the built notebook, below that of all build results.
+pub const FOLDER: &str = "book";
+
 /// Builds the notebook in `folder`, below that of all build results.
 pub fn build(folder: &str) -> Result<()> {
-    let project = project()?;
-    let destination = pages(&project, folder)?;
-    complete(&project, &destination, &[])?;
-    println!("The notebook is in {}.", destination.display());
+    let publication = Publication::of(&project()?)?;
+    let (destination, left_out) = pages(&publication, folder)?;
+    complete(&publication.project, &destination, &[])?;
+    print!("The notebook is in {}.\n{left_out}", destination.display());
     Ok(())
 }
 
-/// Builds the pages, and returns their folder.
-fn pages(project: &Project, folder: &str) -> Result<PathBuf> {
+/// Builds the pages, and returns their folder and a report of what has been left out.
+fn pages(publication: &Publication, folder: &str) -> Result<(PathBuf, String)> {
+    let project = &publication.project;
     let mdbook = mdbook::find(project)?;
     let destination = project.target().join(folder);
     if let Err(error) =
@@ -31,19 +36,20 @@ fn pages(project: &Project, folder: &str) -> Result<PathBuf> {
     {
         eprintln!("warning: the Run buttons have not been checked: {error:#}");
     }
-    mdbook::build(project, &mdbook, &destination)?;
+    let left_out = mdbook::build(publication, &mdbook, &destination)?;
     for output in book_toml::outputs(project)?.keys().filter(|output| *output != "html") {
         eprintln!(
             "`cargo book` builds only the site; `mdbook build` also makes [output.{output}]."
         );
     }
-    Ok(destination)
+    Ok((destination, left_out))
 }
 
 /// Builds the notebook with PDFs: of the chapters that the arguments name, or of all.
 pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
-    let project = project()?;
-    let course = Course::read(&project).map_err(Error::msg)?;
+    let publication = Publication::of(&project()?)?;
+    let project = &publication.project;
+    let course = Course::read(project).map_err(Error::msg)?;
     let mut chapters = Vec::new();
     while let Some(argument) = arguments.next()? {
         match argument {
@@ -56,10 +62,10 @@ pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
     }
     // Checked first, so that a missing browser is reported before the pages are built.
     let browser = paper::Chromium::find()?;
-    let destination = pages(&project, folder)?;
+    let (destination, left_out) = pages(&publication, folder)?;
     let is_borrowed = !destination.join(paper::PRINT).is_file();
     if is_borrowed {
-        borrow_print_page(&project, &destination)?;
+        borrow_print_page(project, &destination)?;
     }
     let pdfs = paper::make(&browser, &destination, &course, &chapters);
     if is_borrowed {
@@ -68,7 +74,9 @@ pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
     for pdf in pdfs? {
         println!("{}", pdf.display());
     }
-    complete(&project, &destination, &chapters)
+    complete(project, &destination, &chapters)?;
+    print!("{left_out}");
+    Ok(())
 }
 
 /// Gives a site the page from which PDFs are made, although book.toml has switched it off.

@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use front::project::Project;
+use pages::index::public::{says_it_is_private, text_in};
 use tempfile::NamedTempFile;
 
 use super::record::{self, Hashes, hash};
-use super::{files_below, summary, tree};
+use super::{files_below, key, selection, summary, tree};
 
 struct Import<'a> {
     from: &'a Path,
@@ -27,7 +28,8 @@ pub(super) fn run(
     name: &str,
     report: &mut Vec<String>,
 ) -> Result<()> {
-    let (mut files, to) = (files_below(from, report)?, project.src().join(name));
+    let (mut files, to) =
+        (selection::files(project, from, name, report)?, project.src().join(name));
     if !files.iter().any(|file| is_page(file)) {
         bail!("{} has no page: a page's name ends in .md", from.display());
     }
@@ -51,13 +53,29 @@ pub(super) fn run(
         files.iter().try_for_each(|file| import.update(file))?;
         for orphan in orphans.iter().map(|it| key(it)).filter(|it| hashes.contains_key(it)) {
             report.push(format!(
-                "warning: src/{name}/{orphan} is kept, although its original is gone: delete it if you no longer need it"
+                "warning: src/{name}/{orphan} is kept and may be published, although its original is gone: delete it if you no longer need it"
             ));
         }
         hashes.retain(|file, _| to.join(file).exists() || from.join(file).exists());
         report.extend((new > 0).then(|| format!("New files in {}: {new}.", to.display())));
         Ok(())
-    })
+    })?;
+    refuse_public_copies(from, &to, &files)
+}
+
+/// Fails if an original has become private, but its copy could not be replaced. A warning would be too easy to miss.
+fn refuse_public_copies(from: &Path, to: &Path, files: &[PathBuf]) -> Result<()> {
+    let is_private = |file: PathBuf| says_it_is_private(&text_in(&file).unwrap_or_default());
+    for file in files.iter().filter(|file| is_page(file)) {
+        if is_private(from.join(file)) && !is_private(to.join(file)) {
+            bail!(
+                "{} is private, but its copy has other text, and would still be published: add `publish: false` to the front matter of {}, and import again",
+                from.join(file).display(),
+                to.join(file).display()
+            );
+        }
+    }
+    Ok(())
 }
 
 impl Import<'_> {
@@ -129,7 +147,7 @@ impl Import<'_> {
             Some(copy) if copy == original || imported == Some(&new) => {}
             Some(copy) if self.can_list(file, &copy) && !self.can_list(file, &original) => {
                 self.report.push(format!(
-                    "warning: src/{page} is not replaced, because its original is now a draft or cannot be a page"
+                    "warning: src/{page} is not replaced, because its original can no longer be a page"
                 ));
                 return Ok(());
             }
@@ -153,10 +171,6 @@ impl Import<'_> {
 
 fn is_page(file: &Path) -> bool {
     file.extension().is_some_and(|it| it == "md")
-}
-
-fn key(file: &Path) -> String {
-    file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {

@@ -61,8 +61,11 @@ fn a_second_import_keeps_what_the_owner_has_arranged() {
 
 #[test]
 fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
-    let fixture =
-        notebook(&[("vault/a.md", "one"), ("vault/.assets/p.png", ""), ("vault/.git/HEAD", "")]);
+    let fixture = notebook(&[
+        ("vault/a.md", "![](.assets/p.png)"),
+        ("vault/.assets/p.png", ""),
+        ("vault/.git/HEAD", ""),
+    ]);
     import(&fixture, "vault");
     write(&fixture, "src/vault/a.md", "edited here");
     write(&fixture, "vault/a.md", "two");
@@ -132,6 +135,7 @@ fn random_folders_are_listed_once_however_they_grow() {
     }
 }
 
+const DRAFT: &str = "---\ndraft: true\n---\n";
 const NOTE: &str = "A quorum overlaps with every other quorum.\n";
 
 fn read(fixture: &Fixture, name: &str) -> String {
@@ -156,7 +160,7 @@ fn a_note_is_updated_only_if_its_copy_is_as_it_was_imported() {
         ("new", NOTE, "new", false),
         (NOTE, "mine", "mine", false),
         ("new", "mine", "mine", true),
-        ("---\ndraft: true\n---\n", NOTE, NOTE, true),
+        (DRAFT, NOTE, DRAFT, false),
     ] {
         let fixture = imported();
         write(&fixture, "v/a.md", original);
@@ -239,4 +243,49 @@ fn no_sequence_of_changes_loses_an_edit_of_a_copy() {
         let all = String::from_iter(listed.iter().map(|it| read(&fixture, &format!("src/{it}"))));
         assert!(edits.iter().all(|edit| all.matches(edit).count() == 1), "seed {seed}: {all}");
     }
+}
+
+#[test]
+fn only_the_attachments_of_public_text_are_copied() {
+    let page = "![[a b.png]] [p](paper.pdf) [d](demo/) %%![[comment.png]]%%\n\n{{#include part.txt}}\n\n{{#edit main.rs}}\n";
+    let draft = format!("{DRAFT}![[draft.png]]");
+    let mut files = vec![
+        ("v/a.md", page),
+        ("v/draft.md", &draft),
+        ("v/.gitignore", "diary/"),
+        ("v/demo/index.html", "<img src=\"../inner.png\">"),
+        ("v/part.txt", "![](nested.png)"),
+        ("v/main.rs", "mod more;"),
+    ];
+    files.extend(
+        ["v/img/a b.png", "v/img/paper.pdf", "v/inner.png", "v/nested.png", "v/more.rs"]
+            .map(|it| (it, "")),
+    );
+    let copied = files.len();
+    files.extend(
+        [
+            "v/comment.png",
+            "v/draft.png",
+            "v/diary/b.md",
+            "v/diary/old/a b.png",
+            "v/unused.pdf",
+            "v/a.md~",
+        ]
+        .map(|it| (it, "")),
+    );
+    let fixture = notebook(&files);
+    import(&fixture, "v");
+    for (index, (file, _)) in files.iter().enumerate() {
+        assert_eq!(fixture.project().src().join(file).exists(), index < copied, "{file}");
+    }
+}
+
+#[test]
+fn an_import_fails_if_the_edited_copy_of_a_private_note_is_still_public() {
+    let fixture = imported();
+    write(&fixture, "v/a.md", DRAFT);
+    write(&fixture, "src/v/a.md", "mine");
+    let error = run(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
+    assert!(error.to_string().contains("would still be published"), "{error}");
+    assert_eq!(read(&fixture, "src/v/a.md"), "mine");
 }

@@ -6,8 +6,10 @@ use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::{Heading, decoded, headings, plain};
-use notes::dialects::{property, visible, without_comments};
+use front::project::Project;
+use notes::dialects::{FrontMatter, property, visible, without_comments};
 use notes::document::Document;
+use pages::index::public::{Names, Reason, reason_for_page};
 
 /// The tables of contents of other tools. They give an order, and are no pages.
 const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
@@ -27,15 +29,35 @@ pub(super) struct Node {
 type Texts<'a> = BTreeMap<&'a str, &'a str>;
 
 /// Reads the folder with this path below `src`. Pages that cannot be listed are named in the `report`.
-pub(super) fn read(src: &Path, folder: &str, report: &mut Vec<String>) -> Result<Option<Node>> {
+pub(super) fn read(
+    project: &Project,
+    folder: &str,
+    report: &mut Vec<String>,
+) -> Result<Option<Node>> {
+    let src = &project.src();
+    let mut names = Names::new(project.root());
     let mut pages = Vec::new();
     for file in super::files_below(&src.join(folder), report)? {
-        let name = file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-        let is_markdown = [".md", ".markdown"].iter().any(|end| name.to_lowercase().ends_with(end));
-        if !is_markdown || name.split('/').any(|part| part.starts_with('.')) {
+        let name = super::key(&file);
+        if !super::is_markdown(&name) {
             continue;
         }
         let text = fs::read_to_string(src.join(folder).join(&file));
+        let page = format!("src/{folder}/{name}");
+        // Unlisted, a private page is safe even from a build without the preprocessor.
+        if let Some(reason) =
+            reason_for_page(&mut names, &page, text.as_deref().unwrap_or_default())?
+        {
+            if let Err(doubt) = FrontMatter::of(text.as_deref().unwrap_or_default()).is_private() {
+                report.push(format!("warning: {page} is treated as a draft: {doubt}"));
+            } else if reason != Reason::Dot {
+                report.push(format!(
+                    "{page} is a draft, {}, so it is not published.",
+                    reason.in_words()
+                ));
+            }
+            continue;
+        }
         match obstacle(src, &format!("{folder}/{name}"), text.as_deref().ok()) {
             Some(why) => {
                 report.push(format!("warning: src/{folder}/{name} is not listed, because {why}"));
@@ -63,8 +85,6 @@ pub(super) fn obstacle(src: &Path, page: &str, text: Option<&str>) -> Option<&'s
         Some("it would have the address of the index.md beside it")
     } else if name.ends_with(".excalidraw.md") || !property(text, "excalidraw-plugin").is_empty() {
         Some("it is a drawing of Excalidraw: export it as SVG or PNG")
-    } else if property(text, "draft") == ["true"] || property(text, "publish") == ["false"] {
-        Some("its front matter calls it a draft")
     } else {
         None
     }

@@ -1,5 +1,6 @@
 //! Reads SUMMARY.md. It belongs to the notebook's owner, and only `cargo book import` changes it.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -27,7 +28,24 @@ impl Entry {
 /// Reads the entries of the outermost level.
 pub(super) fn read(project: &Project) -> Result<Vec<Entry>, String> {
     let text = fs::read_to_string(project.src().join("SUMMARY.md"));
-    text.map(|text| parse(&text)).map_err(|error| format!("src/SUMMARY.md: {error}"))
+    let mut entries = parse(&text.map_err(|error| format!("src/SUMMARY.md: {error}"))?);
+    leave_out(&mut entries, project.left_out());
+    Ok(entries)
+}
+
+/// The title that replaces that of a page which is left out, if other pages are nested in it.
+pub const UNTITLED: &str = "Notes";
+
+/// Removes these pages and their titles. The others keep their numbers.
+fn leave_out(entries: &mut Vec<Entry>, pages: &BTreeSet<String>) {
+    entries.retain_mut(|entry| {
+        leave_out(&mut entry.children, pages);
+        if entry.page.take_if(|page| pages.contains(page)).is_none() {
+            return true;
+        }
+        entry.title = UNTITLED.into();
+        !entry.children.is_empty()
+    });
 }
 
 /// Returns the pages that SUMMARY.md lists, in its order, as paths below `src/`.

@@ -1,7 +1,7 @@
 //! Obsidian's `%%comments%%`, which must not be published.
 //!
-//! If one mark is overlooked, all later marks pair up wrongly, and every later comment shows. A comment may therefore
-//! begin within a word, and end anywhere outside code.
+//! If one mark is overlooked, all later marks pair up wrongly, and every later comment shows. As in Obsidian, any mark
+//! in prose therefore begins a comment, even within a word, and the next one outside code ends it.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -29,7 +29,8 @@ impl Comments {
         if !page.text().contains(MARK) {
             return comments;
         }
-        let openings = openings(page.text(), &in_prose(page));
+        let is_escaped = |at: &usize| page.text()[..*at].ends_with('\\');
+        let openings = BTreeSet::from_iter(in_prose(page).into_iter().filter(|at| !is_escaped(at)));
         for at in outside_code(page) {
             match comments.unclosed.take() {
                 Some(start) => comments.closed.push(start..at + MARK.len()),
@@ -37,6 +38,17 @@ impl Comments {
             }
         }
         comments
+    }
+
+    /// Returns the comments whose marks may have been meant as text, as in `hash %% n` or `5%%`.
+    pub fn surprising(&self, page: &Document) -> impl Iterator<Item = &Range<usize>> {
+        self.closed.iter().filter(|comment| {
+            let before = page.margin(comment.start);
+            let mut lines = page.text()[comment.start..comment.end].lines();
+            let spans_paragraphs = lines.any(|line| line.trim_matches([' ', '\t', '>']).is_empty());
+            spans_paragraphs && before.contains(char::is_alphanumeric)
+                || before.ends_with(|c: char| c.is_ascii_digit())
+        })
     }
 }
 
@@ -85,26 +97,6 @@ fn in_prose(page: &Document) -> Vec<usize> {
             _ => {}
         }
     }
-    found.sort_unstable();
-    found
-}
-
-/// Returns those marks in prose that can begin a comment.
-///
-/// `5%%` is a percentage, as `printf` writes it, unless a later mark in its line would be left without a partner.
-fn openings(text: &str, marks: &[usize]) -> BTreeSet<usize> {
-    let mut found = BTreeSet::new();
-    for line in marks.chunk_by(|a, b| !text[*a..*b].contains('\n')) {
-        let mut needs_partner = false;
-        for &at in line.iter().rev().filter(|at| !text[..**at].ends_with('\\')) {
-            let is_percentage = text[..at].ends_with(|c: char| c.is_ascii_digit())
-                && !text[at + MARK.len()..].starts_with(char::is_alphanumeric);
-            if needs_partner || !is_percentage {
-                found.insert(at);
-                needs_partner = !needs_partner;
-            }
-        }
-    }
     found
 }
 
@@ -119,9 +111,9 @@ mod tests {
         "a%% secret %%",
         "[[a]]%%secret%%",
         "5%%secret%%",
-        "slide 12%% secret %% and 5%% more",
+        "slide 12%% secret 13%%",
         "%% secret of 2026%%",
-        "5%% of it %%secret%%",
+        "5\\%% of it %%ask[^a]%%\n\n[^a]: secret[^b]\n\n[^b]: secret",
         "%%\n\n<details>\n<summary>secret</summary>\n\nsecret\n\n</details>\n%%",
         "<div>%%secret <b>secret</b>%%</div>",
         "<hr>\n%%\n\nsecret\n%%",

@@ -13,7 +13,7 @@ use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 use xxhash_rust::xxh64::Xxh64;
 
-use crate::paths::{HEAD, beside, with_slashes};
+use crate::paths::{HEAD, beside, folded, with_slashes};
 
 /// Something that a result depends on, besides its arguments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,7 +75,7 @@ impl<'a> Inputs<'a> {
 
     /// Returns the paths of all files that have this name, in any case.
     pub(crate) fn named(&self, name: &str) -> &[String] {
-        let name = name.to_lowercase();
+        let name = folded(name);
         let paths = self.files.get_or_init(|| self.read()).get(&name);
         self.asked.borrow_mut().insert(Input::Named(name));
         paths.map_or(&[], Vec::as_slice)
@@ -85,21 +85,23 @@ impl<'a> Inputs<'a> {
     pub(crate) fn aliased(&self, alias: &str) -> Option<&str> {
         let of_page = |page: &String| {
             let aliases = ["aliases", "alias"].map(|key| property(&self.text(page), key)).concat();
-            Vec::from_iter(aliases.iter().map(|alias| (alias.to_lowercase(), page.clone())))
+            Vec::from_iter(aliases.iter().map(|alias| (folded(alias), page.clone())))
         };
         let all = self.aliases.get_or_init(|| self.listed.iter().flat_map(of_page).collect());
         self.asked.borrow_mut().insert(Input::Alias(alias.into()));
-        all.get(&alias.to_lowercase()).map(String::as_str)
+        all.get(&folded(alias)).map(String::as_str)
     }
 
     fn read(&self) -> BTreeMap<String, Vec<String>> {
         let (src, mut files) = (self.project.src(), BTreeMap::<_, Vec<_>>::new());
         let (made, all) = (src.join(FOLDER), WalkDir::new(&src).follow_links(true));
         let entries = all.sort_by_file_name().into_iter().filter_entry(|entry| {
-            entry.file_name() != ".git" && (entry.depth() != 1 || entry.path() != made)
+            // Obsidian keeps deleted files in `.trash`, and no link leads there.
+            let is_history = [".git", ".trash"].iter().any(|name| entry.file_name() == *name);
+            !is_history && (entry.depth() != 1 || entry.path() != made)
         });
         for entry in entries.flatten().filter(|entry| entry.file_type().is_file()) {
-            let name = entry.file_name().to_string_lossy().to_lowercase();
+            let name = folded(&entry.file_name().to_string_lossy());
             files
                 .entry(name)
                 .or_default()

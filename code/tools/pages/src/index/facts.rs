@@ -7,6 +7,7 @@ use notes::problem::Problem;
 
 use super::glossary::{self, Term};
 use super::opening::Opening;
+use super::public::doubts;
 use super::questions::OnPage;
 use super::withheld::Withheld;
 use super::zoo::Listing;
@@ -17,6 +18,8 @@ use crate::read::{Reader, Reading, generated};
 pub(crate) struct Facts {
     /// Its broken includes, the questions that cannot be read, and solutions that cannot be hidden.
     pub(crate) warnings: Vec<Problem>,
+    /// The mistakes that leave in doubt what of it is private.
+    pub(crate) doubts: Vec<Problem>,
     pub(crate) stated: Stated,
     pub(crate) opening: Opening,
     pub(crate) terms: Vec<Term>,
@@ -29,7 +32,18 @@ pub(crate) struct Facts {
     pub(crate) withheld: Withheld,
 }
 
-kept!(Facts { warnings, stated, opening, terms, questions, lab, listings, tables, withheld });
+kept!(Facts {
+    warnings,
+    doubts,
+    stated,
+    opening,
+    terms,
+    questions,
+    lab,
+    listings,
+    tables,
+    withheld
+});
 kept!(Exercise { number, title, kind, page, line });
 kept!(Stated { number, video, topics, exercises });
 
@@ -45,8 +59,10 @@ impl Facts {
             warnings = [OnPage::read(&solutions.written).1, solutions.unfolded()].concat();
         }
         warnings.extend(whole.includes().into_iter().flat_map(|it| it.problems.clone()));
+        warnings.extend(doubts::surprises(whole));
         Ok(Self {
             warnings,
+            doubts: doubts::of_page(reader.vault.cache.project(), whole),
             stated: Stated::on(path, prose.text()),
             opening: Opening::of(prose),
             terms: glossary::terms_in(prose),

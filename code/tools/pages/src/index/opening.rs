@@ -30,7 +30,7 @@ fn opening(page: &Document) -> (Option<String>, Option<String>) {
     let end = page.folds().first().map_or(usize::MAX, |fold| fold.element.open.start);
     for (event, range) in page.events().iter().take_while(|(_, range)| range.start < end) {
         let words = || {
-            let text = text.replace("[[", "").replace("]]", "");
+            let text = with_labels(&text);
             text.split_whitespace().collect::<Vec<_>>().join(" ")
         };
         match event {
@@ -49,6 +49,17 @@ fn opening(page: &Document) -> (Option<String>, Option<String>) {
         }
     }
     (title, None)
+}
+
+/// Replaces each wiki link by the words that a reader sees, because the name of its page may be private.
+fn with_labels(text: &str) -> String {
+    let mut parts = text.split("[[");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (link, rest) = part.split_once("]]").unwrap_or(("", part));
+        plain.extend([link.split_once('|').map_or(link, |(_, label)| label), rest]);
+    }
+    plain
 }
 
 /// Cuts a long text after a sentence, or else after a word.

@@ -69,8 +69,7 @@ impl<'a> Outline<'a> {
         let (project, mut withheld) = (self.cache().project(), Withheld::default());
         let mut zoo = Zoo::read(project)?;
         if !self.reader.shows_solutions {
-            withheld =
-                Withheld::of_all(&self.reader.vault, self.pages.values().map(|it| &it.withheld));
+            withheld = Withheld::of_all(self.pages.values().map(|it| &it.withheld));
             zoo.withhold(project, &mut withheld);
         }
         zoo.find_in(

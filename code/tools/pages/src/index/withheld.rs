@@ -1,30 +1,23 @@
 //! The things outside a page that go with its solutions: files and lines of files that only solutions use, and the
 //! places in them that the glossary links to.
 
-mod copies;
-
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use front::course::is_of_the_course;
-use front::course::markdown::decoded;
-use front::project::{Project, clean};
+use front::project::Project;
 use notes::document::Document;
 use notes::include::{Expanded, Line};
 use notes::problem::Problem;
 use snippets::editable::{self, Placed, Program};
 use snippets::run_buttons::Secrets;
 
+use super::public::uses::{addresses_in, file_at};
 use crate::cache::kept;
 use crate::paths::published;
 use crate::read::solutions::Solutions;
 use crate::read::solutions::cut::Parts;
 use crate::read::{Vault, dialects};
-
-/// The attributes that name files.
-const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
 
 const EMBEDDED: &str = "this solution embeds a page, which would be published by itself: move its text into the solution, or write a link without `!` if it is public";
 const IS_A_PAGE: &str = "a solution includes this line, but the file would be published as a page: remove it from src/SUMMARY.md, or link to it in the solution if it is public";
@@ -72,8 +65,8 @@ impl Withheld {
         Ok(withheld)
     }
 
-    /// Joins the things of all pages, and adds the copies of pages.
-    pub(crate) fn of_all<'a>(vault: &Vault<'_>, pages: impl Iterator<Item = &'a Self>) -> Self {
+    /// Joins the things of all pages.
+    pub(crate) fn of_all<'a>(pages: impl Iterator<Item = &'a Self>) -> Self {
         let mut all = Self::default();
         for page in pages {
             all.secret.extend(&page.secret);
@@ -82,7 +75,6 @@ impl Withheld {
             all.cut.extend(page.cut.iter().cloned());
             all.folds.extend(page.folds.iter().cloned());
         }
-        all.secret.linked.extend(copies::find(vault));
         all
     }
 
@@ -90,7 +82,7 @@ impl Withheld {
     #[cfg(test)]
     pub(crate) fn read(project: &Project) -> Result<Self> {
         let outline = crate::index::outline::Outline::read(project, false)?;
-        Ok(Self::of_all(&outline.reader.vault, outline.pages.values().map(|it| &it.withheld)))
+        Ok(Self::of_all(outline.pages.values().map(|it| &it.withheld)))
     }
 
     fn add_lines(&mut self, vault: &Vault<'_>, solutions: &Solutions) {
@@ -200,11 +192,6 @@ impl Withheld {
         secrets
     }
 
-    /// Returns whether a file is a page, or is included outside the solutions.
-    pub(crate) fn shows(&self, file: &str) -> bool {
-        self.pages.contains(file) || self.public.includes(file)
-    }
-
     /// Adds the files and places of a page.
     fn add_links(
         &mut self,
@@ -224,10 +211,7 @@ impl Withheld {
             }
             let uses = self.uses(is_secret);
             uses.places.extend(tag.attribute("id").map(|id| format!("{}#{id}", page.name())));
-            for value in ADDRESSES.iter().filter_map(|name| tag.attribute(name)) {
-                // `srcset` holds a list.
-                value.split([',', ' ']).chain([value]).for_each(|it| uses.link(page, it));
-            }
+            addresses_in(tag).iter().for_each(|address| uses.link(page, address));
         }
         Ok(())
     }
@@ -243,7 +227,7 @@ impl Withheld {
     }
 
     /// Returns whether solutions include parts of this file, and nothing else does.
-    pub(crate) fn has_file(&self, file: &str) -> bool {
+    pub fn has_file(&self, file: &str) -> bool {
         self.secret.includes(file) && !self.public.includes(file)
     }
 
@@ -260,14 +244,6 @@ impl Withheld {
         let files: BTreeSet<_> = files.filter_map(|file| file.strip_prefix("src/")).collect();
         let is_copied = |file: &&str| !file.ends_with(".md") && project.src().join(file).is_file();
         files.into_iter().filter(is_copied).collect()
-    }
-
-    /// Removes those files from a built notebook.
-    pub fn remove_from(&self, project: &Project, site: &Path) -> Result<()> {
-        let copies = self.files(project).into_iter().map(|file| site.join(file));
-        copies
-            .filter(|copy| copy.exists())
-            .try_for_each(|copy| fs::remove_file(&copy).with_context(|| copy.display().to_string()))
     }
 
     /// Returns the elements with an id that are in solutions: `src/a.md#term-b`.
@@ -289,12 +265,7 @@ impl Uses {
     }
 
     fn link(&mut self, page: &Document, address: &str) {
-        let file = decoded(address.split(['#', '?']).next().unwrap_or_default());
-        let path = match file.strip_prefix('/') {
-            Some(from_root) => Path::new("src").join(from_root),
-            None => Path::new(page.name()).with_file_name(file),
-        };
-        let file = clean(&path).display().to_string().replace('\\', "/");
+        let file = file_at(page.name(), address);
         self.linked.extend((file != page.name()).then_some(file));
     }
 }

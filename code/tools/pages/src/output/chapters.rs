@@ -25,6 +25,7 @@ use serde_json::{Value, json};
 use snippets::passes::{FRESH, Key, Passes};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
+use crate::index::public::doubts;
 use crate::steps::diagrams;
 use crate::steps::runs;
 
@@ -80,8 +81,8 @@ pub(crate) fn stand_ins(
         keys.extend(runs::key(project, page, &passes));
         let counts = Vec::from_iter(keys.iter().filter_map(Key::remembered));
         remembered += counts.iter().sum::<usize>();
-        let has_mistakes =
-            !mistakes(page, whole).is_empty() || uncompiled.iter().any(|it| it.file == page.name);
+        let has_mistakes = !mistakes(project, page, whole).is_empty()
+            || uncompiled.iter().any(|it| it.file == page.name);
         if !has_own_crate && counts.len() == keys.len() && !has_mistakes {
             return for_mdbook(whole, crates);
         }
@@ -196,7 +197,7 @@ impl Job {
             .extend(editable::test(project, &whole, &self.crates, &passes, &|_, _| true)?.problems);
         failures.extend(own_crate::uncompiled(project, &whole, &self.crates)?);
         let messages = |(page, whole): (&Page, &Document)| {
-            let mut mistakes = mistakes(page, whole);
+            let mut mistakes = mistakes(project, page, whole);
             mistakes.extend(runs::check(project, slice::from_ref(page), &passes).problems);
             let failures = failures.iter().filter(|failure| failure.file == page.name);
             mistakes.iter().chain(failures).map(Problem::to_string).collect()
@@ -206,8 +207,9 @@ impl Job {
 }
 
 /// Returns the mistakes of a page that fail its test without any compiling.
-fn mistakes(page: &Page, whole: &Document) -> Vec<Problem> {
-    [includes(page, whole).failures, diagrams::check(whole).1].concat()
+fn mistakes(project: &Project, page: &Page, whole: &Document) -> Vec<Problem> {
+    [includes(page, whole).failures, diagrams::check(whole).1, doubts::of_page(project, whole)]
+        .concat()
 }
 
 fn includes(page: &Page, whole: &Document) -> Verdict {

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use super::{notice, refusals};
 use crate::index::outline::Outline;
+use crate::index::public::Publication;
 use crate::index::withheld::Withheld;
 use crate::read::solutions::cut::GAP;
 use crate::read::solutions::{Solutions, UNCLOSED, UNMARKED, UNOPENED, refuse_any};
@@ -254,7 +255,14 @@ fn a_build_stops_where_mdbook_itself_would_publish_a_solution() {
         let keys = json!({ "renderers": renderers, refusals::REMOVES_FILES: removes });
         let outputs = json!({ "html": {}, "markdown": {} });
         let config = json!({ "output": outputs, "preprocessor": { "notebook": keys } });
-        refusals::check(fixture.project(), &config, &withheld)
+        refusals::check(&config, &withheld)?;
+        let publication = Publication::of(fixture.project())?;
+        let outline = Outline::read(fixture.project(), false)?;
+        if removes {
+            Ok(())
+        } else {
+            refusals::check_stock_build(&config, &publication, &outline, &withheld)
+        }
     };
     assert!(
         check(&["html"], true).unwrap_err().to_string().starts_with("book.toml: [output.markdown]")
@@ -298,7 +306,7 @@ fn outcome(public: &str, solution: &str) -> String {
     ]);
     let withheld = Withheld::read(fixture.project()).unwrap();
     let config = json!({ "preprocessor": { "notebook": { refusals::REMOVES_FILES: true } } });
-    match refusals::check(fixture.project(), &config, &withheld) {
+    match refusals::check(&config, &withheld) {
         Ok(()) => Vec::from_iter(withheld.files(fixture.project())).join(" "),
         Err(error) => format!("stops at {}", error.to_string().split(": ").next().unwrap()),
     }
@@ -360,24 +368,19 @@ fn a_solution_whose_tags_are_included_around_the_page_s_text_is_refused() {
 }
 
 #[test]
-fn the_notice_lists_the_owner_s_folds_linked_pages_and_ignored_files() {
+fn the_notice_lists_the_owner_s_folds_and_linked_pages() {
     let fold = |title| format!("<details><summary>{title}</summary></details>\n\n");
     let page = "> [!done]- Corrigé\n\n> [!hint]- [c](c.md)\n\n> [!solution]-\n\
                 > [[b]] [c](c.md) [d](gone.log) {{#include ../code/src/m.rs}}\n> > [!note]- Inner\n";
     let lesson = fold("The whole run") + &fold("Peek");
-    let mut files =
-        vec![("src/a.md", page), ("src/write.md", &lesson), (".gitignore", "*.log\nc.md\n")];
-    files.extend(
-        ["src/b.md", "src/c.md", "src/gone.log", "src/é.log", "code/src/m.rs"].map(|it| (it, "x")),
-    );
+    let mut files = vec![("src/a.md", page), ("src/write.md", &lesson)];
+    files.extend(["src/b.md", "src/c.md", "src/gone.log", "code/src/m.rs"].map(|it| (it, "x")));
     let fixture = Fixture::new(&files);
     let project = fixture.project();
-    let mut git = std::process::Command::new("git");
-    git.env_remove("GIT_DIR").arg("init").arg(project.root()).output().unwrap();
     let notice = notice::text(project, &Withheld::read(project).unwrap()).unwrap();
     assert_eq!(
         Vec::from_iter(notice.lines().filter_map(|line| line.strip_prefix("  "))).join(", "),
-        "src/a.md:1: Corrigé, src/write.md:3: Peek, src/b.md, src/c.md, src/é.log"
+        "src/a.md:1: Corrigé, src/write.md:3: Peek, src/b.md"
     );
 }
 

@@ -4,6 +4,7 @@
 //! For the renderer `test` it replaces each chapter by a test that runs its snippets (`chapters.rs`).
 
 mod partial;
+mod private;
 
 use std::collections::BTreeSet;
 use std::io::{self, Read as _, Write as _};
@@ -12,6 +13,7 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, bail};
 use front::owner;
 use front::project::Project;
+use notes::dialects::property;
 use notes::include;
 use notes::page::Page;
 use serde_json::{Value, json};
@@ -21,13 +23,18 @@ use snippets::passes::Passes;
 use super::settings::Settings;
 use super::{beside, cards, chapters, notice, previews, prose, refusals, theme};
 use crate::index::outline::{self, Outline};
+use crate::index::public::Publication;
 use crate::paths::published;
-use crate::steps::{Files, Steps, python, runs};
+use crate::steps::{Files, Steps, Top, python, runs};
 pub use partial::ONLY;
 use partial::is_wanted;
 
 /// The environment variable by which the server says that it stops mdBook if a page is saved during the build.
 pub const MAY_BE_ABANDONED: &str = "DISTSYS_BUILD_MAY_BE_ABANDONED";
+
+/// The key of `[preprocessor.notebook]` by which `cargo book serve` asks for the private pages too. Stock `mdbook serve`
+/// gets none, because it writes into the folder that is uploaded after `mdbook build`.
+pub const PREVIEW: &str = "preview";
 
 /// Answers mdBook.
 pub fn run(project: &Project) -> Result<()> {
@@ -140,21 +147,49 @@ fn put_own_pages_first(book: &mut Value) -> Result<()> {
 fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
     let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
+    let is_preview = keys[PREVIEW] == true;
+    let is_served = !config["output"]["html"]["live-reload-endpoint"].is_null();
+    let publication = Publication::of(project)?;
+    let project = if is_preview { project } else { &publication.project };
+    private::leave_out(book, project.left_out());
     let mut outline = Outline::kept(project, !settings.hides_solutions)?;
+    if let Err(doubts) = publication.refuse_doubts(&outline) {
+        if !is_preview && !is_served {
+            return Err(doubts);
+        }
+        eprintln!("error: {doubts}");
+    }
     outline.reader.vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
     outline.reader.vault.has_print_page = config["output"]["html"]["print"]["enable"] != false;
     let (zoo, withheld) = outline.zoo_and_withheld()?;
     if settings.hides_solutions {
-        refusals::check(project, config, &withheld)?;
+        refusals::check(config, &withheld)?;
+    }
+    // Looking at every file would slow each save down, so a server does that only if it must hide solutions.
+    if keys[refusals::REMOVES_FILES] != true && (!is_served || settings.hides_solutions) {
+        refusals::check_stock_build(config, &publication, &outline, &withheld)?;
     }
     include::warn(&outline::duplicates(&outline.course));
     let steps = Steps::new(&outline, &zoo, &withheld, settings.seed.unwrap_or(1));
     let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = &page_of(chapter);
+        if !outline.pages.contains_key(page) && !is_preview {
+            refusals::check_unlisted(
+                project,
+                page,
+                chapter["content"].as_str().unwrap_or_default(),
+            )?;
+        }
         rendered.extend(publish(chapter).zip(outline.pages.get(page).map(|facts| &facts.opening)));
+        let top = top_of(chapter, &publication, &outline);
+        if top.privacy.is_some() {
+            chapter["name"] =
+                json!(format!("{} (private)", chapter["name"].as_str().unwrap_or_default()));
+        }
         let content = chapter["content"].as_str().filter(|_| is_wanted(page, keys));
-        let content = content.map(|content| steps.page(page, content, &mut files)).transpose()?;
+        let content =
+            content.map(|content| steps.page(page, content, &top, &mut files)).transpose()?;
         contents.push(content.unwrap_or_else(|| json!("").to_string()));
         Ok(())
     })?;
@@ -169,7 +204,6 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         partial::leave_out_the_rest(book, config)?;
     }
     python::add_module(project, &mut files)?;
-    let is_served = !config["output"]["html"]["live-reload-endpoint"].is_null();
     beside::wait_for_turn(project, &settings, is_served)?;
     let head = previews::template(&rendered, settings.address.as_deref());
     include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
@@ -178,6 +212,17 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         eprint!("{}", notice::text(project, &withheld)?);
     }
     Ok(contents)
+}
+
+fn top_of<'a>(chapter: &Value, publication: &Publication, outline: &'a Outline<'_>) -> Top<'a> {
+    let page = page_of(chapter);
+    let title =
+        property(chapter["content"].as_str().unwrap_or_default(), "title").into_iter().next();
+    Top {
+        title: title.unwrap_or_else(|| chapter["name"].as_str().unwrap_or_default().into()),
+        privacy: publication.private.get(&page).copied(),
+        doubts: outline.pages.get(&page).map_or(&[], |facts| &facts.doubts),
+    }
 }
 
 /// Returns the pages of the book, in order.
@@ -211,7 +256,7 @@ fn warn_about_lost_pages(outline: &Outline<'_>, book: &mut Value) -> Result<()> 
 /// Returns the path of a chapter's file below `src/`.
 fn page_of(chapter: &Value) -> String {
     let path = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
-    path.trim_start_matches("./").to_owned()
+    crate::paths::beside("", &path)
 }
 
 /// Gives a chapter a path that mdBook can link to, and returns it.

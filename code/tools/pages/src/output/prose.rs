@@ -128,12 +128,13 @@ mod tests {
     fn built(fixture: &Fixture, solutions: bool) -> String {
         let outline = Outline::read(fixture.project(), solutions).unwrap();
         let zoo = Zoo::read(&Project::find().unwrap()).unwrap();
-        let withheld =
-            Withheld::of_all(&outline.reader.vault, outline.pages.values().map(|it| &it.withheld));
+        let withheld = Withheld::of_all(outline.pages.values().map(|it| &it.withheld));
         let steps = Steps::new(&outline, &zoo, &withheld, 1);
         let finish = |path: &String| {
             let page = outline.reader.page(path).unwrap();
-            let content = steps.page(path, page.whole.text(), &mut Files::new()).unwrap();
+            let content = steps
+                .page(path, page.whole.text(), &crate::steps::Top::default(), &mut Files::new())
+                .unwrap();
             (Listed { path: path.clone(), names: Vec::new() }, content)
         };
         let (listed, contents): (Vec<_>, Vec<_>) = outline.pages.keys().map(finish).unzip();

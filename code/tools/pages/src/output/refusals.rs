@@ -1,45 +1,88 @@
-//! Builds in which mdBook would publish solutions that no preprocessor can take away.
+//! Builds in which mdBook would publish something that no preprocessor can take away.
 
 use anyhow::{Result, bail};
 use front::project::Project;
+use notes::document::Document;
 use serde_json::Value;
 
+use super::left_out;
+use crate::index::outline::Outline;
+use crate::index::public::{Names, Publication, Reason, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
 
-/// The key of `[preprocessor.notebook]` by which `cargo book` promises to remove the withheld files after the build.
+/// The key of `[preprocessor.notebook]` by which `cargo book` promises to remove the private files after the build.
 pub const REMOVES_FILES: &str = "removes-files";
 
-/// The greatest number of files that a message names.
-const NAMED: usize = 20;
+const ADVICE: &str =
+    "mdBook publishes every file below src/: use `cargo book build`, which leaves such files out";
 
-/// Stops a build with hidden solutions that would publish some. `config` is book.toml as mdBook sends it.
-pub fn check(project: &Project, config: &Value, withheld: &Withheld) -> Result<()> {
-    let keys = &config["preprocessor"]["notebook"];
-    let mut outputs = config["output"].as_object().into_iter().flat_map(|all| all.keys());
-    if let Some(prepared) = keys["renderers"].as_array()
-        && let Some(output) = outputs.find(|output| !prepared.iter().any(|it| it == *output))
-    {
-        bail!(
-            "book.toml: [output.{output}] would get the hidden solutions: add \"{output}\" to `renderers` in \
-             [preprocessor.notebook], or use `cargo book build`"
-        );
-    }
+/// Stops a build with hidden solutions whose pages would have some. `config` is book.toml as mdBook sends it.
+pub(super) fn check(config: &Value, withheld: &Withheld) -> Result<()> {
+    check_outputs(config, "the hidden solutions")?;
     let exposed = withheld.exposed();
     if !exposed.is_empty() {
         bail!("{}", Vec::from_iter(exposed.iter().map(ToString::to_string)).join("\n"));
     }
-    let files = Vec::from_iter(withheld.files(project));
-    if files.is_empty() || keys[REMOVES_FILES] == true {
-        return Ok(());
+    Ok(())
+}
+
+/// Names the private files that a plain `mdbook build` copies, and stops it if they may hold a hidden solution.
+pub(super) fn check_stock_build(
+    config: &Value,
+    publication: &Publication,
+    outline: &Outline<'_>,
+    withheld: &Withheld,
+) -> Result<()> {
+    if !publication.private.is_empty() {
+        check_outputs(config, "the private pages")?;
+        eprintln!(
+            "note: these private pages are left out: {}",
+            left_out::brief(publication.private.keys())
+        );
     }
-    let named = files[..files.len().min(NAMED)].join(", src/");
-    let more = if files.len() > NAMED {
-        format!(" and {} more", files.len() - NAMED)
-    } else {
-        String::new()
+    let files = left_out::files(outline, withheld)?.private;
+    let may_have_solution = |file: &&String| {
+        matches!(files[*file], Reason::Solution | Reason::Backup) || file.ends_with(".git")
     };
-    bail!(
-        "src/{named}{more} may give a hidden solution away, but mdBook publishes every file below src/: use \
-         `cargo book build`, which leaves such files out"
-    )
+    if !outline.reader.shows_solutions && files.keys().any(|file| may_have_solution(&file)) {
+        bail!(
+            "{} may give a hidden solution away, but {ADVICE}",
+            left_out::brief(files.keys().filter(may_have_solution))
+        );
+    }
+    if !files.is_empty() {
+        eprintln!(
+            "warning: this site has private files: {}. {ADVICE}",
+            left_out::brief(files.keys())
+        );
+    }
+    Ok(())
+}
+
+/// Stops at a private page that mdBook has found in a line of SUMMARY.md which our own parser does not understand.
+pub(super) fn check_unlisted(project: &Project, page: &str, content: &str) -> Result<()> {
+    let name = format!("src/{page}");
+    if let Some(doubt) = doubts::of_page(project, &Document::new(&name, content)).pop() {
+        return Err(doubt.into());
+    }
+    if reason_for_page(&mut Names::new(project.root()), &name, content)?.is_some() {
+        bail!(
+            "{name} is private, but cannot be left out: list it in src/SUMMARY.md as `- [Title]({page})`"
+        );
+    }
+    Ok(())
+}
+
+/// Fails if book.toml has an output whose pages this preprocessor does not prepare.
+fn check_outputs(config: &Value, secrets: &str) -> Result<()> {
+    let mut outputs = config["output"].as_object().into_iter().flat_map(|all| all.keys());
+    if let Some(prepared) = config["preprocessor"]["notebook"]["renderers"].as_array()
+        && let Some(output) = outputs.find(|output| !prepared.iter().any(|it| it == *output))
+    {
+        bail!(
+            "book.toml: [output.{output}] would get {secrets}: add \"{output}\" to `renderers` in \
+             [preprocessor.notebook], or use `cargo book build`"
+        );
+    }
+    Ok(())
 }

@@ -4,12 +4,13 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use front::course::is_of_the_course;
+use front::course::markdown::decoded;
 use front::project::Project;
 use notes::dialects::{property, without_comments};
 use notes::document::Document;
 
 use crate::cache::Cache;
-use crate::paths::beside;
+use crate::paths::{beside, folded};
 
 /// The notes in `src/`. All paths are relative to that folder.
 pub struct Vault<'a> {
@@ -37,13 +38,27 @@ impl<'a> Vault<'a> {
         self.cache.inputs.lists(page)
     }
 
-    /// Returns whether a link on a page of the course leads to another one that an owner has dropped.
+    /// Returns whether a link leads to a private page, or from a page of the course to another one that an owner has dropped.
     pub fn is_dropped(&self, page: &str, target: &str) -> bool {
         let path = target.split(['#', '?']).next().unwrap_or_default();
         let file = beside(page, &path.replace(".html", ".md"));
         let is_ours = |page: &str| is_of_the_course(&format!("src/{page}"));
+        let name = decoded(&path.replace(".html", ".md"));
+        let has_private_pages = !self.cache.project().left_out().is_empty();
+        if has_private_pages
+            && !path.is_empty()
+            && !path.contains(':')
+            && self.find(page, &name).is_some_and(|it| self.is_private(it))
+        {
+            return true;
+        }
         is_ours(page)
             && (is_ours(&file) && !self.lists(&file) || file == "print.md" && !self.has_print_page)
+    }
+
+    /// Returns whether SUMMARY.md lists a page that this build leaves out.
+    pub(super) fn is_private(&self, page: &str) -> bool {
+        !self.lists(page) && self.cache.project().left_out().contains(page)
     }
 
     /// Returns whether there is a file with exactly this path.
@@ -65,12 +80,12 @@ impl<'a> Vault<'a> {
 
     fn ending_in(&self, page: &str, name: &str) -> Option<&str> {
         [format!("{name}.md"), name.to_owned()].iter().find_map(|name| {
-            let near = beside(page, name).to_lowercase();
-            let end = format!("/{}", name.trim_start_matches('/')).to_lowercase();
+            let near = folded(&beside(page, name));
+            let end = folded(&format!("/{}", name.trim_start_matches('/')));
             let named = self.cache.inputs.named(end.rsplit('/').next()?).iter().map(String::as_str);
-            let is_near = |file: &str| file.to_lowercase() == near;
+            let is_near = |file: &str| folded(file) == near;
             named
-                .filter(|file| is_near(file) || format!("/{file}").to_lowercase().ends_with(&end))
+                .filter(|file| is_near(file) || folded(&format!("/{file}")).ends_with(&end))
                 .max_by_key(|file| {
                     let shared = file.split('/').zip(page.split('/')).take_while(|(a, b)| a == b);
                     // A new page of the course must not take over an owner's link.
@@ -110,7 +125,7 @@ impl<'a> Vault<'a> {
 
 /// Returns the name of a place without case and punctuation. That of a block keeps its `^`.
 fn key(place: &str) -> String {
-    let letters = place.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let letters = folded(place).replace(|c: char| !c.is_alphanumeric(), "");
     if place.starts_with('^') { format!("^{letters}") } else { letters }
 }
 

@@ -1,4 +1,4 @@
-//! Turns the course's links to pages that an owner has dropped from SUMMARY.md into plain text.
+//! Turns links to private pages, and the course's links to pages that an owner has dropped from SUMMARY.md, into plain text.
 
 use notes::document::{Document, Edits};
 use pulldown_cmark::{Event, Tag, TagEnd};

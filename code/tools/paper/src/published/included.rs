@@ -70,6 +70,19 @@ impl Included {
         }
     }
 
+    /// Returns whether solutions show more of a file than the other text does.
+    pub(super) fn is_solution(&self, file: &str) -> bool {
+        let includes = self.0.get(file).into_iter().flatten();
+        includes.clone().map(|it| it.secret.len()).sum::<usize>()
+            > includes.map(|it| it.public.len()).sum()
+    }
+
+    /// Returns the letters of the lines of Rust files that pages include outside their solutions.
+    pub(super) fn public_lines(&self) -> String {
+        let includes = self.0.iter().filter(|(file, _)| file.ends_with(".rs")).flat_map(|it| it.1);
+        includes.flat_map(|it| &it.public).map(String::as_str).collect()
+    }
+
     /// Returns a problem for each included file whose secret lines are in this file of the site.
     pub(super) fn leaks(&self, name: &str, text: &str) -> Vec<Problem> {
         let leak = |(file, includes): (&String, &Vec<Include>)| {

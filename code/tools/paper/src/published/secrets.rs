@@ -11,6 +11,7 @@ use front::project::{Project, clean};
 use super::files;
 use super::included::Included;
 use super::letters::{SHORTEST, Search, letters};
+use super::lines;
 
 /// Pages that only repeat others. A text does not become public by being on one of them.
 const REPEATING: [&str; 2] = ["print.html", "glossary.html"];
@@ -31,7 +32,7 @@ pub(super) struct File {
     pub(super) bytes: Vec<u8>,
 }
 
-/// Everything that is in a solution, and that no author has also put outside one.
+/// The code of the solutions, and everything else in them that no author has also put outside one.
 pub(super) struct Secrets {
     pub(super) texts: Vec<Text>,
     pub(super) files: Vec<File>,
@@ -43,11 +44,13 @@ impl Secrets {
         let all = files::all(site)?;
         let (mut texts, mut files, mut included) = (Vec::new(), Vec::new(), Included::default());
         let (mut public_html, mut public_files) = (String::new(), Vec::new());
+        let mut code = Vec::new();
         let is_page = |name: &str| name.ends_with(".html") && !REPEATING.contains(&name);
         for (name, html) in all.iter().filter(|file| is_page(&file.0)) {
             let (public, solutions) = split(&String::from_utf8_lossy(html));
             included.add(project, name, &public, &solutions);
             let page = format!("src/{}.md", name.trim_end_matches(".html"));
+            code.extend(lines::of_page(&page, &public, &solutions));
             let content = |path| all.iter().find(|it| Path::new(&it.0) == path && !is_page(&it.0));
             let used = |nodes| targets(name, nodes).into_iter().filter_map(content).map(|it| &it.1);
             files.extend(used(&solutions).map(|it| File { page: page.clone(), bytes: it.clone() }));
@@ -64,7 +67,8 @@ impl Secrets {
         let public = Search::new(texts.iter().map(|it| it.letters.as_str())).find_in(&public_html);
         let texts = texts.into_iter().enumerate().filter(|(number, _)| !public.contains(number));
         files.retain(|file| !public_files.contains(&&file.bytes));
-        Ok(Self { texts: texts.map(|(_, text)| text).collect(), files, included })
+        let texts = texts.map(|(_, text)| text).chain(lines::distinctive(project, &included, code));
+        Ok(Self { texts: texts.collect(), files, included })
     }
 }
 

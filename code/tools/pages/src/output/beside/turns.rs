@@ -1,5 +1,5 @@
 //! Keeps builds with different settings apart. mdBook copies `src/bundles` only after it has rendered the pages, so a
-//! build with solutions that wrote there meanwhile would put its cards into a copy without solutions.
+//! build with solutions or private pages that wrote there meanwhile would put its cards into a copy without them.
 //!
 //! A build therefore leaves a claim, which is named after its mdBook process and lasts until that ends. A server never
 //! ends, so each claim also expires.
@@ -22,7 +22,8 @@ const LONG: u64 = 120;
 /// Claims the files for these `settings`, as soon as no other build has a claim for others.
 pub(crate) fn wait_for_turn(project: &Project, settings: &Settings, is_served: bool) -> Result<()> {
     let folder = project.target().join(cache::FOLDER).join("claims");
-    let settings = format!("{} {:?}", settings.hides_solutions, settings.address);
+    let settings =
+        format!("{} {:?} {:?}", settings.hides_solutions, settings.address, project.left_out());
     claim(&folder, &settings, is_served).with_context(|| folder.display().to_string())
 }
 

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use notes::dialects::{Comments, between_tags};
+use notes::dialects::between_tags;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::{Edits, Parsed};
@@ -19,12 +19,6 @@ pub(super) fn report(parsed: &Parsed<'_>, draws_mermaid: bool, changes: &mut Edi
         {
             changes.warn(at, format!("`{found}` is shown as text: {advice}"));
         }
-    }
-    if let Some(at) = Comments::of(parsed.masked).unclosed {
-        changes.warn(
-            at,
-            "a comment is published, because this one or an earlier one has no closing `%%`",
-        );
     }
     let mut checked = 0;
     for (event, range) in parsed.events {

@@ -145,7 +145,8 @@ fn file_of(vault: &Vault<'_>, page: &str, name: &str, near: &str) -> Result<Stri
     let is_there = match is_page {
         true => vault.lists(from_root) || vault.lists(&from_root.replace("index.md", "README.md")),
         // The build makes other files, such as the deck.
-        false => !is_picture(near) || vault.has(from_root),
+        false if !is_picture(near) => vault.has(from_root) || !is_elsewhere(vault, page, name),
+        false => vault.has(from_root),
     };
     if is_there {
         return Ok(near.to_owned());
@@ -158,6 +159,11 @@ fn file_of(vault: &Vault<'_>, page: &str, name: &str, near: &str) -> Result<Stri
         Some(file) if !is_page || vault.lists(file) => Ok(file.to_owned()),
         found => Err(missing(vault, found.unwrap_or_default())),
     }
+}
+
+/// Returns whether an editor would find an attachment in another folder, or with its accents saved in another way.
+fn is_elsewhere(vault: &Vault<'_>, page: &str, name: &str) -> bool {
+    vault.find(page, name).is_some_and(|file| !["md", "html"].contains(&&*extension(file)))
 }
 
 pub(super) fn missing(vault: &Vault<'_>, file: &str) -> &'static str {

@@ -152,7 +152,6 @@ fn syntax_that_stays_raw_is_named_with_its_line() {
         ("![](p.png =100x)", "`=100x`"),
         ("a {% include a.html %}", "`{% include a.html %}`"),
         ("{{ site.baseurl }}", "`{{ site.baseurl }}`"),
-        ("a %% secret", "no closing `%%`"),
         ("<details><summary>![[p 1.png]]</summary>a</details>", "wiki link is shown as text"),
         ("a :smile:", "`:smile:`"),
         ("```mermaid\ngraph\n```", "`mermaid` block"),
@@ -185,7 +184,7 @@ fn text_stays_text() {
         "$5 and $10",
         "$5-$10",
         "a==b, c==d, e == f ==> g ====",
-        "5%% and 6%%, `%%a%%`\n```\n%% a\n%% b\n```",
+        "5\\%% and 6\\%%, `%%a%%`\n```\n%% a\n%% b\n```",
         "5$/10$",
         "$HOME/$USER",
         "$A:$B",
@@ -291,4 +290,22 @@ fn random_markup_leaves_the_text_around_it() {
 #[test]
 fn a_comment_is_no_part_of_a_heading_that_a_link_names() {
     assert_shown(&[("## The rule %%secret%%\n\n[[a#The rule]]", "a.md#the-rule\"")]);
+}
+
+#[test]
+fn a_link_to_an_unwritten_note_is_its_text() {
+    let (text, problems) = translated("[[Matrix clocks|a later note]], [[2026-10-01]], [[1, 2]]");
+    assert_eq!((&*text, problems.len()), ("a later note, 2026-10-01, [[1, 2]]", 3));
+}
+
+#[test]
+fn a_link_finds_a_file_whose_accents_are_saved_as_on_macos() {
+    let text = "[[Übung]] [a](Übung.md) ![](é.png) [b](é.pdf)";
+    let files = ["src/a.md", "src/U\u{308}bung.md", "src/e\u{301}.png", "src/e\u{301}.pdf"];
+    let fixture = Fixture::new(&files.map(|file| (file, text)));
+    let (page, _) = Reader::new(Cache::none(fixture.project()), true).shown("a.md", text).unwrap();
+    assert_eq!(
+        page.text(),
+        "[Übung](U%CC%88bung.md) [a](U%CC%88bung.md) ![](e%CC%81.png) [b](e%CC%81.pdf)"
+    );
 }

@@ -53,6 +53,13 @@ fn parts(inner: &str) -> (&str, &str, &str) {
     (name.trim(), place, label)
 }
 
+/// Returns the words that a reader sees of a link.
+fn text_of(inner: &str) -> String {
+    let (_, _, label) = parts(inner);
+    let target = inner.trim_start_matches('#').trim_end_matches('|').replace('#', " › ");
+    literal(if label.is_empty() { &target } else { label }.trim())
+}
+
 /// Returns the file with this name or alias. An owner's alias counts before a page of the course.
 fn named<'a>(vault: &'a Vault<'_>, page: &str, name: &str) -> Option<&'a str> {
     let found = vault.find(page, name);
@@ -80,8 +87,14 @@ fn link(
     }
     let is_page = extension(file) == "md";
     if file.is_empty() || (is_page && !vault.lists(&beside("", file))) {
-        warn(missing(vault, file));
-        return None;
+        if !vault.is_private(file) {
+            warn(missing(vault, file));
+        }
+        // People link to notes that they have yet to write. But `[[1, 2]]` and `[[ -f a ]]` are no links.
+        let is_note = !is_picture(name)
+            && !inner.starts_with(' ')
+            && inner.contains(|c: char| !c.is_ascii_digit() && !", .".contains(c));
+        return is_note.then(|| text_of(inner));
     }
     let mut address = address(page, file);
     if is_embed && is_picture(file) {
@@ -94,8 +107,7 @@ fn link(
             None => warn("names a heading that the page does not have"),
         }
     }
-    let target = inner.trim_start_matches('#').trim_end_matches('|').replace('#', " › ");
-    let label = literal(if label.is_empty() { &target } else { label }.trim());
+    let label = text_of(inner);
     if is_embed {
         warn("is shown as a link, because only pictures are embedded");
         return Some(format!("<a class=\"embed\" href=\"{address}\">{label}</a>"));

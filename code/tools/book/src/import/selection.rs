@@ -1,0 +1,63 @@
+//! Chooses the files that an import copies: the pages, the attachments that these use, and the rules of Git.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Error, Result};
+use front::course::listed_pages;
+use front::project::Project;
+use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in};
+
+use super::{files_below, is_markdown, key};
+
+/// Returns the files to copy from the folder `from` to `src/name`, as paths below that folder.
+pub(super) fn files(
+    project: &Project,
+    from: &Path,
+    name: &str,
+    report: &mut Vec<String>,
+) -> Result<Vec<PathBuf>> {
+    let all = files_below(from, report)?;
+    let listed = listed_pages(project).map_err(Error::msg)?;
+    let mut names = Names::new(from);
+    // Links are resolved in a notebook of their own, exactly as a build will resolve them.
+    let folder = tempfile::tempdir().context("cannot make a temporary folder")?;
+    let trial = Project::at(folder.path());
+    let mut wanted = Vec::new();
+    let mut shown = Vec::new();
+    for file in &all {
+        let text = text_in(&from.join(file)).unwrap_or_default();
+        let stand_in = trial.src().join(name).join(file);
+        fs::create_dir_all(stand_in.with_file_name(""))
+            .and_then(|()| fs::write(&stand_in, &text))?;
+        let page = format!("{name}/{}", key(file));
+        let reason = reason_for_page(&mut names, &key(file), &text)?;
+        if page.ends_with(".md") {
+            if matches!(reason, None | Some(Reason::FrontMatter)) {
+                wanted.push(format!("src/{page}"));
+            }
+            shown.extend((reason.is_none() || listed.contains(&page)).then_some(page));
+        } else if is_markdown(&page) && reason.is_none() {
+            report.push(format!(
+                "warning: {} is not listed, because its name does not end in .md",
+                from.join(file).display()
+            ));
+        }
+    }
+    let mut used = attachments(&trial, &shown)?;
+    used.extend(wanted);
+    let is_needed = |file: &PathBuf| {
+        let copy = format!("src/{name}/{}", key(file));
+        // With the rules, a build also leaves out what has been ignored since it was imported.
+        let is_rules = file.ends_with(".gitignore");
+        used.contains(&copy) || is_rules || project.root().join(copy).exists()
+    };
+    let (needed, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_needed);
+    if !others.is_empty() {
+        report.push(format!(
+            "Files that are not copied, because they are private or no public page uses them: {}.",
+            others.len()
+        ));
+    }
+    Ok(needed)
+}

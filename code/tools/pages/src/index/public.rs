@@ -1,0 +1,118 @@
+//! The one step that decides what is public.
+//!
+//! [`Publication::project`] is the notebook without its private pages, and the site, the search, the cards and the PDFs are all
+//! made from that. mdBook copies every other file below `src/` by itself, so [`Files`] says which of the copies must go.
+
+pub mod doubts;
+mod files;
+mod names;
+#[cfg(test)]
+mod tests;
+pub(super) mod uses;
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use anyhow::{Error, Result, bail};
+use front::course::{is_of_the_course, listed_pages};
+use front::project::Project;
+use notes::dialects::FrontMatter;
+use notes::problem::Problem;
+
+use super::outline::Outline;
+pub use files::Files;
+pub use names::Names;
+pub use uses::{attachments, text_in};
+
+/// Why a page or another file is not published.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Reason {
+    /// Its front matter says so, or may say so.
+    FrontMatter,
+    /// A `.gitignore` names it.
+    Ignored,
+    /// Its name or that of a folder around it begins with a dot.
+    Dot,
+    /// It is a backup or another copy of a page.
+    Backup,
+    /// Only private pages or comments use it.
+    PrivateUse,
+    /// It would give a hidden solution away.
+    Solution,
+}
+
+impl Reason {
+    /// Returns the words that follow "left out".
+    pub fn in_words(self) -> &'static str {
+        match self {
+            Self::FrontMatter => "because of front matter",
+            Self::Ignored => "because of a .gitignore",
+            Self::Dot => "because of a dot in the name",
+            Self::Backup => "as backups or copies of pages",
+            Self::PrivateUse => "with private pages or comments",
+            Self::Solution => "with the solutions",
+        }
+    }
+}
+
+/// The decision on the pages that SUMMARY.md lists.
+pub struct Publication {
+    /// The notebook without its private pages.
+    pub project: Project,
+    /// The private pages, by their paths below `src/`.
+    pub private: BTreeMap<String, Reason>,
+    /// The doubts that no public page reports.
+    doubts: Vec<Problem>,
+}
+
+impl Publication {
+    /// Reads the front matter of the pages, and the rules of Git.
+    pub fn of(project: &Project) -> Result<Self> {
+        let mut names = Names::new(project.root());
+        let mut private = BTreeMap::new();
+        let mut doubts = Vec::from_iter(doubts::of_summary(project));
+        for page in listed_pages(project).map_err(Error::msg)? {
+            let name = format!("src/{page}");
+            // Whoever reads the page next reports that it is missing.
+            let text = fs::read_to_string(project.root().join(&name)).unwrap_or_default();
+            let reason = reason_for_page(&mut names, &name, &text)?;
+            if reason == Some(Reason::FrontMatter) {
+                doubts.extend(doubts::of_front_matter(&name, &text));
+            }
+            private.extend(reason.map(|reason| (page, reason)));
+        }
+        Ok(Self {
+            project: project.without_pages(private.keys().cloned().collect()),
+            private,
+            doubts,
+        })
+    }
+
+    /// Reads the public pages, with or without their `solutions`. Fails if it is in doubt what is public.
+    pub fn outline(&self, solutions: bool) -> Result<Outline<'_>> {
+        let outline = Outline::kept(&self.project, solutions)?;
+        self.refuse_doubts(&outline)?;
+        Ok(outline)
+    }
+
+    pub(crate) fn refuse_doubts(&self, outline: &Outline<'_>) -> Result<()> {
+        let all = self.doubts.iter().chain(outline.pages.values().flat_map(|facts| &facts.doubts));
+        let all = Vec::from_iter(all.map(Problem::to_string));
+        if !all.is_empty() {
+            bail!("{}", all.join("\nerror: "));
+        }
+        Ok(())
+    }
+}
+
+/// Returns why the page with this name and this text is private, if it is. A page in doubt counts as private.
+pub fn reason_for_page(names: &mut Names, name: &str, text: &str) -> Result<Option<Reason>> {
+    // Git's rules do not apply to the files that it tracks, such as the course's.
+    let by_name = if is_of_the_course(name) { None } else { names.reason(name)? };
+    Ok(by_name.or(says_it_is_private(text).then_some(Reason::FrontMatter)))
+}
+
+/// Returns whether the front matter of a page keeps it private, or may be meant to.
+pub fn says_it_is_private(text: &str) -> bool {
+    FrontMatter::of(text).is_private().unwrap_or(true)
+}

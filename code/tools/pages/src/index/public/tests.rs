@@ -1,0 +1,127 @@
+//! The decisions by themselves. `tools/paper/tests/privacy.rs` searches built sites.
+
+use std::process::Command;
+
+use notes::fixture::Fixture;
+use notes::stock::shuffled;
+
+use super::*;
+
+const PRIVATE: &str = "---\npublish: false\n---\n";
+
+fn files(notebook: &[(&str, &str)], solutions: bool) -> Files {
+    let fixture = Fixture::new(notebook);
+    let publication = Publication::of(fixture.project()).unwrap();
+    let outline = Outline::read(&publication.project, solutions).unwrap();
+    Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false).unwrap()
+}
+
+#[test]
+fn the_course_has_no_unused_file() {
+    let project = Project::find().unwrap();
+    let publication = Publication::of(&project).unwrap();
+    let outline = publication.outline(true).unwrap();
+    let files =
+        crate::output::left_out::files(&outline, &outline.zoo_and_withheld().unwrap().1).unwrap();
+    assert_eq!(files.unused, [""; 0], "`is_shipped` must know these");
+}
+
+#[test]
+fn a_copy_of_a_page_is_withheld_if_it_has_a_hidden_solution() {
+    let page = "# A\n\n<details class=\"solution\">\n\nsecret\n\n</details>\n";
+    let notebook = [
+        ("src/a.md", page),
+        ("src/a - Copy.txt", page),
+        ("src/notes.txt", "no solution here"),
+        ("src/z.txt", "> [!tip]- Answer\n> 42\n"),
+    ];
+    assert_eq!(Vec::from_iter(files(&notebook, false).private.keys()), ["a - Copy.txt", "z.txt"]);
+    assert_eq!(files(&notebook, true).unused.len(), 3);
+}
+
+#[test]
+fn of_two_files_with_one_name_only_the_one_that_a_private_page_links_to_is_withheld() {
+    let page = format!("{PRIVATE}![](b/scan.png), and see my own.pdf");
+    let mut notebook = vec![("src/a.md", &*page)];
+    notebook.extend(
+        ["src/b/scan.png", "src/c/scan.png", "src/my own.pdf", "src/own.pdf"].map(|it| (it, "")),
+    );
+    assert_eq!(files(&notebook, true).unused, ["c/scan.png", "own.pdf"]);
+}
+
+#[test]
+fn a_doubt_stops_the_build_with_its_file_and_line() {
+    for (file, text, expected) in [
+        (
+            "src/a.md",
+            "\nA %% b\n\nc\n\n%%d%%\n",
+            "src/a.md:6: this `%%` has no partner, so a comment might be published; perhaps the comment in line 2",
+        ),
+        ("src/a.md", "\n%% ```text\nb\n``` %%\n", "src/a.md:2: this `%%` has no partner"),
+        ("src/a.md", "---\na: b: c\ndraft: false\n---\n", "src/a.md:1: the front matter may say"),
+        (
+            "src/a.md",
+            "\n{{#include b.md:4}}\n",
+            "src/a.md:2: this page is public, but includes src/b.md",
+        ),
+        ("src/SUMMARY.md", "\n%%\n- [B](b.md)\n%%\n", "src/SUMMARY.md:2: "),
+    ] {
+        let fixture = Fixture::new(&[(file, text), ("src/b.md", &format!("{PRIVATE}Text\n\n%%"))]);
+        let error =
+            Publication::of(fixture.project()).unwrap().outline(true).err().unwrap().to_string();
+        assert!(error.starts_with(expected) && error.lines().count() == 1, "{error}");
+    }
+}
+
+#[test]
+fn marks_that_may_be_meant_as_text_get_a_warning() {
+    let lines = |text| {
+        Vec::from_iter(
+            doubts::surprises(&notes::document::Document::of(text)).iter().filter_map(|it| it.line),
+        )
+    };
+    assert_eq!(lines("hash %% n\n\nText\n\nhash %% m\n\n5%% or 6%%"), [1, 7]);
+    assert_eq!(lines("a %%b%%\n\n%%\nc\n\nd\n%%\n\n- %% e\n\n  f %%"), [0; 0]);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn random_rules_ignore_what_git_ignores() {
+    let paths = ["a", "b.x", "d/a", "d/b.x", "d/e/a", "d/e/c y", "e/d/b.x"];
+    let rules = [
+        "a\n", "/a\n", "!a\n", "*.x\r\n", "!b.x\n", "d/\n", "!d\n", "e/*\n", "**/e/a\n", "c y\n",
+        "#a\n", "a/\n",
+    ];
+    let fixture = Fixture::new(&paths.map(|path| (path, "")));
+    let root = fixture.project().root();
+    let git = |arguments: &[&str]| {
+        let output =
+            Command::new("git").env_remove("GIT_DIR").args(arguments).current_dir(root).output();
+        String::from_utf8(output.unwrap().stdout).unwrap()
+    };
+    git(&["init"]);
+    for seed in 0..100 {
+        fs::write(root.join(".gitignore"), shuffled(&rules, 3, seed)).unwrap();
+        fs::write(root.join("d/.gitignore"), shuffled(&rules, 2, !seed)).unwrap();
+        let mut names = Names::new(root);
+        let ours =
+            Vec::from_iter(paths.into_iter().filter(|it| names.reason(it).unwrap().is_some()));
+        assert_eq!(
+            ours,
+            Vec::from_iter(git(&[&["check-ignore"][..], &paths].concat()).lines()),
+            "{seed}"
+        );
+    }
+}
+
+#[test]
+fn cloned_notes_have_only_their_own_rules() {
+    let fixture = Fixture::new(&[
+        (".gitignore", "/src/n"),
+        ("src/n/.git/HEAD", ""),
+        ("src/n/.gitignore", "\u{feff}Übung.md"),
+    ]);
+    let mut names = Names::new(fixture.project().root());
+    let reasons = ["src/n/a.md", "src/n/U\u{308}bung.md"].map(|it| names.reason(it).unwrap());
+    assert_eq!(reasons, [None, Some(Reason::Ignored)]);
+}
