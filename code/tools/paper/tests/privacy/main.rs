@@ -1,0 +1,230 @@
+//! Plants a secret in each kind of private place and a marker in each kind of public one, builds the notebook as its owner
+//! would, and searches all that the build has made.
+#![cfg(test)]
+
+mod places;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{Cursor, Read as _};
+use std::path::Path;
+use std::process::Command;
+
+use front::project::{Project, list_files};
+use notes::fixture::Fixture;
+use notes::stock::shuffled;
+use places::{FRONT_MATTER, LESSON, PICTURES, PLACES};
+use walkdir::WalkDir;
+
+/// The parts of the real notebook without which none can be built.
+const REAL: [&str; 3] =
+    ["code/src/algorithms", "code/zoo/originals.txt", "code/tools/pages/cards.json"];
+
+/// The texts of the files below a folder, by their paths. A folder has an empty text.
+type Texts = BTreeMap<String, String>;
+
+struct Notebook {
+    fixture: Fixture,
+    markers: Vec<String>,
+}
+
+impl Notebook {
+    /// Creates a notebook with every place. The seed chooses their order, their syntax and their line endings.
+    fn new(seed: u64) -> Self {
+        let tool = shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap();
+        let command = format!("'{}' preprocess", tool.display());
+        let book = format!(
+            "[preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n[output.html]\ntheme = 'code/tools/book/theme'\n"
+        );
+        let fixture = Fixture::new(&[
+            ("book.toml", &book),
+            // The tool recognises its notebook by these two.
+            ("code/tools/front/src/course.rs", ""),
+            ("code/tools/pages/Cargo.toml", ""),
+            ("code/tools/book/theme/.keep", ""),
+            ("code/src/lib.rs", ""),
+            ("src/introduction.md", TABLES),
+            ("src/glossary.md", TERMS),
+        ]);
+        let mut notebook = Self { fixture, markers: Vec::new() };
+        let real = Project::find().unwrap();
+        let mut files = Vec::new();
+        REAL.iter().for_each(|part| list_files(&real.root().join(part), &mut files));
+        for (file, ..) in files {
+            notebook.write(&real.name_of(&file), &fs::read_to_string(&file).unwrap());
+        }
+        let mut order = Vec::from_iter(0..PLACES.len());
+        order.sort_by_key(|number| notes::hash::sha256(format!("{seed} {number}"), 8));
+        let lines = String::from_iter(order.into_iter().map(|number| notebook.plant(number, seed)));
+        notebook.write(
+            "src/SUMMARY.md",
+            &format!("[Start](introduction.md)\n\n{lines}\n[Glossary](glossary.md)\n"),
+        );
+        notebook
+    }
+
+    /// Writes the files of a place, and returns its lines for SUMMARY.md.
+    fn plant(&mut self, number: usize, seed: u64) -> String {
+        let one_of = |all: &[&str]| shuffled(all, 1, (seed * 100 + number as u64).pow(2));
+        let marker = format!("marker{number}x");
+        let folder = format!("place{number}");
+        let filled = |text: &str| {
+            text.replace("PRIVATE", &one_of(&FRONT_MATTER))
+                .replace("PICTURE", &one_of(&PICTURES))
+                .replace("LESSON", LESSON)
+                .replace("SECRET", &format!("zsecret{number}x"))
+                .replace("ANSWER", "zanswer")
+                .replace("MARKER", &marker)
+                .replace("DIR", &folder)
+        };
+        for (name, text) in PLACES[number].files {
+            self.write(
+                &format!("src/{folder}/{}", filled(name)),
+                &filled(text).replace('\n', &one_of(&["\n", "\r\n"])),
+            );
+            self.markers.extend(text.contains("MARKER").then(|| marker.clone()));
+        }
+        filled(PLACES[number].summary)
+    }
+
+    fn root(&self) -> &Path {
+        self.fixture.project().root()
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::create_dir_all(self.root().join(name).with_file_name("")).unwrap();
+        fs::write(self.root().join(name), text).unwrap();
+    }
+
+    /// Types a command of `mdbook` or `paper`, and returns whether it succeeds, and its messages.
+    fn run(&self, words: &str, variables: &[(&str, &str)]) -> (bool, String) {
+        let (program, arguments) = words.split_once(' ').unwrap();
+        let mut command = match program {
+            "paper" => Command::new(shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap()),
+            other => Command::new(other),
+        };
+        command.args(arguments.split(' ')).current_dir(self.root());
+        command.env("CARGO_MANIFEST_DIR", self.root().join("code/tools/pages"));
+        command.env("DISTSYS_PYODIDE", "none").env("DISTSYS_SOLUTIONS", "shown");
+        let output = command.envs(variables.iter().copied()).output().unwrap();
+        (
+            output.status.success(),
+            String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into(),
+        )
+    }
+
+    #[track_caller]
+    fn succeeds(&self, words: &str, variables: &[(&str, &str)]) -> String {
+        let (succeeds, said) = self.run(words, variables);
+        assert!(succeeds, "{said}");
+        said
+    }
+
+    fn texts(&self, folder: &str) -> Texts {
+        let entries = WalkDir::new(self.root().join(folder)).into_iter().map(Result::unwrap);
+        entries.map(|it| (self.fixture.project().name_of(it.path()), text_of(it.path()))).collect()
+    }
+}
+
+const TABLES: &str = "# Start\n\n<!-- generated: chapters -->\n<!-- end -->\n\n<!-- generated: sections -->\n<!-- end -->\n\n\
+    <!-- generated: exercises -->\n<!-- end -->\n";
+const TERMS: &str = "# Glossary\n\n<!-- generated: glossary -->\n<!-- end -->\n";
+
+/// The setting with which `cargo book serve` starts mdBook.
+const PREVIEW: [(&str, &str); 1] = [("MDBOOK_PREPROCESSOR__NOTEBOOK__PREVIEW", "true")];
+
+fn text_of(file: &Path) -> String {
+    let mut bytes = fs::read(file).unwrap_or_default();
+    if bytes.starts_with(b"%PDF") {
+        bytes.extend(Command::new("pdftotext").arg(file).arg("-").output().unwrap().stdout);
+    } else if let Ok(mut deck) = zip::ZipArchive::new(Cursor::new(bytes.clone())) {
+        for index in 0..deck.len() {
+            deck.by_index(index).unwrap().read_to_end(&mut bytes).unwrap();
+        }
+    }
+    String::from_utf8_lossy(&bytes).into()
+}
+
+/// Returns the files that have a word in their paths or their texts, each with what follows the word.
+fn having(word: &str, texts: &Texts) -> Vec<String> {
+    let place = |(name, text): (&String, &String)| {
+        let (_, rest) = name.split_once(word).or_else(|| text.split_once(word))?;
+        Some(format!("{name}: {}", String::from_iter(rest.chars().take(20))))
+    };
+    texts.iter().filter_map(place).collect()
+}
+
+fn search_the_site(command: &str, seed: u64) {
+    println!("seed {seed}");
+    let notebook = Notebook::new(seed);
+    let notes = notebook.texts("src");
+    // A server has shown the private pages, and has left their cards and bundles behind.
+    notebook.succeeds("mdbook build", &PREVIEW);
+    let previewed = having("zsecret0x", &notebook.texts("book")).join("\n");
+    for output in
+        ["cards.js", "prose.js", "glossary.html", "introduction.html", "print.html", "toc"]
+    {
+        assert!(previewed.contains(output), "{output} could not leak:\n{previewed}");
+    }
+    let solutions = if seed.is_multiple_of(2) { "hidden" } else { "shown" };
+    let said = notebook.succeeds(command, &[("DISTSYS_SOLUTIONS", solutions)]);
+    notebook
+        .succeeds("paper cards code/target/book/alone.apkg", &[("DISTSYS_SOLUTIONS", solutions)]);
+    let site = notebook.texts("code/target/book");
+    assert_eq!(having("zsecret", &site), [""; 0]);
+    assert_eq!(having("zanswer", &site).is_empty(), solutions == "hidden");
+    for marker in &notebook.markers {
+        assert!(!having(marker, &site).is_empty(), "{marker} is lost:\n{said}");
+    }
+    assert!(
+        said.contains("no page uses them: src/place12/unused.pdf, src/place14/kept.log\n"),
+        "{said}"
+    );
+    assert!(said.contains("Left out because of front matter: src/place0/"), "{said}");
+    let mut after = notebook.texts("src");
+    after.retain(|name, _| !name.starts_with("src/bundles"));
+    assert_eq!(after, notes);
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_site_has_every_marker_and_no_secret() {
+    (0..support::effort::seeds(12, 100)).for_each(|seed| search_the_site("paper build", seed));
+}
+
+#[test]
+#[ignore = "needs mdBook and --thorough"]
+fn its_pdfs_have_no_secret_either() {
+    search_the_site("paper pdf", 0);
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn stock_mdbook_leaves_out_private_pages_and_names_private_files() {
+    let notebook = Notebook::new(0);
+    let said = notebook.succeeds("mdbook build", &[]);
+    assert!(
+        said.contains("private files: src/place0/img/a b.svg")
+            && said.contains("`cargo book build`"),
+        "{said}"
+    );
+    let mut pages = notebook.texts("book");
+    pages.retain(|name, _| name.ends_with(".html") || name.ends_with(".js"));
+    assert_eq!(having("zsecret", &pages), [""; 0]);
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_doubt_stops_every_build_and_a_preview_shows_it() {
+    let notebook = Notebook::new(0);
+    notebook.write("src/place5/a.md", "# A\n\nText %% to do\n");
+    let error = "src/place5/a.md:3: this";
+    for command in ["mdbook build", "paper build", "paper cards a.apkg"] {
+        let (succeeds, said) = notebook.run(command, &[]);
+        assert!(!succeeds && said.contains(error), "{command}: {said}");
+    }
+    notebook.succeeds("mdbook build", &PREVIEW);
+    let pages = notebook.texts("book");
+    assert!(pages["book/place5/a.html"].contains(error));
+    assert!(pages["book/place0/zsecret0x.html"].contains("<strong>Private.</strong>"));
+}
