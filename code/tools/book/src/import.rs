@@ -7,6 +7,7 @@ mod summary;
 #[cfg(test)]
 mod tests;
 mod tree;
+mod withdrawn;
 
 use std::fs;
 use std::path::{Path, PathBuf};

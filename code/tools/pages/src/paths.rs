@@ -12,6 +12,10 @@ pub const REVIEW: &str = "review.md";
 /// The template for the head of all pages, from the root of the notebook. Every build writes it, and git ignores it.
 pub const HEAD: &str = "code/tools/book/theme/head.hbs";
 
+/// The record of the imported files, from the root of the notebook. It is outside `src/`, so that the names of unlisted
+/// notes are not published.
+pub const IMPORTS: &str = "own/imports.json";
+
 pub(crate) fn with_slashes(path: &Path) -> String {
     path.display().to_string().replace('\\', "/")
 }

@@ -20,7 +20,7 @@ mod why;
 use std::collections::BTreeMap;
 
 use anyhow::{Error, Result, bail};
-use front::course::pages_of_the_course;
+use front::course::{is_of_the_course, pages_of_the_course};
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::problem::Problem;
@@ -158,8 +158,13 @@ impl<'a> Steps<'a> {
         }
         warnings.extend(all.problems(&page));
         let mut finished = page.edited(&all);
-        if !self.is_complete {
-            finished = finished.edited(&dropped::edits(&finished, &self.outline.reader.vault));
+        let vault = &self.outline.reader.vault;
+        let links_to_a_draft = || {
+            !is_of_the_course(page.name())
+                && page.links().iter().any(|it| vault.is_dropped(path, &it.target))
+        };
+        if !self.is_complete || links_to_a_draft() {
+            finished = finished.edited(&dropped::edits(&finished, vault));
         }
         if !self.outline.reader.shows_solutions {
             solutions::refuse_any(&finished)?;

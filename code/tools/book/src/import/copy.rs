@@ -6,11 +6,10 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use front::project::Project;
-use pages::index::public::{says_it_is_private, text_in};
 use tempfile::NamedTempFile;
 
 use super::record::{self, Hashes, hash};
-use super::{files_below, key, selection, summary, tree};
+use super::{files_below, key, selection, summary, tree, withdrawn};
 
 struct Import<'a> {
     from: &'a Path,
@@ -60,22 +59,7 @@ pub(super) fn run(
         report.extend((new > 0).then(|| format!("New files in {}: {new}.", to.display())));
         Ok(())
     })?;
-    refuse_public_copies(from, &to, &files)
-}
-
-/// Fails if an original has become private, but its copy could not be replaced. A warning would be too easy to miss.
-fn refuse_public_copies(from: &Path, to: &Path, files: &[PathBuf]) -> Result<()> {
-    let is_private = |file: PathBuf| says_it_is_private(&text_in(&file).unwrap_or_default());
-    for file in files.iter().filter(|file| is_page(file)) {
-        if is_private(from.join(file)) && !is_private(to.join(file)) {
-            bail!(
-                "{} is private, but its copy has other text, and would still be published: add `publish: false` to the front matter of {}, and import again",
-                from.join(file).display(),
-                to.join(file).display()
-            );
-        }
-    }
-    Ok(())
+    withdrawn::refuse_public_copies(project, from, name)
 }
 
 impl Import<'_> {

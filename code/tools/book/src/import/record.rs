@@ -6,10 +6,8 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
+use pages::paths::IMPORTS as FILE;
 use sha2::{Digest as _, Sha256};
-
-/// The record is outside `src/`, so that the names of unlisted notes are not published.
-const FILE: &str = "own/imports.json";
 
 /// Hashes, by the paths of their files below the imported folder.
 pub(super) type Hashes = BTreeMap<String, String>;

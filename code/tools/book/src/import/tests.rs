@@ -289,3 +289,18 @@ fn an_import_fails_if_the_edited_copy_of_a_private_note_is_still_public() {
     assert!(error.to_string().contains("would still be published"), "{error}");
     assert_eq!(read(&fixture, "src/v/a.md"), "mine");
 }
+
+#[test]
+fn an_import_fails_if_a_note_has_moved_to_a_private_place_without_its_copy() {
+    for (place, start) in
+        [("v/diary/a.md", String::new()), ("v/b.md", DRAFT.to_owned() + &"More.\n".repeat(20))]
+    {
+        let fixture = imported();
+        write(&fixture, "v/.gitignore", "diary");
+        write(&fixture, "v/other.md", "");
+        write(&fixture, "v/a.md", start + NOTE);
+        rename(&fixture, "v/a.md", place);
+        let error = run(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
+        assert!(error.to_string().contains("src/v/a.md would still be published"), "{error}");
+    }
+}

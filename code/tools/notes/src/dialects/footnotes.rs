@@ -21,7 +21,7 @@ pub(super) fn unused(page: &Document) -> Vec<Range<usize>> {
             }
             Event::End(TagEnd::FootnoteDefinition) => current = None,
             Event::FootnoteReference(label) => {
-                references.entry(current.clone()).or_default().push(label.to_lowercase())
+                references.entry(current.clone()).or_default().push(label.to_lowercase());
             }
             _ => {}
         }

@@ -33,10 +33,14 @@ pub enum Reason {
     Ignored,
     /// Its name or that of a folder around it begins with a dot.
     Dot,
-    /// It is a backup or another copy of a page.
+    /// It is a backup.
     Backup,
     /// Only private pages or comments use it.
     PrivateUse,
+    /// It is Markdown with comments, but mdBook does not take it for a page.
+    Comments,
+    /// An import has copied it, and no public page needs it.
+    Unneeded,
     /// It would give a hidden solution away.
     Solution,
 }
@@ -48,8 +52,10 @@ impl Reason {
             Self::FrontMatter => "because of front matter",
             Self::Ignored => "because of a .gitignore",
             Self::Dot => "because of a dot in the name",
-            Self::Backup => "as backups or copies of pages",
+            Self::Backup => "as backups",
             Self::PrivateUse => "with private pages or comments",
+            Self::Comments => "as Markdown with comments, whose name does not end in .md",
+            Self::Unneeded => "as imported attachments that no page uses",
             Self::Solution => "with the solutions",
         }
     }

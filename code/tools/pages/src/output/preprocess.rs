@@ -244,10 +244,10 @@ fn warn_about_lost_pages(outline: &Outline<'_>, book: &mut Value) -> Result<()> 
         built.insert(page_of(chapter));
         Ok(())
     })?;
-    if let Some(page) = outline.course.pages.iter().find(|page| !built.contains(*page)) {
+    for page in outline.course.pages.iter().filter(|page| !built.contains(*page)) {
         eprintln!(
-            "warning: src/SUMMARY.md: mdBook leaves out {page}, and perhaps the pages after it: a comment or a text \
-             above its line ends the list, unless it is indented like the items"
+            "warning: src/SUMMARY.md: mdBook leaves out {page}, because a comment or a text interrupts its list: \
+             move that line to the end of the file"
         );
     }
     Ok(())

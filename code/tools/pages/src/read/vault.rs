@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use front::course::is_of_the_course;
 use front::course::markdown::decoded;
 use front::project::Project;
-use notes::dialects::{property, without_comments};
+use notes::dialects::{FrontMatter, property, without_comments};
 use notes::document::Document;
 
 use crate::cache::Cache;
@@ -44,8 +44,8 @@ impl<'a> Vault<'a> {
         let file = beside(page, &path.replace(".html", ".md"));
         let is_ours = |page: &str| is_of_the_course(&format!("src/{page}"));
         let name = decoded(&path.replace(".html", ".md"));
-        let has_private_pages = !self.cache.project().left_out().is_empty();
-        if has_private_pages
+        let may_be_private = !is_ours(page) || !self.cache.project().left_out().is_empty();
+        if may_be_private
             && !path.is_empty()
             && !path.contains(':')
             && self.find(page, &name).is_some_and(|it| self.is_private(it))
@@ -56,9 +56,14 @@ impl<'a> Vault<'a> {
             && (is_ours(&file) && !self.lists(&file) || file == "print.md" && !self.has_print_page)
     }
 
-    /// Returns whether SUMMARY.md lists a page that this build leaves out.
+    /// Returns whether a file is a page that this build leaves out as private, or a draft that SUMMARY.md does not list.
     pub(super) fn is_private(&self, page: &str) -> bool {
-        !self.lists(page) && self.cache.project().left_out().contains(page)
+        if !page.ends_with(".md") || self.lists(page) {
+            return false;
+        }
+        self.cache.depend_on(&[format!("src/{page}")]);
+        self.cache.project().left_out().contains(page)
+            || FrontMatter::of(&self.cache.inputs.text(page)).is_private() == Ok(true)
     }
 
     /// Returns whether there is a file with exactly this path.

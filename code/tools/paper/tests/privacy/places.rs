@@ -31,7 +31,7 @@ pub(crate) const LESSON: &str = "# SECRET\n\nA <dfn id=\"term-DIR\" title=\"SECR
 const PROGRAM: (&str, &str) = ("main.rs", "fn main() { println!(\"SECRET\") }");
 const LISTED: &str = "- [A](DIR/a.md)\n";
 
-pub(crate) const PLACES: [Place; 18] = [
+pub(crate) const PLACES: [Place; 19] = [
     Place {
         summary: "- [SECRET](DIR/SECRET.md)\n",
         files: &[("SECRET.md", "PRIVATELESSON\nPICTURE"), ("img/a b.svg", "SECRET"), PROGRAM],
@@ -152,6 +152,16 @@ pub(crate) const PLACES: [Place; 18] = [
             (".demo/index.html", "<img src=a.svg>"),
             (".demo/a.svg", "MARKER"),
             (".demo/b.svg", "SECRET"),
+        ],
+    },
+    Place {
+        summary: LISTED,
+        files: &[
+            ("a.md", "[MARKER](SECRET.md) [b](b.markdown)"),
+            ("b.markdown", "%%SECRET%%"),
+            ("SECRET.md", "PRIVATE"),
+            ("SECRET.pdf", ""),
+            ("SECRET.assets/old.png", ""),
         ],
     },
 ];

@@ -6,6 +6,7 @@ use front::project::Project;
 use notes::dialects::{Comments, FrontMatter, visible, without_front_matter};
 use notes::document::Document;
 use notes::problem::Problem;
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::says_it_is_private;
 
@@ -15,7 +16,7 @@ const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backtic
 pub fn of_page(project: &Project, page: &Document) -> Vec<Problem> {
     let found =
         [of_front_matter(page.name(), page.text()), of_marks(page), of_includes(project, page)];
-    found.into_iter().flatten().collect()
+    found.into_iter().flatten().chain(marks_in_unexpected_code(page)).collect()
 }
 
 pub(super) fn of_front_matter(name: &str, text: &str) -> Option<Problem> {
@@ -88,4 +89,19 @@ pub(crate) fn surprises(page: &Document) -> Vec<Problem> {
         warnings.push(page.problem(comment.start, &what));
     }
     warnings
+}
+
+/// Finds pairs of marks in blocks that their author may take for prose: indented text, and the boxes of Obsidian's plugins.
+fn marks_in_unexpected_code(page: &Document) -> Vec<Problem> {
+    let page = visible(page);
+    let events = if page.text().contains("%%") { page.events() } else { &[] };
+    let blocks = events.iter().filter(|(event, _)| match event {
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => info.starts_with("ad-"),
+        other => matches!(other, Event::Start(Tag::CodeBlock(_))),
+    });
+    let pairs = blocks.filter(|(_, bytes)| page.text()[bytes.clone()].matches("%%").count() > 1);
+    let marks =
+        pairs.filter_map(|(_, bytes)| Some(bytes.start + page.text()[bytes.clone()].find("%%")?));
+    let what = "this `%%` is in a block of code, so it would hide nothing: move the comment out of the block, or put real code between lines of ```";
+    marks.map(|at| page.problem(at, what)).collect()
 }

@@ -1,6 +1,6 @@
 //! The decision on the files below `src/` that are not pages. All paths are relative to that folder.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
@@ -17,6 +17,7 @@ use super::uses::{Uses, text_in};
 use super::{Reason, reason_for_page};
 use crate::index::outline::Outline;
 use crate::index::withheld::Withheld;
+use crate::paths::IMPORTS;
 use crate::read::Reading;
 use crate::read::solutions::Solutions;
 
@@ -56,17 +57,30 @@ impl Files {
             return Ok(files);
         }
         let mut names = Names::new(project.root());
-        let uses = uses_of(outline, &pages, &mut names)?;
+        let (uses, private_pages) = uses_of(outline, &pages, &mut names)?;
+        let imported = imported(project)?;
         for file in own {
             let name = format!("src/{file}");
-            let reason = names.reason(&name)?.or_else(|| reason_in_text(outline, &file));
-            if uses.public.contains(&name) && !file.ends_with(".git") {
+            let in_text = reason_in_text(outline, &file);
+            let reason = names.reason(&name)?.or(in_text);
+            let can_be_public = !matches!(in_text, Some(Reason::FrontMatter | Reason::Comments))
+                && !file.ends_with(".git");
+            // Editors name a page's exports and its folder of pictures after the page.
+            let is_of_private_page = || {
+                file.match_indices('.')
+                    .any(|(dot, _)| private_pages.contains(&format!("{}.md", &file[..dot])))
+            };
+            if uses.public.contains(&name) && can_be_public {
                 files.rescued.extend(reason.map(|_| file));
             } else if let Some(reason) = reason {
                 files.private.insert(file, reason);
-            } else if uses.private.contains(&name) && !is_for_hosts(&file) {
+            } else if is_for_hosts(&file) {
+                // No page uses such a file, and none can withhold it.
+            } else if uses.private.contains(&name) || is_of_private_page() {
                 files.private.insert(file, Reason::PrivateUse);
-            } else if !uses.read.contains(&name) && !is_for_hosts(&file) {
+            } else if imported.contains(&file) && !uses.read.contains(&name) {
+                files.private.insert(file, Reason::Unneeded);
+            } else if !uses.read.contains(&name) {
                 files.unused.push(file);
             }
         }
@@ -131,11 +145,16 @@ fn is_shipped(file: &str) -> bool {
     file == ALIAS || (is_script || is_picture) && !file.contains("/.")
 }
 
-/// Returns the uses of all pages, also of those that SUMMARY.md does not list.
-fn uses_of(outline: &Outline<'_>, pages: &[String], names: &mut Names) -> Result<Uses> {
+/// Returns the uses of all pages, also of those that SUMMARY.md does not list, and the private pages.
+fn uses_of(
+    outline: &Outline<'_>,
+    pages: &[String],
+    names: &mut Names,
+) -> Result<(Uses, BTreeSet<String>)> {
     let vault = &outline.reader.vault;
     let project = vault.cache.project();
     let mut all = Uses::default();
+    let mut private_pages = BTreeSet::new();
     for page in outline.pages.keys() {
         all.add(vault.cache.get(&format!("uses of {page}"), &[], || {
             let Reading { whole, published, .. } = &*outline.reader.page(page)?;
@@ -147,13 +166,27 @@ fn uses_of(outline: &Outline<'_>, pages: &[String], names: &mut Names) -> Result
         let path = project.root().join(&name);
         let text = text_in(&path).unwrap_or_default();
         let is_private = reason_for_page(names, &name, &text)?.is_some();
+        private_pages.extend(is_private.then(|| page.clone()));
         if is_private || !is_of_the_course(&name) {
             let whole = Page { name, path, text }.with_includes(project);
             let harmless = if is_private { Document::of("") } else { visible(&whole) };
             all.private.extend(Uses::of(vault, &whole, &harmless).private);
         }
     }
-    Ok(all)
+    Ok((all, private_pages))
+}
+
+/// Returns the files that imports have copied.
+fn imported(project: &Project) -> Result<BTreeSet<String>> {
+    let Ok(record) = fs::read(project.root().join(IMPORTS)) else { return Ok(BTreeSet::new()) };
+    let folders: BTreeMap<String, BTreeMap<String, String>> = serde_json::from_slice(&record)
+        .with_context(|| format!("{IMPORTS} is damaged: restore it or delete it"))?;
+    let mut files = BTreeSet::new();
+    for (original, hashes) in &folders {
+        let copy = original.rsplit('/').next().unwrap_or(original);
+        files.extend(hashes.keys().map(|file| format!("{copy}/{file}")));
+    }
+    Ok(files)
 }
 
 /// Such comments stay in a page's source, but an author who comments a picture out does not mean to publish it.
@@ -182,7 +215,9 @@ fn reason_in_text(outline: &Outline<'_>, file: &str) -> Option<Reason> {
     };
     if FrontMatter::of(&text).is_private().unwrap_or(is_markdown) {
         Some(Reason::FrontMatter)
-    } else if lower.contains(".md.") || is_markdown && !Comments::of(&page).closed.is_empty() {
+    } else if is_markdown && !Comments::of(&page).closed.is_empty() {
+        Some(Reason::Comments)
+    } else if lower.contains(".md.") {
         Some(Reason::Backup)
     } else {
         (!outline.reader.shows_solutions && has_solution()).then_some(Reason::Solution)

@@ -64,6 +64,7 @@ fn a_doubt_stops_the_build_with_its_file_and_line() {
             "\n{{#include b.md:4}}\n",
             "src/a.md:2: this page is public, but includes src/b.md",
         ),
+        ("src/a.md", "A\n\n\t- b %%c%%\n", "src/a.md:3: this `%%` is in a block of code"),
         ("src/SUMMARY.md", "\n%%\n- [B](b.md)\n%%\n", "src/SUMMARY.md:2: "),
     ] {
         let fixture = Fixture::new(&[(file, text), ("src/b.md", &format!("{PRIVATE}Text\n\n%%"))]);
@@ -124,4 +125,12 @@ fn cloned_notes_have_only_their_own_rules() {
     let mut names = Names::new(fixture.project().root());
     let reasons = ["src/n/a.md", "src/n/U\u{308}bung.md"].map(|it| names.reason(it).unwrap());
     assert_eq!(reasons, [None, Some(Reason::Ignored)]);
+}
+
+#[test]
+fn an_imported_attachment_goes_when_no_page_uses_it() {
+    let record = r#"{"../v": {"old.png": "", "used.png": ""}}"#;
+    let mut notebook = vec![("own/imports.json", record), ("src/v/a.md", "![](used.png)")];
+    notebook.extend(["src/v/old.png", "src/v/used.png", "src/v/added.png"].map(|it| (it, "")));
+    assert_eq!(files(&notebook, true).private, [("v/old.png".into(), Reason::Unneeded)].into());
 }
