@@ -148,27 +148,14 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let is_preview = keys[PREVIEW] == true;
-    let is_served = !config["output"]["html"]["live-reload-endpoint"].is_null();
     let publication = Publication::of(project)?;
     let project = if is_preview { project } else { &publication.project };
     private::leave_out(book, project.left_out());
     let mut outline = Outline::kept(project, !settings.hides_solutions)?;
-    if let Err(doubts) = publication.refuse_doubts(&outline) {
-        if !is_preview && !is_served {
-            return Err(doubts);
-        }
-        eprintln!("error: {doubts}");
-    }
     outline.reader.vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
     outline.reader.vault.has_print_page = config["output"]["html"]["print"]["enable"] != false;
     let (zoo, withheld) = outline.zoo_and_withheld()?;
-    if settings.hides_solutions {
-        refusals::check(config, &withheld)?;
-    }
-    // Looking at every file would slow each save down, so a server does that only if it must hide solutions.
-    if keys[refusals::REMOVES_FILES] != true && (!is_served || settings.hides_solutions) {
-        refusals::check_stock_build(config, &publication, &outline, &withheld)?;
-    }
+    refusals::check_all(config, &publication, &outline, &withheld)?;
     include::warn(&outline::duplicates(&outline.course));
     let steps = Steps::new(&outline, &zoo, &withheld, settings.seed.unwrap_or(1));
     let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
@@ -204,7 +191,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         partial::leave_out_the_rest(book, config)?;
     }
     python::add_module(project, &mut files)?;
-    beside::wait_for_turn(project, &settings, is_served)?;
+    beside::wait_for_turn(project, &settings, is_served(config))?;
     let head = previews::template(&rendered, settings.address.as_deref());
     include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
     beside::write(project, &files, all)?;
@@ -212,6 +199,11 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         eprint!("{}", notice::text(project, &withheld)?);
     }
     Ok(contents)
+}
+
+/// Returns whether stock `mdbook serve` asks for the pages.
+pub(super) fn is_served(config: &Value) -> bool {
+    !config["output"]["html"]["live-reload-endpoint"].is_null()
 }
 
 fn top_of<'a>(chapter: &Value, publication: &Publication, outline: &'a Outline<'_>) -> Top<'a> {

@@ -6,6 +6,7 @@ use notes::document::Document;
 use serde_json::Value;
 
 use super::left_out;
+use super::preprocess::{PREVIEW, is_served};
 use crate::index::outline::Outline;
 use crate::index::public::{Names, Publication, Reason, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
@@ -16,7 +17,31 @@ pub const REMOVES_FILES: &str = "removes-files";
 const ADVICE: &str =
     "mdBook publishes every file below src/: use `cargo book build`, which leaves such files out";
 
-/// Stops a build with hidden solutions whose pages would have some. `config` is book.toml as mdBook sends it.
+/// Stops a build that might publish something private. `config` is book.toml as mdBook sends it.
+pub(super) fn check_all(
+    config: &Value,
+    publication: &Publication,
+    outline: &Outline<'_>,
+    withheld: &Withheld,
+) -> Result<()> {
+    let keys = &config["preprocessor"]["notebook"];
+    let hides_solutions = !outline.reader.shows_solutions;
+    match publication.refuse_doubts(outline) {
+        // A server goes on, and shows each doubt in its page.
+        Err(doubts) if keys[PREVIEW] == true || is_served(config) => eprintln!("error: {doubts}"),
+        verdict => verdict?,
+    }
+    if hides_solutions {
+        check(config, withheld)?;
+    }
+    // Looking at every file would slow each save down, so a server does that only if it must hide solutions.
+    if keys[REMOVES_FILES] != true && (!is_served(config) || hides_solutions) {
+        check_stock_build(config, publication, outline, withheld)?;
+    }
+    Ok(())
+}
+
+/// Stops a build with hidden solutions whose pages would have some.
 pub(super) fn check(config: &Value, withheld: &Withheld) -> Result<()> {
     check_outputs(config, "the hidden solutions")?;
     let exposed = withheld.exposed();
