@@ -38,11 +38,23 @@ pub fn run(project: &Project, folder: &Path) -> Result<Vec<String>> {
         refuse_taken(project, &name)?;
         copy::run(project, &from, &name, &mut report)?;
     }
-    let Some(root) = tree::read(project, &name, &mut report)? else {
+    list(project, &name, &mut report)?;
+    if inside.is_none()
+        && let Err(error) = withdrawn::refuse_public_copies(project, &from, &name)
+    {
+        bail!("{error:#}\nApart from that, the import is complete:\n{}", report.join("\n"));
+    }
+    Ok(report)
+}
+
+/// Adds the new pages of the folder `src/name` to SUMMARY.md.
+fn list(project: &Project, name: &str, report: &mut Vec<String>) -> Result<()> {
+    let src = project.src();
+    let Some(root) = tree::read(project, name, report)? else {
         // All pages of an earlier import may have become private.
         let listed = listed_pages(project).map_err(Error::msg)?;
-        if listed.iter().any(|page| Path::new(page).starts_with(&name)) {
-            return Ok(report);
+        if listed.iter().any(|page| Path::new(page).starts_with(name)) {
+            return Ok(());
         }
         bail!("src/{name} has no page to list: a page's name ends in .md\n{}", report.join("\n"));
     };
@@ -64,7 +76,7 @@ pub fn run(project: &Project, folder: &Path) -> Result<Vec<String>> {
         1 => format!("src/SUMMARY.md lists one more page of src/{name}."),
         more => format!("src/SUMMARY.md lists {more} more pages of src/{name}."),
     });
-    Ok(report)
+    Ok(())
 }
 
 /// Fails if the course has a folder of this name, with which the notes would be mixed.

@@ -9,7 +9,7 @@ use front::project::Project;
 use tempfile::NamedTempFile;
 
 use super::record::{self, Hashes, hash};
-use super::{files_below, key, selection, summary, tree, withdrawn};
+use super::{files_below, key, selection, summary, tree};
 
 struct Import<'a> {
     from: &'a Path,
@@ -52,14 +52,13 @@ pub(super) fn run(
         files.iter().try_for_each(|file| import.update(file))?;
         for orphan in orphans.iter().map(|it| key(it)).filter(|it| hashes.contains_key(it)) {
             report.push(format!(
-                "warning: src/{name}/{orphan} is kept and may be published, although its original is gone: delete it if you no longer need it"
+                "warning: src/{name}/{orphan} is kept, although its original is gone, and is published unless it is private: delete it if you no longer need it"
             ));
         }
         hashes.retain(|file, _| to.join(file).exists() || from.join(file).exists());
         report.extend((new > 0).then(|| format!("New files in {}: {new}.", to.display())));
         Ok(())
-    })?;
-    withdrawn::refuse_public_copies(project, from, name)
+    })
 }
 
 impl Import<'_> {
@@ -121,6 +120,18 @@ impl Import<'_> {
         Ok(())
     }
 
+    /// Follows a page's title in SUMMARY.md, because words that its author has withdrawn would otherwise stay in the sidebar.
+    fn retitle(&self, page: &str, versions: [&[u8]; 2]) -> Result<()> {
+        let [old, new] = versions.map(|text| tree::title(page, &String::from_utf8_lossy(text)));
+        if old != new {
+            let path = self.src.join("SUMMARY.md");
+            let text = fs::read_to_string(&path).context("src/SUMMARY.md")?;
+            fs::write(path, summary::retitled(&text, page, &old, &new))
+                .context("src/SUMMARY.md")?;
+        }
+        Ok(())
+    }
+
     /// Copies a file if it is new, or if only the original has changed.
     fn update(&mut self, file: &Path) -> Result<()> {
         let (from, to, page) = (self.from.join(file), self.copy(file), self.page(file));
@@ -137,6 +148,9 @@ impl Import<'_> {
             }
             Some(copy) if imported == Some(&hash(&copy)) => {
                 replace(&from, &to)?;
+                if is_page(file) {
+                    self.retitle(&page, [&copy, &original])?;
+                }
                 self.report.push(format!("Updated src/{page}."));
             }
             Some(_) => {

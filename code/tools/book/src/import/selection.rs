@@ -10,6 +10,9 @@ use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in}
 
 use super::{files_below, is_markdown, key};
 
+/// The greatest number of files that the report names.
+const NAMED: usize = 20;
+
 /// Returns the files to copy from the folder `from` to `src/name`, as paths below that folder.
 pub(super) fn files(
     project: &Project,
@@ -53,11 +56,17 @@ pub(super) fn files(
         used.contains(&copy) || is_rules || project.root().join(copy).exists()
     };
     let (needed, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_needed);
-    if !others.is_empty() {
-        report.push(format!(
-            "Files that are not copied, because they are private or no public page uses them: {}.",
-            others.len()
-        ));
+    let mut unused = Vec::new();
+    for file in others.iter().map(|file| key(file)) {
+        unused.extend(names.reason(&file)?.is_none().then_some(file));
+    }
+    if unused.len() > NAMED {
+        let more = unused.split_off(NAMED).len();
+        unused.push(format!("and {more} more"));
+    }
+    if !unused.is_empty() {
+        report
+            .push(format!("Not copied, because no public page uses them: {}.", unused.join(", ")));
     }
     Ok(needed)
 }

@@ -69,6 +69,12 @@ pub(super) fn renamed(text: &str, old: &str, new: &str) -> String {
     text.replace(&format!("[{}{wanted}", title(old)), &format!("[{}{wanted}", title(new)))
 }
 
+/// Returns the text of SUMMARY.md with a page's new title, unless the owner has given it one of their own.
+pub(super) fn retitled(text: &str, page: &str, old: &str, new: &str) -> String {
+    let link = |title| format!("[{}]({})", escaped(title), target(page));
+    text.replace(&link(old), &link(new))
+}
+
 impl Summary<'_> {
     /// Returns the line of a node: that of its page, or else the item without a page that holds its children. If the
     /// owner has removed that item, it is the line of its first child.

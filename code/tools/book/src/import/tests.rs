@@ -304,3 +304,13 @@ fn an_import_fails_if_a_note_has_moved_to_a_private_place_without_its_copy() {
         assert!(error.to_string().contains("src/v/a.md would still be published"), "{error}");
     }
 }
+
+#[test]
+fn a_title_follows_its_page_unless_the_owner_has_chosen_it() {
+    for (listed, expected) in [("Plan B", "Plan"), ("Mine", "Mine")] {
+        let fixture = notebook(&[("v/a.md", "# Plan B\n")]);
+        write(&fixture, "src/SUMMARY.md", import(&fixture, "v").1.replace("Plan B", listed));
+        write(&fixture, "v/a.md", "# Plan %%B%%\n");
+        assert!(import(&fixture, "v").1.contains(&format!("[{expected}](v/a.md)")));
+    }
+}

@@ -128,6 +128,14 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
     (own.is_some() || !children.is_empty()).then(|| Node { children, ..leaf(name, own) })
 }
 
+/// Returns the title under which an import lists the page with this path and this text.
+pub(super) fn title(page: &str, text: &str) -> String {
+    let mut names = page.trim_end_matches(".md").rsplit('/');
+    let name = names.find(|name| !["index", "readme"].contains(&&*name.to_lowercase()));
+    let text = without_comments(&Document::of(text.trim_start_matches('\u{feff}')));
+    leaf(name.unwrap_or(page), Some((page.into(), text.text()))).title
+}
+
 /// Returns a node without children. Its title is that of its front matter, or the heading of the whole page, or its name.
 fn leaf(name: &str, page: Option<(String, &str)>) -> Node {
     let title = page.as_ref().and_then(|(_, text)| {

@@ -54,7 +54,7 @@ impl Reason {
             Self::Dot => "because of a dot in the name",
             Self::Backup => "as backups",
             Self::PrivateUse => "with private pages or comments",
-            Self::Comments => "as Markdown with comments, whose name does not end in .md",
+            Self::Comments => "because comments can be removed only from pages",
             Self::Unneeded => "as imported attachments that no page uses",
             Self::Solution => "with the solutions",
         }
@@ -84,6 +84,8 @@ impl Publication {
             let reason = reason_for_page(&mut names, &name, &text)?;
             if reason == Some(Reason::FrontMatter) {
                 doubts.extend(doubts::of_front_matter(&name, &text));
+            } else if reason.is_none() {
+                doubts.extend(doubts::of_title(project, &name, &text));
             }
             private.extend(reason.map(|reason| (page, reason)));
         }

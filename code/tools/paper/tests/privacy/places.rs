@@ -31,7 +31,7 @@ pub(crate) const LESSON: &str = "# SECRET\n\nA <dfn id=\"term-DIR\" title=\"SECR
 const PROGRAM: (&str, &str) = ("main.rs", "fn main() { println!(\"SECRET\") }");
 const LISTED: &str = "- [A](DIR/a.md)\n";
 
-pub(crate) const PLACES: [Place; 19] = [
+pub(crate) const PLACES: [Place; 20] = [
     Place {
         summary: "- [SECRET](DIR/SECRET.md)\n",
         files: &[("SECRET.md", "PRIVATELESSON\nPICTURE"), ("img/a b.svg", "SECRET"), PROGRAM],
@@ -162,6 +162,15 @@ pub(crate) const PLACES: [Place; 19] = [
             ("SECRET.md", "PRIVATE"),
             ("SECRET.pdf", ""),
             ("SECRET.assets/old.png", ""),
+        ],
+    },
+    Place {
+        summary: LISTED,
+        files: &[
+            ("a.md", "[[b.canvas|MARKER]] %%[all](scans/)%%"),
+            ("b.canvas", "%%SECRET%%"),
+            ("scans/1.jpg", "SECRET"),
+            ("Thumbs.db", "SECRET"),
         ],
     },
 ];

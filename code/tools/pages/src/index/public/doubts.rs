@@ -1,6 +1,7 @@
 //! The mistakes that leave in doubt what is private. They stop a build and fail a test.
 
 use std::fs;
+use std::ops::Range;
 
 use front::project::Project;
 use notes::dialects::{Comments, FrontMatter, visible, without_front_matter};
@@ -16,7 +17,7 @@ const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backtic
 pub fn of_page(project: &Project, page: &Document) -> Vec<Problem> {
     let found =
         [of_front_matter(page.name(), page.text()), of_marks(page), of_includes(project, page)];
-    found.into_iter().flatten().chain(marks_in_unexpected_code(page)).collect()
+    found.into_iter().flatten().chain(idle_marks(page)).collect()
 }
 
 pub(super) fn of_front_matter(name: &str, text: &str) -> Option<Problem> {
@@ -26,6 +27,13 @@ pub(super) fn of_front_matter(name: &str, text: &str) -> Option<Problem> {
 fn of_marks(page: &Document) -> Option<Problem> {
     let page = without_front_matter(page);
     let Comments { closed, unclosed } = Comments::of(&page);
+    let comments = Vec::from_iter(
+        closed.iter().cloned().chain(unclosed.map(|at| at..page.line(page.line_at(at)).end)),
+    );
+    if let Some(at) = mark_between_backticks(&page, &comments) {
+        let what = "it is unclear whether a `%%` between backticks ends this comment: remove the backticks from the comment";
+        return Some(page.problem(at, what));
+    }
     let last = unclosed?;
     let mut what = "this `%%` has no partner, so a comment might be published".to_owned();
     // One forgotten mark shifts all later pairs, so that the first of them spans several lines.
@@ -36,6 +44,17 @@ fn of_marks(page: &Document) -> Option<Problem> {
         );
     }
     Some(page.problem(last, &format!("{what}. {ESCAPE}")))
+}
+
+/// Finds code with a mark in a comment. Obsidian ends the comment there, although its author may not mean to.
+fn mark_between_backticks(page: &Document, comments: &[Range<usize>]) -> Option<usize> {
+    let events = if comments.is_empty() { &[] } else { page.events() };
+    let code = events
+        .iter()
+        .filter(|(event, _)| matches!(event, Event::Code(code) if code.contains("%%")));
+    let is_inside =
+        |code: &&Range<usize>| comments.iter().any(|it| it.start < code.start && code.end < it.end);
+    code.map(|(_, bytes)| bytes).find(is_inside).map(|code| code.start)
 }
 
 fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
@@ -70,6 +89,18 @@ pub(super) fn of_summary(project: &Project) -> Option<Problem> {
     ))
 }
 
+/// Finds a title in SUMMARY.md that still has the words which the page's heading now has in a comment.
+pub(super) fn of_title(project: &Project, name: &str, text: &str) -> Option<Problem> {
+    let heading =
+        text.lines().find_map(|line| line.strip_prefix("# ")).filter(|it| it.contains("%%"))?;
+    let words = heading.replace("%%", "");
+    let title = format!("[{}]", Vec::from_iter(words.split_whitespace()).join(" "));
+    let summary = fs::read_to_string(project.src().join("SUMMARY.md")).ok()?;
+    let index = summary.lines().position(|line| line.contains(&title))?;
+    let what = format!("this title would publish a comment in the heading of {name}: change it");
+    Some(Problem::at("src/SUMMARY.md", index + 1, what))
+}
+
 /// Returns warnings about text that a page's author may not expect to be left out.
 pub(crate) fn surprises(page: &Document) -> Vec<Problem> {
     let mut warnings = Vec::new();
@@ -91,17 +122,38 @@ pub(crate) fn surprises(page: &Document) -> Vec<Problem> {
     warnings
 }
 
-/// Finds pairs of marks in blocks that their author may take for prose: indented text, and the boxes of Obsidian's plugins.
-fn marks_in_unexpected_code(page: &Document) -> Vec<Problem> {
+/// Finds pairs of marks that hide nothing, in places that their author may take for prose.
+fn idle_marks(page: &Document) -> Vec<Problem> {
     let page = visible(page);
-    let events = if page.text().contains("%%") { page.events() } else { &[] };
-    let blocks = events.iter().filter(|(event, _)| match event {
-        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => info.starts_with("ad-"),
-        other => matches!(other, Event::Start(Tag::CodeBlock(_))),
-    });
-    let pairs = blocks.filter(|(_, bytes)| page.text()[bytes.clone()].matches("%%").count() > 1);
-    let marks =
-        pairs.filter_map(|(_, bytes)| Some(bytes.start + page.text()[bytes.clone()].find("%%")?));
-    let what = "this `%%` is in a block of code, so it would hide nothing: move the comment out of the block, or put real code between lines of ```";
-    marks.map(|at| page.problem(at, what)).collect()
+    if !page.text().contains("%%") {
+        return Vec::new();
+    }
+    let place = |event: &Event<'_>| match event {
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => {
+            Some("indented text, which is code")
+        }
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.starts_with("ad-") => {
+            Some("a block of code")
+        }
+        Event::Start(Tag::Link { title, .. } | Tag::Image { title, .. })
+            if title.contains("%%") =>
+        {
+            Some("the title of a link")
+        }
+        _ => None,
+    };
+    let places = page.events().iter().filter_map(|(event, bytes)| Some((place(event)?, bytes)));
+    let places = places.chain(page.comments().map(|(_, bytes)| ("an HTML comment", bytes)));
+    let mut problems = Vec::new();
+    for (place, bytes) in places {
+        if let [(first, _), _, ..] =
+            Vec::from_iter(page.text()[bytes.clone()].match_indices("%%"))[..]
+        {
+            let what = format!(
+                "this `%%` is in {place}, so it would hide nothing: move the comment out, or put real code between lines of ```"
+            );
+            problems.push(page.problem(bytes.start + first, &what));
+        }
+    }
+    problems
 }

@@ -65,18 +65,15 @@ impl Files {
             let reason = names.reason(&name)?.or(in_text);
             let can_be_public = !matches!(in_text, Some(Reason::FrontMatter | Reason::Comments))
                 && !file.ends_with(".git");
-            // Editors name a page's exports and its folder of pictures after the page.
-            let is_of_private_page = || {
-                file.match_indices('.')
-                    .any(|(dot, _)| private_pages.contains(&format!("{}.md", &file[..dot])))
-            };
             if uses.public.contains(&name) && can_be_public {
                 files.rescued.extend(reason.map(|_| file));
             } else if let Some(reason) = reason {
                 files.private.insert(file, reason);
             } else if is_for_hosts(&file) {
                 // No page uses such a file, and none can withhold it.
-            } else if uses.private.contains(&name) || is_of_private_page() {
+            } else if uses.private.contains(&name)
+                || goes_with_private_text(&file, &private_pages, &uses)
+            {
                 files.private.insert(file, Reason::PrivateUse);
             } else if imported.contains(&file) && !uses.read.contains(&name) {
                 files.private.insert(file, Reason::Unneeded);
@@ -176,6 +173,16 @@ fn uses_of(
     Ok((all, private_pages))
 }
 
+/// Returns whether a file is named after a private page, as editors name its exports and its folder of pictures, or is in a
+/// folder to which only private text links.
+fn goes_with_private_text(file: &str, private_pages: &BTreeSet<String>, uses: &Uses) -> bool {
+    file.match_indices(['.', '/']).map(|(end, _)| &file[..end]).any(|start| {
+        let folder = format!("src/{start}/index.html");
+        private_pages.contains(&format!("{start}.md"))
+            || uses.private.contains(&folder) && !uses.public.contains(&folder)
+    })
+}
+
 /// Returns the files that imports have copied.
 fn imported(project: &Project) -> Result<BTreeSet<String>> {
     let Ok(record) = fs::read(project.root().join(IMPORTS)) else { return Ok(BTreeSet::new()) };
@@ -215,7 +222,9 @@ fn reason_in_text(outline: &Outline<'_>, file: &str) -> Option<Reason> {
     };
     if FrontMatter::of(&text).is_private().unwrap_or(is_markdown) {
         Some(Reason::FrontMatter)
-    } else if is_markdown && !Comments::of(&page).closed.is_empty() {
+    } else if is_markdown && !Comments::of(&page).closed.is_empty()
+        || lower.ends_with(".canvas") && text.contains("%%")
+    {
         Some(Reason::Comments)
     } else if lower.contains(".md.") {
         Some(Reason::Backup)

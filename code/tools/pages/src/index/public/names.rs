@@ -41,7 +41,10 @@ impl Names {
     /// Returns why the file with this path from that folder is private, if its name makes it so.
     pub fn reason(&mut self, name: &str) -> Result<Option<Reason>> {
         let lower = name.to_lowercase();
-        Ok(if BACKUPS.iter().any(|ending| lower.ends_with(ending)) {
+        // Word leaves the former beside an open document, and Windows keeps small copies of a folder's pictures in the latter.
+        let is_leftover =
+            lower.rsplit('/').next().is_some_and(|it| it.starts_with("~$") || it == "thumbs.db");
+        Ok(if is_leftover || BACKUPS.iter().any(|ending| lower.ends_with(ending)) {
             Some(Reason::Backup)
         } else if name.split('/').any(is_dot_name) {
             Some(Reason::Dot)
