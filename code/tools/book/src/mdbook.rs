@@ -51,7 +51,7 @@ pub fn build(publication: &Publication, program: &Path, destination: &Path) -> R
         Err(error) => {
             // mdBook may have copied private files already, or an earlier site may have a page that is private now.
             let _ = fs::remove_dir_all(destination);
-            Err(error)
+            Err(anyhow!("{error:#}, so there is no site in {} now", destination.display()))
         }
     }
 }

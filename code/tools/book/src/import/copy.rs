@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use front::project::Project;
+use pages::index::public::says_it_is_private;
 use tempfile::NamedTempFile;
 
 use super::record::{self, Hashes, hash};
@@ -90,7 +91,10 @@ impl Import<'_> {
             for (orphan, imported, copy) in &orphans {
                 if *copy == original || *imported == Some(&new) {
                     equal.push((*orphan, file));
-                } else if imported.is_some() != is_known && is_similar(copy, &original) {
+                } else if imported.is_some() != is_known
+                    && is_similar(copy, &original)
+                    && (is_private(copy) || !is_private(&original))
+                {
                     similar.push((*orphan, file));
                 }
             }
@@ -169,6 +173,11 @@ impl Import<'_> {
 
 fn is_page(file: &Path) -> bool {
     file.extension().is_some_and(|it| it == "md")
+}
+
+/// Returns whether a page's front matter keeps it private. A public copy must not take the name of such a page.
+fn is_private(page: &[u8]) -> bool {
+    says_it_is_private(&String::from_utf8_lossy(page))
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {

@@ -292,9 +292,11 @@ fn an_import_fails_if_the_edited_copy_of_a_private_note_is_still_public() {
 
 #[test]
 fn an_import_fails_if_a_note_has_moved_to_a_private_place_without_its_copy() {
-    for (place, start) in
-        [("v/diary/a.md", String::new()), ("v/b.md", DRAFT.to_owned() + &"More.\n".repeat(20))]
-    {
+    for (place, start) in [
+        ("v/diary/a.md", String::new()),
+        ("v/b.md", DRAFT.to_owned()),
+        ("v/b.md", DRAFT.to_owned() + &"More.\n".repeat(20)),
+    ] {
         let fixture = imported();
         write(&fixture, "v/.gitignore", "diary");
         write(&fixture, "v/other.md", "");
@@ -313,4 +315,13 @@ fn a_title_follows_its_page_unless_the_owner_has_chosen_it() {
         write(&fixture, "v/a.md", "# Plan %%B%%\n");
         assert!(import(&fixture, "v").1.contains(&format!("[{expected}](v/a.md)")));
     }
+}
+
+#[test]
+fn an_import_fails_if_an_edited_copy_shows_what_has_become_a_comment() {
+    let fixture = imported();
+    write(&fixture, "v/a.md", format!("%%{NOTE}%%"));
+    write(&fixture, "src/v/a.md", format!("{NOTE}Mine."));
+    let error = run(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
+    assert!(error.to_string().contains("now a comment"), "{error}");
 }

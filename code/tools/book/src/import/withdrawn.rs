@@ -7,6 +7,8 @@ use std::path::Path;
 use anyhow::{Error, Result, ensure};
 use front::course::listed_pages;
 use front::project::Project;
+use notes::dialects::{Comments, visible};
+use notes::document::Document;
 use pages::index::public::{Names, Publication, reason_for_page, text_in};
 
 use super::{files_below, key};
@@ -24,17 +26,26 @@ pub(super) fn refuse_public_copies(project: &Project, from: &Path, name: &str) -
             .find(|(path, text)| path == file || is_orphan && has_most_of(text, &copy));
         found.extend(original.map(|(path, _)| {
             format!(
-                "{} is private, but its copy src/{page} would still be published",
+                "{} is private, but its copy src/{page} would still be published: add `publish: false` to its front matter",
                 from.join(path).display()
             )
         }));
+        if text_in(&from.join(file)).is_some_and(|original| shows_a_comment_of(&copy, &original)) {
+            found.push(format!("src/{page} would still publish text that is now a comment in its original: make it one in the copy too"));
+        }
     }
-    ensure!(
-        found.is_empty(),
-        "{}\nAdd `publish: false` to the front matter of each such copy, and import again.",
-        found.join("\n")
-    );
+    ensure!(found.is_empty(), "{}", found.join("\n"));
     Ok(())
+}
+
+/// Returns whether a copy shows a line that its original has only in a comment.
+fn shows_a_comment_of(copy: &str, original: &str) -> bool {
+    let page = Document::of(original);
+    let [in_copy, in_original] = [&Document::of(copy), &page].map(visible);
+    let comments =
+        Comments::of(&page).closed.into_iter().map(|bytes| original[bytes].trim_matches('%'));
+    let mut lines = comments.flat_map(str::lines).map(str::trim);
+    lines.any(|line| in_copy.text().contains(line) && !in_original.text().contains(line))
 }
 
 /// Returns the path and the text of each private page. Obsidian's `.trash` has the deleted ones, whose copies are kept.

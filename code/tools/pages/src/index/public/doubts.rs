@@ -133,7 +133,7 @@ fn idle_marks(page: &Document) -> Vec<Problem> {
             Some("indented text, which is code")
         }
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.starts_with("ad-") => {
-            Some("a block of code")
+            Some("an `ad-` block, which is shown as code")
         }
         Event::Start(Tag::Link { title, .. } | Tag::Image { title, .. })
             if title.contains("%%") =>
@@ -150,7 +150,7 @@ fn idle_marks(page: &Document) -> Vec<Problem> {
             Vec::from_iter(page.text()[bytes.clone()].match_indices("%%"))[..]
         {
             let what = format!(
-                "this `%%` is in {place}, so it would hide nothing: move the comment out, or put real code between lines of ```"
+                "this `%%` is in {place}, so it would hide nothing: move the comment out. Real code belongs in a block that begins with ```text"
             );
             problems.push(page.problem(bytes.start + first, &what));
         }

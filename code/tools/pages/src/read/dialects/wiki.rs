@@ -106,6 +106,8 @@ fn link(
             None if place.starts_with('^') => warn("names a block that the page does not have"),
             None => warn("names a heading that the page does not have"),
         }
+    } else if place.strip_prefix("page=").is_some_and(|number| number.parse::<u32>().is_ok()) {
+        address.extend(["#", place]);
     }
     let label = text_of(inner);
     if is_embed {
