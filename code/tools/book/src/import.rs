@@ -65,6 +65,10 @@ fn list(project: &Project, name: &str, report: &mut Vec<String>) -> Result<()> {
     if new != old {
         fs::write(&file, new).context("src/SUMMARY.md")?;
     }
+    let retitled = summary::with_other_titles(&old, &root).join(", src/");
+    if !retitled.is_empty() {
+        report.push(format!("These pages are published under their titles in SUMMARY.md, which differ from their own: src/{retitled}."));
+    }
     let gone = before.iter().filter(|page| !src.join(page).exists());
     report.extend(
         gone.map(|page| {

@@ -53,7 +53,7 @@ pub(super) fn run(
         files.iter().try_for_each(|file| import.update(file))?;
         for orphan in orphans.iter().map(|it| key(it)).filter(|it| hashes.contains_key(it)) {
             report.push(format!(
-                "warning: src/{name}/{orphan} is kept, although its original is gone, and is published unless it is private: delete it if you no longer need it"
+                "warning: src/{name}/{orphan} is kept, although its original is gone, and is published unless it is private: delete it and any line for it in SUMMARY.md if you no longer need it"
             ));
         }
         hashes.retain(|file, _| to.join(file).exists() || from.join(file).exists());

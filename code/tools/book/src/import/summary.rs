@@ -75,6 +75,16 @@ pub(super) fn retitled(text: &str, page: &str, old: &str, new: &str) -> String {
     text.replace(&link(old), &link(new))
 }
 
+/// Returns the pages that SUMMARY.md lists under another title than an import would give them now.
+pub(super) fn with_other_titles<'a>(text: &str, node: &'a Node) -> Vec<&'a str> {
+    let differs = |page: &&str| {
+        let end = format!("]({})", target(page));
+        text.contains(&end) && !text.contains(&format!("[{}{end}", escaped(&node.title)))
+    };
+    let nested = node.children.iter().flat_map(|child| with_other_titles(text, child));
+    node.page.as_deref().filter(differs).into_iter().chain(nested).collect()
+}
+
 impl Summary<'_> {
     /// Returns the line of a node: that of its page, or else the item without a page that holds its children. If the
     /// owner has removed that item, it is the line of its first child.

@@ -325,3 +325,21 @@ fn an_import_fails_if_an_edited_copy_shows_what_has_become_a_comment() {
     let error = run(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
     assert!(error.to_string().contains("now a comment"), "{error}");
 }
+
+#[test]
+fn an_import_fails_if_an_old_picture_would_be_published_for_its_successor() {
+    let fixture = notebook(&[("v/a.md", "![[p.png]]"), ("v/p.png", "")]);
+    import(&fixture, "v");
+    write(&fixture, "v/p.png", "redacted");
+    rename(&fixture, "v/p.png", "v/img/p.png");
+    let error = run(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
+    assert!(error.to_string().starts_with("src/v/p.png would be published"), "{error}");
+}
+
+#[test]
+fn an_outdated_title_of_cloned_notes_is_named() {
+    let fixture = notebook(&[("src/v/a.md", "# Old\n")]);
+    import(&fixture, "src/v");
+    write(&fixture, "src/v/a.md", "# New\n");
+    assert!(import(&fixture, "src/v").0.contains("differ from their own: src/v/a.md."));
+}

@@ -2,14 +2,16 @@
 //! copy and never deletes one, so only the owner can withdraw these.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::ffi::OsStr;
+use std::fs;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Error, Result, ensure};
 use front::course::listed_pages;
 use front::project::Project;
 use notes::dialects::{Comments, visible};
 use notes::document::Document;
-use pages::index::public::{Names, Publication, reason_for_page, text_in};
+use pages::index::public::{Names, Publication, attachments, reason_for_page, text_in};
 
 use super::{files_below, key};
 
@@ -17,9 +19,11 @@ use super::{files_below, key};
 pub(super) fn refuse_public_copies(project: &Project, from: &Path, name: &str) -> Result<()> {
     let private = private_originals(from)?;
     let mut found = Vec::new();
-    for page in listed_pages(&Publication::of(project)?.project).map_err(Error::msg)? {
-        let Some(file) = page.strip_prefix(&format!("{name}/")) else { continue };
-        let Some(copy) = text_in(&project.src().join(&page)) else { continue };
+    let mut pages = listed_pages(&Publication::of(project)?.project).map_err(Error::msg)?;
+    pages.retain(|page| Path::new(page).starts_with(name) && project.src().join(page).exists());
+    for page in &pages {
+        let file = &page[name.len() + 1..];
+        let Some(copy) = text_in(&project.src().join(page)) else { continue };
         let is_orphan = !from.join(file).exists();
         let original = private
             .iter()
@@ -34,8 +38,42 @@ pub(super) fn refuse_public_copies(project: &Project, from: &Path, name: &str) -
             found.push(format!("src/{page} would still publish text that is now a comment in its original: make it one in the copy too"));
         }
     }
+    found.extend(replaced_attachments(project, from, name, &pages)?);
     ensure!(found.is_empty(), "{}", found.join("\n"));
     Ok(())
+}
+
+/// Names the attachments that these pages still use, although their originals have given way to other files of the same name.
+fn replaced_attachments(
+    project: &Project,
+    from: &Path,
+    name: &str,
+    pages: &[String],
+) -> Result<Vec<String>> {
+    let originals = files_below(from, &mut Vec::new())?;
+    let used = attachments(project, pages)?;
+    let folder = format!("src/{name}/");
+    let content = |file: &Path| fs::read(project.root().join(&folder).join(file)).ok();
+    let name_of = |file: &Path| file.file_name().map(OsStr::to_ascii_lowercase);
+    let mut found = Vec::new();
+    for old in used.iter().filter_map(|it| it.strip_prefix(&folder)).map(Path::new) {
+        if from.join(old).exists() || old.extension().is_some_and(|it| it == "md") {
+            continue;
+        }
+        let is_successor = |new: &&PathBuf| {
+            name_of(new) == name_of(old)
+                && !used.contains(&format!("{folder}{}", key(new)))
+                && content(new).zip(content(old)).is_some_and(|(new, old)| new != old)
+        };
+        if let Some(new) = originals.iter().find(is_successor) {
+            found.push(format!(
+                "{folder}{} would be published in the place of the newer {}: delete it",
+                key(old),
+                key(new)
+            ));
+        }
+    }
+    Ok(found)
 }
 
 /// Returns whether a copy shows a line that its original has only in a comment.

@@ -161,6 +161,7 @@ pub(crate) const PLACES: [Place; 20] = [
             ("b.markdown", "%%SECRET%%"),
             ("SECRET.md", "PRIVATE"),
             ("SECRET.pdf", ""),
+            ("SECRET (1).pdf", ""),
             ("SECRET.assets/old.png", ""),
         ],
     },

@@ -128,7 +128,10 @@ fn idle_marks(page: &Document) -> Vec<Problem> {
     if !page.text().contains("%%") {
         return Vec::new();
     }
-    let place = |event: &Event<'_>| match event {
+    let place = |event: &Event<'_>, start: usize| match event {
+        Event::Code(_) if page.text()[..start].ends_with(|c: char| c.is_ascii_alphabetic()) => {
+            Some("code, which begins at a backtick within a word")
+        }
         Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => {
             Some("indented text, which is code")
         }
@@ -142,7 +145,8 @@ fn idle_marks(page: &Document) -> Vec<Problem> {
         }
         _ => None,
     };
-    let places = page.events().iter().filter_map(|(event, bytes)| Some((place(event)?, bytes)));
+    let places =
+        page.events().iter().filter_map(|(event, bytes)| Some((place(event, bytes.start)?, bytes)));
     let places = places.chain(page.comments().map(|(_, bytes)| ("an HTML comment", bytes)));
     let mut problems = Vec::new();
     for (place, bytes) in places {

@@ -17,7 +17,7 @@ use super::uses::{Uses, text_in};
 use super::{Reason, reason_for_page};
 use crate::index::outline::Outline;
 use crate::index::withheld::Withheld;
-use crate::paths::IMPORTS;
+use crate::paths::{IMPORTS, folded};
 use crate::read::Reading;
 use crate::read::solutions::Solutions;
 
@@ -142,7 +142,7 @@ fn is_shipped(file: &str) -> bool {
     file == ALIAS || (is_script || is_picture) && !file.contains("/.")
 }
 
-/// Returns the uses of all pages, also of those that SUMMARY.md does not list, and the private pages.
+/// Returns the uses of all pages, also of those that SUMMARY.md does not list, and the folded names of the private pages.
 fn uses_of(
     outline: &Outline<'_>,
     pages: &[String],
@@ -163,7 +163,7 @@ fn uses_of(
         let path = project.root().join(&name);
         let text = text_in(&path).unwrap_or_default();
         let is_private = reason_for_page(names, &name, &text)?.is_some();
-        private_pages.extend(is_private.then(|| page.clone()));
+        private_pages.extend(is_private.then(|| folded(page)));
         if is_private || !is_of_the_course(&name) {
             let whole = Page { name, path, text }.with_includes(project);
             let harmless = if is_private { Document::of("") } else { visible(&whole) };
@@ -176,9 +176,9 @@ fn uses_of(
 /// Returns whether a file is named after a private page, as editors name its exports and its folder of pictures, or is in a
 /// folder to which only private text links.
 fn goes_with_private_text(file: &str, private_pages: &BTreeSet<String>, uses: &Uses) -> bool {
-    file.match_indices(['.', '/']).map(|(end, _)| &file[..end]).any(|start| {
+    file.match_indices(['.', '/', '(']).map(|(end, _)| &file[..end]).any(|start| {
         let folder = format!("src/{start}/index.html");
-        private_pages.contains(&format!("{start}.md"))
+        private_pages.contains(&folded(&format!("{}.md", start.trim_end())))
             || uses.private.contains(&folder) && !uses.public.contains(&folder)
     })
 }

@@ -67,6 +67,7 @@ fn a_doubt_stops_the_build_with_its_file_and_line() {
         ("src/a.md", "A\n\n\t- b %%c%%\n", "src/a.md:3: this `%%` is in indented text"),
         ("src/a.md", "[a](b \"%%c%%\")", "src/a.md:1: this `%%` is in the title"),
         ("src/a.md", "%% a `b %% c` d %%", "src/a.md:1: it is unclear whether"),
+        ("src/a.md", "don`t %%a%% won`t", "src/a.md:1: this `%%` is in code"),
         ("src/a.md", "# a%%.md%%", "src/SUMMARY.md:1: this title"),
         ("src/SUMMARY.md", "\n%%\n- [B](b.md)\n%%\n", "src/SUMMARY.md:2: "),
     ] {
