@@ -1,6 +1,6 @@
 //! Remembers which tests have passed, for `mdbook test` and for `cargo book test`.
 //!
-//! A pass is a file in the build folder. Its name is a hash of the test's own code and of its [`Surroundings`], so after any
+//! A pass is a file in the build folder. Its name is a hash of the test's own code and of its surroundings, so after any
 //! change the test has another name, and runs again. A failure leaves no file.
 
 mod surroundings;
