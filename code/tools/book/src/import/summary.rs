@@ -91,13 +91,21 @@ impl Summary<'_> {
     fn line_of(&self, node: &Node) -> Option<usize> {
         let has_page =
             |line: &Line| line.item.as_ref().is_some_and(|it| it.1.is_some() && it.1 == node.page);
+        // A folder whose own page has become private still has that page's line.
+        let is_in_folder =
+            |page: &str| node.page.is_none() && page.rsplit('/').nth(1) == Some(&node.name);
         self.lines.iter().position(has_page).or_else(|| {
             let child = node.children.iter().filter_map(|child| self.line_of(child)).min()?;
             let parent = (0..child)
                 .rfind(|at| self.depth(*at).is_some() && self.depth(*at) < self.depth(child));
             Some(
                 parent
-                    .filter(|at| matches!(self.lines[*at].item, Some((_, None))))
+                    .filter(|at| {
+                        self.lines[*at]
+                            .item
+                            .as_ref()
+                            .is_some_and(|it| it.1.as_deref().is_none_or(is_in_folder))
+                    })
                     .unwrap_or(child),
             )
         })

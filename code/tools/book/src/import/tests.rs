@@ -343,3 +343,12 @@ fn an_outdated_title_of_cloned_notes_is_named() {
     write(&fixture, "src/v/a.md", "# New\n");
     assert!(import(&fixture, "src/v").0.contains("differ from their own: src/v/a.md."));
 }
+
+#[test]
+fn a_folder_whose_page_has_become_private_does_not_take_in_its_new_neighbours() {
+    let fixture = notebook(&[("v/a.md", NOTE), ("v/job/README.md", ""), ("v/job/k.md", "")]);
+    import(&fixture, "v");
+    write(&fixture, "v/job/README.md", DRAFT);
+    write(&fixture, "v/z.md", "");
+    assert!(import(&fixture, "v").1.contains("\n  - [z](v/z.md)"));
+}

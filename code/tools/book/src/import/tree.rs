@@ -18,7 +18,7 @@ const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
 #[derive(Debug)]
 pub(super) struct Node {
     /// The name of its file without `.md`, or of its folder.
-    name: String,
+    pub(super) name: String,
     pub(super) title: String,
     /// Its path below `src/`. A folder has one if it has a page of its own, such as a README.md.
     pub(super) page: Option<String>,
