@@ -56,7 +56,9 @@ impl Facts {
         if let Some(solutions) = hidden {
             withheld = Withheld::of(&reader.vault, solutions)?;
             // A question is not wrong because its answer is hidden.
-            warnings = [OnPage::read(&solutions.written).1, solutions.unfolded()].concat();
+            warnings =
+                [OnPage::read(&solutions.written).1, solutions.unfolded(), solutions.guessed()]
+                    .concat();
         }
         warnings.extend(whole.includes().into_iter().flat_map(|it| it.problems.clone()));
         warnings.extend(doubts::surprises(whole));

@@ -476,3 +476,12 @@ fn the_rust_of_a_solution_is_kept_out_of_bundles_and_of_the_site() {
     assert_eq!(withheld.rust(project), [(project.code().join("src/m.rs"), [2].into())].into());
     assert_eq!(withheld.files(project), ["answer.rs", "main.rs", "other.rs"].into());
 }
+
+#[test]
+fn a_callout_that_may_be_hidden_by_mistake_gets_a_warning() {
+    let page =
+        "> [!tip] Answer to 3\n\n> [!tip] Solutions to split brain\n\n> [!solution] Answer to it\n";
+    let fixture = Fixture::new(&[("src/a.md", page)]);
+    let outline = Outline::read(fixture.project(), false).unwrap();
+    assert_eq!(Vec::from_iter(outline.pages["a.md"].warnings.iter().filter_map(|it| it.line)), [3]);
+}

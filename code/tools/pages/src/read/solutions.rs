@@ -23,6 +23,7 @@ pub(crate) const UNMARKED: &str = "this looks like a solution, but would be publ
 const SPILLED: &str = "this solution ends in the middle of a file that it includes, so the rest would be published: write it as <details class=\"solution\">, outside any quotation";
 const SPLIT: &str = "this solution begins in an included file and goes on after it, so the search and the cards would quote it: begin it in the page";
 const UNFOLDED: &str = "this is published, because it is in no fold: if it is a solution, put it into `> [!solution]-` or <details class=\"solution\">";
+const GUESSED: &str = "this callout is hidden because of its title: make it a `[!solution]` if that is right, or a `[!hint]` to publish it";
 
 /// The solutions of a page.
 pub(crate) struct Solutions {
@@ -95,6 +96,26 @@ impl Solutions {
         }
         found.dedup();
         found
+    }
+
+    /// Returns the callouts that are hidden only because of a title such as "Solutions to split brain", which names no exercise.
+    pub(crate) fn guessed(&self) -> Vec<Problem> {
+        let is_guessed = |fold: &Range<usize>| {
+            let line = &self.written.text()[self.written.line(self.written.line_at(fold.start))];
+            let Some((kind, title)) = line.split_once(']').filter(|(kind, _)| kind.contains("[!"))
+            else {
+                return false;
+            };
+            let has_subject = [" to ", " of ", " for "].iter().any(|word| title.contains(word));
+            !mentions_a_solution(kind)
+                && has_subject
+                && !title.contains(|c: char| c.is_ascii_digit())
+        };
+        self.as_written()
+            .into_iter()
+            .filter(is_guessed)
+            .map(|fold| self.written.problem(fold.start, GUESSED))
+            .collect()
     }
 
     /// Returns the place and the title of each published fold that has no class that says that it is public.
