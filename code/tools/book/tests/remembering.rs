@@ -60,6 +60,8 @@ fn each_fails(root: &Path, mistakes: &[(&str, &str, &str)]) {
         expect(false, root, &[]);
         expect(false, root, &[]);
         fs::write(&path, text).unwrap();
+        // A crate that is compiled incrementally does not get its old bytes back, so its tests run once more.
+        expect(true, root, &[]);
     }
 }
 

@@ -24,7 +24,7 @@ pub const FRESH: &str = "DISTSYS_FRESH";
 /// The folder of all passes, below that of all build results. It has a folder for each version of the course's code.
 const FOLDER: &str = "passes";
 
-/// The number of versions whose passes are kept, so that they count again when an edit is undone.
+/// The number of versions whose passes are kept, so that they count again when a setting is changed back.
 const VERSIONS: usize = 8;
 
 /// A test of Rust on a page, or of the owner's crate.
