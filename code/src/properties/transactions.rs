@@ -208,12 +208,17 @@ fn is_of_open(operations: &[Op], key: Key, got: Option<u64>) -> bool {
 /// Strict serializability: there is an order of all transactions that explains their reads, and in
 /// which a transaction that ended before another began comes first. Timestamps do not matter. The
 /// violation names the anomaly.
+///
+/// A snapshot of a given time may leave out updates that ended before it began, which is its purpose.
 #[cfg(feature = "txn")]
 pub fn strictly_serializable<V>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Invoke<Tx>, Indication = Return<TxResult>>,
 {
-    let operations = operations(trace)?;
+    let mut operations = operations(trace)?;
+    for it in operations.iter_mut().filter(|it| is_of_another_time(it)) {
+        it.invoked.position = 0;
+    }
     match histories::txn::anomaly(&operations, histories::txn::STEPS) {
         None => Ok(()),
         Some((name, why)) => {

@@ -1,5 +1,8 @@
 //! Anomalies of weaker designs, as named by the checker, which uses no timestamps.
 
+use distsys::layer::SECONDS;
+use distsys::scenarios::{Run, spanner};
+use distsys::sim::{EventId, Script};
 use tests::mutants;
 use tests::{effort, golden};
 
@@ -38,4 +41,16 @@ fn recorded_the_checker_names_what_weaker_designs_allow() {
         golden::check("spanner-anomalies.md", table.trim_end());
         golden::check("spanner-anomalies-runs.txt", &runs.to_string());
     }
+}
+
+/// The snapshot names a time just before an update's timestamp, and is requested long after that update has ended.
+#[test]
+fn a_snapshot_of_the_past_is_no_stale_read() {
+    let scenario = spanner::scenarios().remove(0);
+    let timers = [(EventId::Request(3), 2 * SECONDS)].into();
+    let script = Script { without: [1, 2].into(), timers, ..Script::calm() };
+    let run = Run::new(&scenario, 0).with("nodes", 2).with("operations", 2).with_script(script);
+    let report = run.with("ahead", 1).with("apart", 0).with("gap", 0).report(&scenario).unwrap();
+    assert!(format!("{:?}", report.trace.records).contains("'x': None, 'y': None, 'z': None"));
+    assert_eq!(report.breaks(PROMISE), None);
 }
