@@ -147,7 +147,7 @@ const PROMPTLY: Time = 3 * SECONDS;
 
 /// No backlog: however many messages wait at a member, they are in a log three seconds after the
 /// last fault, election or change of the members, and are delivered in the end. A link that has lost
-/// every packet for a second counts as a fault.
+/// every packet for a second counts as a fault. So does a packet, or a slow node's timer, that took longer than that.
 ///
 /// It excuses the same as [`termination`], and messages that their node appended after it had
 /// requested a change, because they wait for that change.
@@ -186,7 +186,7 @@ where
         None
     })?;
     let Some(Replica { members, .. }) = newest(&all) else { return Ok(()) };
-    let calm_since = calm_since.max(last_outage(trace, &all));
+    let calm_since = calm_since.max(last_outage(trace, &all)).max(last_latecomer(trace));
     for (index, node, at, msg) in appends {
         let due = at.max(calm_since) + PROMPTLY;
         let is_late = logged.get(&*msg).is_none_or(|at| *at > due) || !delivered.contains(&msg);
@@ -209,6 +209,28 @@ fn last_outage<V: Terms>(trace: &Trace<V>, all: &PerNode<Replica>) -> Time {
                 last = if record.at >= since + SECONDS { record.at } else { last };
             }
             _ => {}
+        }
+    }
+    last
+}
+
+/// Returns the last time at which a packet, or a timer of a node that has been slow, came after more than a second.
+fn last_latecomer<V: Terms>(trace: &Trace<V>) -> Time {
+    let (mut slow, mut last) = (BTreeSet::new(), 0);
+    for record in &trace.records {
+        let may_be_late = match record.what {
+            What::Slow { .. } => {
+                slow.insert(record.node);
+                false
+            }
+            // No node waits for a duplicate.
+            What::Receive { id, .. } => id.copy == 0,
+            What::Timeout { .. } => slow.contains(&record.node),
+            _ => false,
+        };
+        let cause = record.cause.and_then(|cause| trace.records.get(cause as usize));
+        if may_be_late && cause.is_some_and(|it| it.at + SECONDS < record.at) {
+            last = record.at;
         }
     }
     last

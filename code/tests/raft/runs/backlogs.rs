@@ -9,6 +9,7 @@ use distsys::service::{
     Broadcast, FifoTotalOrderBroadcast, Invoke, LogCall, OpId, RegisterOp, RegisterResult,
 };
 use distsys::sim::{Fate, Fault, Network, PacketId, Script, What, World};
+use distsys::spec::replicated_log::no_backlog;
 use tests::golden;
 
 /// Returns how many of 40 messages from each of two nodes are delivered after three seconds.
@@ -102,4 +103,29 @@ fn a_set_that_is_retried_at_another_replica_is_applied_once() {
     });
     let results: Vec<_> = results.collect();
     assert_eq!(results, [RegisterResult::Done, RegisterResult::Got(Some(2))]);
+}
+
+/// C cannot get its message to the leader for many seconds, but the network or its own slowness is to blame.
+#[test]
+fn a_message_that_is_held_up_is_no_backlog() {
+    let from_c = |ordinal| PacketId { from: C, to: A, ordinal, copy: 0 };
+    let heartbeat = distsys::sim::EventId::Timer { node: C, timer: "Heartbeat".into(), ordinal: 2 };
+    for has_late_timer in [false, true] {
+        let mut world = world(vec![Node::new(3); 3]);
+        if has_late_timer {
+            world.script.timers.insert(heartbeat.clone(), 9 * SECONDS);
+            world.late_timers.push(C);
+            world.fault_at(MILLIS, Fault::Slow(C, 1));
+            world.fault_at(1_990 * MILLIS, Fault::Cut(vec![C], vec![A]));
+            world.fault_at(2_050 * MILLIS, Fault::Heal(vec![C], vec![A]));
+        } else {
+            let late = |ordinal| (from_c(ordinal), Fate::After(vec![7 * SECONDS]));
+            world.script.fates.extend((1..100).map(late));
+        }
+        world.request_at(2 * SECONDS, C, LogCall::Append("m"));
+        world.run_until(8 * SECONDS).unwrap();
+        assert!(no_backlog(&world.trace()).is_err(), "the message is still waiting");
+        world.run_until(20 * SECONDS).unwrap();
+        assert_eq!(no_backlog(&world.trace()), Ok(()));
+    }
 }
