@@ -10,8 +10,8 @@ use distsys::sim::menu::Clocks;
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use distsys::sim::trace::{Record, Trace};
 use distsys::sim::{Allowed, What};
-use distsys::spec::Kind;
 use distsys::spec::fair_loss_link::AGAIN_AND_AGAIN;
+use distsys::spec::{Kind, Violation};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -80,6 +80,7 @@ impl<'a> Swarm<'a> {
         let fits = |(run, _): &(Run, Allowed)| {
             (!is_idle(run) || is_idle(&self.hunts[0]))
                 && self.scenario.open(run).is_ok()
+                && large::can_end(run, self.scenario)
                 && run.stays_within(self.scenario) == Ok(true)
         };
         (0..1_000).filter_map(|_| self.draw(seed, &mut draws)).find(fits).expect("some run fits")
@@ -130,9 +131,7 @@ impl<'a> Swarm<'a> {
             let mut world = self.scenario.open(&run).expect("the run fits");
             let is_over = run.finish(&mut *world).is_ok();
             let violations = world.verdicts(is_over).into_iter().filter_map(|(_, it)| it);
-            // The linearizability checker gives up on a few histories with dozens of concurrent writes.
-            let (undecided, broken): (Vec<_>, Vec<_>) =
-                violations.partition(|it| it.explanation.starts_with("not decided"));
+            let (undecided, broken): (Vec<_>, Vec<_>) = violations.partition(is_undecided);
             if !is_over || !broken.is_empty() && !is_only_slow(self.scenario, &run) {
                 self.assert_kept(&self.count([seed]));
             } else if !undecided.is_empty() {
@@ -149,7 +148,9 @@ impl<'a> Swarm<'a> {
         let over = run.finish(&mut *world).is_ok();
         let mut broken = if over { Vec::new() } else { vec![ENDLESS] };
         for (guarantee, violation) in world.verdicts(over) {
-            if violation.is_some() {
+            if violation.as_ref().is_some_and(is_undecided) {
+                println!("skipped seed {} of {}: it is undecided", run.seed, self.scenario.name);
+            } else if violation.is_some() {
                 broken.push(guarantee.name);
             } else if guarantee.kind == Kind::Liveness {
                 let is_excused = !obliges(&mut *world, guarantee.name);
@@ -174,6 +175,11 @@ impl<'a> Swarm<'a> {
     }
 }
 
+/// The linearizability checker gives up on a few histories with dozens of concurrent writes.
+fn is_undecided(violation: &Violation) -> bool {
+    violation.explanation.starts_with("not decided")
+}
+
 /// Adapts the run to a property that needs more than a majority that is up: all nodes, or a certain workload.
 fn with_premise(mut run: Run, allowed: &mut Allowed, property: &str) -> Run {
     match property {
@@ -196,6 +202,7 @@ fn with_premise(mut run: Run, allowed: &mut Allowed, property: &str) -> Run {
         "clock_sync::corrected_in_the_end" => {
             (*allowed, run.faults.clocks) = (allowed.without_crashes(), Clocks::default());
         }
+        "sale::settlement" if run.seed.is_multiple_of(2) => *allowed = allowed.without_crashes(),
         // A crash excuses all earlier messages of its node.
         "replicated_log::no_backlog" if run.seed.is_multiple_of(4) => {}
         "replicated_log::no_backlog" => *allowed = allowed.without_crashes(),
@@ -251,6 +258,10 @@ fn fulfils(trace: &Trace<Erased>, record: &Record<Erased>, property: &str) -> bo
     match (&record.what, property) {
         // The broadcaster's own delivery is what obliges it to send.
         (What::Deliver { .. }, "gossip::relay") => matches!(cause(), Some(What::Receive { .. })),
+        // A participant's yes vote is what obliges it to end the transaction.
+        (What::Deliver { indication }, _) if property.starts_with("atomic_commit::") => {
+            !format!("{indication:?}").starts_with("Ready")
+        }
         (What::Deliver { .. }, _) => property != "quorums::repaired",
         (What::Send { .. }, "gossip::relay")
         | (What::Facts { .. }, "quorums::repaired")

@@ -14,6 +14,19 @@ const CONCURRENT: u32 = 30;
 /// The time within which the requests are made, unless those of the smaller run took longer.
 const DURATION: u64 = 20 * SECONDS;
 
+/// The limit of requests times nodes squared in any run. In the lecture's Raft, an outdated acknowledgement causes another
+/// request, so duplicates multiply for as long as a burst lasts, until the run exceeds the simulator's million events.
+const MOST_PACKETS: u32 = 20_000;
+/// The limit of a server's milliseconds of work for each letter of a call. A run ends after ten seconds without a result.
+const MOST_WORK: u64 = 500;
+
+/// Returns whether the nodes can finish the work of a run before the simulator stops it.
+pub(super) fn can_end(run: &Run, scenario: &Scenario) -> bool {
+    let nodes = scenario.parameters(&run.parameters).map_or(0, |it| it.nodes());
+    scenario.requests_of(run).is_ok_and(|requests| requests * nodes * nodes <= MOST_PACKETS)
+        && run.parameters.get("takes").is_none_or(|&takes| takes <= MOST_WORK)
+}
+
 /// Returns whether this seed's run is a large one.
 pub(super) fn is_drawn_by(seed: u64) -> bool {
     seed % 8 == 7
