@@ -7,7 +7,7 @@ use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::B;
 use distsys::layer::{MILLIS, SECONDS, Time, Timing};
 use distsys::scenarios::drawn;
-use distsys::sim::{Delay, Network, Synchrony};
+use distsys::sim::{Delay, Fault, Network, Synchrony};
 use distsys::*;
 
 /// The time between two heartbeats.
@@ -28,6 +28,11 @@ fn main() {
         .scenario("failure-detector-perfect")
         .guarantees(scenarios::detectors::perfect_guarantees())
         .runs(3, "two nodes run without faults", move |seed| nodes(2, safe, seed))
+        .runs(10, "B pauses for 200 ms just before the first period ends", move |seed| {
+            let at = PERIOD - MILLIS;
+            let pause = vec![(at, Fault::Pause(B)), (at + BOUND, Fault::Resume(B))];
+            nodes(2, safe, seed).with_faults(pause)
+        })
         .runs(1, "B is down from the start", move |seed| {
             let (mut setup, mut script) = (nodes(2, safe, seed), sim::Script::default());
             script.absent.insert(B);

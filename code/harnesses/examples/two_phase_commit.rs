@@ -6,11 +6,15 @@ mod two_phase;
 #[path = "../../src/algorithms/commit/workspace.rs"]
 mod workspace;
 
+#[path = "shared/commits.rs"]
+mod commits;
+
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C, D, E};
 use distsys::scenarios::drawn;
 use distsys::service::{CommitRequest, Transaction, Write};
+use distsys::sim::Fault;
 use distsys::*;
 use std::collections::BTreeMap;
 
@@ -56,6 +60,16 @@ fn main() {
             requests.remove(1);
             nodes(5, seed).with_requests(requests)
         })
+        .scripted(
+            8,
+            "C is cut off after its vote, and a conflicting transaction begins much later",
+            move |seed| {
+                let (cut, heal) = (Fault::Cut(vec![B], vec![C]), Fault::Heal(vec![B], vec![C]));
+                let faults = vec![((55 + 2 * seed) * MILLIS, cut), (6_030 * MILLIS, heal)];
+                nodes(5, seed).with_requests(transactions(2, 6_000)).with_faults(faults)
+            },
+            commits::begins_while_c_is_ready,
+        )
         .runs_with_any_faults(160, move |seed| {
             nodes(drawn::nodes(3, seed), seed)
                 .with_drawn(drawn::transactions)
