@@ -81,31 +81,28 @@ fn each_mistake_that_a_lesson_names_fails_and_each_harness_rejects_one() {
         Some(said.contains("BROKEN") || said.contains("STOPPED"))
     };
     let named = variants::shown(zoo.variants(), &BTreeSet::new(), &notebook.lessons);
-    let mut rejecting = BTreeSet::new();
+    let (mut rejecting, mut missed) = (BTreeSet::new(), Vec::new());
     for name in named {
         let verdicts = side_by_side(programs.iter().collect(), |it| {
             Some((&it.files[0].path, rejects(it, name)?))
         });
         let verdicts = Vec::from_iter(verdicts.into_iter().flatten());
         println!("{name}: {verdicts:?}");
-        assert!(verdicts.is_empty() || verdicts.iter().any(|it| it.1), "{name} passes");
+        if !verdicts.is_empty() && verdicts.iter().all(|it| !it.1) {
+            missed.push(format!("{name} passes"));
+        }
         rejecting.extend(verdicts.iter().filter(|it| it.1).map(|it| it.0));
     }
     assert!(rejecting.len() > 25, "the lessons name few mistakes");
-    side_by_side(
-        programs.iter().filter(|it| !rejecting.contains(&it.files[0].path)).collect(),
-        |program| {
-            let variants_of = |it| zoo.variants().filter(move |(_, file)| str::ends_with(it, file));
-            let own = program.files.iter().map(|it| it.path.as_str()).flat_map(variants_of);
-            let mut names = own.map(|it| it.0);
-            let main = &program.files[0].path;
-            let name = names.find(|name| rejects(program, name) == Some(true));
-            println!(
-                "{}: [({main:?}, true)]",
-                name.unwrap_or_else(|| panic!("{main} rejects no mistake"))
-            );
-        },
-    );
+    let others = programs.iter().filter(|it| !rejecting.contains(&it.files[0].path));
+    let lenient = side_by_side(others.collect(), |program| {
+        let variants_of = |it| zoo.variants().filter(move |(_, file)| str::ends_with(it, file));
+        let mut own = program.files.iter().map(|it| it.path.as_str()).flat_map(variants_of);
+        let rejects_one = own.any(|(name, _)| rejects(program, name) == Some(true));
+        (!rejects_one).then(|| format!("{} rejects no mistake", program.files[0].path))
+    });
+    missed.extend(lenient.into_iter().flatten());
+    assert!(missed.is_empty(), "{}", missed.join("\n"));
 }
 
 /// Mistakes for the programs that have no scenario in the zoo: the end of the program's path, the old text and the new one.
@@ -164,9 +161,11 @@ fn mistakes_that_need_a_single_crash_or_a_long_doubt_fail() {
         ("two_phase_commit", "|other| self.kept.ready.contains_key(&other)", "|_| false"),
         ("fault_tolerant_commit", "|other| self.replicas.contains_key(&other)", "|_| false"),
     ];
-    side_by_side(mistakes, |(name, old, new)| {
+    let missed = side_by_side(mistakes, |(name, old, new)| {
         let program = notebook.program(&format!("code/harnesses/examples/{name}.rs"), None);
         let said = notebook.failure(&typed(&program.joined(), old, new));
-        assert!(said.is_some_and(|it| it.contains("BROKEN")), "{name} passes");
+        said.is_none_or(|it| !it.contains("BROKEN")).then_some(name)
     });
+    let missed = Vec::from_iter(missed.into_iter().flatten());
+    assert!(missed.is_empty(), "{missed:?} pass");
 }

@@ -88,13 +88,15 @@ fn the_quick_runs_accept_correct_edits() {
     let notebook = Notebook::read();
     let file = fs::read(notebook.project.code().join("harnesses/correct-edits.json")).unwrap();
     let all: Vec<CorrectEdit> = serde_json::from_slice(&file).unwrap();
-    side_by_side(all, |CorrectEdit { harness, about, edits }| {
+    let rejected = side_by_side(all, |CorrectEdit { harness, about, edits }| {
         let main = format!("code/harnesses/examples/{harness}.rs");
         let mut code = notebook.program(&main, None).joined();
         for (old, new) in edits {
             assert!(code.contains(&old), "{harness} lacks {old}");
             code = code.replace(&old, &new);
         }
-        assert_eq!(notebook.failure(&code), None, "{harness} with {about}");
+        Some(format!("{harness} with {about}: {}", notebook.failure(&code)?))
     });
+    let rejected = Vec::from_iter(rejected.into_iter().flatten());
+    assert!(rejected.is_empty(), "{}", rejected.join("\n"));
 }
