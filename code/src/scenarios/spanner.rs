@@ -62,7 +62,9 @@ where
     // ANCHOR: stack
     let build = move |p: &Parameters| {
         // A new leader appends an entry of its own, so that the earlier entries are committed, too.
-        let options = || Options { no_op: Some(Command::Pass(0)), ..Options::default() };
+        let no_op = || Some(Command::Pass(0));
+        // With batches, a leader ignores outdated acknowledgements, which could otherwise multiply.
+        let options = || Options { no_op: no_op(), batch: 1_000, ..Options::default() };
         let raft = || Raft::new(p.nodes()).with(options());
         upper().over(Beside::new(raft(), raft()))
     };
