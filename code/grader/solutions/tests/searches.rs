@@ -4,12 +4,12 @@ use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::{Rounds, smallest};
 use distsys::sim::{Fate, Fault, Script};
 use distsys::spec::Kind;
-use grader::{Answer, Effort, InProcess, Player, Task, excuse, grade, watched};
+use grader::{Answer, Effort, InProcess, Plan, Player, Task, excuse, grade, watched};
 use solutions::SOLUTIONS;
 use templates::Template;
 
-/// Plays only the two searches and the runs with extreme values, with other seeds.
-struct Reseeded<'a>(InProcess<'a>, u64);
+/// Plays only the two searches and the generator's runs, with other seeds.
+struct Reseeded<'a>(InProcess<'a>, u64, &'a Plan);
 
 impl Player for Reseeded<'_> {
     fn play(
@@ -24,8 +24,10 @@ impl Player for Reseeded<'_> {
             match &mut task {
                 _ if answers.last().is_some_and(enough) => break,
                 Task::Aim { seed, .. } | Task::Reorder { seed, .. } => *seed += 1_000 * self.1,
-                Task::Play { run, .. } if run.parameters.contains_key("extremes") => {
-                    run.seed += 1_000 * self.1;
+                Task::Steer { situation, number, .. }
+                    if self.2.situations[*situation].0.is_drawn() =>
+                {
+                    *number += 10_000 * self.1;
                 }
                 _ => {
                     answers.push(Answer::Found(None, 0));
@@ -59,8 +61,9 @@ fn hard_mistakes_are_rejected_from_nine_of_ten_seeds() {
     ];
     let counts = mistakes.map(|name| {
         let (template, scenario) = named(name);
+        let plan = Plan::of(template, &scenario, Effort::Usual).unwrap();
         let is_rejected = |seed: &u64| {
-            let mut player = Reseeded(InProcess { scenario: &scenario, threads: 1 }, *seed);
+            let mut player = Reseeded(InProcess { scenario: &scenario, threads: 1 }, *seed, &plan);
             grade(template, &scenario, Effort::Usual, &mut player, &mut |_, _, _| {})
                 .unwrap()
                 .failure
