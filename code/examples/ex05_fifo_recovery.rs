@@ -133,7 +133,8 @@ const HARMS: [(&str, Harm); 2] = [
 ];
 
 fn explain(links: &[Runs]) -> Explanation {
-    let mut table = "A message that is skipped violates order as well as delivery.\n\n\
+    let mut table = "The link of exercise 4 promises nothing after a crash. Here we hold it to its guarantees anyway.\n\
+                     A message that is skipped violates order as well as delivery.\n\n\
                      A or B crashes once, at every possible point. Does the link then …\n"
         .to_string();
     let mut abilities = Vec::new();
