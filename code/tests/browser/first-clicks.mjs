@@ -12,7 +12,26 @@ import { Visitor } from "./visitor.mjs";
 export const [FIRST_CLICKS, CHECKS, ORACLES] = ["FIRST_CLICKS", "CHECKS", "ORACLES"].map((table) =>
     Object.assign({}, ...[cases, clocks, messages, raft].map((topics) => topics[table])));
 
+/** Runs in the page. Notes how many events each lab shows when it first appears, before it can begin to play. */
+function noteOpenings() {
+    const note = () => {
+        for (const lab of document.querySelectorAll(".lab-live:not([data-opens-at])")) {
+            lab.dataset.opensAt = lab.dataset.mode === "story" ? "story" : lab.querySelector("[aria-label=Event]")?.value;
+        }
+    };
+    new MutationObserver(note).observe(document, { subtree: true, attributeFilter: ["class"] });
+}
+
 export async function testFirstClicks({ open, test, each }) {
+    await each(Object.entries(FIRST_CLICKS), ([name, [path]]) =>
+        test(`${name}: the lab does not open empty`, async () => {
+            const { page } = await open(path, SCREENS[0]);
+            await page.addInitScript(noteOpenings);
+            await page.reload();
+            const { box } = await Visitor.arrive(page, name);
+            assert.match(await box.getAttribute("data-opens-at"), /^(story|[1-9])/);
+        }));
+
     await each(Object.entries(FIRST_CLICKS), ([name, [path, ...attempts]]) =>
         test(`${name}: the three things that a visitor tries first`, async () => {
             assert.equal(attempts.length, 3);

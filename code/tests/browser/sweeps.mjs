@@ -4,6 +4,7 @@
 /** The names of each sweep's tests, and those of its sample. @type {[RegExp, RegExp?][]} */
 const SWEEPS = [
     [/the three things that a visitor tries first/, /^raft:/],
+    [/the lab does not open empty/, /^causal-broadcast:/],
     [/legible and true to its trace at every moment/, /^fifo-link: .* 390 /],
     [/no packet crosses a drawn cut/, /^causal-broadcast:/],
     [/all abilities, one after the other/, /^fifo-link:/],
