@@ -9,7 +9,6 @@ use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::{Run, Scenario};
 use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
-use distsys::sim::clock::LocalClock;
 use distsys::sim::{Fault, Script};
 use workloads::{Entries, letter};
 
@@ -100,7 +99,6 @@ fn of_the_store(scenario: &Scenario) -> Vec<Run> {
         random(scenario, nodes, requests, 0).with("spread", keys).with("gap", 1)
     };
     let restart = vec![(450, Fault::Crash(C)), (460, Fault::Recover(C))];
-    let ahead = LocalClock { offset: 600 * SECONDS as i64, drift_ppm: 0, uncertainty: 0 };
     vec![
         // The replicas differ in every key: in few enough for a picture, and in hundreds.
         with(large(2, 120, 120), away(A, &[B], 0, 200)),
@@ -109,8 +107,8 @@ fn of_the_store(scenario: &Scenario) -> Vec<Run> {
         with(large(3, 230, 200), [away(C, &[A, B], 200, 400), restart].concat()),
         // One key is written hundreds of times.
         with(large(2, 400, 1), away(A, &[B], 380, 600)),
-        // Two nodes take their time over one key, and their clocks are minutes apart.
-        with(large(2, 20, 1).with("gap", 1_000), vec![(0, Fault::Clock(A, ahead))]),
+        // Two nodes overwrite each other's values, and their clocks are minutes apart.
+        with(large(2, 30, 10).with("gap", 500), vec![(1, Fault::Step(A, 600 * SECONDS as i64))]),
     ]
 }
 
