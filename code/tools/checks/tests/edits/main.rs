@@ -55,9 +55,7 @@ fn refactor(copy: &Copy, seed: u64) {
                     if is_edited { "\n        let _me = ctx.me; // Mine.\n" } else { "\n" },
                 ]);
             }
-            for (name, _) in
-                old.lines().filter_map(|it| it.strip_prefix("    fn ")?.split_once("(&"))
-            {
+            for name in private_methods(&old) {
                 let calls = old.matches(&format!("self.{name}(")).count();
                 let is_only_called_here =
                     calls > 0 && all.matches(&format!(".{name}(")).count() == calls;
@@ -75,6 +73,13 @@ fn refactor(copy: &Copy, seed: u64) {
     copy.edit(FIFO, |text| {
         text.replace("last_sent", "counter") + &"// A long comment.\n".repeat(350)
     });
+}
+
+/// Returns the names of the private methods in a file. Those of a trait look the same, but cannot be renamed.
+fn private_methods(code: &str) -> impl Iterator<Item = &str> {
+    let is_of_trait = |line: &str| line.starts_with("impl") && line.contains(" for ");
+    let own = code.split("\n}\n").filter(move |item| !item.lines().any(is_of_trait));
+    own.flat_map(str::lines).filter_map(|it| Some(it.strip_prefix("    fn ")?.split_once("(&")?.0))
 }
 
 /// Follows the manual's examples of a module and an algorithm, both in the owner's crate and in the places of earlier releases.
