@@ -79,7 +79,7 @@ async function testListings({ open, test }) {
                 document.querySelectorAll(".algorithm").forEach((it) => it.setAttribute("data-shows", "Rust"));
             });
             const listings = await page.locator("code.opens-editor").all();
-            assert.ok(listings.length > 0);
+            assert.equal(listings.length > 0, source(lesson).includes("```rust,ignore"));
             const plain = (/** @type {string} */ code) => code.replace(/#\[(derive|serde).*|\s/g, "");
             for (const listing of listings) {
                 const listed = await listing.evaluate((/** @type {HTMLElement} */ code) => {
