@@ -52,6 +52,8 @@ pub struct Swarm<'a> {
 pub struct Counts {
     /// Number of runs.
     pub runs: u64,
+    /// Number of these runs on which a checker gave up.
+    pub undecided: u64,
     /// For each broken guarantee, the number of runs that break it and the first seed.
     pub broken: BTreeMap<&'static str, (u64, u64)>,
     /// For each liveness property, the number of runs in which it obliged no node.
@@ -147,9 +149,10 @@ impl<'a> Swarm<'a> {
         let mut world = self.scenario.open(run).expect("the run fits");
         let over = run.finish(&mut *world).is_ok();
         let mut broken = if over { Vec::new() } else { vec![ENDLESS] };
+        let mut is_skipped = false;
         for (guarantee, violation) in world.verdicts(over) {
             if violation.as_ref().is_some_and(is_undecided) {
-                println!("skipped seed {} of {}: it is undecided", run.seed, self.scenario.name);
+                is_skipped = true;
             } else if violation.is_some() {
                 broken.push(guarantee.name);
             } else if guarantee.kind == Kind::Liveness {
@@ -157,10 +160,14 @@ impl<'a> Swarm<'a> {
                 *counts.excused.entry(guarantee.name).or_default() += u64::from(is_excused);
             }
         }
+        if is_skipped {
+            println!("skipped seed {} of {}: it is undecided", run.seed, self.scenario.name);
+            counts.undecided += 1;
+        }
         broken
     }
 
-    /// Panics if a run broke a guarantee, or if a liveness property obliged no node in most runs.
+    /// Panics if a run broke a guarantee, or if most runs show nothing because they are undecided or excused.
     pub fn assert_kept(&self, counts: &Counts) {
         let name = self.scenario.name;
         if let Some((&guarantee, &(_, seed))) = counts.broken.first_key_value() {
@@ -171,6 +178,7 @@ impl<'a> Swarm<'a> {
             }
             panic!("{name} breaks a guarantee: {counts}");
         }
+        assert!(2 * counts.undecided <= counts.runs, "{name} is undecided in most runs: {counts}");
         assert!(!counts.is_mostly_excused(), "{name} is excused in most runs: {counts}");
     }
 }
@@ -279,7 +287,10 @@ impl Counts {
 
 impl fmt::Display for Counts {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        write!(f, "{} runs", self.runs)?;
+        write!(f, "{} runs", self.runs - self.undecided)?;
+        if self.undecided > 0 {
+            write!(f, ", and {} undecided", self.undecided)?;
+        }
         for (name, (runs, seed)) in &self.broken {
             write!(f, "\n  BROKEN {name}: in {runs}, first with seed {seed}")?;
         }

@@ -11,7 +11,7 @@ use distsys::spec::{Kind, registers, reliable_broadcast};
 use rayon::prelude::*;
 use std::env::var_os;
 use std::ops::Range;
-use tests::swarm::{PANIC, Swarm, from_one_node};
+use tests::swarm::{Counts, PANIC, Swarm, from_one_node};
 
 /// Returns the seeds in `DISTSYS_SEEDS`, or a few that the tests of the topics do not usually play.
 fn seeds() -> Range<u64> {
@@ -85,6 +85,13 @@ fn a_property_that_excuses_a_crashed_minority_fails() {
         let op = OpId { client: 0, number: 0 };
         Ok(vec![(1, A, Invoke { op, call: RegisterOp::Get('x') })])
     }));
+}
+
+#[test]
+#[should_panic(expected = "is undecided in most runs: 2 runs, and 3 undecided")]
+fn undecided_runs_do_not_count_as_passes() {
+    let counts = Counts { runs: 5, undecided: 3, ..Counts::default() };
+    Swarm::of(&scenarios()[0]).assert_kept(&counts);
 }
 
 #[test]
