@@ -211,6 +211,10 @@ fn with_premise(mut run: Run, allowed: &mut Allowed, property: &str) -> Run {
             (*allowed, run.faults.clocks) = (allowed.without_crashes(), Clocks::default());
         }
         "sale::settlement" if run.seed.is_multiple_of(2) => *allowed = allowed.without_crashes(),
+        // An outage that lasts until the final reads excuses them.
+        "registers::convergence_without_crash" if run.seed.is_multiple_of(2) => {
+            *allowed = allowed.without_outages();
+        }
         // A crash excuses all earlier messages of its node.
         "replicated_log::no_backlog" if run.seed.is_multiple_of(4) => {}
         "replicated_log::no_backlog" => *allowed = allowed.without_crashes(),
