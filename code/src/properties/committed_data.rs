@@ -73,6 +73,16 @@ where
     due.map_or(Ok(()), |due| compare(&commits, due, &data[due.node.0 as usize]))
 }
 
+/// Like [`readable`], but it holds if no node reports any data.
+#[doc(hidden)]
+pub fn readable_if_reported<V>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = CommitRequest, Indication = CommitEvent>,
+{
+    let reports = |what: &What<V>| matches!(what, What::Facts { facts } if facts.iter().any(|it| it.name == DATA));
+    if trace.records.iter().any(|it| reports(&it.what)) { readable(trace) } else { Ok(()) }
+}
+
 /// Compares the data of a node with the outcomes up to this place.
 fn compare(commits: &Commits, place: Place, data: &BTreeMap<char, u64>) -> Verdict {
     let (node, is_past) = (place.node, |it: &Place| it.record <= place.record);

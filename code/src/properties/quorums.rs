@@ -147,6 +147,44 @@ fn is_older<T: Value>(operations: &[Op<T>], set: &Op<T>, key: char, value: &T) -
     setting.peek().is_none() || knew && !setting.any(may_be_later)
 }
 
+/// Settled gets agree: gets of a key return the same value if every set of the key has ended before all of them, or
+/// begins after all of them.
+pub fn settled_gets_agree<V, T: Value>(trace: &Trace<V>) -> Verdict
+where
+    V: Terms<Request = Invoke<RegisterOp<T>>, Indication = Return<RegisterResult<T>>>,
+{
+    let operations = operations(trace)?;
+    let end = |it: &Op<T>| returned(it).map_or(u64::MAX, |(record, _)| record);
+    for (place, later) in operations.iter().enumerate() {
+        let (RegisterOp::Get(key), Some(RegisterResult::Got(second))) =
+            (&later.call, &later.result)
+        else {
+            continue;
+        };
+        for earlier in &operations[..place] {
+            let Some(RegisterResult::Got(first)) = &earlier.result else { continue };
+            let interferes = |it: &Op<T>| {
+                matches!(&it.call, RegisterOp::Set(written, _) if written == key)
+                    && end(it) > earlier.invoked.position
+                    && it.invoked.position < end(earlier).max(end(later))
+            };
+            if earlier.call == later.call && first != second && !operations.iter().any(interferes) {
+                let shown =
+                    |it: &Option<T>| it.as_ref().map_or("nothing".into(), |it| format!("{it:?}"));
+                let explanation = format!(
+                    "all sets have ended, but node {} gets {}, and node {} gets {}",
+                    node(earlier),
+                    shown(first),
+                    node(later),
+                    shown(second)
+                );
+                return Err(Violation { explanation, records: vec![end(earlier), end(later)] });
+            }
+        }
+    }
+    Ok(())
+}
+
 /// Read repair: after a get, all replicas that are up eventually hold the same value, if the get began after
 /// the last set had ended and after the last packet loss, crash and recovery. Packets to a replica
 /// that stays down do not count as lost.

@@ -16,7 +16,7 @@ use simulator::trace::{Terms, Trace, What};
 
 /// Linearizability: each operation takes effect at one moment between its start and its end, as if
 /// there were one copy of each register. No operation returns twice, or without having been
-/// called.
+/// called. With dozens of concurrent writes, the result may be [undecided](Violation::undecided).
 pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Invoke<C>, Indication = Return<C::Result>>,
@@ -36,7 +36,7 @@ where
             Err(Violation { explanation, records })
         }
         undecided @ Linearizability::NotDecided(_) => {
-            Err(broken(summarise(&object, &operations, &undecided)))
+            Err(Violation::undecided(summarise(&object, &operations, &undecided).trim_end()))
         }
     }
 }

@@ -251,6 +251,34 @@ pub fn interval_holds_true_time<V: Terms<Indication = Reading>>(trace: &Trace<V>
     Ok(())
 }
 
+/// A clock that is read at all reports an interval of less than a second in the end.
+///
+/// A liveness property.
+pub fn interval_becomes_narrow<V: Terms<Indication = Reading>>(trace: &Trace<V>) -> Verdict {
+    let mut last_wide = None;
+    for (index, record) in (0..).zip(&trace.records) {
+        if let What::Deliver { indication: Reading { earliest, latest, .. } } = record.what {
+            if latest.abs_diff(earliest) < contract::node::SECONDS {
+                return Ok(());
+            }
+            last_wide = Some((record.node, index));
+        }
+    }
+    let is_read = trace.records.iter().any(|it| matches!(it.what, What::Request { .. }));
+    match last_wide {
+        _ if !is_read => Ok(()),
+        None => Err(Violation {
+            explanation: "the clock reports no interval".into(),
+            records: Vec::new(),
+        }),
+        Some((node, index)) => {
+            let explanation =
+                format!("the clock of {node} never reports an interval of less than a second");
+            Err(Violation { explanation, records: vec![index] })
+        }
+    }
+}
+
 /// Returns the timestamp of a committed transaction.
 fn stamp(operation: &Op) -> Option<Time> {
     match operation.result {

@@ -1,5 +1,6 @@
 //! Scenarios of the small layers that the lectures use beside the algorithms.
 
+use crate::definitions::{of_sends, of_steps, of_words};
 use crate::{Parameter, Parameters, Scenario, broadcasts, drawn, links, logical};
 use algorithms::broadcast::{Direct, NobodyCrashes};
 use algorithms::clock::logical::Unaware;
@@ -10,11 +11,9 @@ use contract::layer::Layer;
 const NODES: &[Parameter] = &[parameter!(nodes = 3 in 2..=9, "how many nodes")];
 
 pub(crate) fn scenarios() -> Vec<Scenario> {
-    let stamped = || vec![logical::every_event_stamped()];
+    let wall = of_steps("wall-clock", "Timestamps from physical clocks");
     vec![
-        logical::scenario("wall-clock", "Timestamps from physical clocks", stamped, |_| {
-            Wall::new()
-        }),
+        logical::scenario(wall.owing(vec![logical::every_event_stamped()]), |_| Wall::new()),
         stamped_link(),
         nobody_crashes(),
     ]
@@ -26,10 +25,9 @@ fn stamped_link() -> Scenario {
         let clock = Unaware::new().over(DurableLamport::new());
         vec![Retransmit::new(p.nodes()).over(clock); p.nodes() as usize]
     };
-    let (title, workload) =
-        ("A link over a logical clock", |p: &Parameters| Ok(drawn::sends(p.nodes(), 0)));
-    Scenario::new("stamped-link", title, NODES, links::reliable_guarantees, nodes, workload)
-        .with_drawn(drawn::sends)
+    let definition = of_sends("stamped-link", "A link over a logical clock");
+    let definition = definition.owing(links::reliable_guarantees());
+    Scenario::of(definition, NODES, nodes, |p| Ok(drawn::sends(p.nodes(), 0)))
 }
 
 fn nobody_crashes() -> Scenario {
@@ -38,19 +36,10 @@ fn nobody_crashes() -> Scenario {
         vec![NobodyCrashes::new().over(direct); p.nodes() as usize]
     };
     // A crash can break agreement, so only the guarantees of the direct broadcast are left.
-    let guarantees = || {
-        let mut guarantees = broadcasts::guarantees::reliable();
-        guarantees.retain(|it| !it.promise.name.ends_with("agreement"));
-        guarantees
-    };
-    let workload = |p: &Parameters| Ok(drawn::broadcasts(p.nodes(), 0));
-    Scenario::new(
-        "nobody-crashes",
-        "Direct broadcast in place of a reliable one",
-        NODES,
-        guarantees,
-        nodes,
-        workload,
-    )
-    .with_drawn(drawn::broadcasts)
+    let mut guarantees = broadcasts::guarantees::reliable();
+    guarantees.retain(|it| !it.promise.name.ends_with("agreement"));
+    let definition = of_words("nobody-crashes", "Direct broadcast in place of a reliable one");
+    Scenario::of(definition.owing(guarantees), NODES, nodes, |p| {
+        Ok(drawn::broadcasts(p.nodes(), 0))
+    })
 }

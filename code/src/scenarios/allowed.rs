@@ -7,16 +7,17 @@ use simulator::{Allowed, FaultMenu, Network, Partitions, Synchrony};
 
 impl Scenario {
     /// Adapts the faults that follow from the model, for assumptions that a model cannot express.
-    pub fn allowing(self, allows: fn(&mut Allowed)) -> Self {
-        Scenario { allows, ..self }
+    pub fn allowing(mut self, allows: fn(&mut Allowed)) -> Self {
+        self.setting.allows = allows;
+        self
     }
 
     /// Returns the faults that the generator may add to a run with these parameters.
     pub fn allowed_in(&self, run: &Run) -> Allowed {
-        let mut allowed = Allowed::by(self.model);
-        allowed.widens_gaps_from = Some(drawn::SHORTEST_GAP);
-        (self.allows)(&mut allowed);
-        if !run.parameters.contains_key(drawn::SEED) {
+        let mut allowed = self.setting.allowed(Allowed::by(self.model));
+        allowed.is_adversarial = run.parameters.get(drawn::ADVERSARIAL) == Some(&1);
+        // The fixed workloads of the course rely on their times.
+        if !run.parameters.contains_key(drawn::SEED) && self.setting.named.is_none() {
             allowed.widens_gaps_from = None;
         }
         allowed
@@ -46,9 +47,13 @@ impl Scenario {
     }
 }
 
-/// Returns the hunts of a scenario that names none: a run without faults, and one with each kind that its model allows.
+/// Returns the hunts of a scenario that names none: the menu of its definition, or else a run without faults and one with
+/// each kind that its model allows.
 pub(crate) fn hunts_of_model(scenario: &Scenario) -> Vec<Run> {
     let (run, bound) = (Run::new(scenario, 0), 20 * MILLIS);
+    if let Some(named) = &scenario.setting.named {
+        return vec![run.with_faults(named.menu.clone())];
+    }
     let allowed = scenario.allowed_in(&run);
     let synchrony = match allowed.timing {
         Timing::Synchronous => Synchrony::Synchronous { bound },

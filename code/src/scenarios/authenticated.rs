@@ -1,7 +1,7 @@
 //! Scenario of the authenticated link of chapter 2, with adversaries.
 
 use crate::links::{PARAMETERS, Word, other_number, other_word, workload};
-use crate::{Parameters, Property, Run, Scenario};
+use crate::{Parameters, Property, Run, Scenario, definitions};
 use algorithms::link::Authenticated;
 use algorithms::link::authenticated::Key;
 use algorithms::link::sealed::{Seal, Sealed};
@@ -31,7 +31,7 @@ where
     L: Node<Packet = Sealed<Word>> + Layer<Implements: Link>,
 {
     let nodes = move |p: &Parameters| vec![build(p.nodes(), KEY); p.nodes() as usize];
-    Scenario::new(name, "Authenticated link", LINK_PARAMETERS, guarantees, nodes, workload)
+    Scenario::of(definitions::authenticated_link().called(name), LINK_PARAMETERS, nodes, workload)
         .with_hunts(scenes, hunts)
         .with_mutator(tamper)
         .with_style(Style { layers: Layers::Packets, ..Style::default() })

@@ -1,6 +1,6 @@
 //! Scenarios of algorithms that use physical clocks.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::clock::ntp::Packet;
 use algorithms::clock::{ClockSync, Discipline, Ntp, ReadClock, TimeEstimates};
 use contract::layer::Layer;
@@ -41,7 +41,7 @@ where
         let node = |node| upper().over(lower(servers(node), requests, work));
         NodeId::all(p.nodes()).map(node).collect()
     };
-    Scenario::new(name, "A clock set by NTP", PARAMETERS, guarantees, build, workload)
+    Scenario::of(definitions::ntp().called(name), PARAMETERS, build, workload)
         .with_style(style())
         .with_mutator::<Packet>(other_time)
         .with_hunts(scenes, hunts)

@@ -5,7 +5,7 @@ mod hunts;
 mod workload;
 
 use crate::broadcasts::OwnLate;
-use crate::{Parameter, Parameters, Property, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Scenario, definitions, drawn};
 use algorithms::broadcast::{Eager, Fifo, Leader};
 use algorithms::commit::{FaultTolerantCommit, TwoPhaseCommit, fault_tolerant};
 use algorithms::detector::Heartbeats;
@@ -23,6 +23,7 @@ use properties::{atomic_commit, committed_data};
 use simulator::Node;
 use simulator::printed::{Printed, mentions};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use workload::workload;
 
 #[doc(hidden)]
@@ -31,7 +32,7 @@ pub use self::scenarios as subjects;
 /// The algorithms as the notebook explains them.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        strict_two_phase("two-phase-commit", TwoPhaseCommit::new),
+        of_the_course("two-phase-commit", TwoPhaseCommit::new, |node| node.data().clone()),
         fault_tolerant::<_, fault_tolerant::Packet, fault_tolerant::Vote, _>(
             "fault-tolerant-commit",
             FaultTolerantCommit::new,
@@ -47,7 +48,8 @@ pub fn two_phase<N>(name: &'static str, node: fn(NodeId, Time) -> N) -> Scenario
 where
     N: Node + Layer<Implements = AtomicCommit>,
 {
-    coordinated(name, two_phase_guarantees, move || node(B, PATIENCE))
+    let definition = definitions::two_phase_commit().owing_only(two_phase_guarantees());
+    coordinated(definition.called(name), move |_| node(B, PATIENCE))
 }
 
 /// Like [`two_phase`], and also checks that participants depend on no other node than the coordinator.
@@ -55,7 +57,8 @@ pub fn strict_two_phase<N>(name: &'static str, node: fn(NodeId, Time) -> N) -> S
 where
     N: Node + Layer<Implements = AtomicCommit>,
 {
-    coordinated(name, strict_guarantees, move || node(B, PATIENCE))
+    let definition = definitions::two_phase_commit().owing_only(strict_guarantees());
+    coordinated(definition.called(name), move |_| node(B, PATIENCE))
 }
 
 /// Like [`two_phase`], and also checks the committed data, which `data` reads from a node.
@@ -67,20 +70,37 @@ pub fn two_phase_with_data<N>(
 where
     N: Node + Layer<Implements = AtomicCommit>,
 {
-    coordinated(name, data_guarantees, move || Readable::new(node(B, PATIENCE), data))
+    let readable = move |_: &Parameters| Readable::new(node(B, PATIENCE), data);
+    coordinated(definitions::two_phase_commit().called(name), readable).for_any_design()
+}
+
+/// The course's scenario, with all guarantees. Its nodes report their data only in adversarial runs, because the traces
+/// of all other runs are released without these facts.
+#[doc(hidden)]
+pub fn of_the_course<N>(
+    name: &'static str,
+    node: fn(NodeId, Time) -> N,
+    data: fn(&N) -> BTreeMap<char, u64>,
+) -> Scenario
+where
+    N: Node + Layer<Implements = AtomicCommit>,
+{
+    let readable = move |p: &Parameters| {
+        Readable::new(node(B, PATIENCE), data).reporting(p.get(drawn::ADVERSARIAL) == 1)
+    };
+    let definition = definitions::two_phase_commit().called(name);
+    let check = Arc::new(committed_data::readable_if_reported);
+    coordinated(definition.checking("committed_data::readable", check), readable)
 }
 
 fn coordinated<N: Node + Layer<Implements = AtomicCommit>>(
-    name: &'static str,
-    guarantees: fn() -> Vec<Property<AtomicCommit>>,
-    node: impl Fn() -> N + Send + Sync + 'static,
+    definition: Definition<AtomicCommit>,
+    node: impl Fn(&Parameters) -> N + Send + Sync + 'static,
 ) -> Scenario {
-    let nodes = move |p: &Parameters| vec![node(); p.nodes() as usize];
-    Scenario::new(name, "Two-phase commit", PARAMETERS, guarantees, nodes, |p| Ok(workload(p, 2)))
-        .with_drawn(drawn::transactions)
-        .allowing(|it| it.widens_gaps_from = Some(drawn::BETWEEN_TRANSACTIONS))
+    let nodes = move |p: &Parameters| vec![node(p); p.nodes() as usize];
+    Scenario::of(definition, PARAMETERS, nodes, |p| Ok(workload(p, 2)))
         .with_hunts(scenes, hunts)
-        .with_style(style(&["client", "coordinator"]))
+        .with_style(style(&[]))
 }
 
 /// Services below fault-tolerant commit: links, a total order broadcast and a failure detector.
@@ -108,10 +128,9 @@ where
     };
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
     let workload = |p: &Parameters| Ok(workload(p, 1));
-    let title = "Fault-tolerant two-phase commit";
-    Scenario::new(name, title, FAULT_TOLERANT, fault_tolerant_guarantees, nodes, workload)
+    Scenario::of(definitions::fault_tolerant_commit().called(name), FAULT_TOLERANT, nodes, workload)
         .with_hunts(scenes, hunts::with_orphan)
-        .with_style(style(&["client"]))
+        .with_style(style(&[]))
 }
 
 /// Period of the heartbeats.

@@ -1,7 +1,8 @@
 //! Scenarios of consensus and total order broadcast, each built from the other.
 
-use crate::broadcasts::{Word, below, ordered};
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, drawn};
+use crate::broadcasts::{self, Word, below};
+use crate::drawn::Requests;
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::broadcast::{Fifo, LamportOrder, Leader};
 use algorithms::consensus::{FromTotalOrder, ToTotalOrder};
 use algorithms::link::{self, Retransmit};
@@ -14,7 +15,7 @@ use figures::Style;
 use figures::label::{label_by, short};
 use properties::consensus;
 use simulator::printed::{Form, Printed};
-use simulator::{FaultMenu, Network, Node, Partitions, Script};
+use simulator::{FaultMenu, Network, Partitions, Script};
 use std::collections::BTreeMap;
 
 #[doc(hidden)]
@@ -39,22 +40,15 @@ where
         let n = p.nodes();
         upper().over(LamportOrder::new(n).over(Fifo::new(n).over(below(p))))
     };
-    scenario(name, "Consensus from total order broadcast", build)
-}
-
-fn scenario<N>(
-    name: &'static str,
-    title: &'static str,
-    build: impl Fn(&Parameters) -> N + Send + Sync + 'static,
-) -> Scenario
-where
-    N: Node + Layer<Implements = Consensus<Word>>,
-{
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, workload::<N>)
-        .with_drawn(drawn::proposals)
-        .with_hunts(scenes, hunts)
-        .with_style(style())
+    Scenario::of(
+        definitions::consensus_from_total_order().called(name),
+        PARAMETERS,
+        nodes,
+        workload,
+    )
+    .with_hunts(scenes, hunts)
+    .with_style(style())
 }
 
 /// Returns the style in which runs of consensus are drawn.
@@ -88,7 +82,7 @@ pub fn positioned<U, V: Value>(name: &'static str, upper: fn() -> U) -> Scenario
 where
     U: Layer<Implements = FifoTotalOrderBroadcast<Word>, Uses = Consensus<V>>,
 {
-    ordered(name, "Total order broadcast from consensus", move |p| {
+    broadcasts::scenario(definitions::total_order_from_consensus().called(name), move |p| {
         let n = p.nodes();
         let link = link::Fifo::new(n).over(Retransmit::new(n));
         let leader = Leader::new(A).over(Beside::new(link, Fifo::new(n).over(below(p))));
@@ -177,10 +171,7 @@ pub const PARAMETERS: &[Parameter] = &[
 ];
 
 /// Lets each proposer propose a word in each instance, one after the other.
-fn workload<N>(parameters: &Parameters) -> Result<Workload<N>, String>
-where
-    N: Layer<Implements = Consensus<Word>>,
-{
+fn workload(parameters: &Parameters) -> Result<Requests<Propose<Word>>, String> {
     let apart = parameters.get("apart");
     let proposers = parameters.some_nodes("proposers");
     let mut workload = Vec::new();

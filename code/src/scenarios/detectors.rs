@@ -1,6 +1,6 @@
 //! Scenarios of the failure detectors of chapter 2.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::detector::Heartbeats;
 use algorithms::link::Direct;
 use contract::layer::{Layer, MILLIS, SECONDS, Time, Value};
@@ -29,9 +29,6 @@ pub const PERIOD: Time = SECONDS;
 /// Maximum delay of packets while the system is synchronous.
 pub const BOUND: Time = 200 * MILLIS;
 
-/// Function that returns the guarantees of a detector.
-type Promises = fn() -> Vec<Property<FailureDetector>>;
-
 /// Function that creates a detector, given the number of nodes, the period and the timeout.
 type Build<D> = fn(u32, Time, Time) -> D;
 
@@ -42,7 +39,7 @@ where
     D: Layer<Implements = FailureDetector, Uses = ReliableLink<M>>,
 {
     let scenario =
-        scenario(name, "Perfect failure detector", &[NODES], perfect_guarantees, detector);
+        scenario(definitions::failure_detector_perfect().called(name), &[NODES], detector);
     let model = Model { timing: Timing::Synchronous, ..scenario.model };
     Scenario { model, ..scenario }
         .with_hunts(scenes, |scenario| hunts(scenario, Synchrony::Synchronous { bound: BOUND }))
@@ -53,8 +50,7 @@ pub fn eventually_perfect<D, M: Value>(name: &'static str, detector: Build<D>) -
 where
     D: Layer<Implements = FailureDetector, Uses = ReliableLink<M>>,
 {
-    let title = "Eventually perfect failure detector";
-    scenario(name, title, EVENTUALLY_PERFECT, eventually_perfect_guarantees, detector).with_hunts(
+    scenario(definitions::failure_detector().called(name), EVENTUALLY_PERFECT, detector).with_hunts(
         scenes,
         |scenario| {
             let stable_from = 2 * SECONDS;
@@ -64,10 +60,8 @@ where
 }
 
 fn scenario<D, M: Value>(
-    name: &'static str,
-    title: &'static str,
+    definition: Definition<FailureDetector>,
     parameters: &'static [Parameter],
-    guarantees: Promises,
     detector: Build<D>,
 ) -> Scenario
 where
@@ -81,8 +75,7 @@ where
         };
         vec![detector(n, PERIOD, timeout).over(Direct::new()); n as usize]
     };
-    Scenario::new(name, title, parameters, guarantees, build, |_| Ok(Vec::new()))
-        .with_style(style())
+    Scenario::of(definition, parameters, build, |_| Ok(Vec::new())).with_style(style())
 }
 
 /// Returns the style in which runs of detectors are drawn: heartbeats are faint.

@@ -1,6 +1,6 @@
 //! Scenarios of generals, and of a shop.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload};
+use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, definitions};
 use algorithms::generals::{Command, OralMessages, Order, Plan, Report, Sale, Trade};
 use algorithms::link::Direct;
 use contract::layer::{Layer, MILLIS, SECONDS, Time};
@@ -42,10 +42,8 @@ where
         // Nodes become traitors before this time.
         Ok(vec![(MILLIS, A, plan)])
     };
-    Scenario::new(name, "Byzantine generals", GENERALS, oral_guarantees, build, asked)
+    Scenario::of(definitions::oral_messages().called(name), GENERALS, build, asked)
         .with_style(style())
-        // A crash would make one more traitor.
-        .allowing(|it| *it = it.without_crashes())
         .with_hunts(oral_scenes, oral_hunts)
         .with_mutator(lie)
 }
@@ -53,7 +51,7 @@ where
 /// Builds the scenario of a shop and a payments service.
 pub fn trade<N: Node<Implements = Sale>>(name: &'static str, both: fn() -> Vec<N>) -> Scenario {
     let build = move |_: &Parameters| both();
-    Scenario::new(name, "Goods for money", ORDERS, sale_guarantees, build, orders::<N>)
+    Scenario::of(definitions::sale().called(name), ORDERS, build, orders::<N>)
         .with_style(trade_style())
         .with_hunts(sale_scenes, sale_hunts)
 }
@@ -112,7 +110,7 @@ pub fn trade_style() -> Style {
             Some(if sold_out { order + ", sold out" } else { order })
         })
     };
-    let names = vec!["shop".to_string(), "payments".to_string()];
+    let names = definitions::sale().setting.names.iter().map(ToString::to_string).collect();
     Style { names, label: words, quiet: |_| false, ..Style::default() }
 }
 

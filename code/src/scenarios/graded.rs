@@ -1,4 +1,4 @@
-//! Guarantees that the grader and the harnesses check in addition to those of a scenario.
+//! Guarantees about what a node recovers and shows, which the [`definitions`](crate::definitions) add to the others.
 
 use crate::{Guarantee, Property};
 use contract::layer::{Service, Value};

@@ -63,12 +63,15 @@ mod closures;
 pub mod commit;
 #[cfg(feature = "consensus")]
 pub mod consensus;
+mod definition;
+pub mod definitions;
 #[cfg(feature = "detector")]
 pub mod detectors;
 pub mod drawn;
 #[cfg(feature = "generals")]
 pub mod generals;
 pub mod graded;
+mod judge;
 mod letters;
 #[cfg(feature = "link")]
 pub mod links;
@@ -78,6 +81,7 @@ pub mod logical;
 mod object;
 mod old_names;
 mod parameters;
+mod premise;
 #[cfg(feature = "quorum")]
 pub mod quorums;
 #[cfg(feature = "raft_alone")]
@@ -119,20 +123,23 @@ use serde::Serialize;
 use simulator::erased::{AnyValue, Erased, ServiceTerms};
 use simulator::random::Draws;
 use simulator::trace::Trace;
-use simulator::{Allowed, Mutator, Node, Script};
+use simulator::{Mutator, Node};
 use std::any::TypeId;
 use std::collections::BTreeMap;
 
 pub use active_mutant::ActiveMutant;
 pub use catalogue::scenarios;
 pub use closures::Check;
+pub use definition::{Definition, Draw, NamedFaults, Obligation, Setting};
+pub use judge::{Outcome, Outcomes};
 #[allow(deprecated, reason = "the old names go on working")]
 pub use old_names::*;
 pub use parameters::{Parameter, Parameters};
+pub use premise::{Circumstances, Premise};
 pub use run::{GENERATED, Heal, Report, Run, VERSION, WITH_LATE_TIMERS};
 pub use seeds::{search, with_either_end};
+use world::erased;
 pub use world::{AnyWorld, Further, Judge};
-use world::{Opened, erased};
 
 /// Name and description of a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -170,7 +177,7 @@ type Requests = dyn Fn(&Parameters) -> Result<Workload<Erased>, String> + Send +
 /// Function that returns runs of a scenario.
 type Runs = fn(&Scenario) -> Vec<Run>;
 
-/// Algorithm with its parameters, workload and guarantees.
+/// A [`Definition`] with nodes, parameters and chosen runs, whose types are erased.
 pub struct Scenario {
     /// Name in commands and addresses.
     pub name: &'static str,
@@ -194,8 +201,12 @@ pub struct Scenario {
     mutant: ActiveMutant,
     scenes: Runs,
     hunts: Runs,
-    /// Adapts the faults that follow from the model.
-    allows: fn(&mut Allowed),
+    setting: Setting,
+    /// The premises of the guarantees that have one.
+    premises: Vec<(&'static str, Premise)>,
+    /// The guarantees that only the course's design owes, and whether they are left out.
+    of_the_course: Vec<Guarantee>,
+    is_for_any_design: bool,
     /// The workload of runs with the parameter [`drawn::SEED`].
     drawn: Option<Box<Requests>>,
     open: Box<Open>,
@@ -211,31 +222,31 @@ impl Scenario {
         build: impl Fn(&Parameters) -> Vec<N> + Send + Sync + 'static,
         workload: fn(&Parameters) -> Result<Workload<N>, String>,
     ) -> Self {
-        Scenario {
-            name,
-            title,
-            model: N::MODEL,
-            parameters,
-            promises: guarantees().iter().map(|property| property.promise).collect(),
-            style: Style::default(),
-            requests: Box::new(move |parameters| Ok(erased(workload(parameters)?))),
-            request: TypeId::of::<RequestOf<N>>(),
-            packet: TypeId::of::<N::Packet>(),
-            mutator: None,
-            mutant: ActiveMutant::default(),
-            scenes: |scenario| vec![Run::new(scenario, 0).with_script(Script::calm())],
-            hunts: allowed::hunts_of_model,
-            allows: |_| {},
-            drawn: None,
-            open: Box::new(move |scenario, run, parameters, workload| {
-                let nodes = build(parameters).into_iter().map(Erased::new).collect();
-                Ok(Box::new(Opened::new(scenario, run, nodes, workload, Judge::of(guarantees()))?))
-            }),
-        }
+        Scenario::of(Definition::new(name, title).owing(guarantees()), parameters, build, workload)
     }
 
-    /// Sets the style in which runs are drawn.
-    pub fn with_style(self, style: Style) -> Self {
+    /// Puts nodes into a definition. `workload` gives the requests of the runs that are not drawn.
+    pub fn of<N: Node>(
+        definition: Definition<N::Implements>,
+        parameters: &'static [Parameter],
+        build: impl Fn(&Parameters) -> Vec<N> + Send + Sync + 'static,
+        workload: impl Fn(&Parameters) -> Result<Workload<N>, String> + Send + Sync + 'static,
+    ) -> Self {
+        let build = move |p: &Parameters| build(p).into_iter().map(Erased::new).collect();
+        let scenario = Scenario::defined(definition, parameters, Box::new(build), workload);
+        Scenario { model: N::MODEL, packet: TypeId::of::<N::Packet>(), ..scenario }
+    }
+
+    /// Returns the nodes and the faults of its definition.
+    pub fn setting(&self) -> &Setting {
+        &self.setting
+    }
+
+    /// Sets the style in which runs are drawn. Without names of its own, it takes those of the definition.
+    pub fn with_style(self, mut style: Style) -> Self {
+        if style.names.is_empty() {
+            style.names = self.setting.names.iter().map(ToString::to_string).collect();
+        }
         Scenario { style, ..self }
     }
 
@@ -311,16 +322,14 @@ impl Scenario {
     /// Fails if a name is unknown or a value is out of range.
     pub fn parameters(&self, given: &BTreeMap<String, u64>) -> Result<Parameters, String> {
         let names = || self.parameters.iter().map(|p| p.name).collect::<Vec<_>>().join(", ");
-        let seed = given.get_key_value(drawn::SEED).filter(|_| self.drawn.is_some());
-        let is_known = |name: &String| {
-            seed.is_some_and(|it| it.0 == name) || self.parameters.iter().any(|p| p.name == name)
-        };
-        if let Some(name) = given.keys().find(|name| !is_known(name)) {
-            return Err(format!("{} has no parameter {name:?}; it has {}", self.name, names()));
-        }
+        let is_of_drawn = |name: &str| self.drawn.is_some() && drawn::PARAMETERS.contains(&name);
         let mut values = BTreeMap::new();
-        if let Some((name, seed)) = seed {
-            values.insert(name.clone(), *seed);
+        for (name, value) in given {
+            if is_of_drawn(name) {
+                values.insert(name.clone(), *value);
+            } else if self.parameters.iter().all(|p| p.name != name) {
+                return Err(format!("{} has no parameter {name:?}; it has {}", self.name, names()));
+            }
         }
         for &Parameter { name, default, least, most, .. } in self.parameters {
             let value = given.get(name).copied().unwrap_or(default);

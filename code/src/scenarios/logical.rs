@@ -1,6 +1,6 @@
 //! Scenarios of the logical clocks of chapter 4.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::clock::logical::{ClockRequest, Timestamps};
 use algorithms::clock::{DurableLamport, Lamport, Vector};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
@@ -20,8 +20,8 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own clocks.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        lamport("lamport-clock", "Lamport clock", |_| Lamport::new()),
-        lamport("lamport-clock-on-disk", "Lamport clock on disk", |_| DurableLamport::new()),
+        scenario(definitions::lamport_clock(), |_| Lamport::new()),
+        scenario(definitions::lamport_clock_on_disk(), |_| DurableLamport::new()),
         vector("vector-clock", Vector::new),
     ]
 }
@@ -31,7 +31,7 @@ pub fn lamport<N>(name: &'static str, title: &'static str, clock: fn(u32) -> N) 
 where
     N: Node + Layer<Implements = Timestamps<u64, Word>>,
 {
-    scenario(name, title, lamport_guarantees, clock)
+    scenario(Definition { name, title, ..definitions::lamport_clock() }, clock)
 }
 
 /// Returns the guarantees of a Lamport clock.
@@ -45,7 +45,7 @@ where
     N: Node + Layer<Implements = Timestamps<T, Word>>,
     T: Value + PartialOrd,
 {
-    scenario(name, "Vector clock", vector_guarantees, clock)
+    scenario(definitions::vector_clock().called(name), clock)
 }
 
 /// Returns the guarantees of a vector clock whose timestamps have the type `T`.
@@ -54,9 +54,7 @@ pub fn vector_guarantees<T: Value + PartialOrd>() -> Vec<Property<Timestamps<T, 
 }
 
 pub(crate) fn scenario<N, T>(
-    name: &'static str,
-    title: &'static str,
-    guarantees: fn() -> Vec<Property<Timestamps<T, Word>>>,
+    definition: Definition<Timestamps<T, Word>>,
     clock: fn(u32) -> N,
 ) -> Scenario
 where
@@ -64,10 +62,8 @@ where
     T: Value,
 {
     let build = move |p: &Parameters| vec![clock(p.nodes()); p.nodes() as usize];
-    Scenario::new(name, title, PARAMETERS, guarantees, build, workload)
+    Scenario::of(definition, PARAMETERS, build, workload)
         .with_style(style())
-        .with_drawn(drawn::steps)
-        .allowing(|it| it.clock_steps = true)
         .with_hunts(scenes, hunts)
 }
 

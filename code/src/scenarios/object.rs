@@ -1,6 +1,6 @@
 //! The scenarios of replicated objects: registers with compare-and-swap, over Raft.
 
-use crate::{Parameter, Parameters, Property, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Scenario, drawn};
 use algorithms::raft::{Options, Raft};
 use algorithms::replication::{ExactlyOnce, ReplicatedObject};
 use contract::layer::{Layer, MILLIS, NodeId, Stable};
@@ -45,28 +45,22 @@ type Calls = drawn::Requests<Invoke<SwapOp<u64>>>;
 pub(crate) fn scenarios() -> Vec<Scenario> {
     let plain =
         |p: &Parameters| vec![ReplicatedObject::<Cells>::new().over(raft(p)); p.nodes() as usize];
-    let plain = Scenario::new(
-        "replicated-object",
-        "A replicated object over Raft",
-        NODES,
-        guarantees,
-        plain,
-        |p| Ok(drawn::swaps(p.nodes(), 0)),
-    );
+    let definition = defined("replicated-object", "A replicated object over Raft");
+    let plain = Scenario::of(definition.drawing(drawn::swaps), NODES, plain, |p| {
+        Ok(drawn::swaps(p.nodes(), 0))
+    });
     let once = |p: &Parameters| vec![ExactlyOnce::<Cells>::new().over(raft(p)); p.nodes() as usize];
-    let once = Scenario::new(
-        "replicated-object-once",
-        "A replicated object whose clients retry",
-        NODES,
-        guarantees,
-        once,
-        |p| Ok(with_retries(p.nodes(), 0)),
-    );
+    let definition = defined("replicated-object-once", "A replicated object whose clients retry");
+    let once = Scenario::of(definition.drawing(with_retries), NODES, once, |p| {
+        Ok(with_retries(p.nodes(), 0))
+    });
     // With calm timers, all nodes would stand for election together for ever.
     let scenes = |scenario: &Scenario| scenario.hunts()[..1].to_vec();
-    [plain.with_drawn(drawn::swaps), once.with_drawn(with_retries)]
-        .map(|it| it.with_hunts(scenes, crate::allowed::hunts_of_model))
-        .into()
+    [plain, once].map(|it| it.with_hunts(scenes, crate::allowed::hunts_of_model)).into()
+}
+
+fn defined(name: &'static str, title: &'static str) -> Definition<Operations<Cells>> {
+    Definition::new(name, title).owing(guarantees()).at_least(1)
 }
 
 fn raft(p: &Parameters) -> Raft<Option<(OpId, SwapOp<u64>)>> {

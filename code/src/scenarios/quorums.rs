@@ -1,7 +1,7 @@
 //! Scenarios of quorum reads and writes.
 
 use crate::registers::{KEYS, key, late_copies};
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, Workload, definitions};
 use algorithms::quorum::Quorum;
 use contract::layer::{Layer, MILLIS, NodeId, Time};
 use contract::node::names::{A, B, C};
@@ -16,8 +16,10 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        plain("quorum", Quorum::new),
-        repairing("read-repair", |all, patience| Quorum::new(all, patience).with_read_repair()),
+        scenario(definitions::quorum(), Quorum::new),
+        scenario(definitions::read_repair(), |all, patience| {
+            Quorum::new(all, patience).with_read_repair()
+        }),
     ]
 }
 
@@ -32,7 +34,7 @@ pub fn plain<N>(
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    scenario(name, "Quorum reads and writes", guarantees, node)
+    scenario(definitions::quorum().called(name).owing_only(guarantees()), node)
 }
 
 /// Like [`plain`], but a get must see the finished sets of every node, not only those of its own.
@@ -43,7 +45,7 @@ pub fn overlapping<N>(
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    scenario(name, "Quorum reads and writes", overlap_guarantees, node)
+    scenario(definitions::quorum().called(name), node).for_any_design()
 }
 
 /// Builds the scenario of quorums with read repair.
@@ -54,13 +56,11 @@ pub fn repairing<N>(
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    scenario(name, "Quorum reads and writes with read repair", repair_guarantees, node)
+    scenario(definitions::read_repair().called(name), node).for_any_design()
 }
 
 fn scenario<N>(
-    name: &'static str,
-    title: &'static str,
-    guarantees: fn() -> Vec<Property<Registers<u64>>>,
+    definition: Definition<Registers<u64>>,
     node: impl Fn(Vec<NodeId>, Time) -> N + Send + Sync + 'static,
 ) -> Scenario
 where
@@ -69,8 +69,7 @@ where
     let nodes = move |p: &Parameters| {
         vec![node(NodeId::all(p.nodes()).collect(), PATIENCE); p.nodes() as usize]
     };
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, |p| Ok(workload::<N>(p)))
-        .with_drawn(drawn::gets_and_sets)
+    Scenario::of(definition, PARAMETERS, nodes, |p| Ok(workload::<N>(p)))
         .with_hunts(scenes, hunts)
         .with_style(style(&[]))
 }
@@ -85,6 +84,11 @@ pub fn guarantees() -> Vec<Property<Registers<u64>>> {
 pub fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
     let sees = "once a set has ended, every get returns its value or one that is not older";
     vec![property!(Safety, quorums::no_stale_read, sees), termination()]
+}
+
+pub(crate) fn settled_gets_agree() -> Property<Registers<u64>> {
+    let says = "once all sets have ended, all gets return the same value";
+    property!(Safety, quorums::settled_gets_agree, says)
 }
 
 fn termination() -> Property<Registers<u64>> {

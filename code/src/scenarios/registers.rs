@@ -2,7 +2,9 @@
 
 use crate::broadcasts::OwnLate;
 use crate::workloads::operations;
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, drawn};
+use crate::{
+    Definition, Guarantee, Parameter, Parameters, Property, Run, Scenario, Workload, definitions,
+};
 use algorithms::broadcast::{Eager, Fifo, Leader};
 use algorithms::link::{self, Retransmit};
 use algorithms::quorum::{Abd, AbdMultiWriter};
@@ -13,8 +15,9 @@ use contract::model::{Links, Nodes};
 use contract::node::names::{A, B, C};
 use contract::random::{Purpose, below, draws};
 use contract::service::*;
-use properties::{quorums, registers, short_histories};
+use properties::{Kind, quorums, registers, short_histories};
 use simulator::{Delay, Fate, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
+use std::sync::Arc;
 
 pub use crate::register_labels::style;
 
@@ -42,10 +45,10 @@ pub fn abd<N>(name: &'static str, node: Build<N>) -> Scenario
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    let scenario = registers_of(name, "ABD, one writer", node, |p| {
+    let scenario = registers_of(definitions::abd().called(name), node, |p| {
         Ok(if p.get("keys") == 1 { workload(p, one_writer) } else { one_writer_of_keys(p) })
     });
-    Scenario { parameters: WITH_KEYS, ..scenario }.with_drawn(drawn::one_writer)
+    Scenario { parameters: WITH_KEYS, ..scenario }
 }
 
 /// Builds the scenario of a register that every node sets.
@@ -53,16 +56,16 @@ pub fn abd_multi_writer<N>(name: &'static str, node: Build<N>) -> Scenario
 where
     N: Node + Layer<Implements = Registers<u64>>,
 {
-    registers_of(name, "ABD, many writers", node, |p| Ok(workload(p, many_writers)))
-        .allowing(|it| it.clock_steps = true)
+    registers_of(definitions::abd_multi_writer().called(name), node, |p| {
+        Ok(workload(p, many_writers))
+    })
 }
 
 /// Function that chooses the operation with this number of one client.
 pub(super) type Choose<C> = fn(client: u32, number: u64, clients: u32) -> C;
 
 fn registers_of<N>(
-    name: &'static str,
-    title: &'static str,
+    definition: Definition<Registers<u64>>,
     node: Build<N>,
     workload: fn(&Parameters) -> Result<Workload<N>, String>,
 ) -> Scenario
@@ -72,8 +75,8 @@ where
     let nodes = move |p: &Parameters| {
         vec![node(NodeId::all(p.nodes()).collect(), PATIENCE); p.nodes() as usize]
     };
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, workload)
-        .with_drawn(drawn::gets_and_sets)
+    let definition = definition.checking(LINEARIZABLE.name, Arc::new(registers::linearizable));
+    Scenario::of(definition, PARAMETERS, nodes, workload)
         .with_hunts(scenes, hunts)
         .with_style(style())
 }
@@ -98,11 +101,12 @@ where
         upper().over(Leader::<M>::new(A).over(Beside::new(to_leader, told)))
     };
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    let title = "Compare-and-swap over total order broadcast";
-    Scenario::new(name, title, WITH_KEYS, swap_guarantees, nodes, |p| {
+    let definition = definitions::compare_and_swap()
+        .called(name)
+        .checking(LINEARIZABLE.name, Arc::new(registers::linearizable));
+    Scenario::of(definition, WITH_KEYS, nodes, |p| {
         Ok(if p.get("keys") == 1 { workload(p, swapping) } else { swapping_of_keys(p) })
     })
-    .with_drawn(drawn::swaps)
     .with_hunts(scenes, hunts)
     .with_style(style())
 }
@@ -137,8 +141,7 @@ where
         }
         Ok(asked)
     };
-    let title = "A copy at every node";
-    Scenario::new(name, title, PARAMETERS, copy_guarantees, nodes, workload)
+    Scenario::of(definitions::local_copy().called(name), PARAMETERS, nodes, workload)
         .with_hunts(scenes, hunts)
         .with_style(style())
 }
@@ -154,16 +157,18 @@ pub fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
     ]
 }
 
-const ONE_COPY: &str =
-    "every operation takes effect at a single instant, as if there were only one copy";
-
-fn guarantees() -> Vec<Property<Registers<u64>>> {
-    vec![property!(Safety, registers::linearizable, ONE_COPY), ends_with_majority()]
-}
+const LINEARIZABLE: Guarantee = Guarantee {
+    name: "registers::linearizable",
+    says: "every operation takes effect at a single instant, as if there were only one copy",
+    kind: Kind::Safety,
+};
 
 /// Returns the guarantees of ABD, with a check of linearizability that is meant for short runs.
 pub fn short_guarantees() -> Vec<Property<Registers<u64>>> {
-    vec![property!(Safety, short_histories::linearizable, ONE_COPY), ends_with_majority()]
+    vec![
+        Property { promise: LINEARIZABLE, check: short_histories::linearizable },
+        ends_with_majority(),
+    ]
 }
 
 fn ends_with_majority() -> Property<Registers<u64>> {
@@ -171,13 +176,12 @@ fn ends_with_majority() -> Property<Registers<u64>> {
     property!(Liveness, registers::termination, ends)
 }
 
-fn swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
-    vec![property!(Safety, registers::linearizable, ONE_COPY), ends_without_crash()]
-}
-
 /// Returns the guarantees of compare-and-swap, with a check of linearizability that is meant for short runs.
 pub fn short_swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
-    vec![property!(Safety, short_histories::linearizable, ONE_COPY), ends_without_crash()]
+    vec![
+        Property { promise: LINEARIZABLE, check: short_histories::linearizable },
+        ends_without_crash(),
+    ]
 }
 
 fn ends_without_crash() -> Property<SwapRegisters<u64>> {

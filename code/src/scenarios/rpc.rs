@@ -1,7 +1,7 @@
 //! Scenarios of the remote calls of chapter 1.
 
 use crate::links::{self, Word};
-use crate::{Parameter, Parameters, Property, Run, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::rpc::{Connection, Dedup, Framed, Matching, Procedure, Rpc, Stub, Typed};
 use contract::layer::{Layer, MILLIS, Service, Time, Value};
 use contract::model::Nodes;
@@ -23,8 +23,12 @@ pub fn scenarios() -> Vec<Scenario> {
         plain("remote-call", requests),
         once("remote-call-once", Room::Enough, Dedup::new, requests),
         once("remote-call-once-little-room", Room::Little, Dedup::new, requests),
-        connection("shared-connection-by-order", |till| Connection::new(till, Matching::ByOrder)),
-        connection("shared-connection-by-number", |till| Connection::new(till, Matching::ByNumber)),
+        connected(definitions::shared_connection_by_order(), |till| {
+            Connection::new(till, Matching::ByOrder)
+        }),
+        connected(definitions::shared_connection_by_number(), |till| {
+            Connection::new(till, Matching::ByNumber)
+        }),
         framed("framed-link", |n| Framed::<Word, Typed>::new(n, 20)),
     ]
 }
@@ -70,8 +74,14 @@ where
         let stub: Stub<Till, Typed> = Stub::new(till(p));
         nodes(p, stub.over(rpc))
     };
-    Scenario::new(name, "Remote call, tried again", PARAMETERS, plain_guarantees, build, workload)
-        .with_drawn(drawn::calls)
+    scenario(definitions::remote_call().called(name), build)
+}
+
+fn scenario<N: Node<Implements = RemoteCall<Word, u64>>>(
+    definition: Definition<RemoteCall<Word, u64>>,
+    build: impl Fn(&Parameters) -> Vec<N> + Send + Sync + 'static,
+) -> Scenario {
+    Scenario::of(definition, PARAMETERS, build, workload)
         .with_hunts(scenes, hunts)
         .with_style(style())
 }
@@ -103,16 +113,11 @@ where
         let stub: Stub<Till, Typed> = Stub::new(till(p));
         nodes(p, stub.over(dedup(room).over(rpc)))
     };
-    let (title, guarantees): (_, fn() -> _) = match room {
-        Room::Enough => ("Remote call, at most once", once_guarantees),
-        Room::Little => {
-            ("Remote call, at most once, with a table for one client", little_guarantees)
-        }
+    let definition = match room {
+        Room::Enough => definitions::remote_call_once(),
+        Room::Little => definitions::remote_call_once_little_room(),
     };
-    Scenario::new(name, title, PARAMETERS, guarantees, build, workload)
-        .with_drawn(drawn::calls)
-        .with_hunts(scenes, hunts)
-        .with_style(style())
+    scenario(definition.called(name), build)
 }
 
 /// Builds requests with this number of attempts, or without a limit, and this time between them.
@@ -126,6 +131,18 @@ where
     U: Layer<Implements = RemoteCall<Word, u64>, Uses = FifoLink<M>>,
     M: Value,
 {
+    let title = "Calls on one connection";
+    connected(Definition { name, title, ..definitions::shared_connection_by_order() }, connection)
+}
+
+fn connected<U, M>(
+    definition: Definition<RemoteCall<Word, u64>>,
+    connection: fn(Till) -> U,
+) -> Scenario
+where
+    U: Layer<Implements = RemoteCall<Word, u64>, Uses = FifoLink<M>>,
+    M: Value,
+{
     let build = move |p: &Parameters| {
         let n = p.nodes();
         nodes(
@@ -133,11 +150,7 @@ where
             connection(till(p)).over(algorithms::link::Fifo::new(n).over(links::retransmit(n, 8))),
         )
     };
-    let (title, guarantees) = ("Calls on one connection", connection_guarantees);
-    Scenario::new(name, title, PARAMETERS, guarantees, build, workload)
-        .with_drawn(drawn::calls)
-        .with_hunts(scenes, hunts)
-        .with_style(style())
+    scenario(definition, build)
 }
 
 /// Builds the scenario of messages over a stream of bytes.
@@ -145,9 +158,10 @@ pub fn framed<U>(name: &'static str, framed: fn(u32) -> U) -> Scenario
 where
     U: Layer<Implements = FifoLink<Word>, Uses = FifoLink<Vec<u8>>>,
 {
-    let build =
-        move |n: u32| framed(n).over(algorithms::link::Fifo::new(n).over(links::retransmit(n, 8)));
-    links::over_streams(name, "Messages over a stream of bytes", build)
+    let build = move |n: u32, _| {
+        framed(n).over(algorithms::link::Fifo::new(n).over(links::retransmit(n, 8)))
+    };
+    links::scenario(definitions::framed_link().called(name), build)
         .with_style(Style { label: |text| label_by(text, &piece), ..Style::default() })
 }
 

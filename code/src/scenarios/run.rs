@@ -1,10 +1,10 @@
 //! Descriptions of runs, reports on them, and the search for runs that break a guarantee.
 
-use crate::{AnyWorld, Guarantee, Judge, Scenario};
+use crate::{AnyWorld, Guarantee, Judge, Outcome, Scenario};
 use contract::layer::SECONDS;
 use contract::model::{Model, Nodes, Timing};
 use contract::node::Time;
-use properties::{Kind, Violation};
+use properties::Violation;
 use serde::{Deserialize, Serialize};
 use simulator::event::{EventId, PacketId};
 use simulator::fault::{self, Fault};
@@ -15,7 +15,7 @@ use simulator::script::{Fate, Script};
 use simulator::trace::{Text, Trace};
 use std::collections::BTreeMap;
 
-/// Version of new runs.
+/// Version of runs that neither a search nor the generator has made.
 ///
 /// In runs of version 1, all stores of an event were one step of stable storage. Since version 2, a
 /// store that follows a send begins a new one
@@ -84,7 +84,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 pub struct Report {
     /// Trace of the run.
     pub trace: Trace<Text>,
-    /// Guarantees, each with its violation, if there is one.
+    /// Guarantees, each with its violation, if there is one. That may be [undecided](Violation::is_undecided).
     pub verdicts: Vec<(Guarantee, Option<Violation>)>,
     /// Whether the run stayed within the model of the scenario, so that the guarantees apply.
     pub promised: bool,
@@ -100,14 +100,17 @@ pub struct Report {
 impl Report {
     /// Returns the first guarantee that was broken.
     pub fn broken(&self) -> Option<(&Guarantee, &Violation)> {
-        self.verdicts
-            .iter()
-            .find_map(|(guarantee, violation)| Some((guarantee, violation.as_ref()?)))
+        self.violations().next()
+    }
+    /// Returns the guarantees that were broken.
+    pub fn violations(&self) -> impl Iterator<Item = (&Guarantee, &Violation)> {
+        let all =
+            self.verdicts.iter().filter_map(|(it, violation)| Some((it, violation.as_ref()?)));
+        all.filter(|(_, violation)| !violation.is_undecided())
     }
     /// Returns the violation of the guarantee with this name.
     pub fn breaks(&self, name: &str) -> Option<&Violation> {
-        let (_, violation) = self.verdicts.iter().find(|(guarantee, _)| guarantee.name == name)?;
-        violation.as_ref()
+        Some(self.violations().find(|(guarantee, _)| guarantee.name == name)?.1)
     }
     /// Returns the notable situations of the run, and how often each occurred.
     pub fn marks(&self) -> Marks {
@@ -145,6 +148,27 @@ impl Run {
     /// Sets the script.
     pub fn with_script(self, script: Script) -> Self {
         Run { script, ..self }
+    }
+
+    /// Returns the run with the same faults, but with timers and choices that are drawn from the seed.
+    ///
+    /// In a calm run, every timer is as short as it may be and every choice is 0, so correct nodes can split their votes for
+    /// ever. And a decision about a timer names it as one design does, and means nothing for another.
+    #[must_use]
+    pub fn with_fair_timers(self) -> Self {
+        let faults = if self.script.calm { self.menu() } else { self.faults.clone() };
+        let mut planned = self.script.faults.clone();
+        if self.script.calm {
+            // Without a list of faults, a run that is no longer calm would draw them from its menu.
+            planned.get_or_insert_default();
+        }
+        let mut script = Script { calm: false, faults: planned, ..self.script };
+        let is_nameless = |event: &EventId| !matches!(event, EventId::Timer { .. });
+        script.timers.retain(|event, _| is_nameless(event));
+        script.crashes.retain(|event, _| is_nameless(event));
+        script.torn.retain(|event, _| is_nameless(event));
+        script.choices.clear();
+        Run { faults, script, ..self }
     }
 
     /// Sets the ending.
@@ -216,9 +240,13 @@ impl Run {
         let mut world = scenario.open(self)?;
         let error = self.finish(&mut *world).err();
         let (healed, bound) = self.end(&*world);
+        let verdict = |(guarantee, outcome)| match outcome {
+            Outcome::Broken(it) | Outcome::Undecided(it) => (guarantee, Some(it)),
+            Outcome::Holds | Outcome::Excused(_) => (guarantee, None),
+        };
         Ok(Report {
             trace: world.trace(),
-            verdicts: world.verdicts(error.is_none()),
+            verdicts: world.outcomes(error.is_none()).into_iter().map(verdict).collect(),
             promised: self.promised(scenario, nodes),
             went_on: world.now().saturating_sub(healed),
             bound,
@@ -240,13 +268,9 @@ impl Run {
     pub fn permanently_broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
         let mut world = scenario.open(self)?;
         let over = self.finish(&mut *world).is_ok();
-        let mut broken = world.verdicts(over);
-        broken.retain(|(_, violation)| violation.is_some());
-        let is_late = over && broken.iter().all(|(guarantee, _)| guarantee.kind == Kind::Liveness);
-        if is_late && !broken.is_empty() && self.prolong(&mut *world).is_ok() {
-            broken.retain(|(guarantee, _)| world.breaks(guarantee.name, true).is_some());
-        }
-        Ok(broken.into_iter().map(|(guarantee, _)| guarantee.name).collect())
+        let mut outcomes = world.outcomes(over);
+        self.allow_more_time(&mut *world, &mut outcomes);
+        Ok(outcomes.iter().filter(|(_, it)| it.is_broken()).map(|(it, _)| it.name).collect())
     }
 
     /// Lets a run that is over go on for twice its patience, and returns the time at which that ends.

@@ -4,7 +4,7 @@
 use crate::broadcasts::OwnLate;
 use crate::transactions::{AHEAD, EMPTY, UNCERTAINTY, add_edge_cases, future_reads_wait, style};
 use crate::workloads::operations;
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::broadcast::{Eager, Fifo, Leader};
 use algorithms::link;
 use algorithms::raft::{Options, Raft};
@@ -46,8 +46,7 @@ where
         upper().over(Beside::new(order(A), order(if p.nodes() > 1 { B } else { A })))
     };
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    let title = "A small Spanner, over broadcasts that a leader orders";
-    Scenario::new(name, title, PARAMETERS, small_guarantees, nodes, |p| Ok(workload(p)))
+    Scenario::of(definitions::small_spanner().called(name), PARAMETERS, nodes, |p| Ok(workload(p)))
         .with_hunts(scenes, hunts)
         .with_style(style())
 }
@@ -70,15 +69,20 @@ where
     };
     // ANCHOR_END: stack
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    let title = "A small Spanner, over Raft";
-    Scenario::new(name, title, PARAMETERS, || guarantees(ends()), nodes, |p| Ok(workload(p)))
-        .with_hunts(scenes, hunts)
-        .with_style(style())
+    Scenario::of(definitions::small_spanner_raft().called(name), PARAMETERS, nodes, |p| {
+        Ok(workload(p))
+    })
+    .with_hunts(scenes, hunts)
+    .with_style(style())
 }
 
 /// Returns the guarantees of [`small`].
 pub fn small_guarantees() -> Vec<Property<Transactions>> {
     guarantees(ends_while_ordered())
+}
+
+pub(crate) fn raft_guarantees() -> Vec<Property<Transactions>> {
+    guarantees(ends())
 }
 
 fn ends() -> Property<Transactions> {

@@ -1,7 +1,7 @@
 //! Scenarios of the transactions of section 8.2.
 
 use crate::workloads::operations;
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::link::Retransmit;
 use algorithms::spanner::CommitWait;
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
@@ -21,7 +21,7 @@ pub use self::scenarios as subjects;
 
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
-    vec![strict_commit_wait("commit-wait", CommitWait::new)]
+    vec![scenario(definitions::commit_wait(), CommitWait::new)]
 }
 
 /// Uncertainty that nodes assume for their clocks in these runs.
@@ -34,7 +34,7 @@ where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
     M: Value,
 {
-    scenario(name, guarantees, upper)
+    scenario(definitions::commit_wait().called(name).owing_only(guarantees()), upper)
 }
 
 /// Like [`commit_wait`], and also checks that a transaction waits neither for a snapshot of the future, nor for a node
@@ -44,7 +44,7 @@ where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
     M: Value,
 {
-    scenario(name, strict_guarantees, upper)
+    scenario(definitions::commit_wait().called(name).owing_only(strict_guarantees()), upper)
 }
 
 /// Like [`commit_wait`], and also checks that no transaction aborts without a reason.
@@ -53,14 +53,10 @@ where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
     M: Value,
 {
-    scenario(name, committing_guarantees, upper)
+    scenario(definitions::commit_wait().called(name), upper).for_any_design()
 }
 
-fn scenario<U, M>(
-    name: &'static str,
-    guarantees: fn() -> Vec<Property<Transactions>>,
-    upper: fn(u32) -> U,
-) -> Scenario
+fn scenario<U, M>(definition: Definition<Transactions>, upper: fn(u32) -> U) -> Scenario
 where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
     M: Value,
@@ -68,11 +64,9 @@ where
     let nodes = move |p: &Parameters| {
         vec![upper(p.nodes()).over(Retransmit::new(p.nodes())); p.nodes() as usize]
     };
-    Scenario::new(name, "Commit wait, and snapshots", PARAMETERS, guarantees, nodes, |p| {
-        Ok(workload(p))
-    })
-    .with_hunts(scenes, hunts)
-    .with_style(style())
+    Scenario::of(definition, PARAMETERS, nodes, |p| Ok(workload(p)))
+        .with_hunts(scenes, hunts)
+        .with_style(style())
 }
 
 fn guarantees() -> Vec<Property<Transactions>> {

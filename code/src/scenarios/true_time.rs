@@ -1,7 +1,7 @@
 //! The scenario of TrueTime. A is a time server with an exact clock, and B has a quartz clock that drifts.
 
 use crate::drawn::Requests;
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::clock::ReadClock;
 use algorithms::spanner::true_time::TrueTime;
 use contract::layer::names::{A, B};
@@ -16,7 +16,7 @@ use simulator::{Fault, Node, Script};
 const NODES: &[Parameter] = &[parameter!(nodes = 2 in 2..=2, "the server and its client")];
 
 pub(crate) fn scenarios() -> Vec<Scenario> {
-    vec![scenario("true-time", TrueTime::new)]
+    vec![scenario("true-time", TrueTime::new).for_the_course()]
 }
 
 /// Returns the scenario for these clocks. `clock` gets the node's time server, unless the node is that server.
@@ -25,7 +25,8 @@ where
     N: Node<Implements: Service<Request = ReadClock, Indication = Reading>>,
 {
     let nodes = move |_: &Parameters| vec![clock(None), clock(Some(A))];
-    Scenario::new(name, "TrueTime", NODES, guarantees, nodes, |_| Ok(readings()))
+    Scenario::of(definitions::true_time().called(name), NODES, nodes, |_| Ok(readings()))
+        .for_any_design()
         .with_hunts(|it| vec![Run::new(it, 0).with_script(Script::calm())], hunts)
         .with_style(style())
 }
@@ -56,6 +57,13 @@ pub fn guarantees<S: Service<Request = ReadClock, Indication = Reading>>() -> Ve
         transactions::interval_holds_true_time,
         "every interval contains the true time"
     )]
+}
+
+/// Rules out a clock that is right only because its intervals are huge.
+pub(crate) fn becomes_narrow<S: Service<Request = ReadClock, Indication = Reading>>() -> Property<S>
+{
+    let says = "the node learns the time to within a second, if nothing goes wrong";
+    property!(Liveness, transactions::interval_becomes_narrow, says)
 }
 
 /// Reads the clock of B every five seconds, for 100 seconds.

@@ -12,7 +12,11 @@ impl Report {
     pub fn verdicts_as_text(&self) -> String {
         let mut lines = Vec::new();
         for (guarantee, violation) in &self.verdicts {
-            let word = if violation.is_some() { "BROKEN" } else { "holds" };
+            let word = match violation {
+                None => "holds",
+                Some(it) if it.is_undecided() => "unknown",
+                Some(_) => "BROKEN",
+            };
             lines.push(format!("{word:<8}{:<32} {}", guarantee.name, guarantee.says));
             lines.extend(violation.iter().map(|it| format!("        {}", it.explanation)));
         }

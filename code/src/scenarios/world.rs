@@ -1,6 +1,9 @@
 //! Type-erased worlds, in which every value is text.
 
-use crate::{ActiveMutant, Check, Guarantee, Property, Run, Scenario, Workload};
+use crate::{
+    ActiveMutant, Definition, Guarantee, Obligation, Outcome, Outcomes, Property, Run, Scenario,
+    Workload,
+};
 use contract::facts::Fact;
 use contract::layer::{Service, Value};
 use contract::node::{NodeId, Time};
@@ -41,8 +44,15 @@ pub trait AnyWorld {
     /// Returns the whole state of a node as text, or `None` while it is down.
     fn state(&self, node: NodeId) -> Option<String>;
     /// Returns the guarantees, each with its violation, if there is one. Liveness is checked only
-    /// if the run is `over`.
+    /// if the run is `over`. A guarantee whose check is undecided is left out.
     fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)>;
+    /// Like `verdicts`, with the guarantees that are undecided. No guarantee is excused here: see [`Run::judge`].
+    fn outcomes(&self, over: bool) -> Outcomes {
+        let outcome = |(guarantee, violation): (_, Option<_>)| {
+            (guarantee, violation.map_or(Outcome::Holds, Outcome::Broken))
+        };
+        self.verdicts(over).into_iter().map(outcome).collect()
+    }
     /// Returns the violation of the guarantee with this name, as in `verdicts`.
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation>;
     /// Returns the guarantees of `judge` with their violations, as in `verdicts`.
@@ -84,35 +94,38 @@ pub enum Further {
 /// there is one.
 pub struct Judge(Box<Judging>);
 
-type Judging =
-    dyn Fn(&Trace<Erased>, &dyn Fn(&Guarantee) -> bool) -> Vec<(Guarantee, Option<Violation>)>;
+type Judging = dyn Fn(&Trace<Erased>, &dyn Fn(&Guarantee) -> bool) -> Outcomes;
 
 impl Judge {
     /// Creates a judge from properties of the service that the nodes implement.
     pub fn of<S: Service>(properties: Vec<Property<S>>) -> Self {
-        Judge(Box::new(move |trace, is_judged| {
-            let judged: Vec<_> = properties.iter().filter(|it| is_judged(&it.promise)).collect();
-            if judged.is_empty() {
-                return Vec::new();
-            }
-            let trace = trace.of_service();
-            judged.iter().map(|it| (it.promise, (it.check)(&trace).err())).collect()
-        }))
+        Judge::of_all(Definition::new("", "").owing(properties).obligations)
     }
 
     /// Creates a judge of one guarantee that reads no request or indication, and so needs no copy of the trace.
     pub fn of_any_service(guarantee: Guarantee, check: fn(&Trace<Erased>) -> Verdict) -> Self {
         Judge(Box::new(move |trace, is_judged| {
-            is_judged(&guarantee).then(|| (guarantee, check(trace).err())).into_iter().collect()
+            is_judged(&guarantee)
+                .then(|| (guarantee, Outcome::of(check(trace))))
+                .into_iter()
+                .collect()
         }))
     }
 
-    /// Creates a judge from closures.
-    pub(crate) fn of_checks<S: Service>(checks: Vec<(Guarantee, Check<S>)>) -> Self {
+    /// Creates a judge of those obligations that the scenario's nodes owe.
+    pub(crate) fn of_obligations<S: Service>(all: &[Obligation<S>], scenario: &Scenario) -> Self {
+        let is_owed = |it: &&Obligation<S>| !(it.is_of_the_course && scenario.is_for_any_design);
+        Judge::of_all(all.iter().filter(is_owed).cloned().collect())
+    }
+
+    fn of_all<S: Service>(obligations: Vec<Obligation<S>>) -> Self {
         Judge(Box::new(move |trace, is_judged| {
+            let judged: Vec<_> = obligations.iter().filter(|it| is_judged(&it.guarantee)).collect();
+            if judged.is_empty() {
+                return Vec::new();
+            }
             let trace = trace.of_service();
-            let judged = checks.iter().filter(|(guarantee, _)| is_judged(guarantee));
-            judged.map(|(guarantee, check)| (*guarantee, check(&trace).err())).collect()
+            judged.iter().map(|it| (it.guarantee, Outcome::of((it.check)(&trace)))).collect()
         }))
     }
 }
@@ -183,12 +196,7 @@ impl Opened {
     }
 
     /// Checks the selected guarantees that can be checked at this time.
-    fn judged(
-        &self,
-        judge: &Judge,
-        over: bool,
-        which: impl Fn(&Guarantee) -> bool,
-    ) -> Vec<(Guarantee, Option<Violation>)> {
+    fn judged(&self, judge: &Judge, over: bool, which: impl Fn(&Guarantee) -> bool) -> Outcomes {
         self.part.play();
         let Some(trace) = &self.hand.world().trace else { return Vec::new() };
         let is_time = |guarantee: &Guarantee| over || guarantee.kind == Kind::Safety;
@@ -235,14 +243,17 @@ impl AnyWorld for Opened {
         self.hand.world().node(node).map(|state| format!("{state:#?}"))
     }
     fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
+        Outcome::decided(self.outcomes(over))
+    }
+    fn outcomes(&self, over: bool) -> Outcomes {
         self.judged(&self.judge, over, |_| true)
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
         let judged = self.judged(&self.judge, over, |it| it.name == guarantee);
-        judged.into_iter().find_map(|(_, violation)| violation)
+        Outcome::decided(judged).into_iter().find_map(|(_, violation)| violation)
     }
     fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        self.judged(judge, over, |_| true)
+        Outcome::decided(self.judged(judge, over, |_| true))
     }
     fn requests(&self) -> u32 {
         self.requests

@@ -33,6 +33,9 @@ pub struct Allowed {
     /// A gap between two requests may be widened if it is at least this long. Guarantees may rely on the times of a
     /// workload, so this is `None` unless the workload is made for it.
     pub widens_gaps_from: Option<Time>,
+    /// Requests and replies are timed to meet timers and outages, and times of day stand far apart, as far as the other
+    /// fields allow.
+    pub is_adversarial: bool,
 }
 
 impl Allowed {
@@ -52,6 +55,7 @@ impl Allowed {
             recovery: !matches!(model.nodes, Nodes::CrashStop),
             clock_steps: false,
             widens_gaps_from: None,
+            is_adversarial: false,
         }
     }
 

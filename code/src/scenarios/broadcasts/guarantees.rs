@@ -1,11 +1,10 @@
 //! Guarantees of each broadcast.
 
 use super::Word;
-use crate::{Check, Judge, Property};
+use crate::Property;
 use contract::layer::Service;
 use contract::service::{BestEffortBroadcast, Broadcast, Deliver};
 use properties::{causal_broadcast, fifo_broadcast, gossip, reliable_broadcast, total_order};
-use std::sync::Arc;
 
 /// Broadcast that carries words.
 pub trait WordBroadcast: Service<Request = Broadcast<Word>, Indication = Deliver<Word>> {}
@@ -38,7 +37,7 @@ pub fn direct<S: WordBroadcast>() -> Vec<Property<S>> {
     guarantees
 }
 
-pub(super) fn gossip<S: WordBroadcast>() -> Vec<Property<S>> {
+pub(crate) fn gossip<S: WordBroadcast>() -> Vec<Property<S>> {
     let mut guarantees = safe();
     guarantees.push(own_messages());
     guarantees.push(property!(
@@ -47,19 +46,6 @@ pub(super) fn gossip<S: WordBroadcast>() -> Vec<Property<S>> {
         "a node that delivers a message passes it on to as many other nodes as the fan-out says, or to all that lack it"
     ));
     guarantees
-}
-
-/// Returns the judge of the guarantees of gossip with this fan-out.
-pub(super) fn judge_of_gossip(fan_out: usize) -> Judge {
-    type Gossip = BestEffortBroadcast<Word>;
-    let checks = gossip::<Gossip>().into_iter().map(|Property { promise, check }| {
-        let check: Check<Gossip> = match promise.name {
-            "gossip::relay" => Arc::new(move |trace| gossip::relay_to(trace, fan_out)),
-            _ => Arc::new(check),
-        };
-        (promise, check)
-    });
-    Judge::of_checks(checks.collect())
 }
 
 /// Returns the guarantees of reliable broadcast.

@@ -10,7 +10,7 @@ pub use guarantees::WordBroadcast as Words;
 pub use own_late::{Own, OwnLate};
 
 use crate::world::Opened;
-use crate::{Parameter, Parameters, Property, Scenario, Workload, drawn};
+use crate::{Definition, Judge, Parameter, Parameters, Scenario, Workload, definitions};
 use algorithms::broadcast::{Causal, Direct, Eager, Fifo, Gossip, LamportOrder, Leader, Named};
 use algorithms::link::{self, Retransmit};
 use contract::beside::{Beside, Both};
@@ -67,7 +67,7 @@ where
     U: Layer<Implements = BestEffortBroadcast<Word>, Uses = ReliableLink<Word>>,
 {
     let build = move |p: &Parameters| upper(p.nodes()).over(retransmit(p));
-    scenario(name, "Direct broadcast", guarantees::direct, build)
+    scenario(definitions::direct_broadcast().called(name), build)
 }
 
 /// Builds the scenario of a reliable broadcast over links.
@@ -76,7 +76,7 @@ where
     U: Layer<Implements = ReliableBroadcast<Word>, Uses = ReliableLink<P>>,
 {
     let build = move |p: &Parameters| upper(p.nodes()).over(retransmit(p));
-    scenario(name, "Eager reliable broadcast", guarantees::reliable, build)
+    scenario(definitions::eager_reliable_broadcast().called(name), build)
 }
 
 /// Builds the scenario of gossip over links that lose packets.
@@ -88,10 +88,12 @@ where
     Scenario {
         open: Box::new(move |scenario, run, p, workload| {
             let nodes = vec![Erased::new(build(p)); p.nodes() as usize];
-            let judge = guarantees::judge_of_gossip(p.get("fan_out") as usize);
+            let definition = definitions::gossip(p.get("fan_out") as usize);
+            let judge = Judge::of_obligations(&definition.obligations, scenario);
             Ok(Box::new(Opened::new(scenario, run, nodes, workload, judge)?))
         }),
-        ..scenario(name, "Gossip", guarantees::gossip, build)
+        // The fan-out is a parameter, so each run gets the checks anew.
+        ..scenario(definitions::gossip(0).called(name), build)
     }
 }
 
@@ -114,7 +116,7 @@ where
 {
     let build =
         move |p: &Parameters| upper(p.nodes()).over(below::<<U::Uses as Reliable>::Packet>(p));
-    scenario(name, "FIFO broadcast", guarantees::fifo, build)
+    scenario(definitions::fifo_broadcast().called(name), build)
 }
 
 /// Builds the scenario of a causal broadcast over a reliable one.
@@ -125,7 +127,7 @@ where
 {
     let build =
         move |p: &Parameters| upper(p.nodes()).over(below::<<U::Uses as Reliable>::Packet>(p));
-    scenario(name, "Causal broadcast", guarantees::causal, build)
+    scenario(definitions::causal_broadcast().called(name), build)
 }
 
 /// Builds the scenario of a total order broadcast over a FIFO one.
@@ -134,7 +136,7 @@ where
     U: Layer<Implements = FifoTotalOrderBroadcast<Word>, Uses = FifoBroadcast<P>>,
 {
     let build = move |p: &Parameters| upper(p.nodes()).over(Fifo::new(p.nodes()).over(below(p)));
-    scenario(name, "Total order broadcast by Lamport clocks", guarantees::total, build)
+    scenario(definitions::lamport_total_order().called(name), build)
 }
 
 /// Builds the scenario of a total order broadcast by a leader, over FIFO links and a FIFO
@@ -159,36 +161,21 @@ where
         let broadcast = Fifo::<Y>::new(p.nodes()).over(below(p));
         upper(p.nodes()).over(Beside::new(link, broadcast))
     };
-    scenario(name, "Total order broadcast by a leader", guarantees::total, build)
-}
-
-/// Builds the scenario of any total order broadcast.
-pub(super) fn ordered<N>(
-    name: &'static str,
-    title: &'static str,
-    build: impl Fn(&Parameters) -> N + Send + Sync + 'static,
-) -> Scenario
-where
-    N: Node + Layer<Implements = FifoTotalOrderBroadcast<Word>>,
-{
-    scenario(name, title, guarantees::total, build)
+    scenario(definitions::leader_total_order().called(name), build)
 }
 
 /// Services below a total order broadcast by a leader.
 pub type Lines = Both<FifoLink<Word>, FifoBroadcast<(Word, NodeId)>>;
 
-fn scenario<N>(
-    name: &'static str,
-    title: &'static str,
-    guarantees: fn() -> Vec<Property<N::Implements>>,
+pub(super) fn scenario<N>(
+    definition: Definition<N::Implements>,
     build: impl Fn(&Parameters) -> N + Send + Sync + 'static,
 ) -> Scenario
 where
     N: Node + Layer<Implements: WordBroadcast>,
 {
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, workload::<N>)
-        .with_drawn(drawn::broadcasts)
+    Scenario::of(definition, PARAMETERS, nodes, workload::<N>)
         .with_hunts(hunts::scenes, hunts::hunts)
         .with_style(Style { width: 36, label: own_late::short_label, ..Style::default() })
 }

@@ -12,12 +12,17 @@ use std::hash::{Hash, Hasher};
 pub struct Readable<N> {
     node: N,
     data: fn(&N) -> BTreeMap<char, u64>,
+    is_reporting: bool,
 }
 
 impl<N: Layer> Readable<N> {
     /// Wraps a node, whose committed data `data` returns.
     pub fn new(node: N, data: fn(&N) -> BTreeMap<char, u64>) -> Self {
-        Readable { node, data }
+        Readable { node, data, is_reporting: true }
+    }
+
+    pub(super) fn reporting(self, is_reporting: bool) -> Self {
+        Readable { is_reporting, ..self }
     }
 
     /// Runs a handler of the node, and passes on its effects.
@@ -58,11 +63,13 @@ impl<N: Layer> Layer for Readable<N> {
     }
     fn on_recovery(fresh: Self, stable: N::Stable, ctx: &mut Context<Self>) -> Self {
         let node = Self::run(ctx, |ctx| N::on_recovery(fresh.node, stable, ctx));
-        Readable { node, data: fresh.data }
+        Readable { node, ..fresh }
     }
     fn facts(&self) -> Vec<Fact> {
         let mut facts = self.node.facts();
-        facts.push(committed_data::fact(&(self.data)(&self.node)));
+        if self.is_reporting {
+            facts.push(committed_data::fact(&(self.data)(&self.node)));
+        }
         facts
     }
 }

@@ -3,9 +3,9 @@
 use super::schedule::Schedule;
 use super::{Requests, WORK};
 use contract::layer::names::A;
-use contract::layer::{MICROS, MILLIS, NodeId};
+use contract::layer::{MICROS, MILLIS, NodeId, SECONDS};
 use contract::service::{
-    CommitRequest, Edit, Invoke, MapRequest, RegisterOp, SwapOp, Transaction, Write,
+    CommitRequest, Edit, Invoke, MapRequest, OpId, RegisterOp, SwapOp, Transaction, Write,
 };
 use std::collections::BTreeMap;
 
@@ -144,6 +144,17 @@ pub fn transactions(nodes: u32, seed: u64) -> Requests<CommitRequest> {
         if !are_crowded {
             it.at += it.below(3) * 2 * WORK;
         }
+    }
+    requests
+}
+
+/// Like [`gets_and_sets`]. Seconds later, every node gets x once more.
+pub fn with_last_gets(nodes: u32, seed: u64) -> Requests<Invoke<RegisterOp<u64>>> {
+    let mut requests = gets_and_sets(nodes, seed);
+    let end = requests[requests.len() - 1].0 + 5 * SECONDS;
+    for node in NodeId::all(nodes) {
+        let op = OpId { client: 1 + requests.len() as u32 + node.0, number: 0 };
+        requests.push((end, node, Invoke { op, call: RegisterOp::Get('x') }));
     }
     requests
 }

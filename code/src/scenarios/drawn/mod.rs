@@ -4,11 +4,14 @@
 //! Their sizes and gaps are of every magnitude, and several requests may come at the same instant. Where the guarantees
 //! permit it, values come from a small pool, so they repeat, and include those that code mistakes for something else.
 
+pub mod adversarial;
 mod data;
+mod machines;
 mod messages;
 mod schedule;
 
 pub use data::*;
+pub use machines::*;
 pub use messages::*;
 
 use contract::layer::{MICROS, MILLIS, NodeId, Time};
@@ -19,6 +22,13 @@ pub type Requests<R> = Vec<(Time, NodeId, R)>;
 
 /// The parameter with the seed of a run's drawn workload. Without it, a run has the usual workload of its scenario.
 pub const SEED: &str = "drawn";
+
+/// The parameter that is 1 in adversarial runs. Their workload is one of [`adversarial`], and the generator times their
+/// requests to meet timers and outages.
+pub const ADVERSARIAL: &str = "adversarial";
+
+/// The parameters that every scenario with a drawn workload accepts.
+pub const PARAMETERS: [&str; 2] = [SEED, ADVERSARIAL];
 
 /// The generator keeps requests together that are closer than this.
 pub const SHORTEST_GAP: Time = 10 * MICROS;

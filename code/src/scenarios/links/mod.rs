@@ -2,7 +2,7 @@
 
 mod hunts;
 
-use crate::{Parameter, Parameters, Property, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Scenario, definitions};
 use algorithms::link::retransmit::Packet;
 use algorithms::link::{Boundary, DurableFifo, Fifo, Retransmit, SeqNo, durable};
 use contract::layer::{Layer, MICROS, MILLIS, Service, Time, Value};
@@ -109,16 +109,7 @@ pub fn reliable<N>(name: &'static str, link: fn(u32, u64) -> N) -> Scenario
 where
     N: Node + Layer<Implements = ReliableLink<Word>>,
 {
-    Scenario::new(
-        name,
-        "Reliable link by retransmission",
-        PARAMETERS,
-        reliable_guarantees,
-        move |p| nodes(p, |n| link(n, p.get("window"))),
-        workload,
-    )
-    .with_drawn(drawn::sends)
-    .with_hunts(hunts::scenes, hunts::hunts)
+    scenario(definitions::reliable_link().called(name), link)
 }
 
 /// Builds the scenario of a FIFO link over a reliable link, which carries packets of any type.
@@ -127,31 +118,21 @@ where
     U: Layer<Implements = FifoLink<Word>>,
     L: Node + Layer<Implements: AtLeast<U::Uses>>,
 {
-    Scenario::new(
-        name,
-        "FIFO link",
-        PARAMETERS,
-        fifo_guarantees,
-        move |p| nodes(p, |n| upper(n).over(lower(n, p.get("window")))),
-        workload,
-    )
-    .with_drawn(drawn::sends)
-    .with_hunts(hunts::scenes, hunts::hunts)
+    scenario(definitions::fifo_link().called(name), move |n, window| {
+        upper(n).over(lower(n, window))
+    })
 }
 
-/// Builds the scenario of a FIFO link that sends messages over streams of bytes.
-#[cfg(feature = "rpc")]
-pub(super) fn over_streams<N>(
-    name: &'static str,
-    title: &'static str,
-    build: impl Fn(u32) -> N + Send + Sync + 'static,
+/// Builds the scenario of any link. `link` gets the number of nodes and the window.
+pub(super) fn scenario<N>(
+    definition: Definition<N::Implements>,
+    link: impl Fn(u32, u64) -> N + Send + Sync + 'static,
 ) -> Scenario
 where
-    N: Node + Layer<Implements = FifoLink<Word>>,
+    N: Node + Layer<Implements: Service<Request = SendTo<Word>>>,
 {
-    Scenario::new(name, title, PARAMETERS, fifo_guarantees, move |p| nodes(p, &build), workload)
-        .with_drawn(drawn::sends)
-        .with_hunts(hunts::scenes, hunts::hunts)
+    let nodes = move |p: &Parameters| vec![link(p.nodes(), p.get("window")); p.nodes() as usize];
+    Scenario::of(definition, PARAMETERS, nodes, workload).with_hunts(hunts::scenes, hunts::hunts)
 }
 
 /// Builds the scenario of a FIFO link for nodes that recover, over a reliable link.
@@ -166,18 +147,11 @@ where
     P: Value,
     L: Node + Layer<Implements = ReliableLink<P>>,
 {
-    let (title, guarantees): (_, fn() -> _) = match boundary {
-        Boundary::AtMostOnce => {
-            ("FIFO link with crash-recovery, at most once", at_most_once_guarantees)
-        }
-        Boundary::AtLeastOnce => {
-            ("FIFO link with crash-recovery, at least once", at_least_once_guarantees)
-        }
+    let definition = match boundary {
+        Boundary::AtMostOnce => definitions::fifo_link_at_most_once(),
+        Boundary::AtLeastOnce => definitions::fifo_link_at_least_once(),
     };
-    let build = move |p: &Parameters| nodes(p, |n| upper(n).over(lower(n, p.get("window"))));
-    Scenario::new(name, title, PARAMETERS, guarantees, build, workload)
-        .with_drawn(drawn::distinct_sends)
-        .with_hunts(hunts::scenes, hunts::hunts)
+    scenario(definition.called(name), move |n, window| upper(n).over(lower(n, window)))
 }
 
 /// Returns the guarantees of a reliable link.
@@ -256,11 +230,6 @@ pub fn at_least_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
             "every message that is sent is delivered, once both nodes are up for good"
         ),
     ]
-}
-
-/// Returns identical nodes for the whole system.
-fn nodes<N: Clone>(parameters: &Parameters, build: impl Fn(u32) -> N) -> Vec<N> {
-    vec![build(parameters.nodes()); parameters.nodes() as usize]
 }
 
 /// Parameters of a run of a link.

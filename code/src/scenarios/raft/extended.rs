@@ -5,7 +5,7 @@ use super::extended_scripts as scripts;
 use super::hunts::{a_leads, in_turn, menus};
 use crate::broadcasts::Word;
 use crate::workloads::operations;
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, drawn};
+use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, definitions};
 use algorithms::raft::Extended;
 use algorithms::replication::KeyValue;
 use algorithms::replication::key_value::{Entry, Store};
@@ -52,8 +52,7 @@ where
 {
     let nodes = move |p: &Parameters| vec![node(p.nodes()); p.nodes() as usize];
     let workload = |p: &Parameters| Ok(gets_and_sets(p));
-    Scenario::new(name, "Key-value store over Raft", OF_STORE, store_guarantees, nodes, workload)
-        .with_drawn(drawn::gets_and_sets)
+    Scenario::of(definitions::key_value().called(name), OF_STORE, nodes, workload)
         .with_hunts(
             |scenario| {
                 let script = a_leads(3, "Second(Election)");
@@ -164,35 +163,29 @@ where
         let members = NodeId::all(p.nodes() - 1).collect();
         vec![log(p.nodes(), members); p.nodes() as usize]
     };
-    Scenario::new(
-        name,
-        "Raft with members that change",
-        PARAMETERS,
-        log_guarantees,
-        nodes,
-        workload,
-    )
-    .with_hunts(
-        |scenario| vec![Run::new(scenario, 0).with_script(in_turn(5)).with("messages", 2)],
-        |scenario| {
-            let (run, four) = (Run::new(scenario, 0), Run::new(scenario, 0).with("nodes", 4));
-            let scripts = vec![scripts::early_change(scenario), scripts::two_changes(scenario)];
-            let stranger = vec![scripts::vote_of_a_stranger(scenario)];
-            let old_terms = vec![
-                scripts::read_of_an_old_leader(scenario),
-                scripts::vote_after_a_snapshot(scenario),
-                scripts::snapshot_of_an_old_term(scenario),
-            ];
-            let (late, behind) =
-                (scripts::late_candidates(scenario), scripts::followers_behind(scenario));
-            let alone = vec![scripts::last_member(scenario)];
-            [scripts, hunts(&run), hunts(&four), stranger, old_terms, late, behind, alone].concat()
-        },
-    )
-    .with_style(super::style())
+    Scenario::of(definitions::raft_members().called(name), PARAMETERS, nodes, workload)
+        .with_hunts(
+            |scenario| vec![Run::new(scenario, 0).with_script(in_turn(5)).with("messages", 2)],
+            |scenario| {
+                let (run, four) = (Run::new(scenario, 0), Run::new(scenario, 0).with("nodes", 4));
+                let scripts = vec![scripts::early_change(scenario), scripts::two_changes(scenario)];
+                let stranger = vec![scripts::vote_of_a_stranger(scenario)];
+                let old_terms = vec![
+                    scripts::read_of_an_old_leader(scenario),
+                    scripts::vote_after_a_snapshot(scenario),
+                    scripts::snapshot_of_an_old_term(scenario),
+                ];
+                let (late, behind) =
+                    (scripts::late_candidates(scenario), scripts::followers_behind(scenario));
+                let alone = vec![scripts::last_member(scenario)];
+                [scripts, hunts(&run), hunts(&four), stranger, old_terms, late, behind, alone]
+                    .concat()
+            },
+        )
+        .with_style(super::style())
 }
 
-pub(super) fn log_guarantees<S: Value>() -> Vec<Property<ReplicatedLog<Word, S>>> {
+pub(crate) fn log_guarantees<S: Value>() -> Vec<Property<ReplicatedLog<Word, S>>> {
     vec![
         property!(Safety, raft::election_safety, "a term has at most one leader"),
         property!(Safety, replicated_log::one_log, "all nodes deliver the same log, without gaps"),

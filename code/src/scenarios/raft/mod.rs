@@ -13,6 +13,8 @@ mod practical;
 mod scripts;
 
 #[cfg(feature = "raft")]
+pub(crate) use extended::log_guarantees;
+#[cfg(feature = "raft")]
 pub use extended::{key_value, members, snapshots, store, store_guarantees};
 pub use labels::style;
 #[cfg(feature = "raft")]
@@ -22,7 +24,7 @@ pub use scripts::{
     request_of_an_old_term, two_candidates, unshared_entry, unwritten_vote, vote_of_an_old_term,
 };
 
-use crate::{Parameter, Parameters, Property, Scenario, Workload, drawn};
+use crate::{Parameter, Parameters, Property, Scenario, Workload, definitions};
 use algorithms::raft::course::Raft;
 use contract::layer::{Layer, MILLIS, NodeId};
 use contract::service::{Broadcast, FifoTotalOrderBroadcast};
@@ -62,8 +64,7 @@ where
     N: Node + Layer<Implements = FifoTotalOrderBroadcast<Word>>,
 {
     let nodes = move |p: &Parameters| vec![node(p); p.nodes() as usize];
-    Scenario::new(name, "Raft", parameters, guarantees, nodes, |p| Ok(workload::<N>(p)))
-        .with_drawn(drawn::distinct_broadcasts)
+    Scenario::of(definitions::raft().called(name), parameters, nodes, |p| Ok(workload::<N>(p)))
         .with_hunts(hunts::scenes, hunts::hunts)
         .with_style(style())
 }

@@ -4,7 +4,7 @@ use super::PARAMETERS as BASIC;
 use super::extended_scripts::of_practical;
 use super::hunts::{a_leads, in_turn, menus};
 use crate::broadcasts::Word;
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::raft::{Extended, Options, Raft};
 use contract::layer::{Layer, MILLIS, NodeId, Time};
 use contract::random::{Purpose, below, draws};
@@ -73,11 +73,9 @@ where
     let nodes = move |p: &Parameters| {
         vec![log(p, NodeId::all(p.some_nodes("members")).collect()); p.nodes() as usize]
     };
-    Scenario::new(name, "Raft in practice", OF_LOG, practical_guarantees, nodes, |p| {
-        Ok(workload(p))
-    })
-    .with_hunts(|scenario| vec![Run::new(scenario, 0).with_script(in_turn(3))], hunts)
-    .with_style(super::style())
+    Scenario::of(definitions::raft_practical().called(name), OF_LOG, nodes, |p| Ok(workload(p)))
+        .with_hunts(|scenario| vec![Run::new(scenario, 0).with_script(in_turn(3))], hunts)
+        .with_style(super::style())
 }
 
 fn hunts(scenario: &Scenario) -> Vec<Run> {

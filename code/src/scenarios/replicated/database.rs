@@ -1,6 +1,6 @@
 //! Scenario of a database with a leader.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::link::{self, Retransmit};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::node::names::A;
@@ -22,11 +22,9 @@ where
         let node = upper(A, followers).over(link::Fifo::new(n).over(Retransmit::new(n)));
         vec![node; n as usize]
     };
-    Scenario::new(name, "Primary-backup replication", PARAMETERS, guarantees, nodes, |p| {
-        Ok(workload(p))
-    })
-    .with_hunts(scenes, hunts)
-    .with_style(style(&[]))
+    Scenario::of(definitions::primary_backup().called(name), PARAMETERS, nodes, |p| Ok(workload(p)))
+        .with_hunts(scenes, hunts)
+        .with_style(style(&[]))
 }
 
 /// Returns the guarantees of primary-backup replication.

@@ -5,7 +5,9 @@ mod database;
 
 pub use database::{database, guarantees as database_guarantees, style as database_style};
 
-use crate::{Parameter, Parameters, Property, Run, Scenario, Workload, broadcasts};
+use crate::{
+    Definition, Parameter, Parameters, Property, Run, Scenario, Workload, broadcasts, definitions,
+};
 use algorithms::broadcast::{Causal, Eager, Fifo, LamportOrder, Leader};
 use algorithms::consensus::{FromTotalOrder, ToTotalOrder};
 use algorithms::link::{self, Retransmit};
@@ -48,7 +50,7 @@ pub fn account<U>(name: &'static str, upper: fn(Account) -> U) -> Scenario
 where
     U: Layer<Implements = ReplicatedState<Account>, Uses = TotalOrderBroadcast<Banking>>,
 {
-    ordered(name, "State machine replication", move |p| {
+    ordered(name, definitions::state_machine::<Account>().title, move |p| {
         let n = p.nodes();
         upper(START).over(LamportOrder::new(n).over(Fifo::new(n).over(broadcasts::below(p))))
     })
@@ -89,8 +91,10 @@ where
     S: Machine<Update = Banking>,
     N: Node + Layer<Implements = ReplicatedState<S>>,
 {
-    scenario(name, title, ordered_guarantees, build, |p| Ok(workload(p, banking)))
-        .with_hunts(scenes, calm_hunts)
+    scenario(Definition { name, title, ..definitions::state_machine() }, build, |p| {
+        Ok(workload(p, banking))
+    })
+    .with_hunts(scenes, calm_hunts)
 }
 
 /// Builds the scenario of a state machine whose concurrent updates commute, over a causal
@@ -105,8 +109,7 @@ where
         let machine = StateMachine::new(start.clone());
         SeenFirst::new().over(machine.over(Causal::new(n).over(broadcasts::below(p))))
     };
-    let title = "State machine replication over causal broadcast";
-    scenario(name, title, seen_guarantees, build, |p| Ok(workload(p, pinning)))
+    scenario(definitions::state_machine_causal().called(name), build, |p| Ok(workload(p, pinning)))
         .with_hunts(scenes, hunts)
 }
 
@@ -120,8 +123,8 @@ where
         let n = p.nodes();
         upper(start.clone()).over(Eager::new(n).over(Retransmit::new(n)))
     };
-    let title = "State machine replication over reliable broadcast";
-    scenario(name, title, guarantees, build, |p| Ok(workload(p, number))).with_hunts(scenes, hunts)
+    scenario(definitions::state_machine_reliable().called(name), build, |p| Ok(workload(p, number)))
+        .with_hunts(scenes, hunts)
 }
 
 /// Builds the scenario of a state machine that tolerates lost and repeated updates, over a
@@ -133,9 +136,10 @@ where
 {
     let build =
         move |p: &Parameters| StateMachine::new(start.clone()).over(SendOnce::new(p.nodes()));
-    let title = "State machine replication over best-effort broadcast";
-    scenario(name, title, weakest_guarantees, build, |p| Ok(workload(p, number)))
-        .with_hunts(scenes, hunts)
+    scenario(definitions::state_machine_best_effort().called(name), build, |p| {
+        Ok(workload(p, number))
+    })
+    .with_hunts(scenes, hunts)
 }
 
 /// Returns a deposit or interest, in turn.
@@ -160,9 +164,7 @@ const fn number(node: u64, number: u64) -> u64 {
 }
 
 fn scenario<N, S: Machine>(
-    name: &'static str,
-    title: &'static str,
-    guarantees: fn() -> Vec<Property<ReplicatedState<S>>>,
+    definition: Definition<ReplicatedState<S>>,
     build: impl Fn(&Parameters) -> N + Send + Sync + 'static,
     workload: fn(&Parameters) -> Result<Workload<N>, String>,
 ) -> Scenario
@@ -170,10 +172,10 @@ where
     N: Node + Layer<Implements = ReplicatedState<S>>,
 {
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, workload).with_style(style())
+    Scenario::of(definition, PARAMETERS, nodes, workload).with_style(style())
 }
 
-fn weakest_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
+pub(crate) fn weakest_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     let equal = "nodes that have applied the same updates are in the same state";
     vec![property!(Safety, replicated_state::same_updates_same_state, equal)]
 }
@@ -191,7 +193,7 @@ pub fn guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     seen_guarantees().into_iter().chain([own]).collect()
 }
 
-fn seen_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
+pub(crate) fn seen_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     let same = "all correct nodes eventually apply the same updates";
     let same = property!(Liveness, replicated_state::convergence, same);
     once_guarantees().into_iter().chain([same]).collect()

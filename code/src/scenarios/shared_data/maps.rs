@@ -1,12 +1,11 @@
 //! Scenarios of shared maps.
 
 use super::{DefaultStack, PARAMETERS, WordMap, hunts, scenes};
-use crate::{Parameters, Property, Scenario, drawn};
+use crate::{Definition, Parameters, Property, Scenario, definitions};
 use contract::layer::{Layer, MICROS, MILLIS};
 use contract::node::{NodeId, Time};
 use contract::service::AtLeast;
 use contract::service::shared_data::MapRequest;
-use contract::stack::Stack;
 use figures::Style;
 use figures::shared_label;
 use simulator::random::{Purpose, below, draws};
@@ -27,17 +26,21 @@ where
     U: Layer<Implements = WordMap, Uses: DefaultStack>,
     <<U::Uses as DefaultStack>::Stack as Layer>::Implements: AtLeast<U::Uses>,
 {
+    scenario(definitions::of_map(name, title, guarantees()), upper)
+}
+
+pub(super) fn scenario<U>(definition: Definition<WordMap>, upper: fn() -> U) -> Scenario
+where
+    U: Layer<Implements = WordMap, Uses: DefaultStack>,
+    <<U::Uses as DefaultStack>::Stack as Layer>::Implements: AtLeast<U::Uses>,
+{
     let nodes = move |p: &Parameters| {
         let node = upper().over(<U::Uses as DefaultStack>::stack(p.nodes()));
         vec![node; p.nodes() as usize]
     };
-    Scenario::new::<Stack<U, <U::Uses as DefaultStack>::Stack>>(
-        name, title, PARAMETERS, guarantees, nodes, workload,
-    )
-    .with_drawn(drawn::map)
-    .allowing(|it| it.clock_steps = true)
-    .with_hunts(scenes, hunts)
-    .with_style(Style { label: shared_label, width: 36, ..Style::default() })
+    Scenario::of(definition, PARAMETERS, nodes, workload)
+        .with_hunts(scenes, hunts)
+        .with_style(Style { label: shared_label, width: 36, ..Style::default() })
 }
 
 /// Lets each node set one of two keys at random times, to a new value each time.

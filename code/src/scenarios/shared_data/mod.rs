@@ -15,7 +15,7 @@ pub use ground::DefaultStack as Ground;
 pub use maps::map;
 pub use texts::text;
 
-use crate::{Parameter, Run, Scenario};
+use crate::{Parameter, Run, Scenario, definitions};
 use algorithms::crdt::{Fugue, MultiValueMap, OperationMap, StateMap, Text};
 use algorithms::transform::ServerOrder;
 use contract::model::Links;
@@ -28,12 +28,12 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        map("operation-map", "Map CRDT by operations", convergent, OperationMap::new),
-        map("state-map", "Map CRDT by states", exchanged, StateMap::new),
-        map("multi-value-map", "Multi-value map CRDT", multi_value, MultiValueMap::new),
-        text("text", "Text CRDT by operations", identified, |_| Text::new()),
-        text("sequence", "Sequence CRDT (Fugue)", identified, |_| Fugue::new()),
-        text("transformation", "Operational transformation", ordered, ServerOrder::new),
+        maps::scenario(definitions::operation_map(), OperationMap::new),
+        maps::scenario(definitions::state_map(), StateMap::new),
+        maps::scenario(definitions::multi_value_map(), MultiValueMap::new),
+        texts::scenario(definitions::text(), |_| Text::new()),
+        texts::scenario(definitions::sequence(), |_| Fugue::new()),
+        texts::scenario(definitions::transformation(), ServerOrder::new),
     ]
 }
 

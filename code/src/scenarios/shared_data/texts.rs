@@ -3,10 +3,9 @@
 use super::maps::{Changes, changes};
 use super::{DefaultStack, PARAMETERS, hunts, scenes};
 use crate::letters::letter;
-use crate::{Parameters, Property, Scenario, drawn};
+use crate::{Definition, Parameters, Property, Scenario, definitions};
 use contract::layer::Layer;
 use contract::service::{AtLeast, Edit, SharedText};
-use contract::stack::Stack;
 use figures::Style;
 use figures::shared_label;
 
@@ -21,17 +20,21 @@ where
     U: Layer<Implements = SharedText, Uses: DefaultStack>,
     <<U::Uses as DefaultStack>::Stack as Layer>::Implements: AtLeast<U::Uses>,
 {
+    scenario(definitions::of_text(name, title, guarantees()), upper)
+}
+
+pub(super) fn scenario<U>(definition: Definition<SharedText>, upper: fn(u32) -> U) -> Scenario
+where
+    U: Layer<Implements = SharedText, Uses: DefaultStack>,
+    <<U::Uses as DefaultStack>::Stack as Layer>::Implements: AtLeast<U::Uses>,
+{
     let nodes = move |p: &Parameters| {
         let node = upper(p.nodes()).over(<U::Uses as DefaultStack>::stack(p.nodes()));
         vec![node; p.nodes() as usize]
     };
-    Scenario::new::<Stack<U, <U::Uses as DefaultStack>::Stack>>(
-        name, title, PARAMETERS, guarantees, nodes, workload,
-    )
-    .with_drawn(drawn::edits)
-    .allowing(|it| it.clock_steps = true)
-    .with_hunts(scenes, hunts)
-    .with_style(Style { label: shared_label, width: 36, ..Style::default() })
+    Scenario::of(definition, PARAMETERS, nodes, workload)
+        .with_hunts(scenes, hunts)
+        .with_style(Style { label: shared_label, width: 36, ..Style::default() })
 }
 
 /// Lets the nodes insert distinct characters near the beginning. Two edits in five delete a

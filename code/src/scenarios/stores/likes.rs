@@ -1,6 +1,6 @@
 //! Scenario of requests that are sent again.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario, drawn};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
 use contract::layer::{Layer, MILLIS, NodeId, Time};
 use contract::node::names::A;
 use contract::service::likes::{Act, Likes};
@@ -19,12 +19,9 @@ where
     N: Node + Layer<Implements = Likes>,
 {
     let nodes = move |p: &Parameters| vec![node([A], PATIENCE); p.nodes() as usize];
-    Scenario::new(name, "Retries with deduplication", PARAMETERS, retry_guarantees, nodes, |p| {
-        Ok(workload(p))
-    })
-    .with_drawn(drawn::likes)
-    .with_hunts(scenes, hunts)
-    .with_style(style(&[]))
+    Scenario::of(definitions::retry().called(name), PARAMETERS, nodes, |p| Ok(workload(p)))
+        .with_hunts(scenes, hunts)
+        .with_style(style(&[]))
 }
 
 /// Returns the guarantees of retries with deduplication.

@@ -7,7 +7,7 @@ mod likes;
 pub use likes::{retry, retry_guarantees, style as likes_style};
 
 use crate::letters::letter;
-use crate::{Parameter, Parameters, Property, Run, Scenario, drawn};
+use crate::{Definition, Parameter, Parameters, Property, Run, Scenario, definitions};
 use algorithms::replication::retry::{Retry, Semantics};
 use algorithms::replication::{AntiEntropy, LastWriterWins, MultiValue};
 use contract::layer::{Layer, MILLIS, NodeId, Time};
@@ -39,7 +39,7 @@ pub fn last_writer<N>(name: &'static str, node: fn(Vec<NodeId>, Time) -> N) -> S
 where
     N: Node + Layer<Implements = Store>,
 {
-    scenario(name, "Anti-entropy, last writer wins", guarantees, node)
+    scenario(definitions::anti_entropy().called(name), node)
 }
 
 /// Builds the scenario of replicas that keep all concurrent values.
@@ -47,24 +47,17 @@ pub fn multi_value<N>(name: &'static str, node: fn(Vec<NodeId>, Time) -> N) -> S
 where
     N: Node + Layer<Implements = Store>,
 {
-    scenario(name, "Anti-entropy, all concurrent values", multi_guarantees, node)
+    scenario(definitions::anti_entropy_multi_value().called(name), node)
 }
 
-fn scenario<N>(
-    name: &'static str,
-    title: &'static str,
-    guarantees: fn() -> Vec<Property<Store>>,
-    node: fn(Vec<NodeId>, Time) -> N,
-) -> Scenario
+fn scenario<N>(definition: Definition<Store>, node: fn(Vec<NodeId>, Time) -> N) -> Scenario
 where
     N: Node + Layer<Implements = Store>,
 {
     let nodes = move |p: &Parameters| {
         vec![node(NodeId::all(p.nodes()).collect(), EVERY); p.nodes() as usize]
     };
-    Scenario::new(name, title, PARAMETERS, guarantees, nodes, |p| Ok(workload(p)))
-        .with_drawn(drawn::store)
-        .allowing(|it| it.clock_steps = true)
+    Scenario::of(definition, PARAMETERS, nodes, |p| Ok(workload(p)))
         .with_hunts(scenes, hunts)
         .with_style(style(&[]))
 }

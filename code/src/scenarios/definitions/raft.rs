@@ -1,0 +1,45 @@
+//! Raft, and the layers around it.
+
+use crate::drawn::{self, adversarial};
+use crate::{Definition, Premise, graded};
+#[cfg(feature = "raft")]
+use contract::layer::Value;
+use contract::service::FifoTotalOrderBroadcast;
+#[cfg(feature = "raft")]
+use contract::service::{Registers, ReplicatedLog};
+
+/// Raft as a total order broadcast.
+pub fn raft() -> Definition<FifoTotalOrderBroadcast<String>> {
+    Definition::new("raft", "Raft")
+        .owing(crate::raft::guarantees())
+        .owing(graded::of_raft())
+        .given(Premise::FairTimers, &["raft::progress"])
+        .given(Premise::UsualTiming, &["raft::no_needless_election"])
+        .drawing(drawn::distinct_broadcasts)
+        .against(adversarial::distinct_broadcasts)
+        .at_least(1)
+}
+
+/// A key-value store over Raft.
+#[cfg(feature = "raft")]
+pub fn key_value() -> Definition<Registers<u64>> {
+    super::quorum::of_gets_and_sets("key-value", "Key-value store over Raft")
+        .owing(crate::raft::store_guarantees())
+}
+
+/// A log whose members change, and whose application has a state of the type `S`.
+#[cfg(feature = "raft")]
+pub fn raft_members<S: Value>() -> Definition<ReplicatedLog<String, S>> {
+    Definition::new("raft-members", "Raft with members that change")
+        .owing(crate::raft::log_guarantees())
+        .at_least(4)
+}
+
+/// Raft with options, reads, snapshots and changes of the members.
+#[cfg(feature = "raft")]
+pub fn raft_practical() -> Definition<ReplicatedLog<String, u64>> {
+    Definition::new("raft-practical", "Raft in practice")
+        .owing(crate::raft::practical_guarantees())
+        .drawing(crate::raft::log_calls)
+        .at_least(1)
+}

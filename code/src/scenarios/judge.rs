@@ -1,0 +1,190 @@
+//! The verdict on a guarantee in a run, and the reasons that excuse a run.
+
+use crate::{AnyWorld, Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
+use contract::model::Links;
+use properties::{Kind, Verdict, Violation};
+use simulator::fault::{in_order, keeps_clocks};
+use simulator::{Fault, FaultMenu, Script, What};
+
+/// The verdict on one guarantee in one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Outcome {
+    /// The run keeps it.
+    Holds,
+    /// The run breaks it.
+    Broken(Violation),
+    /// The check has used up its budget, as [`Violation::undecided`] explains. This is neither a failure nor a pass.
+    Undecided(Violation),
+    /// The guarantee does not apply to the run, for this reason.
+    Excused(&'static str),
+}
+
+/// Guarantees, each with its outcome.
+pub type Outcomes = Vec<(Guarantee, Outcome)>;
+
+impl Outcome {
+    /// Converts the result of a check.
+    pub fn of(verdict: Verdict) -> Self {
+        match verdict {
+            Ok(()) => Outcome::Holds,
+            Err(it) if it.is_undecided() => Outcome::Undecided(it),
+            Err(it) => Outcome::Broken(it),
+        }
+    }
+
+    /// Returns whether the guarantee is broken.
+    pub fn is_broken(&self) -> bool {
+        matches!(self, Outcome::Broken(_))
+    }
+
+    /// Returns whether the check has given up.
+    pub fn is_undecided(&self) -> bool {
+        matches!(self, Outcome::Undecided(_))
+    }
+
+    /// Returns the guarantees that hold or are broken, in the form of [`AnyWorld::verdicts`].
+    #[doc(hidden)]
+    pub fn decided(outcomes: Outcomes) -> Vec<(Guarantee, Option<Violation>)> {
+        let decided = outcomes.into_iter().filter_map(|(guarantee, outcome)| match outcome {
+            Outcome::Holds => Some((guarantee, None)),
+            Outcome::Broken(violation) => Some((guarantee, Some(violation))),
+            Outcome::Undecided(_) | Outcome::Excused(_) => None,
+        });
+        decided.collect()
+    }
+}
+
+impl Run {
+    /// Plays the run, and judges each guarantee under its own assumptions. Liveness is left out if the run cannot be
+    /// finished, and counts as broken only if [more time](Run::prolong) does not help.
+    ///
+    /// ```
+    /// use distsys::scenarios::{Outcome, Run, links};
+    ///
+    /// let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
+    /// let run = Run::new(&fifo, 1);
+    /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| *it == Outcome::Holds));
+    /// // This link is not made for nodes that recover.
+    /// let run = run.with_faults("crashes=2 recovery".parse().unwrap());
+    /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| matches!(it, Outcome::Excused(_))));
+    /// ```
+    pub fn judge(&self, scenario: &Scenario) -> Result<Outcomes, String> {
+        let mut world = scenario.open(self)?;
+        let is_over = self.finish(&mut *world).is_ok();
+        let mut outcomes = self.judge_by_premises(scenario, &mut *world, is_over)?;
+        for (guarantee, outcome) in &mut outcomes {
+            if let Some(reason) = self.excuse(scenario, guarantee.kind)? {
+                *outcome = Outcome::Excused(reason);
+            }
+        }
+        Ok(outcomes)
+    }
+
+    /// Like [`Run::judge`], in a world that has played the run. Only premises excuse it, because a search may be asked to go
+    /// beyond the model.
+    pub fn judge_by_premises(
+        &self,
+        scenario: &Scenario,
+        world: &mut dyn AnyWorld,
+        is_over: bool,
+    ) -> Result<Outcomes, String> {
+        let mut outcomes = world.outcomes(is_over);
+        let mut circumstances = self.circumstances(scenario)?;
+        // A planned crash may never strike.
+        if let Some(trace) = world.simulator().and_then(|it| it.trace.as_ref()) {
+            circumstances.has_crash =
+                trace.records.iter().any(|it| matches!(it.what, What::Crash { .. }));
+        }
+        for (guarantee, outcome) in &mut outcomes {
+            if let Some(reason) = scenario.unmet_premise(guarantee.name, circumstances) {
+                *outcome = Outcome::Excused(reason);
+            }
+        }
+        self.allow_more_time(world, &mut outcomes);
+        Ok(outcomes)
+    }
+
+    /// Lets the run go on if only liveness is broken, because chance may delay correct nodes, and judges it again.
+    pub(crate) fn allow_more_time(&self, world: &mut dyn AnyWorld, outcomes: &mut Outcomes) {
+        let mut broken: Vec<_> = outcomes.iter_mut().filter(|(_, it)| it.is_broken()).collect();
+        let is_late = !broken.is_empty() && broken.iter().all(|(it, _)| it.kind == Kind::Liveness);
+        if is_late && self.prolong(world).is_ok() {
+            for (guarantee, outcome) in &mut broken {
+                if world.breaks(guarantee.name, true).is_none() {
+                    *outcome = Outcome::Holds;
+                }
+            }
+        }
+    }
+
+    /// Returns the assumption of the model that guarantees of this kind need and the run violates.
+    pub fn excuse(&self, scenario: &Scenario, kind: Kind) -> Result<Option<&'static str>, String> {
+        let nodes = scenario.parameters(&self.parameters)?.nodes();
+        let has_wrong_clock = !keeps_clocks(&self.plan(nodes));
+        let of_clocks = has_wrong_clock.then_some("a clock is further off than its node assumes");
+        Ok(self.unmet_assumption(scenario, kind)?.or(of_clocks))
+    }
+
+    /// Returns what premises need to know about the run.
+    pub fn circumstances(&self, scenario: &Scenario) -> Result<Circumstances, String> {
+        let plan = self.plan(scenario.parameters(&self.parameters)?.nodes());
+        let is_crash = |fault: &Fault| {
+            use Fault::{Crash, CrashTearing, CrashWithin, LeaveMajority};
+            matches!(fault, Crash(_) | CrashWithin(..) | CrashTearing(..) | LeaveMajority(_))
+        };
+        let Script { crashes, torn, calm, .. } = &self.script;
+        let crashes_in_events = !crashes.is_empty() || !torn.is_empty();
+        Ok(Circumstances {
+            is_drawn: self.version >= GENERATED,
+            has_crash: crashes_in_events || in_order(&plan).iter().any(|(_, it)| is_crash(it)),
+            has_faults: !plan.is_empty() || crashes_in_events || self.disturbs_network(),
+            is_calm: *calm,
+            is_retimed: false,
+        })
+    }
+
+    fn disturbs_network(&self) -> bool {
+        let FaultMenu { network, synchrony, until, .. } = self.menu();
+        self.menu() != FaultMenu { synchrony, until, ..FaultMenu::of_network(network) }
+            || network.model() != Links::Reliable
+            || !self.script.fates.is_empty()
+            || !self.script.absent.is_empty()
+    }
+}
+
+impl Scenario {
+    /// Returns the premise of the guarantee with this name.
+    pub fn premise(&self, guarantee: &str) -> Option<Premise> {
+        self.premises.iter().find(|(name, _)| *name == guarantee).map(|(_, premise)| *premise)
+    }
+
+    /// Returns the reason why the premise of the guarantee with this name is not met.
+    pub fn unmet_premise(&self, guarantee: &str, run: Circumstances) -> Option<&'static str> {
+        self.premise(guarantee)?.unmet_in(run)
+    }
+
+    /// Gives a premise to guarantees that [`Scenario::with_worlds`] has added.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn given(mut self, premise: Premise, guarantees: &[Guarantee]) -> Self {
+        self.premises.extend(guarantees.iter().map(|it| (it.name, premise)));
+        self
+    }
+
+    /// Stops judging the guarantees that only the course's design owes.
+    #[must_use]
+    pub fn for_any_design(mut self) -> Self {
+        self.promises.retain(|it| !self.of_the_course.contains(it));
+        Scenario { is_for_any_design: true, ..self }
+    }
+
+    /// Undoes [`Scenario::for_any_design`].
+    #[must_use]
+    pub fn for_the_course(mut self) -> Self {
+        if self.is_for_any_design {
+            self.promises.extend(&self.of_the_course);
+        }
+        Scenario { is_for_any_design: false, ..self }
+    }
+}

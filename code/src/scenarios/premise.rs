@@ -1,0 +1,54 @@
+//! What a single guarantee assumes of a run, beyond the model of its nodes.
+
+/// A condition under which a guarantee has to hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Premise {
+    /// No node crashes.
+    NoCrash,
+    /// The generator crashes no node. A crash that a menu names does not excuse the run.
+    NoDrawnCrash,
+    /// The faults are those of a menu, at its rates and times, and not the generator's.
+    NamedFaults,
+    /// Nothing goes wrong.
+    NoFaults,
+    /// The seed draws timers and choices. If all are as short as they may be, nodes can stand in each other's way for ever.
+    FairTimers,
+    /// No reader has changed the timing by hand. The check recognises all other faults in the trace.
+    UsualTiming,
+}
+
+/// The facts about a run on which premises depend.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Circumstances {
+    /// Whether the generator has drawn its faults.
+    pub is_drawn: bool,
+    /// Whether a node crashes.
+    pub has_crash: bool,
+    /// Whether anything goes wrong.
+    pub has_faults: bool,
+    /// Whether its script fixes all timers and choices.
+    pub is_calm: bool,
+    /// Whether a reader has changed its timing.
+    pub is_retimed: bool,
+}
+
+impl Premise {
+    /// Returns the reason why the premise is not met, as a clause that follows "because".
+    pub fn unmet_in(self, run: Circumstances) -> Option<&'static str> {
+        match self {
+            Premise::NoCrash if run.has_crash => Some("a node crashes"),
+            Premise::NoDrawnCrash if run.has_crash && run.is_drawn => Some("a node crashes"),
+            Premise::NamedFaults if run.is_drawn => {
+                Some("the faults go beyond those that are named")
+            }
+            Premise::NoFaults if run.has_faults => Some("something goes wrong"),
+            Premise::FairTimers if run.is_calm => Some(
+                "the timers and random choices of this run are fixed, and progress needs fair ones",
+            ),
+            Premise::UsualTiming if run.is_retimed => Some("the timing was changed by hand"),
+            _ => None,
+        }
+    }
+}
