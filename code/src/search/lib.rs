@@ -1,6 +1,6 @@
 //! Search for runs that break a guarantee, and shrinking of these runs.
 //!
-//! No small change of a calm run, such as a lost packet, breaks the FIFO link:
+//! [`Search`] combines all methods. Each can also be used alone. No small change of a calm run, such as a lost packet, breaks the FIFO link:
 //!
 //! ```
 //! use distsys::scenarios::links;
@@ -22,6 +22,7 @@ mod generator;
 mod guided;
 #[cfg(feature = "par")]
 mod par;
+mod plan;
 mod rng;
 mod rounds;
 mod smallest;
@@ -30,10 +31,13 @@ mod systematic;
 mod tally;
 mod trial;
 
-pub use generator::{Generator, drawn_run, drawn_workload, with_drawn_faults};
+pub use generator::{
+    Generator, adversarial_workload, drawn_run, drawn_workload, with_drawn_faults,
+};
 pub use guided::{Guided, Tried};
 #[cfg(feature = "par")]
 pub use par::search_in_parallel;
+pub use plan::{Budget, Method, Search, short_runs};
 pub use rounds::Rounds;
 pub use smallest::{Smallest, shrink, shrink_beside, smallest};
 pub use sweep::Sweep;

@@ -53,7 +53,7 @@ impl Tally {
         let (within, beyond) = &mut self.broken_runs;
         let broken = u64::from(report.broken().is_some());
         *(if report.promised { within } else { beyond }) += broken;
-        for (guarantee, _) in report.verdicts.iter().filter(|(_, violation)| violation.is_some()) {
+        for (guarantee, _) in report.violations() {
             let (within, beyond) = self.broken.entry(guarantee.name).or_default();
             *(if report.promised { within } else { beyond }) += 1;
         }

@@ -1,6 +1,7 @@
 //! A short test of an algorithm, for the snippets of the lessons.
 
-use scenarios::{Run, Scenario, scenarios};
+use crate::Search;
+use scenarios::{Scenario, scenarios};
 
 /// Runs the scenario of this name with faults, once for each of the `seeds` and each of its
 /// [hunts](Scenario::hunts) and once with [drawn faults](crate::drawn_run), and asserts that every run keeps the named `guarantees`.
@@ -37,36 +38,19 @@ pub fn first_violation(
     if seeds.is_empty() || guarantees.is_empty() {
         return Err(format!("a test of {name} needs at least one seed and one guarantee"));
     }
-    // Drawing a run plays it, and a broken node may never return from that. So each is drawn only when its turn comes.
-    let drawn = seeds.iter().map(|&seed| crate::drawn_run(scenario, seed));
-    for run in runs(scenario, seeds)?.into_iter().map(Ok).chain(drawn) {
-        let run = run?;
-        let seed = run.seed;
-        let mut world = scenario.open(&run)?;
-        let end = run.finish(&mut *world);
-        for (guarantee, violation) in world.verdicts(end.is_ok()) {
-            if let Some(violation) = violation
-                && guarantees.contains(&guarantee.name)
-            {
-                let (broken, why) = (guarantee.name, violation.explanation);
-                return Ok(Some(format!("{name} breaks {broken} with seed {seed}: {why}")));
-            }
-        }
-        end.map_err(|error| format!("{name} cannot finish a run with seed {seed}: {error}"))?;
+    let mut search = Search::among(scenario, scenario.hunts())?.only(guarantees.iter().copied());
+    let mut found = search.repeat(seeds.iter().copied())?;
+    if found.is_none() {
+        found = search.draw(seeds.iter().copied())?;
     }
-    Ok(None)
-}
-
-/// Returns each hunt with each seed and each ending. A hunt that follows a calm script is run only
-/// once, as it is written.
-fn runs(scenario: &Scenario, seeds: &[u64]) -> Result<Vec<Run>, String> {
-    let (mut runs, random): (Vec<_>, Vec<_>) =
-        scenario.hunts().into_iter().partition(|hunt| hunt.script.calm);
-    for &seed in seeds {
-        for hunt in &random {
-            let nodes = scenario.parameters(&hunt.parameters)?.nodes();
-            runs.extend(hunt.with_seed(seed).endings(nodes));
+    let Some(run) = found.or(search.unfinished) else { return Ok(None) };
+    let (report, seed) = (run.report(scenario)?, run.seed);
+    let mut violations = report.violations();
+    match violations.find(|(it, _)| guarantees.contains(&it.name)) {
+        Some((it, why)) => Ok(Some(format!("{name} breaks {} with seed {seed}: {why}", it.name))),
+        None => {
+            let error = report.error.as_deref().unwrap_or_default();
+            Err(format!("{name} cannot finish a run with seed {seed}: {error}"))
         }
     }
-    Ok(runs)
 }

@@ -5,6 +5,7 @@
 //!
 //! The Rust Playground compiles it at every Run, so it avoids maps, sorting and chains of iterators.
 
+mod adversary;
 mod crashes;
 mod ending;
 mod packets;
@@ -12,9 +13,10 @@ mod runs;
 mod strikes;
 mod temper;
 
-pub use runs::{drawn_run, drawn_workload, with_drawn_faults};
+pub use runs::{adversarial_workload, drawn_run, drawn_workload, with_drawn_faults};
 
 use crate::rng::Rng;
+use adversary::Adversary;
 use contract::layer::{MILLIS, NodeId, SECONDS, Time};
 use contract::random::{Purpose, draws};
 use simulator::agenda::Agenda;
@@ -31,6 +33,7 @@ const AT_WORK: usize = 40;
 pub struct Generator<N: Node> {
     allowed: Allowed,
     temper: Temper,
+    adversary: Adversary,
     rng: Rng,
     nodes: u32,
     phase: Phase,
@@ -120,9 +123,10 @@ impl<N: Node> Generator<N> {
         let temper =
             Temper::draw(&allowed, &mut rng, nodes, count, (world.network, world.synchrony));
         (world.network, world.synchrony) = (temper.network, temper.synchrony(Time::MAX));
-        Generator {
+        let mut generator = Generator {
             allowed,
             temper,
+            adversary: Adversary::draw(&allowed, &mut rng),
             rng,
             nodes,
             phase: Phase::Striking,
@@ -139,18 +143,22 @@ impl<N: Node> Generator<N> {
             lost,
             closing: Vec::new(),
             planned: 0,
-        }
+        };
+        generator.set_clocks_apart(world);
+        generator
     }
 
     /// Draws what happens before the next event, which the caller then plays. Returns false once the faults are over;
     /// the caller then calls [`finish`](Generator::finish).
     pub fn prepare(&mut self, world: &mut World<N>) -> bool {
         self.check_ambush(world);
+        let known = self.seen.records;
         let has_acted = self.seen.read(records(world));
         if self.seen.records > self.temper.records || world.now > 2 * HOUR {
             self.cut_short(world);
         }
         if has_acted && matches!(self.phase, Phase::Striking) {
+            self.ambush_indication(known, world);
             self.perhaps_strike(world);
         }
         loop {
@@ -171,7 +179,9 @@ impl<N: Node> Generator<N> {
             if let Some((due, pending)) = self.held.next_by(next.min(request)) {
                 self.release(due, pending, world);
             } else if request <= next {
-                self.make_request(world);
+                if !self.lets_request_wait(request, world) {
+                    self.make_request(world);
+                }
             } else {
                 return;
             }
@@ -198,10 +208,12 @@ impl<N: Node> Generator<N> {
         self.enter(at, request, world);
         if let (Some(node), Phase::Striking) = (node, self.phase) {
             self.strike_around_request(node, at, world);
+            self.isolate_request(node, at, world);
         }
-        if let (Some((next, _)), Some(least)) =
-            (self.requests.peek(), self.allowed.widens_gaps_from)
-            && next - planned >= least
+        let gap = self.requests.peek().map(|(next, _)| next - planned);
+        let may_widen = matches!((gap, self.allowed.widens_gaps_from), (Some(gap), Some(least)) if gap >= least);
+        self.adversary.may_wait = may_widen;
+        if may_widen
             && (self.requests_left <= self.temper.last_requests
                 || self.rng.below(6) < self.temper.sloth)
         {

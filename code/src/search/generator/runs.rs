@@ -6,7 +6,7 @@ use contract::layer::Time;
 use contract::random::{Purpose, draws};
 use scenarios::{AnyWorld, GENERATED, Heal, Run, Scenario, drawn};
 use simulator::erased::Erased;
-use simulator::{Allowed, EventId, Fate, Fault, FaultMenu, Move, PacketId, Script, World};
+use simulator::{Allowed, Clocks, EventId, Fate, Fault, FaultMenu, Move, PacketId, Script, World};
 use std::collections::BTreeMap;
 
 /// The generator stops at this many records even if its last events have not happened, because time may stand still.
@@ -41,6 +41,31 @@ pub fn drawn_workload(scenario: &Scenario, runs: &[Run], seed: u64) -> Run {
         }
         _ => run,
     }
+}
+
+/// Like [`drawn_workload`], for an [adversarial](drawn::ADVERSARIAL) run. Its faults should be those of
+/// [`Scenario::allowed_in`], with [`Allowed::is_adversarial`].
+pub fn adversarial_workload(scenario: &Scenario, runs: &[Run], seed: u64) -> Run {
+    let mut rng = Rng(draws(seed, Purpose::Swarm, 3, 0));
+    let random = Vec::from_iter(runs.iter().filter(|run| !run.script.calm));
+    let mut run =
+        rng.pick(&random).map_or_else(|| Run::new(scenario, seed), |run| run.with_seed(seed));
+    let setting = scenario.setting();
+    // An owner's workload is a function of the number of nodes, unless that number is given by hand.
+    let is_sized_freely = match setting.named {
+        Some(_) => !run.parameters.contains_key("nodes"),
+        None => scenario.has_drawn_workload(),
+    };
+    if is_sized_freely && let Some(range) = scenario.parameters.iter().find(|it| it.name == "nodes")
+    {
+        let fewest = setting.fewest.max(range.least as u32);
+        let nodes = drawn::adversarial::nodes(fewest, seed).min(setting.most.max(fewest));
+        run = run.with("nodes", range.most.min(nodes.into())).without_defaults(scenario);
+    }
+    if scenario.has_drawn_workload() {
+        run = run.with(drawn::SEED, seed).with(drawn::ADVERSARIAL, 1);
+    }
+    run
 }
 
 /// Replaces the faults of a run by drawn ones. It keeps what a model does not determine: the clocks, the traitors and the
@@ -81,6 +106,9 @@ fn without_faults(scenario: &Scenario, run: &Run, allowed: Allowed) -> Result<Ru
     let nodes = scenario.parameters(&run.parameters)?.nodes();
     let (mut kept, mut absent) = (run.plan(nodes), run.script.absent.clone());
     kept.retain(|it| matches!(it.1, Fault::Clock(node, _) | Fault::Step(node, _) | Fault::Betray(node) if node.0 < nodes));
+    if allowed.is_adversarial && run.script.faults.is_none() {
+        push_clocks_to_their_limits(&mut kept, run.faults.clocks);
+    }
     absent.retain(|node| allowed.crashes > 0 && node.0 < nodes);
     let FaultMenu { network, forging, synchrony, .. } = run.menu();
     Ok(Run {
@@ -90,6 +118,16 @@ fn without_faults(scenario: &Scenario, run: &Run, allowed: Allowed) -> Result<Ru
         script: Script { faults: Some(kept), absent, ..Script::default() },
         ..run.clone()
     })
+}
+
+/// Makes each clock as wrong as the menu allows, in the direction that was drawn.
+fn push_clocks_to_their_limits(faults: &mut [(Time, Fault)], limits: Clocks) {
+    for (_, fault) in faults {
+        if let Fault::Clock(_, clock) = fault {
+            clock.offset = clock.offset.signum() * limits.offset as i64;
+            clock.drift_ppm = clock.drift_ppm.signum() * limits.drift_ppm as i32;
+        }
+    }
 }
 
 impl Generator<Erased> {

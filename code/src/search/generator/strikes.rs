@@ -118,7 +118,7 @@ impl<N: Node> Generator<N> {
         (group, rest)
     }
 
-    fn cut(&mut self, Target { node, start, end }: Target, world: &mut World<N>) {
+    pub(super) fn cut(&mut self, Target { node, start, end }: Target, world: &mut World<N>) {
         let is_lasting = self.allowed.lasting_cuts && self.rng.one_in(2) && self.loses(node);
         let share = if is_lasting { 0 } else { self.rng.below(2) };
         let (group, mut rest) = self.split(node, share);

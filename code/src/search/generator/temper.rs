@@ -88,6 +88,8 @@ impl Temper {
         // Nodes that never recover have few crashes to spend, so some runs spend them all within events.
         let has_few_crashes = allowed.crashes > 0 && !allowed.recovery;
         let is_chain = has_few_crashes && allowed.crashes_within_events && rng.one_in(2);
+        // An adversary needs room for its outages, and lets more requests meet a restart or old packets.
+        let eagerness = 1 + u64::from(allowed.is_adversarial);
         Temper {
             network,
             timing: allowed.timing,
@@ -97,8 +99,12 @@ impl Temper {
             limits_reach: matches!(weather, Weather::LimitedReach),
             ambushes: if is_chain { 8 } else { ambushes(allowed, rng) },
             ambush_rarity: if is_chain { 1 } else { 2 << rng.below(5) },
-            restarts: if allowed.recovery && !is_long { rng.below(6).saturating_sub(3) } else { 0 },
-            has_echoes: allowed.duplicates && !is_synchronous && rng.one_in(4),
+            restarts: if allowed.recovery && !is_long {
+                rng.below(6).saturating_sub(4 - eagerness)
+            } else {
+                0
+            },
+            has_echoes: allowed.duplicates && !is_synchronous && rng.one_in(4 / eagerness),
             store_rarity: 1 + rng.below(3),
             storm_losses: rng.below(4),
             largest_scale: 5 + rng.below(7),
@@ -111,7 +117,11 @@ impl Temper {
             long_spans: if is_long { 7 } else { u64::from(may_last && rng.one_in(3)) },
             longest_span: if may_last { HOUR } else { 3 * SECONDS },
             losses: losses(allowed, rng, nodes as usize),
-            records: if is_long { MOST_RECORDS } else { USUAL_RECORDS + 20 * requests as usize },
+            records: if is_long {
+                MOST_RECORDS
+            } else {
+                USUAL_RECORDS * eagerness as usize + 20 * requests as usize
+            },
         }
     }
 

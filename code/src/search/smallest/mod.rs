@@ -10,6 +10,7 @@ mod parameters;
 mod renumber;
 mod simplify;
 mod trials;
+mod whole;
 
 use scenarios::{AnyWorld, Report, Run, Scenario};
 use trials::Trials;
@@ -33,7 +34,7 @@ pub struct Smallest {
 /// Every event in the result is either calm or decided by the script, so nothing depends on the
 /// seed. No single request, decision or node can be left out, unless the run would get longer than
 /// the first one or the search was cut off. If the first run was within the model of the scenario,
-/// so is the smallest.
+/// so is the smallest, and likewise for the premise of the guarantee.
 pub fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<(Run, Report), String> {
     let Smallest { run, .. } = shrink(scenario, run, guarantee)?;
     let report = run.report(scenario)?;

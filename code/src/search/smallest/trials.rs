@@ -1,5 +1,6 @@
 //! Trials: runs that may break the guarantee, and the cost of finding out.
 
+use super::whole::Whole;
 use super::{Play, Smallest};
 use properties::Violation;
 use scenarios::{AnyWorld, Heal, Run, Scenario};
@@ -29,6 +30,9 @@ pub(super) struct Trials<'a> {
     pub(super) best: Run,
     guarantee: &'a str,
     promised: bool,
+    /// Whether the first run meets the premise of the guarantee.
+    is_obliged: bool,
+    whole: Whole,
     /// Number of records of the best run.
     length: usize,
     /// Maximum number of records of a run.
@@ -64,6 +68,8 @@ impl<'a> Trials<'a> {
             best: run.clone(),
             guarantee,
             promised: run.promised(scenario, nodes),
+            is_obliged: is_obliged(scenario, run, guarantee),
+            whole: Whole::needed(scenario, run, &mut *world, guarantee),
             length: world.records(),
             longest: world.records(),
             left: MOST_RECORDS,
@@ -135,13 +141,16 @@ impl<'a> Trials<'a> {
             return None;
         }
         let nodes = self.scenario.parameters(&run.parameters).ok()?.nodes();
-        if run.promised(self.scenario, nodes) != self.promised {
+        if run.promised(self.scenario, nodes) != self.promised
+            || self.is_obliged && !is_obliged(self.scenario, run, self.guarantee)
+        {
             return None;
         }
         if let Some(play) = &mut self.play {
             self.tried += 1;
             self.left = self.left.saturating_sub(self.length as u64);
-            return play(run).filter(|(length, _)| *length <= most);
+            let (length, mut world) = play(run)?;
+            return (length <= most && self.whole.is_in(&mut *world)).then_some((length, world));
         }
         let mut world = self.scenario.open(run).ok()?;
         world.limit(most);
@@ -150,7 +159,8 @@ impl<'a> Trials<'a> {
         self.tried += 1;
         self.left = self.left.saturating_sub(length as u64);
         let breaks = length <= most && world.breaks(self.guarantee, over).is_some();
-        (breaks && self.is_fair(run, most)).then_some((length, world))
+        (breaks && self.whole.is_in(&mut *world) && self.is_fair(run, most))
+            .then_some((length, world))
     }
 
     /// Returns whether the correct scenario keeps the guarantee in this run. In a run without random choices, even a
@@ -188,4 +198,12 @@ impl<'a> Trials<'a> {
 fn is_small(run: &Run) -> bool {
     let Script { fates, choices, timers, .. } = &run.script;
     fates.len() + choices.len() + timers.len() <= MOST_REMEMBERED
+}
+
+/// Returns whether a run meets the premise of the guarantee. Shrinking makes every run calm, so timers need not be fair.
+fn is_obliged(scenario: &Scenario, run: &Run, guarantee: &str) -> bool {
+    run.circumstances(scenario).is_ok_and(|mut it| {
+        it.is_calm = false;
+        scenario.unmet_premise(guarantee, it).is_none()
+    })
 }

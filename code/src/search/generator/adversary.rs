@@ -1,0 +1,134 @@
+//! What adversarial runs add: requests that meet a timer or an outage, replies that outlast a retry, and clocks that stand
+//! far apart. Other runs draw nothing here, so their seeds keep their meaning.
+
+use super::strikes::{Target, Wanted};
+use super::{Generator, HOUR, Phase, records};
+use crate::rng::Rng;
+use contract::layer::{MILLIS, NodeId, SECONDS, Time, Timing};
+use simulator::pending::Pending;
+use simulator::{Allowed, Fault, Node, What, World};
+
+/// The longest time for which a request waits for a timer.
+const LONGEST_WAIT: Time = 10 * SECONDS;
+
+/// How often each thing happens in one run, out of four times.
+#[derive(Default)]
+pub(super) struct Adversary {
+    /// A request waits until a timer is due.
+    waits: u64,
+    /// A request finds its node cut off.
+    isolates: u64,
+    /// A reply is held up.
+    holds_replies: u64,
+    /// An indication is followed at once by a packet that was held up.
+    ambushes: u64,
+    /// Whether the workload lets the next request wait, and that has not been decided yet.
+    pub(super) may_wait: bool,
+}
+
+impl Adversary {
+    pub(super) fn draw(allowed: &Allowed, rng: &mut Rng) -> Self {
+        if !allowed.is_adversarial {
+            return Adversary::default();
+        }
+        let may_delay = allowed.delays && !matches!(allowed.timing, Timing::Synchronous);
+        // Each is off in half of the runs, because together they would let the nodes finish nothing.
+        let mut often =
+            |is_allowed: bool, most| u64::from(is_allowed) * rng.below(2) * (1 + rng.below(most));
+        Adversary {
+            waits: often(true, 4),
+            isolates: often(allowed.cuts || may_delay && allowed.pauses, 1),
+            holds_replies: often(may_delay, 2),
+            ambushes: often(may_delay, 4),
+            may_wait: false,
+        }
+    }
+}
+
+impl<N: Node> Generator<N> {
+    fn in_four(&mut self, times: u64) -> bool {
+        times > 0 && self.rng.below(4) < times
+    }
+
+    /// Sets some times of day wrong from the start, by anything from milliseconds to an hour.
+    pub(super) fn set_clocks_apart(&mut self, world: &mut World<N>) {
+        if self.allowed.is_adversarial && self.allowed.clock_steps {
+            for node in NodeId::all(self.nodes) {
+                if self.rng.one_in(2) {
+                    let jump = (HOUR >> self.rng.below(16)) as i64;
+                    self.inject(1, Fault::Step(node, jump), world);
+                }
+            }
+        }
+    }
+
+    /// Perhaps lets the request that is due at this time wait for a timer. Returns whether it does.
+    pub(super) fn lets_request_wait(&mut self, at: Time, world: &World<N>) -> bool {
+        // Those of the last requests that wait at all wait for the end of the faults.
+        let may_wait = std::mem::take(&mut self.adversary.may_wait)
+            && self.requests_left > self.temper.last_requests
+            && matches!(self.phase, Phase::Striking);
+        if !may_wait || !self.in_four(self.adversary.waits) {
+            return false;
+        }
+        let own =
+            self.requests.peek().and_then(|(_, it)| it.node()).filter(|_| !self.rng.one_in(3));
+        let mut timer = None;
+        for record in records(world) {
+            if let What::SetTimer { due, .. } = record.what
+                && due > at + 1
+                && due < at + LONGEST_WAIT
+                && own.is_none_or(|node| node == record.node)
+            {
+                timer = Some(due);
+            }
+        }
+        let Some(due) = timer else { return false };
+        // It comes just before the timer, just after it, or while the packets that the timer causes are on their way.
+        let later = [due - 1, due + 1, due + self.rng.below(30 * MILLIS)][self.rng.index(3)];
+        self.widening += later - at;
+        true
+    }
+
+    /// Perhaps cuts off the node of a request, for longer than any of its timeouts.
+    pub(super) fn isolate_request(&mut self, node: NodeId, at: Time, world: &mut World<N>) {
+        if at <= world.now + 3 || !self.in_four(self.adversary.isolates) {
+            return;
+        }
+        let mut longest = 100 * MILLIS;
+        for &timeout in &self.seen.timeouts {
+            longest = longest.max(timeout);
+        }
+        let end = at + (longest << self.rng.below(5)).min(self.temper.longest_span);
+        let target = Target { node, start: at - 1, end };
+        if self.allowed.cuts { self.cut(target, world) } else { self.stall(target) }
+    }
+
+    /// Returns the time before which the packet that this record sends does not arrive, if it is a reply that is held up.
+    pub(super) fn end_of_slow_reply(&mut self, sent: usize, world: &World<N>) -> Time {
+        let records = records(world);
+        let is_reply = matches!(records[sent].cause, Some(cause) if matches!(records[cause as usize].what, What::Receive { .. }));
+        if !is_reply || !self.in_four(self.adversary.holds_replies) {
+            return 0;
+        }
+        // The shortest timeout is most likely that of a retry. Each is known only as the next power of two.
+        let mut shortest = SECONDS;
+        for &timeout in &self.seen.timeouts {
+            shortest = shortest.min(timeout);
+        }
+        records[sent].at + shortest / 2 + self.rng.below(2 * shortest)
+    }
+
+    /// Perhaps lets a held packet arrive right after an indication, when the news in it has just become outdated.
+    pub(super) fn ambush_indication(&mut self, since: usize, world: &mut World<N>) {
+        let indicates =
+            records(world)[since..].iter().any(|it| matches!(it.what, What::Deliver { .. }));
+        let is_packet: Wanted<N> = &|it| matches!(it, Pending::Packet { .. });
+        if indicates
+            && self.in_four(self.adversary.ambushes)
+            && let Some((_, packet)) = self.held.take(is_packet)
+        {
+            self.release(0, packet, world);
+        }
+    }
+}

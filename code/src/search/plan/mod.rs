@@ -1,0 +1,412 @@
+//! The search that every judge uses: all methods, one after the other, under one budget.
+
+mod targets;
+
+pub use targets::short_runs;
+
+use crate::generator::{adversarial_workload, drawn_workload, with_drawn_faults};
+use crate::{Guided, Rounds, Systematic, Tried};
+use contract::model::Timing;
+use properties::Kind;
+use scenarios::{Guarantee, Premise, Run, Scenario};
+use simulator::Allowed;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use targets::{Drawing, Targets};
+
+/// How long a search goes on. It counts runs and events, so the result does not depend on the machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Budget {
+    /// The number of runs with the faults of a menu.
+    pub seeds: u64,
+    /// The number of events for the aimed searches. The other methods take their lengths from it.
+    pub events: u64,
+}
+
+impl Budget {
+    /// The budget of a test, and of *Edit and run*.
+    pub const USUAL: Budget = Budget { seeds: 200, events: 200_000 };
+
+    /// Returns the budget with this number of events.
+    #[must_use]
+    pub const fn with_events(self, events: u64) -> Self {
+        Budget { events, ..self }
+    }
+}
+
+/// The generator draws a run, and each scene gets a variation, for every so many events of the budget.
+const EVENTS_PER_RUN: u64 = 1_000;
+/// Adversarial runs go on until they have had the events of the budget, but at most one is drawn for this many.
+const EVENTS_PER_ADVERSARIAL_RUN: u64 = 100;
+
+/// A way to look for a run that goes wrong.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Method {
+    /// Scripts, and menus of faults with many seeds.
+    Seeds,
+    /// Every small change to short runs.
+    Changes,
+    /// The guided search, with faults that end when the menu says. It judges progress too.
+    Timely,
+    /// The search in rounds.
+    Rounds,
+    /// The guided search, with faults of any length.
+    Guided,
+    /// The fault generator.
+    Generator,
+    /// The fault generator, with [adversarial](scenarios::drawn::ADVERSARIAL) requests.
+    Adversary,
+}
+
+impl Method {
+    /// All methods, in the order in which [`Search::run`] tries them.
+    pub const ALL: [Method; 7] = [
+        Method::Seeds,
+        Method::Changes,
+        Method::Timely,
+        Method::Rounds,
+        Method::Guided,
+        Method::Generator,
+        Method::Adversary,
+    ];
+
+    /// Describes its runs.
+    pub fn about(self) -> &'static str {
+        match self {
+            Method::Seeds => "runs with random faults from a menu",
+            Method::Changes => "small changes to short runs",
+            Method::Timely => "runs with aimed faults that end in time",
+            Method::Rounds => "chosen orders of events",
+            Method::Guided => "runs with aimed faults of any length",
+            Method::Generator => "runs with faults that the generator draws",
+            Method::Adversary => "runs whose requests meet timers, restarts and outages",
+        }
+    }
+}
+
+/// The run that goes wrong, if a search has found one. The error says that a run does not fit the scenario.
+type Found = Result<Option<Run>, String>;
+
+/// A search for a run that goes wrong: one that breaks a guarantee whose premise it meets, or in which a node panics. The
+/// same seed gives the same runs. [`smallest`](crate::smallest) shrinks what it finds.
+///
+/// ```
+/// use distsys::scenarios::links;
+/// use distsys::search::{Budget, Search};
+///
+/// let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
+/// let mut search = Search::new(&fifo).unwrap();
+/// assert_eq!(search.run(Budget::USUAL.with_events(2_000)), Ok(None));
+/// assert!(search.runs() > 100);
+/// ```
+pub struct Search<'a> {
+    scenario: &'a Scenario,
+    targets: Targets,
+    wanted: Option<Vec<&'a str>>,
+    seed: u64,
+    on_run: Option<&'a mut dyn FnMut(&Run)>,
+    /// The runs that it has judged itself, and their events. The aimed searches judge their own.
+    judged: u64,
+    events: u64,
+    /// What it has tried so far, apart from the search in rounds.
+    pub tried: Tried,
+    /// The number of runs of the search in rounds. Most of them share their beginning with others.
+    pub reordered: u64,
+    /// The number of runs on which a check has given up. They show nothing.
+    pub undecided: u64,
+    /// The first run that could not be finished, and did not count as going wrong.
+    pub unfinished: Option<Run>,
+}
+
+impl<'a> Search<'a> {
+    /// Prepares a search with the scenes and hunts of a scenario, or with the faults that its definition names.
+    pub fn new(scenario: &'a Scenario) -> Result<Self, String> {
+        Ok(match &scenario.setting().named {
+            Some(named) => Search::around(
+                scenario,
+                &Run::new(scenario, 1).with_faults(named.menu.clone()),
+                false,
+            ),
+            None => Search::with(scenario, Targets::of_hunts(scenario)?, 0),
+        })
+    }
+
+    /// Prepares a search with the workload and the menu of one run. `has_deadline` says that its `until` was given, even if
+    /// that has the usual value.
+    pub fn around(scenario: &'a Scenario, run: &Run, has_deadline: bool) -> Self {
+        Search::with(scenario, Targets::around(scenario, run, has_deadline), run.seed)
+    }
+
+    /// Prepares a search in which every method takes these runs as they are. The guided search judges progress too, so
+    /// their workloads must outlast any outage.
+    pub fn among(scenario: &'a Scenario, runs: Vec<Run>) -> Result<Self, String> {
+        Ok(Search::with(scenario, Targets::among(scenario, runs)?, 0))
+    }
+
+    fn with(scenario: &'a Scenario, targets: Targets, seed: u64) -> Self {
+        // It knows which faults the menus declare, and so can say which of them never struck.
+        let declared = if targets.timely.is_empty() { &targets.aimed } else { &targets.timely };
+        let tried = Guided::new(scenario, declared.clone(), seed).tried;
+        let (wanted, on_run) = (None, None);
+        Search {
+            scenario,
+            targets,
+            wanted,
+            seed,
+            on_run,
+            judged: 0,
+            events: 0,
+            tried,
+            reordered: 0,
+            undecided: 0,
+            unfinished: None,
+        }
+    }
+
+    /// Looks only for violations of the guarantees with these names. Otherwise a run without an end goes wrong too.
+    #[must_use]
+    pub fn only(self, guarantees: impl IntoIterator<Item = &'a str>) -> Self {
+        Search { wanted: Some(guarantees.into_iter().collect()), ..self }
+    }
+
+    /// Sets the seed of the aimed searches and of the generator.
+    #[must_use]
+    pub fn with_seed(self, seed: u64) -> Self {
+        Search { seed, ..self }
+    }
+
+    /// Reports each version of a run before it is played, in case it never ends. This makes most methods much slower.
+    #[must_use]
+    pub fn reporting(self, on_run: &'a mut dyn FnMut(&Run)) -> Self {
+        Search { on_run: Some(on_run), ..self }
+    }
+
+    /// Returns the number of runs that have been judged so far.
+    pub fn runs(&self) -> u64 {
+        self.tried.runs + self.reordered - self.undecided
+    }
+
+    /// Returns whether a check has given up in most runs, so that finding nothing is no pass.
+    pub fn is_undecided(&self) -> bool {
+        2 * self.undecided > self.judged
+    }
+
+    /// Tries all methods, up to the first that finds a run.
+    pub fn run(&mut self, budget: Budget) -> Found {
+        self.first_of(Method::ALL, |search, method| search.play(method, budget))
+    }
+
+    /// Tries one method, with its share of the budget.
+    pub fn play(&mut self, method: Method, Budget { seeds, events }: Budget) -> Found {
+        let has_safety = !self.wanted_among(|it| it.kind == Kind::Safety).is_empty();
+        let has_endless = has_safety && !self.targets.aimed.is_empty();
+        let timely = match (self.targets.timely.is_empty(), has_endless) {
+            (true, _) => 0,
+            (false, true) => events / 2,
+            (false, false) => events,
+        };
+        // The search in rounds needs fewer events to make faults coincide, so it gets most of the other half.
+        let has_rounds =
+            has_endless && self.targets.reordered.iter().any(|it| self.may_reorder(it));
+        let rounds = if has_rounds { events / 2 - events / 16 } else { 0 };
+        let runs = events / EVENTS_PER_RUN;
+        match method {
+            Method::Seeds => {
+                self.repeat(1..=seeds.div_ceil(self.targets.seeded.len().max(1) as u64))
+            }
+            Method::Changes => self.vary(runs as usize),
+            Method::Timely => self.aim_in_time(timely),
+            Method::Rounds => self.reorder(rounds),
+            Method::Guided => self.aim(events - timely - rounds),
+            Method::Generator => self.draw(self.seeds_of_generator(runs)),
+            Method::Adversary => {
+                let enough = self.events + events / 2;
+                let seeds = self.seeds_of_generator(events / EVENTS_PER_ADVERSARIAL_RUN);
+                self.first_of(seeds.zip(0..), |search, (seed, played)| {
+                    let is_done = played >= runs / 2 && search.events >= enough;
+                    if is_done { Ok(None) } else { search.draw_adversarial([seed]) }
+                })
+            }
+        }
+    }
+
+    /// Returns this many seeds, none of which a search with the next seed has.
+    fn seeds_of_generator(&self, runs: u64) -> impl Iterator<Item = u64> + use<> {
+        let first = self.seed.wrapping_mul(runs);
+        (0..runs).map(move |number| u64::from(first.wrapping_add(number) as u32))
+    }
+
+    fn may_reorder(&self, run: &Run) -> bool {
+        ![self.scenario.model.timing, run.faults.synchrony.timing()].contains(&Timing::Synchronous)
+    }
+
+    /// Plays the calm scripts, unless it has done so before, and then all other runs with each of these seeds.
+    pub fn repeat(&mut self, seeds: impl IntoIterator<Item = u64>) -> Found {
+        let (scripts, seeded) =
+            (std::mem::take(&mut self.targets.scripts), self.targets.seeded.clone());
+        let repeated =
+            seeds.into_iter().flat_map(|seed| seeded.iter().map(move |it| it.with_seed(seed)));
+        self.first_of(scripts.into_iter().chain(repeated), |search, run| {
+            search.judge(run, |_| true)
+        })
+    }
+
+    /// Plays up to `most` variations of each scene, those with the fewest changes first.
+    pub fn vary(&mut self, most: usize) -> Found {
+        let scenario = self.scenario;
+        let systematic = Systematic::of(scenario, 2).at_most(most);
+        let scenes = self.targets.scenes.clone();
+        let variations = scenes.iter().flat_map(|scene| systematic.of_run(scenario, scene));
+        self.first_of(variations, |search, variation| {
+            let run = variation?.run;
+            // A change may delay a packet beyond the bound on which a synchronous algorithm relies.
+            if scenario.model.timing == Timing::Synchronous && !run.stays_within(scenario)? {
+                return Ok(None);
+            }
+            search.judge(run, |_| true)
+        })
+    }
+
+    /// Plays one run of the fault generator for each seed.
+    pub fn draw(&mut self, seeds: impl IntoIterator<Item = u64>) -> Found {
+        self.first_of(seeds, |search, seed| {
+            let run = match &search.targets.drawing {
+                Drawing::Never => return Ok(None),
+                Drawing::FromHunts(hunts) => drawn_workload(search.scenario, hunts, seed),
+                Drawing::Around { run, .. } => run.with_seed(seed),
+            };
+            search.judge_with_drawn_faults(&run, false)
+        })
+    }
+
+    /// Like [`Search::draw`], with adversarial requests.
+    pub fn draw_adversarial(&mut self, seeds: impl IntoIterator<Item = u64>) -> Found {
+        self.first_of(seeds, |search, seed| {
+            let runs = match &search.targets.drawing {
+                Drawing::FromHunts(hunts) => hunts,
+                Drawing::Around { run, .. } if search.scenario.setting().named.is_some() => {
+                    std::slice::from_ref(run)
+                }
+                // A run of the course's scenario that is given by hand keeps its workload.
+                Drawing::Around { .. } | Drawing::Never => return Ok(None),
+            };
+            search.judge_with_drawn_faults(&adversarial_workload(search.scenario, runs, seed), true)
+        })
+    }
+
+    fn judge_with_drawn_faults(&mut self, run: &Run, is_adversarial: bool) -> Found {
+        let mut allowed = self.scenario.allowed_in(run);
+        allowed.is_adversarial = is_adversarial;
+        let keeps_to_menu =
+            matches!(self.targets.drawing, Drawing::Around { keeps_to_menu: true, .. });
+        if keeps_to_menu {
+            allowed = allowed.within(&run.faults);
+        }
+        let run = self.drawn_up_to_a_panic(run, allowed.for_seed(run.seed))?;
+        // The generator keeps neither the rates nor the times of a menu, and progress may rely on these.
+        self.judge(run, |it| !keeps_to_menu || it.kind == Kind::Safety)
+    }
+
+    /// Draws a run. If a node panics meanwhile, returns the run so far, which panics again when it is played.
+    fn drawn_up_to_a_panic(&mut self, run: &Run, allowed: Allowed) -> Result<Run, String> {
+        let (scenario, on_run) = (self.scenario, &mut self.on_run);
+        let mut report = |so_far: &dyn Fn() -> Run| on_run.iter_mut().for_each(|it| it(&so_far()));
+        let draw = AssertUnwindSafe(|| with_drawn_faults(scenario, run, allowed, &mut report));
+        catch_unwind(draw).unwrap_or_else(|_| {
+            let mut last = run.clone();
+            let again = || with_drawn_faults(scenario, run, allowed, &mut |so_far| last = so_far());
+            catch_unwind(AssertUnwindSafe(again)).unwrap_or(Ok(last))
+        })
+    }
+
+    /// Lets the guided search play this many events.
+    pub fn aim(&mut self, events: u64) -> Found {
+        let wanted =
+            self.wanted_among(|it| self.targets.aims_at_progress || it.kind == Kind::Safety);
+        // After a timely search, it must not repeat that one's runs.
+        let seed = if self.targets.timely.is_empty() { self.seed } else { !self.seed };
+        self.guide(
+            Guided::new(self.scenario, self.targets.aimed.clone(), seed).only(wanted),
+            events,
+        )
+    }
+
+    fn aim_in_time(&mut self, events: u64) -> Found {
+        let Some(run) = self.targets.timely.first() else { return Ok(None) };
+        let guided = Guided::new(self.scenario, [run.clone()], self.seed).until(run.faults.until);
+        self.guide(guided.only(self.wanted_among(|_| true)), events)
+    }
+
+    fn guide(&mut self, mut guided: Guided, events: u64) -> Found {
+        let on_run = &mut self.on_run;
+        let found =
+            guided.search_aloud(events, &mut |run| on_run.iter_mut().for_each(|it| it(run)));
+        self.tried = std::mem::take(&mut self.tried).merge(guided.tried);
+        found
+    }
+
+    /// Lets the search in rounds play this many events.
+    pub fn reorder(&mut self, events: u64) -> Found {
+        let wanted = self.wanted_among(|it| it.kind == Kind::Safety);
+        let mut rounds =
+            Rounds::new(self.scenario, self.targets.reordered.clone(), self.seed)?.only(wanted);
+        if let Some(on_run) = &mut self.on_run {
+            rounds = rounds.reporting(&mut **on_run);
+        }
+        let found = rounds.search(events);
+        self.reordered += rounds.runs;
+        found
+    }
+
+    /// Returns the wanted guarantees for an aimed search, which always brings faults.
+    fn wanted_among(&self, applies: impl Fn(&Guarantee) -> bool) -> Vec<&'static str> {
+        let scenario = self.scenario;
+        let survives_faults =
+            |it: &&Guarantee| scenario.premise(it.name) != Some(Premise::NoFaults);
+        let all = scenario.promises.iter().filter(survives_faults);
+        all.filter(|it| applies(it) && self.wants(it)).map(|it| it.name).collect()
+    }
+
+    fn wants(&self, guarantee: &Guarantee) -> bool {
+        self.wanted.as_ref().is_none_or(|all| all.contains(&guarantee.name))
+    }
+
+    /// Plays and counts a run, and returns it if it goes wrong.
+    fn judge(&mut self, run: Run, applies: impl Fn(&Guarantee) -> bool) -> Found {
+        if let Some(on_run) = &mut self.on_run {
+            on_run(&run);
+        }
+        let goes_wrong = catch_unwind(AssertUnwindSafe(|| {
+            let mut world = self.scenario.open(&run)?;
+            let is_over = run.finish(&mut *world).is_ok();
+            self.tried.add(&mut *world);
+            self.judged += 1;
+            self.events += world.moves().len() as u64;
+            let mut outcomes = run.judge_by_premises(self.scenario, &mut *world, is_over)?;
+            outcomes.retain(|(it, _)| applies(it) && self.wants(it));
+            self.undecided += u64::from(outcomes.iter().any(|(_, it)| it.is_undecided()));
+            if !is_over {
+                self.unfinished.get_or_insert_with(|| run.clone());
+            }
+            // The generator may have given correct nodes more work than a run has room for.
+            let is_endless =
+                !is_over && self.wanted.is_none() && run.version < scenarios::GENERATED;
+            Ok::<_, String>(is_endless || outcomes.iter().any(|(_, it)| it.is_broken()))
+        }));
+        Ok(goes_wrong.unwrap_or(Ok(true))?.then_some(run))
+    }
+
+    fn first_of<T>(
+        &mut self,
+        all: impl IntoIterator<Item = T>,
+        mut find: impl FnMut(&mut Self, T) -> Found,
+    ) -> Found {
+        for it in all {
+            if let Some(run) = find(self, it)? {
+                return Ok(Some(run));
+            }
+        }
+        Ok(None)
+    }
+}
