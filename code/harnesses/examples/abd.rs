@@ -9,7 +9,7 @@ mod replica;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::quorum::read_write::Timestamp;
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 /// The default timestamp of `replica`.
@@ -23,14 +23,10 @@ fn main() {
         let node = abd::Abd::new(replicas, 100 * MILLIS);
         Setup::new(seed, vec![node; n as usize])
     };
-    Harness::new("ABD")
-        .scenario("abd")
-        .guarantees(scenarios::registers::short_guarantees())
+    Harness::of(definitions::abd())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(3, seed).with_drawn(drawn::one_writer)
         })
-        .runs_with_any_faults(300, move |seed| {
-            nodes(drawn::nodes(2, seed), seed).with_drawn(drawn::one_writer)
-        })
+        .drawn_runs(300, nodes)
         .check();
 }

@@ -11,7 +11,7 @@ mod read_write;
 
 use distsys::harness::{Harness, Setup};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 fn main() {
@@ -20,16 +20,10 @@ fn main() {
         let node = abd_multi_writer::AbdMultiWriter::new(replicas, 100 * MILLIS);
         Setup::new(seed, vec![node; n as usize])
     };
-    Harness::new("ABD with many writers")
-        .scenario("abd-multi-writer")
-        .guarantees(scenarios::registers::short_guarantees())
+    Harness::of(definitions::abd_multi_writer())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(3, seed).with_drawn(drawn::gets_and_sets)
         })
-        .runs_with_any_faults(130, move |seed| {
-            nodes(drawn::nodes(2, seed), seed)
-                .with_drawn(drawn::gets_and_sets)
-                .allowing(|it| it.clock_steps = true)
-        })
+        .drawn_runs(130, nodes)
         .check();
 }

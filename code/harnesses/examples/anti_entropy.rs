@@ -10,7 +10,7 @@ use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::names::{A, B};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
 use distsys::replication::{LastWriterWins, register};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::MapRequest;
 use distsys::sim::{Fault, Network};
 use distsys::*;
@@ -50,10 +50,7 @@ fn nodes(
 }
 
 fn main() {
-    Harness::new("Anti-entropy")
-        .scenario("anti-entropy")
-        .guarantees(scenarios::stores::guarantees())
-        .guarantees(scenarios::graded::of_store())
+    Harness::of(definitions::anti_entropy())
         .runs(3, "B writes a value, and A overwrites it later", |seed| {
             nodes(2, seed).with_requests(write('x', &[(B, Some(1)), (A, Some(2))], 50))
         })
@@ -74,10 +71,6 @@ fn main() {
             }
             setup.with_faults(vec![(MILLIS, Fault::Crash(B)), (SECONDS, Fault::Recover(B))])
         })
-        .runs_with_any_faults(70, move |seed| {
-            nodes(drawn::nodes(2, seed), seed)
-                .with_drawn(drawn::store)
-                .allowing(|it| it.clock_steps = true)
-        })
+        .drawn_runs(70, nodes)
         .check();
 }

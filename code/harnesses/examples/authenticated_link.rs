@@ -8,7 +8,7 @@ mod words;
 
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::sim::{Forging, Mutator, Rate};
 use distsys::spec::fair_loss_link::AGAIN_AND_AGAIN;
 use distsys::*;
@@ -22,15 +22,13 @@ fn main() {
         setup.world.mutator = Some(Mutator::from(scenarios::authenticated::tamper));
         setup
     };
-    Harness::new("Authenticated link")
-        .scenario("authenticated-link")
-        .guarantees(scenarios::authenticated::guarantees())
+    Harness::of(definitions::authenticated_link())
         .runs(30, "A sends B a word, which may be modified, spoofed or replayed", move |seed| {
             attacked(seed).with_requests(send(&["alfa"], &[(A, B)], 1))
         })
         .runs(10, "A sends two words again and again", move |seed| {
             attacked(seed).with_requests(send(&["alfa", "bravo"], &[(A, B); AGAIN_AND_AGAIN], 100))
         })
-        .runs_with_any_faults(40, move |seed| attacked(seed).with_drawn(drawn::distinct_sends))
+        .drawn_runs(40, move |_, seed| attacked(seed))
         .check();
 }

@@ -10,7 +10,7 @@ use broadcasts::in_turn;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Broadcast;
 use distsys::*;
 
@@ -18,9 +18,7 @@ fn main() {
     let nodes = |n, seed| {
         Setup::over(ideal::reliable_broadcast(), seed, vec![causal::Causal::new(n); n as usize])
     };
-    Harness::new("Causal broadcast")
-        .scenario("causal-broadcast")
-        .guarantees(scenarios::broadcasts::guarantees::causal())
+    Harness::of(definitions::causal_broadcast())
         .runs(10, "A broadcasts two messages", move |seed| {
             nodes(2, seed).with_requests(in_turn(&[A], 2, 1))
         })
@@ -33,8 +31,6 @@ fn main() {
         .runs(1, "B broadcasts 40 messages at once", move |seed| {
             nodes(2, seed).with_requests(in_turn(&[B], 40, 0))
         })
-        .runs_with_any_faults(300, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::broadcasts)
-        })
+        .drawn_runs(300, nodes)
         .check();
 }

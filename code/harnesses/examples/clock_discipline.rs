@@ -10,6 +10,7 @@ use clocks::{reads, wrong_clock};
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, NodeId, SECONDS};
+use distsys::scenarios::definitions;
 use distsys::sim::Network;
 use distsys::*;
 
@@ -25,9 +26,7 @@ fn nodes(servers: &[NodeId], seed: u64) -> Setup<impl sim::Node<Implements = clo
 }
 
 fn main() {
-    Harness::new("Clock discipline")
-        .scenario("ntp")
-        .guarantees(scenarios::clocks::guarantees())
+    Harness::of(definitions::ntp())
         .runs(5, "A's clock is 80 ms behind, and A asks B for the time", |seed| {
             nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))
         })
@@ -43,7 +42,7 @@ fn main() {
                 .with_faults(wrong_clock(A, -80, -50))
                 .with_requests(reads(40 * SECONDS))
         })
-        .runs_with_any_faults(40, move |seed| {
+        .drawn_runs(40, |_, seed| {
             nodes(&[B], seed)
                 .with_faults(wrong_clock(A, 300, 20))
                 .with_requests(reads((1 + seed) * 2 * SECONDS))

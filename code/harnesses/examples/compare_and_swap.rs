@@ -4,7 +4,7 @@
 mod compare_and_swap;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 fn main() {
@@ -12,14 +12,10 @@ fn main() {
         let nodes = vec![compare_and_swap::CompareAndSwap::new(); n as usize];
         Setup::over(ideal::total_order_broadcast(), seed, nodes)
     };
-    Harness::new("Compare-and-swap")
-        .scenario("compare-and-swap")
-        .guarantees(scenarios::registers::short_swap_guarantees())
+    Harness::of(definitions::compare_and_swap())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(2, seed).with_drawn(drawn::swaps)
         })
-        .runs_with_any_faults(200, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::swaps)
-        })
+        .drawn_runs(200, nodes)
         .check();
 }

@@ -7,7 +7,7 @@ use distsys::harness::{Harness, Setup, Workload, ideal};
 use distsys::layer::names::{A, B};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::random::{Draws, below};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Propose;
 use distsys::*;
 
@@ -28,15 +28,13 @@ fn main() {
         let node = from_total_order::FromTotalOrder::new();
         Setup::over(ideal::total_order_broadcast(), seed, vec![node; 3])
     };
-    Harness::new("Consensus from total order broadcast")
-        .scenario("consensus-from-total-order")
-        .guarantees(scenarios::consensus::guarantees())
+    Harness::of(definitions::consensus_from_total_order())
         .runs(3, "only A proposes a value", move |seed| {
             nodes(seed).with_requests(proposals(&[A], seed, 1))
         })
         .runs(10, "A and B propose different values", move |seed| {
             nodes(seed).with_requests(proposals(&[A, B], seed, 1))
         })
-        .runs_with_any_faults(100, move |seed| nodes(seed).with_drawn(drawn::proposals))
+        .drawn_runs(100, move |_, seed| nodes(seed))
         .check();
 }

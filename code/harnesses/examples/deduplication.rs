@@ -13,7 +13,7 @@ use calls::calls;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, C};
 use distsys::layer::{Layer, MILLIS, Time};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::sim::Network;
 use distsys::*;
 
@@ -49,9 +49,7 @@ fn nodes(
 }
 
 fn main() {
-    Harness::new("Deduplication")
-        .scenario("remote-call-once")
-        .guarantees(scenarios::rpc::once_guarantees())
+    Harness::of(definitions::remote_call_once())
         .runs(15, "A calls B once", |seed| {
             nodes(3, seed).with_requests(calls(&[A], &WORDS[..1], 0))
         })
@@ -61,15 +59,13 @@ fn main() {
         .runs(5, "A and C make six calls each", |seed| {
             nodes(3, seed).with_requests(calls(&[A, C], &WORDS, 20 * seed))
         })
-        .runs_with_any_faults(300, move |seed| nodes(100, seed).with_drawn(drawn::calls))
+        .drawn_runs(300, |_, seed| nodes(100, seed))
         .check();
 
-    Harness::new("Deduplication with room for one result")
-        .scenario("remote-call-once-little-room")
-        .guarantees(scenarios::rpc::little_guarantees())
+    Harness::of(definitions::remote_call_once_little_room())
         .runs(10, "A and C make two calls each", |seed| {
             nodes(1, seed).with_requests(calls(&[A, C], &WORDS[..2], 60))
         })
-        .runs_with_any_faults(60, move |seed| nodes(1, seed).with_drawn(drawn::calls))
+        .drawn_runs(60, |_, seed| nodes(1, seed))
         .check();
 }

@@ -5,8 +5,8 @@ mod heartbeat;
 
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::B;
-use distsys::layer::{MILLIS, SECONDS, Time, Timing};
-use distsys::scenarios::drawn;
+use distsys::layer::{MILLIS, SECONDS, Time};
+use distsys::scenarios::definitions;
 use distsys::sim::{Delay, Fault, Network, Synchrony};
 use distsys::*;
 
@@ -24,9 +24,7 @@ fn main() {
             .with_settling(10 * SECONDS)
     };
     let (safe, short) = (heartbeat::Heartbeats::longest_silence(PERIOD, BOUND), 900 * MILLIS);
-    Harness::new("Perfect failure detector")
-        .scenario("failure-detector-perfect")
-        .guarantees(scenarios::detectors::perfect_guarantees())
+    Harness::of(definitions::failure_detector_perfect())
         .runs(3, "two nodes run without faults", move |seed| nodes(2, safe, seed))
         .runs(10, "B pauses for 200 ms just before the first period ends", move |seed| {
             let at = PERIOD - MILLIS;
@@ -39,19 +37,17 @@ fn main() {
             setup.world = setup.world.with_script(script);
             setup
         })
-        .runs_with_any_faults(60, move |seed| {
-            let mut setup = nodes(drawn::nodes(2, seed), safe, seed);
+        .drawn_runs(60, move |n, seed| {
+            let mut setup = nodes(n, safe, seed);
             setup.world.synchrony = Synchrony::Synchronous { bound: BOUND };
-            setup.allowing(|it| it.timing = Timing::Synchronous)
+            setup
         })
         .check();
 
-    Harness::new("Eventually perfect failure detector")
-        .scenario("failure-detector")
-        .guarantees(scenarios::detectors::eventually_perfect_guarantees())
+    Harness::of(definitions::failure_detector())
         .runs(3, "the first timeout is shorter than the time between two heartbeats", move |seed| {
             nodes(2, short, seed)
         })
-        .runs_with_any_faults(80, move |seed| nodes(drawn::nodes(2, seed), short, seed))
+        .drawn_runs(80, move |n, seed| nodes(n, short, seed))
         .check();
 }

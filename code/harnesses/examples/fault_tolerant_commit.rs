@@ -8,6 +8,7 @@ use distsys::harness::{Harness, Setup, Workload, ideal};
 use distsys::layer::names::{A, B, C, D};
 use distsys::layer::{Context, Links, Model, Nodes, RequestOf, Timing};
 use distsys::layer::{Layer, MILLIS, NodeId, SECONDS, Time};
+use distsys::scenarios::definitions;
 use distsys::service::{Broadcast, CommitRequest, Transaction, Write};
 use distsys::service::{
     Deliver, FailureDetector, FairLossLink, ReliableLink, SendTo, Suspicion, TotalOrderBroadcast,
@@ -100,9 +101,7 @@ fn nodes(
 }
 
 fn main() {
-    Harness::new("Fault-tolerant commit")
-        .scenario("fault-tolerant-commit")
-        .guarantees(scenarios::commit::fault_tolerant_guarantees())
+    Harness::of(definitions::fault_tolerant_commit())
         .runs(3, "one transaction", |seed| nodes(seed, None).with_requests(transactions(1, 0)))
         .runs(12, "two transactions write the same key", |seed| {
             nodes(seed, None).with_requests(transactions(2, 15 * seed))
@@ -124,11 +123,9 @@ fn main() {
                 .with_requests(transactions(2, 7_000))
                 .with_faults(vec![(at, Fault::Pause(D)), (at + 20 * MILLIS, Fault::Resume(D))])
         })
-        .runs_with_any_faults(80, move |seed| {
+        .drawn_runs(80, |_, seed| {
             // This failure detector knows only of the crashes above.
-            nodes(seed, None)
-                .with_requests(transactions(3, 10 << (seed % 11)))
-                .allowing(|it| *it = it.without_crashes())
+            nodes(seed, None).allowing(|it| *it = it.without_crashes())
         })
         .check();
 }

@@ -9,7 +9,7 @@ mod words;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::NodeId;
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::*;
 use words::send;
 
@@ -19,9 +19,7 @@ const ALL_LINKS: [(NodeId, NodeId); 7] = [(A, B), (A, C), (B, A), (B, C), (C, A)
 fn main() {
     let nodes =
         |n, seed| Setup::over(ideal::reliable_link(), seed, vec![fifo::Fifo::new(n); n as usize]);
-    Harness::new("FIFO link")
-        .scenario("fifo-link")
-        .guarantees(scenarios::links::fifo_guarantees())
+    Harness::of(definitions::fifo_link())
         .runs(10, "A sends two words to B", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..2], &[(A, B)], 1))
         })
@@ -31,8 +29,6 @@ fn main() {
         .runs(2, "A sends 300 words at once, many of them equal", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS, &[(A, B); 50], 0))
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::sends)
-        })
+        .drawn_runs(150, nodes)
         .check();
 }

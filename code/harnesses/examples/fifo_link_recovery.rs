@@ -9,7 +9,7 @@ mod words;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::Layer;
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::sim::Network;
 use distsys::*;
 use words::send;
@@ -33,22 +33,19 @@ fn nodes(n: u32, seed: u64) -> Setup<impl sim::Node<Implements = service::FifoLi
 
 fn main() {
     let harness = if const { matches!(BOUNDARY, durable::Boundary::AtMostOnce) } {
-        Harness::new("FIFO link with crash-recovery, at most once")
-            .guarantees(scenarios::links::at_most_once_guarantees())
-            .runs(2, "A sends the same word twice", |seed| {
-                nodes(2, seed).with_requests(send(&["alfa"; 2], &[(A, B)], 1))
-            })
+        Harness::of(definitions::fifo_link_at_most_once()).runs(
+            2,
+            "A sends the same word twice",
+            |seed| nodes(2, seed).with_requests(send(&["alfa"; 2], &[(A, B)], 1)),
+        )
     } else {
-        Harness::new("FIFO link with crash-recovery, at least once")
-            .guarantees(scenarios::links::at_least_once_guarantees())
+        Harness::of(definitions::fifo_link_at_least_once())
     };
     harness
         .scenario(SCENARIO)
         .runs(10, "A sends three words to B", |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..3], &[(A, B)], 1))
         })
-        .runs_with_any_faults(220, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::distinct_sends)
-        })
+        .drawn_runs(220, nodes)
         .check();
 }

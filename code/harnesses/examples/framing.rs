@@ -9,7 +9,7 @@ mod words;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::NodeId;
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::*;
 use words::send;
 
@@ -21,9 +21,7 @@ fn main() {
         let node = framing::Framed::<String, rpc::Typed>::new(3, longest_piece);
         Setup::over(ideal::fifo_link(), seed, vec![node; 3])
     };
-    Harness::new("Messages over a stream of bytes")
-        .scenario("framed-link")
-        .guarantees(scenarios::links::fifo_guarantees())
+    Harness::of(definitions::framed_link())
         .runs(5, "A sends one word to B, in small pieces", move |seed| {
             nodes(4, seed).with_requests(send(&WORDS[..1], &[(A, B)], 0))
         })
@@ -44,6 +42,6 @@ fn main() {
                 ))
             },
         )
-        .runs_with_any_faults(50, move |seed| nodes(20, seed).with_drawn(drawn::sends))
+        .drawn_runs(50, move |_, seed| nodes(20, seed))
         .check();
 }

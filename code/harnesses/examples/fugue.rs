@@ -7,7 +7,7 @@ mod fugue;
 mod edits;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 use edits::replace_and_delete;
 
@@ -16,17 +16,13 @@ fn main() {
         let nodes = vec![fugue::Fugue::new(); n as usize];
         Setup::over(ideal::causal_broadcast(), seed, nodes).with_own_messages_at_once()
     };
-    Harness::new("Fugue")
-        .scenario("sequence")
-        .guarantees(scenarios::shared_guarantees::identified())
+    Harness::of(definitions::sequence())
         .runs(3, "A replaces a character while B deletes it", move |seed| {
             nodes(2, seed).with_requests(replace_and_delete())
         })
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(2, seed).with_drawn(drawn::edits)
         })
-        .runs_with_any_faults(200, move |seed| {
-            nodes(drawn::nodes(2, seed), seed).with_drawn(drawn::edits)
-        })
+        .drawn_runs(200, nodes)
         .check();
 }

@@ -10,7 +10,7 @@ use broadcasts::in_turn;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::MILLIS;
 use distsys::layer::names::A;
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Broadcast;
 use distsys::*;
 
@@ -19,17 +19,13 @@ const FAN_OUT: usize = 2;
 fn main() {
     let nodes =
         |n, seed| Setup::new(seed, vec![gossip::Gossip::new(n, FAN_OUT as u32); n as usize]);
-    Harness::new("Gossip")
-        .scenario("gossip")
-        .guarantees(scenarios::broadcasts::guarantees::gossip_to::<FAN_OUT>())
+    Harness::of(definitions::gossip(FAN_OUT))
         .runs(30, "A broadcasts one message to between two and seven nodes", move |seed| {
             nodes(2 + seed as u32 % 6, seed).with_requests(in_turn(&[A], 1, 1))
         })
         .runs(3, "A broadcasts the same message three times", move |seed| {
             nodes(3, seed).with_requests(vec![(MILLIS, A, Broadcast { msg: "m".into() }); 3])
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(drawn::nodes(2, seed), seed).with_drawn(drawn::broadcasts)
-        })
+        .drawn_runs(150, nodes)
         .check();
 }

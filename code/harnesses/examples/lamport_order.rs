@@ -10,7 +10,7 @@ use broadcasts::in_turn;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Broadcast;
 use distsys::*;
 
@@ -27,9 +27,7 @@ fn nodes(
 }
 
 fn main() {
-    Harness::new("Total order broadcast by Lamport clocks")
-        .scenario("lamport-total-order")
-        .guarantees(scenarios::broadcasts::guarantees::total())
+    Harness::of(definitions::lamport_total_order())
         .runs(4, "only one node broadcasts, in a group of one to four", |seed| {
             nodes(1 + seed as u32, seed).with_requests(in_turn(&[NodeId(seed as u32)], 1, 1))
         })
@@ -42,8 +40,6 @@ fn main() {
         .runs(1, "B broadcasts 40 messages at once", |seed| {
             nodes(2, seed).with_requests(in_turn(&[B], 40, 0))
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::broadcasts)
-        })
+        .drawn_runs(150, nodes)
         .check();
 }

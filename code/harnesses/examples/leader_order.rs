@@ -11,7 +11,7 @@ use distsys::beside::Beside;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, MILLIS, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Broadcast;
 use distsys::*;
 
@@ -22,9 +22,7 @@ fn main() {
         Setup::described(seed, nodes, |node| format!("{:?}", node.upper))
             .with_order(ideal::Order::Fifo)
     };
-    Harness::new("Total order broadcast by a leader")
-        .scenario("leader-total-order")
-        .guarantees(scenarios::broadcasts::guarantees::total())
+    Harness::of(definitions::leader_total_order())
         .runs(4, "only one node broadcasts, in a group of one to four", move |seed| {
             nodes(1 + seed as u32, seed).with_requests(in_turn(&[NodeId(seed as u32)], 1, 1))
         })
@@ -37,8 +35,6 @@ fn main() {
         .runs(1, "B broadcasts 40 messages at once", move |seed| {
             nodes(2, seed).with_requests(in_turn(&[B], 40, 0))
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::broadcasts)
-        })
+        .drawn_runs(150, nodes)
         .check();
 }

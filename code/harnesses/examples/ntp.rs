@@ -10,6 +10,7 @@ use clocks::{reads, wrong_clock};
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C, D};
 use distsys::layer::{Layer, MILLIS, NodeId};
+use distsys::scenarios::definitions;
 use distsys::*;
 
 fn main() {
@@ -22,17 +23,13 @@ fn main() {
         Setup::described(seed, nodes, |node| format!("{:?}", node.lower))
             .with_requests(reads(300 * MILLIS))
     };
-    Harness::new("NTP")
-        .scenario("ntp")
-        .guarantees(scenarios::clocks::guarantees())
+    Harness::of(definitions::ntp())
         .runs(5, "A's clock is 80 ms behind, and A asks B for the time", move |seed| {
             nodes(&[B], seed).with_faults(wrong_clock(A, -80, 0))
         })
         .runs(10, "A asks three servers, and D's clock is two seconds ahead", move |seed| {
             nodes(&[B, C, D], seed).with_faults(wrong_clock(D, 2_000, 0))
         })
-        .runs_with_any_faults(60, move |seed| {
-            nodes(&[B], seed).with_faults(wrong_clock(A, 3_000, -50))
-        })
+        .drawn_runs(60, move |_, seed| nodes(&[B], seed).with_faults(wrong_clock(A, 3_000, -50)))
         .check();
 }

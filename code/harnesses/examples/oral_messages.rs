@@ -8,6 +8,7 @@ use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, D};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::random::{Draws, below};
+use distsys::scenarios::definitions;
 use distsys::sim::{Delay, Fault, Synchrony};
 use distsys::*;
 
@@ -32,9 +33,7 @@ fn main() {
         let plan = [Plan::Attack, Plan::Retreat][seed as usize % 2];
         setup.with_requests(vec![(MILLIS, A, plan)]).with_settling(4 * SECONDS)
     };
-    Harness::new("Byzantine generals")
-        .scenario("oral-messages")
-        .guarantees(scenarios::generals::oral_guarantees())
+    Harness::of(definitions::oral_messages())
         .runs(2, "four generals are honest", move |seed| nodes(4, seed))
         .runs(30, "the commander of four generals is a traitor", move |seed| {
             nodes(4, seed).with_faults(vec![(0, Fault::Betray(A))])
@@ -48,13 +47,12 @@ fn main() {
                 (0, Fault::Betray(D)),
             ])
         })
-        .runs_with_any_faults(100, move |seed| {
+        .drawn_runs(100, move |_, seed| {
             let mut setup =
                 nodes(4, seed).with_faults(vec![(0, Fault::Betray(NodeId(seed as u32 / 2 % 4)))]);
             setup.world.network.delay = Delay::Uniform(MILLIS, BOUND);
             setup.world.synchrony = Synchrony::Synchronous { bound: BOUND };
-            // A crash would make one more traitor.
-            setup.allowing(|it| *it = it.without_crashes())
+            setup
         })
         .check();
 }

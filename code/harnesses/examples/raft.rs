@@ -13,7 +13,7 @@ mod terms;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C, D, E};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::Broadcast;
 use distsys::sim::{EventId, Fate, Fault, Network, PacketId};
 use distsys::*;
@@ -162,10 +162,7 @@ fn doubled_refusal(_: u64) -> Run {
 }
 
 fn main() {
-    Harness::new("Raft")
-        .scenario("raft")
-        .guarantees(scenarios::raft::guarantees())
-        .guarantees(scenarios::graded::of_raft())
+    Harness::of(definitions::raft())
         .guarantee(
             spec::Kind::Safety,
             "a node does not keep standing for election in terms that it has already heard of",
@@ -234,8 +231,6 @@ fn main() {
                 .with_faults(cut(&[A, B], &[C, D], 0, 2_000))
                 .with_faults(cut(&[C, D], &[A, B], 0, 2_000))
         })
-        .runs_with_any_faults(50, move |seed| {
-            cluster(drawn::nodes(3, seed), seed, &[]).with_drawn(drawn::distinct_broadcasts)
-        })
+        .drawn_runs(50, |n, seed| cluster(n.max(3), seed, &[]))
         .check();
 }

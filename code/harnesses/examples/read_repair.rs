@@ -8,7 +8,7 @@ mod replica;
 
 use distsys::harness::{Harness, Setup};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 fn main() {
@@ -17,14 +17,10 @@ fn main() {
         let node = read_write::Quorum::new(replicas, 100 * MILLIS).with_read_repair();
         Setup::new(seed, vec![node; n as usize])
     };
-    Harness::new("Read repair")
-        .scenario("read-repair")
-        .guarantees(scenarios::quorums::repair_guarantees())
+    Harness::of(definitions::read_repair())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(3, seed).with_drawn(drawn::gets_and_sets)
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(drawn::nodes(2, seed), seed).with_drawn(drawn::gets_and_sets)
-        })
+        .drawn_runs(150, nodes)
         .check();
 }

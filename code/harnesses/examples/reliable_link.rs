@@ -9,7 +9,7 @@ mod words;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::NodeId;
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::sim::Network;
 use distsys::*;
 use words::send;
@@ -22,9 +22,7 @@ fn main() {
         let node = retransmit::Retransmit::new(n).with_window(2);
         Setup::new(seed, vec![node; n as usize]).with_network(Network::fair_loss())
     };
-    Harness::new("Reliable link")
-        .scenario("reliable-link")
-        .guarantees(scenarios::links::reliable_guarantees())
+    Harness::of(definitions::reliable_link())
         .runs(15, "A sends one word to B", move |seed| {
             nodes(2, seed).with_requests(send(&WORDS[..1], &[(A, B)], 1))
         })
@@ -37,8 +35,6 @@ fn main() {
         .runs(5, "three nodes send to each other, and A to itself", move |seed| {
             nodes(3, seed).with_requests(send(&WORDS, &LINKS, 2))
         })
-        .runs_with_any_faults(400, move |seed| {
-            nodes(drawn::nodes(1, seed), seed).with_drawn(drawn::sends)
-        })
+        .drawn_runs(400, nodes)
         .check();
 }

@@ -13,7 +13,7 @@ use calls::calls;
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, C};
 use distsys::layer::{Layer, MILLIS, Time};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::sim::Network;
 use distsys::*;
 
@@ -43,9 +43,7 @@ fn main() {
         Setup::new(seed, vec![stub.over(call::Rpc::new().with_tries(4)); 3])
             .with_network(Network::fair_loss())
     };
-    Harness::new("Remote call")
-        .scenario("remote-call")
-        .guarantees(scenarios::rpc::plain_guarantees())
+    Harness::of(definitions::remote_call())
         .runs(15, "A calls B once", move |seed| {
             nodes(seed).with_requests(calls(&[A], &WORDS[..1], 0))
         })
@@ -55,6 +53,6 @@ fn main() {
         .runs(5, "A and C make six calls each", move |seed| {
             nodes(seed).with_requests(calls(&[A, C], &WORDS, 20 * seed))
         })
-        .runs_with_any_faults(200, move |seed| nodes(seed).with_drawn(drawn::calls))
+        .drawn_runs(200, move |_, seed| nodes(seed))
         .check();
 }

@@ -6,7 +6,7 @@ mod retry;
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::likes::Act;
 use distsys::sim::Network;
 use distsys::*;
@@ -27,13 +27,11 @@ fn main() {
         let node = retry::Retry::new([A], retry::Semantics::ExactlyOnce, 60 * MILLIS);
         Setup::new(seed, vec![node; 3]).with_network(Network::fair_loss())
     };
-    Harness::new("Retries with deduplication")
-        .scenario("retry")
-        .guarantees(scenarios::stores::retry_guarantees())
+    Harness::of(definitions::retry())
         .runs(20, "B likes the post once", move |seed| nodes(seed).with_requests(likes(&[B], 1)))
         .runs(10, "B and C like the post three times each", move |seed| {
             nodes(seed).with_requests(likes(&[B, C], 3))
         })
-        .runs_with_any_faults(200, move |seed| nodes(seed).with_drawn(drawn::likes))
+        .drawn_runs(200, move |_, seed| nodes(seed))
         .check();
 }

@@ -10,7 +10,7 @@ use calls::calls;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, C};
 use distsys::layer::{MILLIS, Time};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::*;
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];
@@ -41,21 +41,16 @@ fn main() {
             vec![connection::Connection::new(Till(0), matching); 3],
         )
     };
-    let harness = |title, matching| {
-        Harness::new(title)
-            .guarantees(scenarios::rpc::connection_guarantees())
+    let harness = |definition, matching| {
+        Harness::of(definition)
             .runs(1, "A makes a slow call and then a quick one", move |seed| {
                 nodes(matching, seed).with_requests(calls(&[A], &["charlie", "echo"], 1))
             })
             .runs(10, "A and C make six calls each", move |seed| {
                 nodes(matching, seed).with_requests(calls(&[A, C], &WORDS, seed))
             })
-            .runs_with_any_faults(40, move |seed| nodes(matching, seed).with_drawn(drawn::calls))
+            .drawn_runs(40, move |_, seed| nodes(matching, seed))
     };
-    harness("Calls on one connection, matched by order", connection::Matching::ByOrder)
-        .scenario("shared-connection-by-order")
-        .check();
-    harness("Calls on one connection, matched by number", connection::Matching::ByNumber)
-        .scenario("shared-connection-by-number")
-        .check();
+    harness(definitions::shared_connection_by_order(), connection::Matching::ByOrder).check();
+    harness(definitions::shared_connection_by_number(), connection::Matching::ByNumber).check();
 }

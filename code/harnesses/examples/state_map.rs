@@ -4,7 +4,7 @@
 mod state_map;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 fn main() {
@@ -12,17 +12,10 @@ fn main() {
         let nodes = vec![state_map::StateMap::new(); n as usize];
         Setup::over(ideal::reliable_broadcast(), seed, nodes)
     };
-    Harness::new("Map CRDT by states")
-        .scenario("state-map")
-        .guarantees(scenarios::shared_guarantees::exchanged())
-        .guarantees(scenarios::graded::of_map())
+    Harness::of(definitions::state_map())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(2, seed).with_drawn(drawn::map)
         })
-        .runs_with_any_faults(200, move |seed| {
-            nodes(drawn::nodes(1, seed), seed)
-                .with_drawn(drawn::map)
-                .allowing(|it| it.clock_steps = true)
-        })
+        .drawn_runs(200, nodes)
         .check();
 }

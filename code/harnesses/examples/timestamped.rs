@@ -9,19 +9,17 @@ mod one_key;
 use distsys::harness::{Harness, Setup, ideal};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, SECONDS};
+use distsys::scenarios::definitions;
 use distsys::service::MapRequest;
 use distsys::*;
-use one_key::{Replica, any_requests, write};
+use one_key::{Replica, with_one_key, write};
 
 type Record = timestamped::LastWriterWins<u64>;
 
 fn main() {
     let nodes =
         |n, seed| Setup::over(ideal::reliable_broadcast(), seed, vec![Replica::default(); n]);
-    Harness::new("Last-writer-wins register")
-        .scenario("anti-entropy")
-        .guarantees(scenarios::stores::guarantees())
-        .guarantees(scenarios::graded::of_store())
+    Harness::of(with_one_key(definitions::anti_entropy()))
         .runs(3, "B writes a value, and A overwrites it later", move |seed| {
             nodes(2, seed).with_requests(write(&[(B, Some(1)), (A, Some(2))], 50))
         })
@@ -35,8 +33,6 @@ fn main() {
             let read = (SECONDS, B, MapRequest::Read { key: 'x' });
             nodes(2, seed).with_requests(write(&[(A, Some(1))], 0)).with_requests(vec![read])
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(3, seed).with_drawn(any_requests).allowing(|it| it.clock_steps = true)
-        })
+        .drawn_runs(150, move |n, seed| nodes(n as usize, seed))
         .check();
 }

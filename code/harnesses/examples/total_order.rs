@@ -7,7 +7,7 @@ use distsys::harness::{Harness, Setup};
 use distsys::layer::names::A;
 use distsys::layer::{Context, Links, Model, NoTimer, Nodes, Timing, Value};
 use distsys::layer::{Layer, NodeId};
-use distsys::scenarios::drawn;
+use distsys::scenarios::{definitions, drawn};
 use distsys::service::Propose;
 use distsys::service::{Consensus, Decide, Deliver, FairLossLink};
 use distsys::sim::{Network, Rate};
@@ -64,14 +64,10 @@ fn main() {
         Setup::described(seed, nodes, |node| format!("{:?}", node.upper))
             .with_network(Network { reordering: Rate::percent(20), ..Network::reliable() })
     };
-    Harness::new("Total order broadcast from consensus")
-        .scenario("total-order-from-consensus")
-        .guarantees(scenarios::broadcasts::guarantees::total())
+    Harness::of(definitions::total_order_from_consensus())
         .runs(20, "random requests, and nothing goes wrong", move |seed| {
             nodes(2, seed).with_drawn(drawn::broadcasts)
         })
-        .runs_with_any_faults(100, move |seed| {
-            nodes(drawn::nodes(2, seed), seed).with_drawn(drawn::broadcasts)
-        })
+        .drawn_runs(100, nodes)
         .check();
 }

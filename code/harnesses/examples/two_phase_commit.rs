@@ -12,7 +12,7 @@ mod commits;
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::MILLIS;
 use distsys::layer::names::{A, B, C, D, E};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::service::{CommitRequest, Transaction, Write};
 use distsys::sim::Fault;
 use distsys::*;
@@ -47,10 +47,7 @@ fn main() {
             vec![scenarios::commit::Readable::new(node, |it| it.data().clone()); n as usize],
         )
     };
-    Harness::new("Two-phase commit")
-        .scenario("two-phase-commit")
-        .guarantees(scenarios::commit::strict_guarantees())
-        .guarantees(scenarios::commit::data_guarantees())
+    Harness::of(definitions::two_phase_commit())
         .runs(3, "one transaction", move |seed| nodes(5, seed).with_requests(transactions(1, 0)))
         .runs(12, "two transactions write the same key", move |seed| {
             nodes(5, seed).with_requests(transactions(2, 15 * seed))
@@ -70,10 +67,6 @@ fn main() {
             },
             commits::begins_while_c_is_ready,
         )
-        .runs_with_any_faults(160, move |seed| {
-            nodes(drawn::nodes(3, seed), seed)
-                .with_drawn(drawn::transactions)
-                .allowing(|it| it.widens_gaps_from = Some(drawn::BETWEEN_TRANSACTIONS))
-        })
+        .drawn_runs(160, nodes)
         .check();
 }

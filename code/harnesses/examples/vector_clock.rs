@@ -8,15 +8,13 @@ mod steps;
 
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C};
-use distsys::scenarios::drawn;
+use distsys::scenarios::definitions;
 use distsys::*;
 use steps::take;
 
 fn main() {
     let nodes = |seed| Setup::new(seed, vec![vector::Vector::new(3); 3]);
-    Harness::new("Vector clock")
-        .scenario("vector-clock")
-        .guarantees(scenarios::logical::vector_guarantees())
+    Harness::of(definitions::vector_clock())
         .runs(1, "A sends a message to B", move |seed| {
             nodes(seed).with_requests(take(&[(A, B)], 1))
         })
@@ -26,8 +24,6 @@ fn main() {
         .runs(8, "A sends three messages to B, which may overtake each other", move |seed| {
             nodes(seed).with_requests(take(&[(A, B); 3], 1))
         })
-        .runs_with_any_faults(150, move |seed| {
-            nodes(seed).with_drawn(drawn::steps).allowing(|it| it.clock_steps = true)
-        })
+        .drawn_runs(150, move |_, seed| nodes(seed))
         .check();
 }

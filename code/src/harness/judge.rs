@@ -8,7 +8,8 @@ use crate::report::Failure;
 use crate::{Check, Runs};
 use contract::layer::{SECONDS, Time};
 use properties::{Kind, Violation};
-use simulator::{Node, TraceOf};
+use scenarios::Circumstances;
+use simulator::{Node, TraceOf, What};
 
 /// If a guarantee of liveness is not yet met, a run goes on, so that a slow design does not fail. These are the stages:
 /// the time after the planned end, and the number of further records that suffice.
@@ -26,6 +27,7 @@ struct Trial<'a, N: Node> {
     player: Player<N>,
     trace: TraceOf<N::Implements>,
     accident: Option<Accident>,
+    circumstances: Circumstances,
     /// The number of stages of [`GRACE`] that it has had.
     graces: usize,
     /// The first finding whose example it has become.
@@ -66,14 +68,28 @@ pub(crate) fn judge<N: Node>(
 
 impl<'a, N: Node> Trial<'a, N> {
     fn play(checks: &'a [Check<N::Implements>], mut player: Player<N>) -> Self {
+        let mut circumstances = Circumstances::default();
+        circumstances.is_drawn = player.setup.generator.is_some();
         let accident = player.play(0, MOST_RECORDS);
         let trace = judged_trace(&mut player);
-        Trial { checks, player, trace, accident, graces: 0, broken: None }
+        circumstances.has_faults = circumstances.is_drawn;
+        for record in &trace.records {
+            match record.what {
+                What::Crash { .. } => {
+                    (circumstances.has_crash, circumstances.has_faults) = (true, true)
+                }
+                What::Lose { .. } | What::Cut { .. } | What::Pause => {
+                    circumstances.has_faults = true
+                }
+                _ => {}
+            }
+        }
+        Trial { checks, player, trace, accident, circumstances, graces: 0, broken: None }
     }
 
     fn check_all(&mut self, kind: Kind) {
         for index in 0..self.checks.len() {
-            if !progress().begin_check(index, kind) {
+            if !progress().begin_check(index, kind, self.circumstances) {
                 continue;
             }
             if let Some(violation) = self.violation(index, kind) {
@@ -89,6 +105,10 @@ impl<'a, N: Node> Trial<'a, N> {
     fn violation(&mut self, index: usize, kind: Kind) -> Option<Violation> {
         while kind == Kind::Safety || self.accident.is_none() {
             let Err(violation) = self.checks[index](&self.trace) else { break };
+            if violation.is_undecided() {
+                progress().report.findings[index].undecided += 1;
+                break;
+            }
             if self.player.is_given_up() {
                 return Some(self.first_violation(index, violation));
             }
@@ -111,8 +131,8 @@ impl<'a, N: Node> Trial<'a, N> {
                 (kept.midpoint(broken), self.player.setup.trace().erased_below());
             trace.records.truncate(progress().journal.whole_events(middle));
             match self.checks[index](&trace) {
-                Ok(()) => kept = middle,
-                Err(earlier) => (broken, violation) = (middle, earlier),
+                Err(earlier) if !earlier.is_undecided() => (broken, violation) = (middle, earlier),
+                _ => kept = middle,
             }
         }
         violation
@@ -131,8 +151,11 @@ fn judged_trace<N: Node>(player: &mut Player<N>) -> TraceOf<N::Implements> {
 
 impl Progress {
     /// Returns whether a guarantee is of this kind and is to be checked in the current run.
-    fn begin_check(&mut self, index: usize, kind: Kind) -> bool {
+    fn begin_check(&mut self, index: usize, kind: Kind, run: Circumstances) -> bool {
         let finding = &mut self.report.findings[index];
+        if matches!(finding.premise, Some(premise) if premise.unmet_in(run).is_some()) {
+            return false;
+        }
         finding.is_checked |= finding.kind == kind;
         finding.kind == kind && finding.wants(&self.journal)
     }

@@ -11,12 +11,12 @@
 //! use distsys::harness::{Harness, Setup, ideal};
 //!
 //! let send = |msg: &str| (MILLIS, A, SendTo { to: B, msg: msg.to_string() });
-//! Harness::new("FIFO link")
-//!     .guarantees(distsys::scenarios::links::fifo_guarantees())
+//! let nodes = |n, seed| Setup::over(ideal::reliable_link(), seed, vec![Fifo::new(n); n as usize]);
+//! Harness::of(distsys::scenarios::definitions::fifo_link())
 //!     .runs(10, "A sends two words to B", move |seed| {
-//!         Setup::over(ideal::reliable_link(), seed, vec![Fifo::new(2); 2])
-//!             .with_requests(vec![send("alfa"), send("bravo")])
+//!         nodes(2, seed).with_requests(vec![send("alfa"), send("bravo")])
 //!     })
+//!     .drawn_runs(20, nodes)
 //!     .check();
 //! ```
 
@@ -24,6 +24,7 @@
 
 mod accident;
 mod data;
+mod defined;
 mod events;
 mod excerpt;
 pub mod ideal;
@@ -41,7 +42,7 @@ mod words;
 
 use contract::layer::{IndicationOf, RequestOf};
 use properties::{Kind, Verdict};
-use scenarios::{Guarantee, Property};
+use scenarios::{Definition, Guarantee, Property};
 use simulator::erased::ServiceTerms;
 use simulator::{Node, Text, Trace};
 
@@ -75,6 +76,8 @@ pub struct Harness<N: Node> {
     checks: Vec<Check<N::Implements>>,
     /// The guarantees that scenarios have contributed.
     known: Vec<Guarantee>,
+    /// The workload and the faults of its drawn runs, if it was made from a definition.
+    definition: Option<Definition<N::Implements>>,
     runs: Vec<Runs<N>>,
     report: Report,
 }
@@ -85,6 +88,7 @@ impl<N: Node> Harness<N> {
         Harness {
             checks: Vec::new(),
             known: Vec::new(),
+            definition: None,
             runs: Vec::new(),
             report: Report::new(title),
         }
@@ -137,7 +141,14 @@ impl<N: Node> Harness<N> {
         check: Check<N::Implements>,
     ) -> Self {
         self.checks.push(check);
-        self.report.findings.push(Finding { kind, says, is_checked: false, failure: None });
+        self.report.findings.push(Finding {
+            kind,
+            says,
+            premise: None,
+            is_checked: false,
+            undecided: 0,
+            failure: None,
+        });
         self
     }
 
@@ -208,7 +219,7 @@ impl<N: Node> Harness<N> {
         let mut has_run = false;
         for kind in 0..self.runs.len() {
             let (runs, mut seed) = (&self.runs[kind], 0);
-            while seed < runs.count && progress().admits(seed) {
+            while seed < runs.count && progress().admits(seed, runs.about) {
                 judge::judge(&self.checks, runs, kind, seed);
                 (seed, has_run) = (seed + 1, true);
             }

@@ -58,14 +58,16 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Progress {
     /// Returns whether the run with this seed is still to be played, and notes if there is no time for it.
-    pub(crate) fn admits(&mut self, seed: u64) -> bool {
+    pub(crate) fn admits(&mut self, seed: u64, about: &'static str) -> bool {
         let report = &mut self.report;
         if report.accident.is_some() {
             return false;
         }
         let is_limited = self.page.is_some() && report.scenario.is_some();
         let is_skipped = is_limited && seed > 0 && report.records > RECORDS_FOR_PAGE;
-        report.has_skipped |= is_skipped;
+        if is_skipped && report.first_skipped.is_none() {
+            report.first_skipped = Some(about);
+        }
         !is_skipped
     }
 

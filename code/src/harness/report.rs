@@ -3,6 +3,7 @@
 use crate::accident::Accident;
 use crate::journal::Journal;
 use properties::Kind;
+use scenarios::Premise;
 
 /// The verdict on each guarantee, and the runs that were tried.
 pub struct Report {
@@ -12,8 +13,8 @@ pub struct Report {
     pub(crate) tried: Vec<Tried>,
     /// The number of records in all runs.
     pub(crate) records: usize,
-    /// Whether runs were left out to save time.
-    pub(crate) has_skipped: bool,
+    /// The first kind of runs of which some were left out to save time.
+    pub(crate) first_skipped: Option<&'static str>,
     /// Why the last run could not be finished.
     pub(crate) accident: Option<Accident>,
     /// The line and the column of a panic.
@@ -28,8 +29,10 @@ pub struct Report {
 pub(crate) struct Finding {
     pub(crate) kind: Kind,
     pub(crate) says: &'static str,
-    /// Whether any run was judged by it.
+    pub(crate) premise: Option<Premise>,
+    /// Whether any run was judged by it, and the number of runs on which its check has given up.
     pub(crate) is_checked: bool,
+    pub(crate) undecided: u64,
     pub(crate) failure: Option<Failure>,
 }
 
@@ -67,7 +70,7 @@ impl Report {
             findings: Vec::new(),
             tried: Vec::new(),
             records: 0,
-            has_skipped: false,
+            first_skipped: None,
             accident: None,
             place: None,
             shown: Journal::EMPTY,
@@ -75,14 +78,43 @@ impl Report {
         }
     }
 
-    /// Returns whether every run was finished and kept every guarantee.
+    /// Returns whether every run was finished and kept every guarantee, and most runs could be judged.
     pub fn holds(&self) -> bool {
-        self.broken.is_none() && self.accident.is_none()
+        self.broken.is_none() && self.accident.is_none() && !self.is_undecided()
+    }
+
+    /// Returns whether the check of some guarantee has given up in most runs.
+    pub(crate) fn is_undecided(&self) -> bool {
+        let mut runs = 0;
+        for tried in &self.tried {
+            runs += tried.count;
+        }
+        2 * self.undecided() > runs
+    }
+
+    /// Returns the greatest number of runs on which one check has given up.
+    pub(crate) fn undecided(&self) -> u64 {
+        let mut most = 0;
+        for finding in &self.findings {
+            most = most.max(finding.undecided);
+        }
+        most
+    }
+
+    /// Returns the sentence about the runs that are undecided, if there are any.
+    pub(crate) fn remark_on_undecided(&self) -> Option<String> {
+        let runs = self.undecided();
+        (runs > 0).then(|| {
+            format!("A check has used up its budget in {runs} of the runs, so these show nothing.")
+        })
     }
 
     /// Returns whether the runs support the claim that a guarantee holds.
     pub(crate) fn confirms(&self, finding: &Finding) -> bool {
-        finding.is_checked && finding.failure.is_none() && self.accident.is_none()
+        finding.is_checked
+            && finding.failure.is_none()
+            && self.accident.is_none()
+            && !self.is_undecided()
     }
 
     /// Returns whether the run that is shown breaks a guarantee of liveness.

@@ -27,7 +27,7 @@ pub struct Setup<N: Node> {
     /// Whether an ideal service relies on the network to lose and duplicate nothing.
     is_reliable: bool,
     /// The faults that the model of the nodes and their ideal service allow.
-    allowed: Allowed,
+    pub(crate) allowed: Allowed,
     /// Starts the generator. Only programs that ask for it have to compile it.
     pub(crate) generator: Option<StartGenerator<N>>,
     /// Returns the state of the algorithm in a node.

@@ -15,6 +15,7 @@ impl fmt::Display for Report {
         let verdict = match self.accident {
             _ if self.broken.is_some() => "a guarantee is broken",
             Some(_) => "a run could not be finished",
+            None if self.is_undecided() => "there is no verdict",
             None => "every guarantee holds in the runs below",
         };
         writeln!(f, "{}: {verdict}.\n", self.title)?;
@@ -23,6 +24,9 @@ impl fmt::Display for Report {
             if self.confirms(finding) {
                 writeln!(f, "holds   {}", finding.says)?;
             }
+        }
+        if let Some(remark) = self.remark_on_undecided() {
+            writeln!(f, "{remark}")?;
         }
         writeln!(f, "\nRuns tried:")?;
         for &Tried { count, about } in &self.tried {

@@ -4,6 +4,7 @@ use super::Record;
 use distsys::harness::Workload;
 use distsys::layer::{Context, Layer, MILLIS, Model, NoTimer, NodeId, Nodes, Timing};
 use distsys::replication::register::Register;
+use distsys::scenarios::Definition;
 use distsys::service::{Deliver, Holds, MapRequest, ReliableBroadcast, SharedMap};
 
 /// A replica of the single key x, which broadcasts its writes and merges those that it receives.
@@ -49,8 +50,14 @@ pub fn write(
     requests
 }
 
-/// Returns the drawn workload of a store, with x for every key.
-pub fn any_requests(nodes: u32, seed: u64) -> Workload<MapRequest<char, Option<u64>>> {
+/// Changes the definition of a store, so that its workload has x for every key.
+pub fn with_one_key(store: Store) -> Store {
+    store.drawing(any_requests)
+}
+
+type Store = Definition<SharedMap<char, Option<u64>>>;
+
+fn any_requests(nodes: u32, seed: u64) -> Workload<MapRequest<char, Option<u64>>> {
     let mut requests = distsys::scenarios::drawn::store(nodes, seed);
     for (_, _, MapRequest::Set { key, .. } | MapRequest::Read { key }) in &mut requests {
         *key = 'x';

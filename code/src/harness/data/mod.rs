@@ -27,11 +27,14 @@ impl Report {
         if let (Some(accident), Some(_)) = (&self.accident, self.broken) {
             remarks.string("", &sentence(&format!("in addition, {}", accident.explanation)));
         }
-        if self.has_skipped {
-            remarks.string(
-                "",
-                "These nodes take many steps, so there was time for fewer runs than usual.",
+        if let Some(about) = self.first_skipped {
+            let remark = format!(
+                "These nodes take many steps, so there was room for fewer runs than usual, from those with “{about}” on."
             );
+            remarks.string("", &remark);
+        }
+        if let Some(remark) = self.remark_on_undecided() {
+            remarks.string("", &remark);
         }
         if let (Some((line, column)), Some(_)) = (&self.place, &self.accident) {
             json.begin_list("places").begin_object("").plain("line", line).plain("column", column);
@@ -66,6 +69,8 @@ fn add_outcome(json: &mut Json, report: &Report) {
         ("broken", &failure.explanation)
     } else if let Some(accident) = &report.accident {
         (if accident.is_mistake { "accident" } else { "unjudged" }, &accident.explanation)
+    } else if report.is_undecided() {
+        ("unjudged", "most runs were too hard to check")
     } else {
         ("holds", "every guarantee holds in the runs that were tried")
     };
