@@ -204,7 +204,8 @@ const FAULTS: &str = "loss=10% duplicate=10% late-duplicate=20% reorder=40% paus
 fn algorithm() -> Algorithm<Save, Report> {
     Algorithm::new("Leases with fencing tokens", |n| Node::default().over(network(n)), workload)
         .names(&["A", "B", "lock", "store"])
-        .faults(FAULTS)
+        .further_faults(FAULTS)
+        .any_of(|_| vec![(NodeId(0), Save("x")), (NodeId(1), Save("y"))])
         .quick_runs(400)
         .safety("a worker relies on its lease only until the next is granted", one_holder_at_a_time)
         .safety("the store accepts writes in the order of the leases", writes_follow_the_leases)

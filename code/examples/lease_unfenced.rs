@@ -152,7 +152,10 @@ fn workload(_nodes: u32) -> Workload<Save> {
 fn algorithm() -> Algorithm<Save, Report> {
     Algorithm::new("Leases without fencing", |n| Node::default().over(network(n)), workload)
         .names(&["A", "B", "lock", "store"])
-        .faults("loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm")
+        .further_faults(
+            "loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm",
+        )
+        .any_of(|_| vec![(NodeId(0), Save("old")), (NodeId(1), Save("new"))])
         .safety("a worker relies on its lease only until the next is granted", one_holder_at_a_time)
         .safety("the store accepts writes in the order of the leases", writes_follow_the_leases)
         .liveness(

@@ -1,30 +1,30 @@
 //! The description of an algorithm.
 
-use contract::layer::{Links, MILLIS, Model, Service, Timing, Value};
+use contract::layer::{Links, MILLIS, Model, NodeId, Service, Timing, Value};
 use harness::{Events, Interface, Workload};
 use properties::{Kind, Verdict};
-use scenarios::{Check, Guarantee};
+use scenarios::drawn::adversarial;
+use scenarios::{Check, Definition, Guarantee, NamedFaults, Premise};
 use simulator::erased::Erased;
-use simulator::{Allowed, FaultMenu, Node, Synchrony, TraceOf};
+use simulator::{FaultMenu, Node, Synchrony, TraceOf};
 use std::any::type_name_of_val;
 use std::sync::Arc;
+
+const USUAL_NODES: u32 = 3;
 
 /// An algorithm with its workload and guarantees. `R` is the type of its requests, and `I` that of its indications.
 ///
 /// Its faults follow from the `MODEL` of its nodes, unless it [names others](Algorithm::faults). A stack of layers
 /// tolerates only what each of them does. For example, no node recovers over `fifo_links`, which is made for crash-stop.
 pub struct Algorithm<R: Value, I: Value> {
-    pub(crate) name: &'static str,
-    pub(crate) title: &'static str,
+    /// What has been said so far. [`Algorithm::defined`] adds what depends on the faults.
+    pub(crate) definition: Definition<Interface<R, I>>,
     pub(crate) model: Model,
     pub(crate) node: Arc<dyn Fn(u32) -> Erased + Send + Sync>,
     pub(crate) workload: Arc<dyn Fn(u32) -> Workload<R> + Send + Sync>,
-    pub(crate) guarantees: Vec<(Guarantee, Check<Interface<R, I>>)>,
-    /// The guarantees that have to hold after a crash only if the faults name crashes.
-    pub(crate) without_crashes: Vec<&'static str>,
-    pub(crate) nodes: u32,
-    pub(crate) names: &'static [&'static str],
     pub(crate) faults: Option<&'static str>,
+    /// Whether the faults of the model count as well as those that are named.
+    pub(crate) includes_model: bool,
     pub(crate) draws_stores: bool,
     pub(crate) quick_runs: u64,
 }
@@ -39,17 +39,19 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     ) -> Self {
         // The path of a function begins with its crate, which has the name of the example.
         let name = type_name_of_val(&workload).split("::").next().unwrap_or_default();
+        let mut definition = Definition::new(name, title).at_least(USUAL_NODES);
+        definition.setting.most = 0;
+        definition.setting.needs_everything = true;
+        // Where nodes may pause for any time, requests may as well come later than planned.
+        definition.setting.allows =
+            |it| it.widens_gaps_from = (it.timing != Timing::Synchronous).then_some(1);
         Algorithm {
-            name,
-            title,
+            definition,
             model: N::MODEL,
             node: Arc::new(move |nodes| Erased::new(node(nodes))),
             workload: Arc::new(workload),
-            guarantees: Vec::new(),
-            without_crashes: Vec::new(),
-            nodes: 3,
-            names: &[],
             faults: None,
+            includes_model: true,
             draws_stores: true,
             // Algorithms that rely on timing tend to have timers that never stop, which makes their runs long.
             quick_runs: if N::MODEL.timing == Timing::Asynchronous { 100 } else { 25 },
@@ -59,21 +61,48 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Sets the number of nodes, which is 3 otherwise.
     #[must_use]
     pub fn nodes(self, nodes: u32) -> Self {
-        Algorithm { nodes, ..self }
+        Algorithm { definition: self.definition.at_least(nodes), ..self }
+    }
+
+    /// Lets the search also try more nodes, up to this number and at most five. The workload and the guarantees must not
+    /// rely on one number then.
+    #[must_use]
+    pub fn up_to_nodes(mut self, most: u32) -> Self {
+        self.definition.setting.most = most;
+        self
+    }
+
+    /// Lets the search also make workloads of its own from these requests: a few of them, in any order, at any time, and
+    /// the same one more than once. `requests` gets the number of nodes, and lists each request with its node.
+    #[must_use]
+    pub fn any_of(
+        mut self,
+        requests: impl Fn(u32) -> Vec<(NodeId, R)> + Send + Sync + 'static,
+    ) -> Self {
+        let draw = move |nodes, seed| adversarial::any_of(&requests(nodes), seed);
+        self.definition.workload = Some(Arc::new(draw));
+        self
     }
 
     /// Names the nodes A, B and so on in pictures, labels, states and explanations, and makes as many nodes as there are
     /// names. A capital letter that stands alone is taken for a node, unless it is in quotes or is the article "A".
     #[must_use]
     pub fn names(self, names: &'static [&'static str]) -> Self {
-        Algorithm { names, nodes: names.len() as u32, ..self }
+        Algorithm { definition: self.definition.named(names).at_least(names.len() as u32), ..self }
     }
 
     /// Replaces the faults that follow from the `MODEL` of the nodes by these, as in `"loss=20% crashes=2 recovery partitions=1"`;
     /// [`FaultMenu::knobs`] lists them. If the model assumes timing and the faults name none, packets take at most 20 ms.
     #[must_use]
     pub fn faults(self, faults: &'static str) -> Self {
-        Algorithm { faults: Some(faults), ..self }
+        Algorithm { faults: Some(faults), includes_model: false, ..self }
+    }
+
+    /// Like [`faults`](Algorithm::faults), but safety must also hold with all faults that follow from the `MODEL`. Use it for
+    /// what a model does not express, such as `"clock-drift=100ppm"`, or for the runs in which progress is owed.
+    #[must_use]
+    pub fn further_faults(self, faults: &'static str) -> Self {
+        Algorithm { faults: Some(faults), includes_model: true, ..self }
     }
 
     /// Leaves the writes to stable storage out of the pictures, which makes room for the messages.
@@ -82,7 +111,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         Algorithm { draws_stores: false, ..self }
     }
 
-    /// Sets the number of runs that *Edit and run* plays. It is 100 otherwise, or 25 if the model assumes timing.
+    /// Sets the number of quick runs, which *Edit and run* plays on a published site. It is 100 otherwise, or 25 if the model assumes timing.
     #[must_use]
     pub fn quick_runs(self, quick_runs: u64) -> Self {
         Algorithm { quick_runs, ..self }
@@ -123,7 +152,9 @@ impl<R: Value, I: Value> Algorithm<R, I> {
             function,
             Arc::new(move |trace| Events::of(trace).verdict(kind, &holds)),
         );
-        algorithm.without_crashes.extend(algorithm.guarantees.last().map(|it| it.0.name));
+        if let Some(last) = algorithm.definition.obligations.last_mut() {
+            last.premise = Some(Premise::NoDrawnCrash);
+        }
         algorithm
     }
 
@@ -149,12 +180,31 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         check: Check<Interface<R, I>>,
     ) -> Self {
         let mut name = function.rsplit("::").next().unwrap_or(function);
-        let is_taken = self.guarantees.iter().any(|(other, _)| other.name == name);
+        let is_taken = self.definition.obligations.iter().any(|it| it.guarantee.name == name);
         if is_taken || !name.chars().all(|c| c.is_alphanumeric() || c == '_') {
-            name = format!("guarantee_{}", self.guarantees.len() + 1).leak();
+            name = format!("guarantee_{}", self.definition.obligations.len() + 1).leak();
         }
-        self.guarantees.push((Guarantee { name, says, kind }, check));
+        self.definition.oblige(Guarantee { name, says, kind }, check);
         self
+    }
+
+    /// Returns its definition. The error says that the faults cannot be read.
+    pub(crate) fn defined(&self) -> Result<Definition<Interface<R, I>>, String> {
+        let mut definition = self.definition.clone();
+        let names = |knob| self.faults.is_some_and(|it| it.contains(knob));
+        let mut named = NamedFaults::default();
+        named.menu = self.menu()?;
+        named.has_deadline = names("until=");
+        named.includes_model = self.includes_model;
+        named.stabilises = self.model.timing == Timing::PartiallySynchronous
+            && (self.includes_model || !names("timing="));
+        definition.setting.named = Some(named);
+        for it in &mut definition.obligations {
+            if self.faults.is_some() && it.guarantee.kind == Kind::Liveness {
+                it.premise = Some(Premise::NamedFaults);
+            }
+        }
+        Ok(definition)
     }
 
     /// Returns the faults of a run that is given by its seed alone.
@@ -177,11 +227,4 @@ fn usual_faults(model: Model) -> &'static str {
         } => "loss=20% duplicate=10%",
         _ => "none",
     }
-}
-
-/// Returns the faults of a model. Where nodes may pause for any time, requests may as well come later than planned.
-pub(crate) fn allowed_by(model: Model) -> Allowed {
-    let mut allowed = Allowed::by(model);
-    allowed.widens_gaps_from = (model.timing != Timing::Synchronous).then_some(1);
-    allowed
 }

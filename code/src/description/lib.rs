@@ -6,8 +6,6 @@
 mod algorithm;
 mod below;
 #[cfg(feature = "thorough")]
-mod drawn;
-#[cfg(feature = "thorough")]
 mod labels;
 #[cfg(feature = "thorough")]
 mod names;
@@ -23,3 +21,6 @@ pub mod subject;
 mod thorough;
 
 pub use algorithm::Algorithm;
+#[cfg(feature = "thorough")]
+#[doc(hidden)]
+pub use thorough::{hand_over, scenario_of};

@@ -4,109 +4,32 @@ use crate::picture::picture;
 use contract::layer::Nodes;
 use properties::Kind;
 use scenarios::{Report, Run, Scenario};
-use search::{Guided, Rounds, Tried, smallest};
-use simulator::trace::Terms;
-use simulator::{FaultMenu, Rate, Script, Synchrony, Trace, What};
+use search::{Method, Search, Tried, smallest};
+use simulator::Script;
 use std::any::Any;
 use std::fmt::Debug;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
 
-/// The number of events that a search plays unless it is told otherwise.
-const USUAL_EVENTS: u64 = 200_000;
+pub use search::Budget;
 
-/// That number in the tests of the course's own examples, whose flaws are known to show early.
-const QUICK_EVENTS: u64 = 5_000;
-
-/// Returns whether this program is `code/tests/designs.rs`, without `--thorough`. The examples cannot say so themselves,
-/// because an owner's copy of one needs the whole search.
-fn is_quick_test_of_the_course() -> bool {
-    let program = std::env::current_exe().unwrap_or_default();
-    // A test runs in the folder of its package, which tells ours from an owner's test of the same name.
-    program.file_name().is_some_and(|name| name.to_string_lossy().starts_with("designs-"))
-        && Path::new("examples/notebook").is_dir()
-        && std::env::var_os("DISTSYS_THOROUGH").is_none()
-}
-
-/// How long a search goes on.
-#[derive(Clone, Copy)]
-pub struct Budget {
-    /// The number of random runs.
-    pub seeds: u64,
-    /// The number of events for the searches that follow them.
-    pub events: u64,
-}
-
-impl Budget {
-    /// Returns the budget without options. A test has none, so the environment can change it.
-    pub fn usual() -> Result<Self, String> {
-        let events = if is_quick_test_of_the_course() { QUICK_EVENTS } else { USUAL_EVENTS };
-        let events = std::env::var_os("DISTSYS_EVENTS")
-            .map_or(Some(events), |it| it.to_str()?.trim().parse().ok());
-        Ok(Budget {
-            seeds: 200,
-            events: events.ok_or("DISTSYS_EVENTS must be a number of events, such as 2000000")?,
-        })
-    }
-
-    /// Describes a search that has found nothing. `option` is the way to set the number of events.
-    pub fn in_vain(self, subject: &Subject, tried: &Tried, option: &str) -> String {
-        let Budget { seeds, events } = self;
-        let aimed = if tried.runs > seeds { " Nor does any run with aimed faults." } else { "" };
-        let more = events.saturating_mul(10).max(USUAL_EVENTS);
-        let advice = match (&subject.without_crashes, (subject.scenario)(None).model.nodes) {
-            (None, _) => {
-                "To test liveness after longer outages, raise `until=` among the faults; it is 1s by default. Safety is then tested only with faults up to that time.\n"
-            }
-            (_, Nodes::CrashStop) => {
-                "Your layer or one below it assumes crash-stop, so nodes recover only if the faults say so.\n"
-            }
-            _ => "",
-        };
-        format!(
-            "No run with the seeds 1 to {seeds} breaks a guarantee.{aimed}\n{tried}That is no proof. To search longer, use {option}{more}.\n{advice}"
-        )
-    }
+/// Returns the budget without options. A test has none, so the environment can change it.
+pub fn usual_budget() -> Result<Budget, String> {
+    let Some(events) = std::env::var_os("DISTSYS_EVENTS") else { return Ok(Budget::USUAL) };
+    let events = events.to_str().and_then(|it| it.trim().parse().ok());
+    let events = events.ok_or("DISTSYS_EVENTS must be a number of events, such as 2000000")?;
+    Ok(Budget::USUAL.with_events(events))
 }
 
 pub const NO_GUARANTEES: &str = "The algorithm has no guarantees, so nothing was checked. Add them with `.safety` and `.liveness`.";
 
 /// An algorithm with its types erased.
 pub struct Subject {
-    /// Makes its scenario. With a [`Whole`], it is the scenario in which that run is shrunk.
-    pub scenario: Box<dyn Fn(Option<Whole>) -> Scenario + Send + Sync>,
+    /// Makes its scenario.
+    pub scenario: Box<dyn Fn() -> Scenario + Send + Sync>,
     /// The run that is shown without options.
     pub usual: Run,
-    /// Whether its faults say `until=`.
+    /// Whether the options say `until=`.
     pub has_deadline: bool,
-    /// Whether its model is partially synchronous, and its faults name no timing. Safety may then rely on no bound.
-    pub stabilises: bool,
-    /// If the algorithm names no faults, its model decides them. These guarantees are then not checked after a crash.
-    pub without_crashes: Option<Vec<&'static str>>,
-}
-
-/// What shrinking must leave in a run. An owner's guarantee may take it for granted that all nodes take part, or that
-/// the whole workload is there, and would then fail in a smaller run that shows no bug.
-#[derive(Clone, Copy)]
-pub struct Whole {
-    pub nodes: u32,
-    started: usize,
-    requests: usize,
-}
-
-impl Whole {
-    fn of<V: Terms>(trace: &Trace<V>) -> Self {
-        let count =
-            |is: fn(&What<V>) -> bool| trace.records.iter().filter(|it| is(&it.what)).count();
-        let started = count(|what| matches!(what, What::Start));
-        let requests = count(|what| matches!(what, What::Request { .. }));
-        Whole { nodes: trace.nodes, started, requests }
-    }
-
-    pub fn is_in<V: Terms>(self, trace: &Trace<V>) -> bool {
-        let there = Whole::of(trace);
-        there.started >= self.started && there.requests >= self.requests
-    }
 }
 
 /// The smallest run found that goes wrong.
@@ -117,128 +40,122 @@ pub struct Found {
     pub text: String,
 }
 
+/// The result of a search.
+pub struct Searched {
+    pub found: Option<Found>,
+    pub tried: Tried,
+    /// The number of runs on which a check has given up, and whether these are most of those that were checked in full.
+    undecided: u64,
+    is_undecided: bool,
+}
+
+impl Searched {
+    /// Returns whether it is neither a failure nor a pass.
+    pub fn is_undecided(&self) -> bool {
+        self.found.is_none() && self.is_undecided
+    }
+
+    /// Describes a search that has found nothing. `option` is the way to set the number of events.
+    pub fn in_vain(&self, subject: &Subject, budget: Budget, option: &str) -> String {
+        let (Budget { seeds, events, .. }, Searched { tried, undecided, .. }) = (budget, self);
+        if self.is_undecided {
+            return format!(
+                "There is no verdict: a check has used up its budget in {undecided} runs, which is most of them.\nTry a workload with fewer concurrent requests.\n"
+            );
+        }
+        let aimed = if tried.runs > seeds { " Nor does any run with aimed faults." } else { "" };
+        let more = events.saturating_mul(10).max(Budget::USUAL.events);
+        let scenario = (subject.scenario)();
+        let follows_model = scenario.setting().named.as_ref().is_some_and(|it| it.includes_model);
+        let advice = match (follows_model, scenario.model.nodes) {
+            (false, _) => {
+                "To test liveness after longer outages, raise `until=` among the faults; it is 1s by default. Safety is then tested only with faults up to that time.\n"
+            }
+            (_, Nodes::CrashStop) => {
+                "Your layer or one below it assumes crash-stop, so nodes recover only if the faults say so.\n"
+            }
+            _ => "",
+        };
+        let undecided = match undecided {
+            0 => String::new(),
+            runs => format!(
+                "A check has used up its budget in {runs} of the runs, so these show nothing.\n"
+            ),
+        };
+        format!(
+            "No run with the seeds 1 to {seeds} breaks a guarantee.{aimed}\n{tried}{undecided}That is no proof. To search longer, use {option}{more}.\n{advice}"
+        )
+    }
+}
+
 impl Subject {
-    /// Tries the run with the seeds from 1 and then with aimed faults, until it breaks the guarantee with this name, or
-    /// else until anything goes wrong.
+    /// Searches around the run, until one breaks the guarantee with this name, or else until anything goes wrong.
     pub fn search(
         &self,
         run: &Run,
         budget: Budget,
         guarantee: Option<&str>,
-    ) -> Result<(Option<Found>, Tried), String> {
-        let scenario = (self.scenario)(None);
-        let mut guided =
-            Guided::new(&scenario, [with_its_delays(run)], run.seed).until(run.faults.until);
+    ) -> Result<Searched, String> {
+        let scenario = (self.scenario)();
+        let mut search = Search::around(&scenario, run, self.has_deadline);
         if guarantee.is_some() {
-            guided = guided.only(guarantee);
+            search = search.only(guarantee);
         }
-        let explain = |run: Run, heading: &str| {
-            let mut report = report(&scenario, &run)?;
-            report.verdicts.retain(|(it, _)| self.applies(it, &run));
-            let found = self.shrunk(run, report);
-            Ok::<_, String>(Found {
-                text: format!("{heading} goes wrong. {}", found.text),
-                ..found
-            })
-        };
-        for seed in 1..=budget.seeds {
-            let run = run.with_seed(seed);
-            if guarded(&scenario, &run, || {
-                goes_wrong(&scenario, &run, guarantee, &mut guided.tried)
-            })? {
-                return Ok((
-                    Some(explain(run, &format!("The run with --seed {seed}"))?),
-                    guided.tried,
-                ));
+        let mut found = None;
+        for method in Method::ALL {
+            if let Some(run) = search.play(method, budget)? {
+                found = Some(self.explained(run, method)?);
+                break;
             }
         }
-        let (mut found, mut tried) = self.aim(&scenario, guided, run, budget.events, guarantee)?;
-        if found.is_none() {
-            found = self.draw(&scenario, run, budget.events, guarantee, &mut tried)?;
-        }
-        let mut found = found.map(|run| explain(run, "A run with aimed faults")).transpose()?;
-        if let Some(found) = &mut found {
-            found.text += "To keep this run, add `--search --json > run.json`; `--replay run.json` shows it again.\n";
-        }
-        Ok((found, tried))
+        let is_undecided = search.is_undecided();
+        Ok(Searched { found, undecided: search.undecided, is_undecided, tried: search.tried })
     }
 
-    /// Runs the guided search. Liveness may count on the end of the faults, but safety may do so only if the owner has
-    /// named that time. Otherwise half of the events go to searches for unsafe runs that have no deadline: most of them
-    /// to the search in rounds, which needs fewer to make events coincide, and the rest to the guided search.
-    fn aim(
-        &self,
-        scenario: &Scenario,
-        mut timely: Guided,
-        run: &Run,
-        events: u64,
-        guarantee: Option<&str>,
-    ) -> Result<(Option<Run>, Tried), String> {
-        let safety =
-            scenario.promises.iter().filter(|it| it.kind == Kind::Safety).map(|it| it.name);
-        let safety: Vec<_> = safety.filter(|it| guarantee.is_none_or(|name| name == *it)).collect();
-        let has_deadline = self.ends_faults(run);
-        let later = if has_deadline || safety.is_empty() { 0 } else { events / 2 };
-        if let Some(found) = timely.search(events - later)? {
-            return Ok((Some(found), timely.tried));
+    fn explained(&self, run: Run, method: Method) -> Result<Found, String> {
+        let scenario = (self.scenario)();
+        let mut report = report(&scenario, &run)?;
+        let circumstances = run.circumstances(&scenario)?;
+        report.verdicts.retain(|(it, _)| scenario.unmet_premise(it.name, circumstances).is_none());
+        // A drawn run that was to keep to a menu was judged by safety alone.
+        if circumstances.is_drawn && report.violations().any(|(it, _)| it.kind == Kind::Safety) {
+            report.verdicts.retain(|(it, _)| it.kind == Kind::Safety);
         }
-        let mut rounds = Rounds::new(scenario, self.untimed(run), run.seed)?.only(safety.clone());
-        if let Some(found) = rounds.search(later - later / 8)? {
-            return Ok((Some(found), timely.tried));
-        }
-        let later = later.saturating_sub(rounds.events);
-        let mut endless = Guided::new(scenario, [with_its_delays(run)], !run.seed).only(safety);
-        Ok((endless.search(later)?, timely.tried.merge(endless.tried)))
-    }
-
-    /// Returns the run in which packets may be late by any amount, unless the model or the owner has promised otherwise.
-    pub(crate) fn untimed(&self, run: &Run) -> Option<Run> {
-        let (mut free, mut timing) = (run.clone(), Synchrony::Asynchronous);
-        if let Synchrony::Synchronous { bound } = run.faults.synchrony
-            && self.stabilises
-            && run.faults == self.usual.faults
-        {
-            free.faults.synchrony = Synchrony::Asynchronous;
-            timing = Synchrony::PartiallySynchronous { bound, stable_from: run.faults.until };
-        }
-        let is_free = with_its_delays(&free).faults.synchrony == Synchrony::Asynchronous;
-        free.faults.synchrony = timing;
-        is_free.then_some(free)
-    }
-
-    /// Returns whether the owner has named a time by which the faults are over.
-    pub(crate) fn ends_faults(&self, run: &Run) -> bool {
-        self.has_deadline || run.faults.until != FaultMenu::default().until
+        let seed = run.seed;
+        let found = self.shrunk(run, report);
+        let text = match method {
+            Method::Seeds => format!("The run with --seed {seed} goes wrong. {}", found.text),
+            _ => format!(
+                "A run with aimed faults goes wrong. {}To keep this run, add `--search --json > run.json`; `--replay run.json` shows it again.\n",
+                found.text
+            ),
+        };
+        Ok(Found { text, ..found })
     }
 
     /// Returns the smallest run found that breaks the same guarantee; the run itself if it cannot be shrunk.
     pub fn shrunk(&self, run: Run, report: Report) -> Found {
-        let smaller = || {
-            let (guarantee, _) = report.broken()?;
-            let whole = self.needed(&run, &report, guarantee.name);
-            smallest(&(self.scenario)(Some(whole)), &run, guarantee.name).ok()
-        };
+        let scenario = (self.scenario)();
+        let smaller = || smallest(&scenario, &run, report.broken()?.0.name).ok();
         // The owner's code may panic in one of the many runs that shrinking tries.
         let smaller = catch_unwind(AssertUnwindSafe(smaller)).ok().flatten();
-        let (run, report) = smaller.unwrap_or((run, report));
+        let (run, report) = match (smaller, report.broken()) {
+            (Some((run, mut smaller)), Some(_)) => {
+                smaller
+                    .verdicts
+                    .retain(|(it, _)| report.verdicts.iter().any(|(judged, _)| judged == it));
+                (run, smaller)
+            }
+            _ => (run, report),
+        };
         let heading = match report.broken() {
             Some((guarantee, _)) => {
                 format!("The smallest run found that breaks {}", guarantee.name)
             }
             None => "It cannot be finished".to_owned(),
         };
-        let text = described(&(self.scenario)(None), &run, &report);
+        let text = described(&scenario, &run, &report);
         Found { text: format!("{heading}:\n\n{text}"), run, report }
-    }
-
-    /// Returns what must stay in the run. The requests must stay if the guarantee does not even hold without any.
-    fn needed(&self, run: &Run, whole_run: &Report, guarantee: &str) -> Whole {
-        let scenario = (self.scenario)(None);
-        let without = (0..scenario.requests_of(run).unwrap_or(0)).collect();
-        let idle = run.clone().with_script(Script { without, ..Script::calm() });
-        let holds = idle.report(&scenario).is_ok_and(|idle| idle.breaks(guarantee).is_none());
-        let whole = Whole::of(&whole_run.trace);
-        if holds { Whole { requests: 0, ..whole } } else { whole }
     }
 }
 
@@ -275,44 +192,13 @@ pub fn described(scenario: &Scenario, run: &Run, report: &Report) -> String {
     text
 }
 
-/// Makes the delay of a run a bound for aimed faults, if the owner allows no faults at all, or has chosen that delay and
-/// allows nothing to be later.
-fn with_its_delays(run: &Run) -> Run {
-    let (mut run, usual) = (run.clone(), FaultMenu::default());
-    let FaultMenu { network, synchrony, pauses, slow_nodes, .. } = run.faults;
-    let late =
-        [network.reordering, network.spikes, network.late_duplication, network.stale_duplication];
-    let is_punctual = late == [Rate::NEVER; 4] && pauses == 0 && slow_nodes == 0;
-    let is_chosen = network.delay != usual.network.delay || run.faults == usual;
-    if is_punctual && is_chosen && synchrony == usual.synchrony {
-        run.faults.synchrony = Synchrony::Synchronous { bound: network.delay.longest() };
-    }
-    run
-}
-
-/// Plays and counts a run. Returns whether it breaks the guarantee with this name, or else whether anything goes wrong.
-fn goes_wrong(
-    scenario: &Scenario,
-    run: &Run,
-    guarantee: Option<&str>,
-    tried: &mut Tried,
-) -> Result<bool, String> {
-    let mut world = scenario.open(run)?;
-    let is_over = run.finish(&mut *world).is_ok();
-    tried.add(&mut *world);
-    Ok(match guarantee {
-        Some(name) => world.breaks(name, is_over).is_some(),
-        None => !is_over || world.verdicts(true).iter().any(|(_, broken)| broken.is_some()),
-    })
-}
-
 /// Executes a run.
 pub fn report(scenario: &Scenario, run: &Run) -> Result<Report, String> {
     guarded(scenario, run, || run.report(scenario))
 }
 
 /// Turns a panic of the owner's code into an error that says how to play the run again.
-pub(crate) fn guarded<T>(
+fn guarded<T>(
     scenario: &Scenario,
     run: &Run,
     play: impl FnOnce() -> Result<T, String>,

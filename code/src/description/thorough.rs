@@ -1,14 +1,45 @@
 //! The test, the search and the picture of an algorithm, for which its description becomes a scenario.
 
-use crate::subject::{self, Budget, Subject, Whole};
+use crate::subject::{self, Searched, Subject};
 use crate::{Algorithm, labels, names};
-use contract::layer::{Timing, Value};
+use contract::layer::Value;
 use harness::{Events, Interface, Workload};
-use scenarios::{Check, Parameter, Parameters, Run, Scenario};
+use scenarios::{Check, Definition, Parameter, Parameters, Run, Scenario};
+use std::cell::Cell;
 use std::sync::Arc;
 
 /// A run with more records than this ends in an error, so that nodes that send more and more cannot fill the memory.
 const MOST_RECORDS: usize = 200_000;
+
+thread_local! {
+    /// Whether [`scenario_of`] waits for a scenario, and that scenario.
+    static IS_WANTED: Cell<bool> = const { Cell::new(false) };
+    static HANDED_OVER: Cell<Option<Scenario>> = const { Cell::new(None) };
+}
+
+/// Returns the scenario, called "own", of the algorithm whose `main` this function calls. That call then plays nothing. This is how the
+/// thorough judge of a page gets at an algorithm, whatever the rest of the reader's program looks like.
+pub fn scenario_of(main: fn()) -> Option<Scenario> {
+    IS_WANTED.set(true);
+    main();
+    IS_WANTED.set(false);
+    HANDED_OVER.take()
+}
+
+/// Gives the algorithm to [`scenario_of`] if that waits for one, and otherwise back to the caller.
+pub fn hand_over<R: Value, I: Value>(algorithm: Algorithm<R, I>) -> Option<Algorithm<R, I>> {
+    // Only the first algorithm of a program is taken. Faults that cannot be read are reported by the usual `main`.
+    match algorithm.defined() {
+        Ok(mut definition) if IS_WANTED.get() => {
+            // The judge and the lab compile the program under different names.
+            definition.name = "own";
+            let first = HANDED_OVER.take().unwrap_or_else(|| algorithm.scenario(definition));
+            HANDED_OVER.set(Some(first));
+            None
+        }
+        _ => Some(algorithm),
+    }
+}
 
 impl<R: Value, I: Value> Algorithm<R, I> {
     /// Checks the guarantees in runs with random and with aimed faults, for a test, and prints what it has tried. The
@@ -17,13 +48,14 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// # Panics
     ///
     /// If a run breaks a guarantee or ends in an error; the message shows the smallest such run found. Also if there is
-    /// no guarantee, because such a test would check nothing.
+    /// no guarantee, or if most runs are too hard to check, because such a test would show nothing.
     #[track_caller]
     pub fn assert_correct(self) {
-        assert!(!self.guarantees.is_empty(), "{}", subject::NO_GUARANTEES);
+        assert!(!self.definition.obligations.is_empty(), "{}", subject::NO_GUARANTEES);
         match self.search(None) {
-            Ok((None, tried)) => print!("{tried}"),
-            Ok((Some(found), _)) => panic!("{}", found.text),
+            Ok((Searched { found: Some(found), .. }, _)) => panic!("{}", found.text),
+            Ok((searched, tried)) if searched.is_undecided() => panic!("{tried}"),
+            Ok((_, tried)) => print!("{tried}"),
             Err(error) => panic!("{error}"),
         }
     }
@@ -35,11 +67,14 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// If no such run is found.
     #[track_caller]
     pub fn assert_breaks(self, guarantee: &str) {
-        let names: Vec<_> = self.guarantees.iter().map(|(it, _)| it.name).collect();
+        let names: Vec<_> =
+            self.definition.obligations.iter().map(|it| it.guarantee.name).collect();
         assert!(names.contains(&guarantee), "there is no guarantee {guarantee:?} among {names:?}");
         match self.search(Some(guarantee)) {
-            Ok((Some(found), _)) => assert!(found.report.broken().is_some(), "{}", found.text),
-            Ok((None, tried)) => panic!(
+            Ok((Searched { found: Some(found), .. }, _)) => {
+                assert!(found.report.broken().is_some(), "{}", found.text)
+            }
+            Ok((_, tried)) => panic!(
                 "no run breaks {guarantee}.\n{}",
                 tried.split_once('\n').unwrap_or_default().1
             ),
@@ -48,20 +83,21 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     }
 
     /// Returns the run that a test finds, and what to say if there is none.
-    fn search(self, guarantee: Option<&str>) -> Result<(Option<subject::Found>, String), String> {
-        let (subject, budget) = (self.subject()?, Budget::usual()?);
-        let (found, tried) = subject.search(&subject.usual, budget, guarantee)?;
-        Ok((found, budget.in_vain(&subject, &tried, "the environment variable DISTSYS_EVENTS=")))
+    fn search(self, guarantee: Option<&str>) -> Result<(Searched, String), String> {
+        let (subject, budget) = (self.subject()?, subject::usual_budget()?);
+        let searched = subject.search(&subject.usual, budget, guarantee)?;
+        let tried = searched.in_vain(&subject, budget, "the environment variable DISTSYS_EVENTS=");
+        Ok((searched, tried))
     }
 
     /// Searches as a test does, and draws the smallest run found that goes wrong, as SVG. If there is none, it draws an
     /// ordinary run.
     pub fn svg(self) -> Result<String, String> {
         let subject = self.subject()?;
-        let scenario = (subject.scenario)(None);
-        let report = match subject.search(&subject.usual, Budget::usual()?, None)? {
-            (Some(found), _) => found.report,
-            (None, _) => subject::report(&scenario, &subject.usual)?,
+        let scenario = (subject.scenario)();
+        let report = match subject.search(&subject.usual, subject::usual_budget()?, None)?.found {
+            Some(found) => found.report,
+            None => subject::report(&scenario, &subject.usual)?,
         };
         let marked = report.broken().map(|(_, it)| it.records.clone()).unwrap_or_default();
         Ok(figures::svg(
@@ -76,31 +112,27 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Erases the types.
     #[doc(hidden)]
     pub fn subject(self) -> Result<Subject, String> {
+        let definition = self.defined()?;
         Ok(Subject {
-            usual: Run::new(&self.scenario(None), 1).with_faults(self.menu()?),
-            has_deadline: self.faults.is_some_and(|it| it.contains("until=")),
-            stabilises: self.model.timing == Timing::PartiallySynchronous
-                && !self.faults.is_some_and(|it| it.contains("timing=")),
-            without_crashes: self.faults.is_none().then(|| self.without_crashes.clone()),
-            scenario: Box::new(move |whole| self.scenario(whole)),
+            usual: Run::new(&self.scenario(definition.clone()), 1).with_faults(self.menu()?),
+            has_deadline: false,
+            scenario: Box::new(move || self.scenario(definition.clone())),
         })
     }
 
-    /// Makes the scenario. With a [`Whole`], it is the scenario in which that run is shrunk.
-    fn scenario(&self, whole: Option<Whole>) -> Scenario {
-        let mut style = labels::style(self.names);
+    fn scenario(&self, mut definition: Definition<Interface<R, I>>) -> Scenario {
+        let names = definition.setting.names;
+        let mut style = labels::style(names);
         style.show.stores = self.draws_stores;
-        let checks = self
-            .guarantees
-            .iter()
-            .map(|(it, check)| (*it, adapted(Arc::clone(check), self.names, whole)));
+        for it in &mut definition.obligations {
+            it.check = with_names(Arc::clone(&it.check), names);
+        }
         let (node, workload) = (Arc::clone(&self.node), Arc::clone(&self.workload));
-        let mut scenario = Scenario::of_erased(
-            self.name,
-            self.title,
-            parameters(whole.map_or(self.nodes, |whole| whole.nodes), whole.is_some()),
-            checks.collect(),
-            move |p: &Parameters| vec![node(p.nodes()); p.nodes() as usize],
+        let parameters = parameters(definition.setting.fewest);
+        let mut scenario = Scenario::defined(
+            definition,
+            parameters,
+            Box::new(move |p: &Parameters| vec![node(p.nodes()); p.nodes() as usize]),
             move |p: &Parameters| checked(workload(p.nodes()), p.nodes()),
         );
         scenario.model = self.model;
@@ -112,16 +144,12 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     }
 }
 
-/// Lets a check call the nodes by their names, and pass a run that shrinking has robbed of too much.
-fn adapted<R: Value, I: Value>(
+/// Lets a check call the nodes by their names.
+fn with_names<R: Value, I: Value>(
     check: Check<Interface<R, I>>,
     names: &'static [&'static str],
-    whole: Option<Whole>,
 ) -> Check<Interface<R, I>> {
     Arc::new(move |trace| {
-        if whole.is_some_and(|whole| !whole.is_in(trace)) {
-            return Ok(());
-        }
         check(trace).map_err(|mut violation| {
             let events = Events::of(trace);
             let values = (Vec::from_iter(events.requests()), Vec::from_iter(events.indications()));
@@ -134,12 +162,16 @@ fn adapted<R: Value, I: Value>(
     })
 }
 
-/// Returns the only parameter, the number of nodes. It is fixed while a run is shrunk, because workloads and guarantees
-/// are often written for one number.
-fn parameters(nodes: u32, is_fixed: bool) -> &'static [Parameter] {
-    let default = u64::from(nodes);
-    let (least, most) = if is_fixed { (default, default) } else { (1, 26) };
-    vec![Parameter { name: "nodes", about: "how many nodes", default, least, most }].leak()
+/// Returns the only parameter, the number of nodes.
+fn parameters(nodes: u32) -> &'static [Parameter] {
+    vec![Parameter {
+        name: "nodes",
+        about: "how many nodes",
+        default: nodes.into(),
+        least: 1,
+        most: 26,
+    }]
+    .leak()
 }
 
 /// Refuses a workload that asks a node that does not exist.

@@ -1,13 +1,12 @@
 //! The program of an algorithm: its options, and what it prints or draws.
 
 use super::lab;
-use super::search::{self, Budget, Found, NO_GUARANTEES, Subject};
+use super::search::{self, Budget, NO_GUARANTEES, Searched, Subject};
 use crate::options::{MoreOptions, runs_in_file};
 use crate::show::{print_json, write_svg};
 use crate::{Options, Scene, figure, is_bad};
 use distsys::layer::{MILLIS, Time};
 use distsys::scenarios::{Report, Run};
-use distsys::search::Tried;
 use lexopt::{Parser, ValueExt};
 use std::process::ExitCode;
 
@@ -45,13 +44,12 @@ struct Own {
 
 impl Own {
     fn budget(&self) -> Result<Budget, String> {
-        let Budget { seeds, events } = Budget::usual()?;
-        Ok(Budget { seeds: self.seeds.unwrap_or(seeds), events: self.events.unwrap_or(events) })
+        let mut budget = search::usual_budget()?;
+        budget.seeds = self.seeds.unwrap_or(budget.seeds);
+        budget.events = self.events.unwrap_or(budget.events);
+        Ok(budget)
     }
 }
-
-/// The result of a search.
-type Searched = (Option<Found>, Tried);
 
 impl MoreOptions for Own {
     fn take(&mut self, name: &str, parser: &mut Parser) -> Result<bool, lexopt::Error> {
@@ -80,7 +78,7 @@ impl MoreOptions for Own {
 /// Runs the program, for a terminal, for a page's figure or for its live lab.
 pub(super) fn run(mut subject: Subject) -> Result<ExitCode, String> {
     limit_memory();
-    let scenario = (subject.scenario)(None);
+    let scenario = (subject.scenario)();
     let mut own = Own::default();
     let options = match Options::read_with(scenario.title, HELP, &mut own) {
         Ok(options) => options,
@@ -91,7 +89,7 @@ pub(super) fn run(mut subject: Subject) -> Result<ExitCode, String> {
     subject.has_deadline |= std::env::args_os().any(|it| it.to_string_lossy().contains("until=1s"));
     let searched = own.search.then(|| subject.search(&run, own.budget()?, None)).transpose()?;
     let mut report = search::report(&scenario, &run)?;
-    if let Some((Some(found), _)) = &searched {
+    if let Some(Searched { found: Some(found), .. }) = &searched {
         (run, report) = (found.run.clone(), found.report.clone());
     }
     let title = own.caption.as_deref().unwrap_or(scenario.title);
@@ -114,14 +112,14 @@ fn print(
     report: Report,
     searched: Option<Searched>,
 ) -> Result<ExitCode, String> {
-    let scenario = (subject.scenario)(None);
+    let scenario = (subject.scenario)();
     let mut drawn = report.clone();
     drawn.trace.records.retain(|record| own.until.is_none_or(|until| record.at <= until));
     write_svg(options, &drawn, &scenario.style)?;
     let mut is_wrong = is_bad(&report);
     if options.json {
         print_json(&[(scene, report)])?;
-    } else if let Some((Some(found), _)) = &searched {
+    } else if let Some(Searched { found: Some(found), .. }) = &searched {
         print!("{}", found.text);
     } else {
         let run = scene.run;
@@ -185,10 +183,10 @@ fn print_search(
         return Ok(false);
     }
     let Some(budget) = budget else { return Ok(false) };
-    let (found, tried) = searched.map_or_else(|| subject.search(&run, budget, None), Ok)?;
-    match &found {
+    let searched = searched.map_or_else(|| subject.search(&run, budget, None), Ok)?;
+    match &searched.found {
         Some(found) => print!("\n{}", found.text),
-        None => print!("\n{}", budget.in_vain(subject, &tried, "--events ")),
+        None => print!("\n{}", searched.in_vain(subject, budget, "--events ")),
     }
-    Ok(found.is_some())
+    Ok(searched.found.is_some() || searched.is_undecided())
 }

@@ -16,14 +16,8 @@ pub fn show_scenario() -> ExitCode {
             "there is no code/examples/{name}.rs, and no scenario of this name; the scenarios are {names}"
         )));
     };
-    let scenario = Box::new(move |_| scenarios().swap_remove(place));
-    crate::end(command::run(Subject {
-        scenario,
-        usual: usual(&all[place]),
-        has_deadline: false,
-        stabilises: false,
-        without_crashes: None,
-    }))
+    let scenario = Box::new(move || scenarios().swap_remove(place));
+    crate::end(command::run(Subject { scenario, usual: usual(&all[place]), has_deadline: false }))
 }
 
 /// Returns the run with which the scenario's lab opens; without a lab, a short run with the scenario's usual faults.

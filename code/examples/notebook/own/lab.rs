@@ -32,7 +32,7 @@ pub(super) fn answer_questions(
     until: Option<Time>,
 ) -> Result<(), String> {
     let (name, mark) = (variable(NAME).unwrap_or_default(), variable(MARK).unwrap_or_default());
-    let lab = lab_of(name.leak(), caption.leak(), &(subject.scenario)(None), &first)?;
+    let lab = lab_of(name.leak(), caption.leak(), &(subject.scenario)(), &first)?;
     let lab = Lab { until: until.unwrap_or(lab.until), ..lab };
     let address = State { run: first.clone(), ..State::of(&lab) }.address();
     // The lab's search begins with the faults of the first run, not with the script of a run that was shrunk.
@@ -71,7 +71,7 @@ fn chapter(lab: Lab) -> Chapter {
 }
 
 fn scenarios() -> Vec<Scenario> {
-    let scenario = |subject: &Subject| (subject.scenario)(None).with_hunts(|_| Vec::new(), hunts);
+    let scenario = |subject: &Subject| (subject.scenario)().with_hunts(|_| Vec::new(), hunts);
     SHOWN.get().map(scenario).into_iter().collect()
 }
 

@@ -5,7 +5,7 @@ mod command;
 mod course;
 mod lab;
 
-use distsys::layer::{Service, Value};
+use distsys::layer::{NodeId, Service, Value};
 use distsys::sim::{Node, TraceOf};
 use distsys::spec::{Kind, Verdict};
 use std::process::ExitCode;
@@ -34,6 +34,21 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         Algorithm(self.0.nodes(nodes))
     }
 
+    /// See [`distsys::Algorithm::up_to_nodes`].
+    #[must_use]
+    pub fn up_to_nodes(self, most: u32) -> Self {
+        Algorithm(self.0.up_to_nodes(most))
+    }
+
+    /// See [`distsys::Algorithm::any_of`].
+    #[must_use]
+    pub fn any_of(
+        self,
+        requests: impl Fn(u32) -> Vec<(NodeId, R)> + Send + Sync + 'static,
+    ) -> Self {
+        Algorithm(self.0.any_of(requests))
+    }
+
     /// See [`distsys::Algorithm::names`].
     #[must_use]
     pub fn names(self, names: &'static [&'static str]) -> Self {
@@ -44,6 +59,12 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     #[must_use]
     pub fn faults(self, faults: &'static str) -> Self {
         Algorithm(self.0.faults(faults))
+    }
+
+    /// See [`distsys::Algorithm::further_faults`].
+    #[must_use]
+    pub fn further_faults(self, faults: &'static str) -> Self {
+        Algorithm(self.0.further_faults(faults))
     }
 
     /// See [`distsys::Algorithm::hide_stores`].
@@ -104,7 +125,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Runs the program of the example: shows a run, and searches for one that breaks a guarantee. `--help` lists the
     /// options.
     pub fn main(self) -> ExitCode {
+        let Some(algorithm) = description::hand_over(self.0) else { return ExitCode::SUCCESS };
         shell::end_when_output_closes();
-        crate::end(self.0.subject().and_then(command::run))
+        crate::end(algorithm.subject().and_then(command::run))
     }
 }

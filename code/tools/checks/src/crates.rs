@@ -22,6 +22,11 @@ use crate::report::{Report, Skip};
 /// The variable that turns off the comparisons with recordings, and names the edited scenarios.
 const EDITED: &str = "DISTSYS_EDITED";
 
+/// The variable with the length of an `Algorithm`'s search, and its value for the course's examples, whose flaws are known
+/// to show early. They get the whole search with `--thorough`.
+const EVENTS: &str = "DISTSYS_EVENTS";
+const EVENTS_FOR_DESIGNS: &str = "5000";
+
 const NOT_STARTED: &str = "cannot start the tests";
 
 /// The number of seconds from which a program's time is printed, so that a log shows what has made a run slow.
@@ -37,6 +42,8 @@ struct Program {
     filter: Option<String>,
     /// Whether it reads only the course's code, so that its pass can be remembered. The tests of the tools also read pages.
     reads_only_code: bool,
+    /// Whether it has the tests of the course's examples.
+    has_designs: bool,
 }
 
 /// The test targets with all that a reader or an owner can break, apart from an owner's examples: the guarantees of the
@@ -219,7 +226,7 @@ impl Program {
         passes: &Passes,
     ) -> io::Result<Report> {
         let key = if self.reads_only_code {
-            let options = (mode, &self.filter, variables.get(EDITED));
+            let options = (mode, &self.filter, variables.get(EDITED), std::env::var_os(EVENTS));
             passes.key_of_program(&self.file, &format!("{options:?}"))
         } else {
             Key::default()
@@ -253,6 +260,9 @@ impl Program {
             Mode::Thorough => Some(("DISTSYS_THOROUGH", "1")),
             Mode::Bless => Some(("BLESS", "1")),
         });
+        if self.has_designs && mode != Mode::Thorough && std::env::var_os(EVENTS).is_none() {
+            command.env(EVENTS, EVENTS_FOR_DESIGNS);
+        }
         // An ignored test is named in full.
         command
             .args(self.filter.iter().filter(|_| arguments.is_empty()).flat_map(|it| it.split(' ')));
@@ -282,6 +292,7 @@ fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Pr
             file: file.into(),
             package: package.into(),
             filter,
+            has_designs: name == "designs",
             reads_only_code: artifact["target"]["kind"][0] == "test"
                 && (OF_READERS.contains(&name) || edits.is_some_and(|it| it.topics.contains(name))),
         })
@@ -317,6 +328,7 @@ mod tests {
             package: "/n/tests".into(),
             filter: None,
             reads_only_code: false,
+            has_designs: false,
         };
         assert_eq!(programs(&artifacts(report), &Tests::All, None), [link()]);
         assert_eq!(programs(&artifacts(report), &Tests::Topic("link".into()), None), [link()]);
@@ -353,6 +365,7 @@ mod tests {
             package: project.code(),
             filter: Some("tests.sh".into()),
             reads_only_code: true,
+            has_designs: false,
         };
         let counts = |result: &str, mode| {
             std::fs::write(project.code().join("tests.sh"), format!("echo test a ... {result}"))
