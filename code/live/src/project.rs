@@ -71,7 +71,8 @@ pub fn lab_of(own: &Scenario) -> Lab {
     };
     let rivals =
         lab.rivals.iter().filter(|name| all.iter().any(|it| it.name == **name && has_all(it)));
-    let rivals = [WORKED].into_iter().chain(rivals.copied()).collect();
+    let worked = all.iter().any(|it| it.name == own.name).then_some(WORKED);
+    let rivals = worked.into_iter().chain(rivals.copied()).collect();
     Lab {
         // The page has a title of its own.
         caption: "",

@@ -59,6 +59,8 @@ interface VerdictProgress {
 interface JudgedRun {
     /** The course's scenario whose labels and board suit this run, such as `raft`. */
     scenario?: string;
+    /** The names of the nodes, if an `Algorithm` gives them any. */
+    names?: string[];
     /** What kind of run it is. */
     about?: string;
     /** A `Trace<Text>` in the JSON of stored traces. After an accident, its last event is the one that did not end. */

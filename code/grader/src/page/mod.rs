@@ -8,6 +8,8 @@ mod grading;
 mod output;
 mod printing;
 mod recording;
+mod searching;
+mod shown;
 mod witness;
 
 pub use printing::print;
@@ -18,6 +20,7 @@ use crate::workers::pool;
 use distsys::scenarios::Scenario;
 use output::{Outcome, Verdict};
 use std::process::ExitCode;
+use templates::Template;
 
 /// Judges the reader's code in each scenario whose name is `chosen`, up to the first in which it fails.
 pub fn judge(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> ExitCode {
@@ -44,7 +47,11 @@ fn verdict_in_all(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> Result<Ver
         if !chosen.contains(&scenario.name) {
             continue;
         }
-        let verdict = grading::verdict(index, &watched(scenario))?;
+        let scenario = watched(scenario);
+        let verdict = match Template::of_scenario(scenario.name) {
+            Ok(template) => grading::verdict(index, &scenario, template)?,
+            Err(_) => searching::verdict(index, &scenario)?,
+        };
         if verdict.outcome != Outcome::Holds {
             return Ok(verdict);
         }

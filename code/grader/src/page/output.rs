@@ -120,6 +120,8 @@ pub(super) struct Progress<'a> {
 pub(super) struct JudgedRun {
     pub(super) scenario: String,
     pub(super) about: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) names: Vec<String>,
     pub(super) trace: Trace<Text>,
     pub(super) omitted: usize,
     pub(super) states: Vec<(usize, u32, String)>,

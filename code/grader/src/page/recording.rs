@@ -133,6 +133,12 @@ fn described(
     let mut shown = JudgedRun {
         scenario: scenario.name.to_owned(),
         about: String::new(),
+        // The viewer knows the names in the course's scenarios.
+        names: if scenario.setting().named.is_some() {
+            scenario.style.names.clone()
+        } else {
+            Vec::new()
+        },
         trace,
         omitted,
         states: Vec::new(),

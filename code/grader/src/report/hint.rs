@@ -5,7 +5,6 @@ use super::cause;
 use super::focus::{SCREEN, focus};
 use super::shown::{event_of, for_terminal, is_unwritten};
 use super::text::is_coloured;
-use crate::trials::assumptions::fair;
 use crate::verdict::task::Shown;
 use distsys::draw::{Style, svg};
 use distsys::node::NodeId;
@@ -105,7 +104,7 @@ fn worked(Stuck { scenario, run, shown, .. }: Stuck, worked: Scenario) -> Result
         report.trace.records.retain(|record| shown.wrong_at.is_none_or(|at| record.at <= at));
         "Under the same faults, the worked solution does this:"
     } else {
-        let mut run = fair(run.clone());
+        let mut run = Run::with_fair_timers(run.clone());
         run.script.fates.clear();
         run.script.crashes.clear();
         run.script.torn.clear();

@@ -1,7 +1,7 @@
 //! The verdict on a run that belongs to no step.
 
 use crate::solution::guard::{ANSWERS, LEADS, is_about_the_code};
-use crate::trials::assumptions::{excuse, is_faultless};
+use crate::trials::assumptions::excuse;
 use crate::verdict::charges::judged;
 use crate::verdict::earliest::broken;
 use distsys::scenarios::{Guarantee, Run, Scenario};
@@ -29,7 +29,7 @@ fn applies(scenario: &Scenario, run: &Run, guarantee: &Guarantee) -> Result<bool
     if [ANSWERS, LEADS].contains(guarantee) {
         let steps = Template::of_scenario(scenario.name).map_or(&[][..], |it| it.steps);
         let mut names = steps.iter().flat_map(|step| judged(step, scenario));
-        if !is_faultless(run) || !names.any(|name| name == guarantee.name) {
+        if run.circumstances(scenario)?.has_faults || !names.any(|name| name == guarantee.name) {
             return Ok(false);
         }
     }

@@ -3,7 +3,7 @@
 
 use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
-use crate::trials::assumptions::{excuse, fair};
+use crate::trials::assumptions::excuse;
 use crate::verdict::earliest::{first_showing, moments};
 use distsys::scenarios::{AnyWorld, Run, Scenario};
 use distsys::search::Smallest;
@@ -28,7 +28,11 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
         length = shorter.records();
     }
     let failing = vec![run.clone()];
-    let mut trials = Trials { scenario, guarantee, kind, flaws, length, left: BUDGET, failing };
+    // An owner may name faults beyond the model, and a smaller run may then need them too.
+    let keeps_to_model = !is_about_the_code(guarantee)
+        && (scenario.setting().named.is_none() || run.excuse(scenario, kind)?.is_none());
+    let mut trials =
+        Trials { scenario, guarantee, kind, keeps_to_model, flaws, length, left: BUDGET, failing };
     let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?.run;
     trials.failing.push(trials.as_played(&best));
     // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.
@@ -84,6 +88,7 @@ struct Trials<'a> {
     scenario: &'a Scenario,
     guarantee: &'a str,
     kind: Kind,
+    keeps_to_model: bool,
     /// The flaws of the first run. A smaller one may have no others.
     flaws: BTreeSet<Flaw>,
     /// The smallest number of records before a violation so far.
@@ -100,7 +105,7 @@ impl Trials<'_> {
         if self.kind == Kind::Safety || !run.script.calm {
             return run.clone();
         }
-        let Run { faults, script, .. } = fair(run.clone());
+        let Run { faults, script, .. } = run.clone().with_fair_timers();
         let script = Script { calm: false, faults: script.faults, ..run.script.clone() };
         Run { faults, script, ..run.with_seed(self.failing.last().map_or(0, |it| it.seed)) }
     }
@@ -108,7 +113,7 @@ impl Trials<'_> {
     fn play(&mut self, run: &Run) -> Option<(usize, Box<dyn AnyWorld>)> {
         let run = self.as_played(run);
         let is_excused = || excuse(self.scenario, &run, self.kind).is_ok_and(|it| it.is_some());
-        if self.left == 0 || !is_about_the_code(self.guarantee) && is_excused() {
+        if self.left == 0 || self.keeps_to_model && is_excused() {
             return None;
         }
         let mut world = self.scenario.open(&run).ok()?;

@@ -4,7 +4,7 @@ use super::{IS_FOREIGN, limits, watchdog};
 use distsys::facts::Fact;
 use distsys::layer::Env;
 use distsys::node::{NodeId, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Outcome, Outcomes, Scenario};
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
@@ -240,12 +240,19 @@ impl AnyWorld for Watched {
         self.world.state(node)
     }
     fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        let mut verdicts = self.world.verdicts(over && self.panicked.is_none());
-        // The other two are judged only in some runs, so they are listed only when they are broken.
-        let judged = [NO_PANIC, ANSWERS, LEADS].map(|it| (it, self.breaks(it.name, over)));
-        verdicts
-            .extend(judged.into_iter().filter(|(it, broken)| *it == NO_PANIC || broken.is_some()));
-        verdicts
+        Outcome::decided(self.outcomes(over))
+    }
+    fn outcomes(&self, over: bool) -> Outcomes {
+        let mut outcomes = self.world.outcomes(over && self.panicked.is_none());
+        for guarantee in [NO_PANIC, ANSWERS, LEADS] {
+            match self.breaks(guarantee.name, over) {
+                Some(violation) => outcomes.push((guarantee, Outcome::Broken(violation))),
+                None if guarantee == NO_PANIC => outcomes.push((guarantee, Outcome::Holds)),
+                // The other two are judged only in some runs, so they are listed only when they are broken.
+                None => {}
+            }
+        }
+        outcomes
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
         let over = over && self.panicked.is_none();

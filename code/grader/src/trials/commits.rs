@@ -32,7 +32,6 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
                     it.hunts().first().map(|run| run.clone().with("operations", 50).with("gap", 6)),
                 )
             },
-            trusts_clocks: true,
             ..Trials::USUAL
         }),
         _ => None,

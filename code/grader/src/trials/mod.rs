@@ -18,7 +18,6 @@ mod links;
 mod raft;
 mod registers;
 mod shared_data;
-mod world;
 
 use director::{Director, Halt, Steered};
 use distsys::scenarios::{Run, Scenario};
@@ -28,7 +27,7 @@ use templates::Runs;
 /// The runs of a template. The plan makes their timers fair.
 #[derive(Clone, Copy)]
 pub(crate) struct Trials {
-    /// Adds the workloads and guarantees that only the grader uses.
+    /// Adds the workloads that only the grader uses.
     pub(crate) graded: fn(Scenario) -> Scenario,
     /// Short runs without faults. They are tried as they are, without their requests, and with every small change.
     pub(crate) scenes: fn(&Scenario) -> Vec<Run>,
@@ -46,8 +45,6 @@ pub(crate) struct Trials {
     pub(crate) searches_progress: bool,
     /// Whether the step about cut links promises that the other nodes go on if a cut never heals.
     pub(crate) outlasts_cuts: bool,
-    /// Whether safety depends on clocks that are as exact as the nodes assume.
-    pub(crate) trusts_clocks: bool,
 }
 
 impl Trials {
@@ -59,20 +56,13 @@ impl Trials {
         once: |_| Vec::new(),
         situations: &[],
         events: 120_000,
-        reordered: 0,
+        reordered: 20_000,
         searches_progress: true,
         outlasts_cuts: false,
-        trusts_clocks: false,
     };
-
-    /// The name of the template for scenarios without a project.
-    pub(crate) const NO_PROJECT: &str = "no project";
 
     /// Returns the runs of the template with this name.
     pub(crate) fn of(name: &str) -> Trials {
-        if name == Trials::NO_PROJECT {
-            return Trials { reordered: 145_000, searches_progress: false, ..Trials::USUAL };
-        }
         let topics = [
             raft::trials,
             beyond_raft::trials,

@@ -1,8 +1,8 @@
 //! Assigns runs to the steps of a template.
 
-use super::assumptions::fair;
 use super::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
+use distsys::search::short_runs;
 use distsys::sim::{Fault, Script};
 use std::collections::HashSet;
 use templates::{Runs, Template};
@@ -48,7 +48,8 @@ impl Plan {
     /// Returns the runs for a scenario made from this template.
     pub fn of(template: &Template, scenario: &Scenario, effort: Effort) -> Result<Plan, String> {
         let trials = Trials::of(template.name);
-        let scenes: Vec<_> = (trials.scenes)(scenario).into_iter().map(fair).collect();
+        let scenes: Vec<_> =
+            (trials.scenes)(scenario).into_iter().map(Run::with_fair_timers).collect();
         let mut runs = Vec::new();
         let plain = (0..CALM_SEEDS).map(|seed| Run::new(scenario, seed));
         for run in scenes.iter().cloned().chain(plain) {
@@ -64,10 +65,12 @@ impl Plan {
         let mut seen = HashSet::new();
         runs.retain(|run| seen.insert(run.clone()));
         let count = |situation: &'static Situation| match situation.is_drawn() {
-            true => (situation, effort.of(situation.runs * template.seeds)),
+            true => (situation, effort.of(situation.runs * template.seeds / 2)),
             false => (situation, effort.of(situation.runs).max(situation.runs)),
         };
-        let targets = targets(scenario, &[runs.clone(), classified(scenario, hunts)?].concat())?;
+        let all = runs.iter().cloned().chain(classified(scenario, hunts)?);
+        let faulty = all.filter(|(class, _)| *class > Runs::Calm).map(|(_, run)| run);
+        let targets = short_runs(scenario, faulty)?;
         Ok(Plan { situations: trials.all_situations().map(count).collect(), runs, scenes, targets })
     }
 }
@@ -79,26 +82,11 @@ fn classified(
 ) -> Result<Vec<(Runs, Run)>, String> {
     let mut all = Vec::new();
     for run in runs {
-        let run = fair(Run { subject: scenario.name.to_string(), ..run });
+        let run = Run { subject: scenario.name.to_string(), ..run }.with_fair_timers();
         let nodes = scenario.parameters(&run.parameters)?.nodes();
         all.extend(run.endings(nodes).into_iter().map(|run| (worst(&run, nodes), run)));
     }
     Ok(all)
-}
-
-/// Returns one of each kind of the short random runs. Tiny clusters are left out, because the search prefers cheap runs.
-fn targets(scenario: &Scenario, runs: &[(Runs, Run)]) -> Result<Vec<Run>, String> {
-    let fewest = scenario.parameters(&Default::default())?.nodes().min(3);
-    let mut targets = Vec::new();
-    for (_, run) in
-        runs.iter().filter(|(class, run)| *class > Runs::Calm && run.script == Script::default())
-    {
-        let (run, nodes) = (run.with_seed(0), scenario.parameters(&run.parameters)?.nodes());
-        if nodes >= fewest && scenario.requests_of(&run)? <= 50 && !targets.contains(&run) {
-            targets.push(run);
-        }
-    }
-    Ok(targets)
 }
 
 /// Returns the smallest runs in which the mutants of this scenario break a guarantee. Their faults

@@ -2,7 +2,6 @@
 
 mod elections;
 mod logs;
-mod recovery;
 
 use super::{Situation, Trials};
 use crate::trials::director::BOUND;
@@ -14,7 +13,6 @@ use templates::Runs;
 /// Returns the runs of the template with this name, if it is Raft.
 pub(super) fn trials(template: &str) -> Option<Trials> {
     let trials = Trials {
-        graded: recovery::with_guarantees,
         scenes,
         hunts,
         once: |scenario| vec![slow_to_oneself(scenario)],

@@ -8,7 +8,7 @@ use super::{Trials, extremes};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::{Run, Scenario};
-use distsys::service::{Edit, MapRequest, SharedMap, SharedText};
+use distsys::service::{Edit, MapRequest};
 use distsys::sim::{Fault, Script};
 use workloads::{Entries, letter};
 
@@ -39,7 +39,7 @@ fn graded_store(scenario: Scenario) -> Scenario {
     }
     let entries = Entries { key: letter, value: Some };
     let scenario = extremes::added(workloads::of_map(scenario, entries), extremes::of_store);
-    world::with_guarantees::<SharedMap<char, Option<u64>>>(scenario)
+    world::lenient(scenario)
 }
 
 fn graded_map(scenario: Scenario) -> Scenario {
@@ -47,14 +47,14 @@ fn graded_map(scenario: Scenario) -> Scenario {
         return scenario;
     }
     let entries = Entries { key: |key| format!("k{key}"), value: |value| format!("v{value}") };
-    world::with_guarantees::<SharedMap<String, String>>(workloads::of_map(scenario, entries))
+    world::lenient(workloads::of_map(scenario, entries))
 }
 
 fn graded_text(scenario: Scenario) -> Scenario {
     if !scenario.takes::<Edit>() {
         return scenario;
     }
-    world::with_guarantees::<SharedText>(workloads::of_text(scenario))
+    world::lenient(workloads::of_text(scenario))
 }
 
 /// Returns a run without faults in which the nodes get this number of random requests.

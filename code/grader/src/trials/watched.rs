@@ -5,9 +5,13 @@ use crate::solution::guard::guarded;
 use distsys::scenarios::{Scenario, scenarios};
 use templates::Template;
 
-/// Catches the panics of a scenario's nodes, and adds the grader's own workloads and guarantees.
+/// Catches the panics of a scenario's nodes, and adds the grader's own workloads.
 /// The faults to be tolerated are those of the template, whichever model the nodes declare.
 pub fn watched(mut scenario: Scenario) -> Scenario {
+    // An owner's algorithm belongs to no project, whatever it is called.
+    if scenario.setting().named.is_some() {
+        return guarded(scenario);
+    }
     let all = scenarios();
     let worked = all.iter().find(|worked| worked.name == scenario.name);
     if let Some(worked) = worked {

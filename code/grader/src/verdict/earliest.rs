@@ -8,6 +8,10 @@ use distsys::spec::Kind;
 use std::collections::BTreeMap;
 use templates::{Judged, TEMPLATES};
 
+/// Stands among the broken guarantees of a run if a check has used up its budget. No step judges it, so it fails none. A
+/// further field of `Answer` would break the programs that make answers.
+pub(crate) const UNDECIDED: &str = "check::undecided";
+
 /// Returns the safety guarantees that a world has broken, each with the record of the event that breaks it.
 pub(crate) fn moments(world: &mut dyn AnyWorld) -> BTreeMap<&'static str, usize> {
     let (verdicts, end) = (world.verdicts(false), world.records());
@@ -26,9 +30,13 @@ pub(crate) fn moments(world: &mut dyn AnyWorld) -> BTreeMap<&'static str, usize>
 }
 
 /// Returns the guarantees that stay broken if the nodes get more time: the earliest first, and liveness last. Within one
-/// event, a panic comes first, and then the guarantees that have a step of their own.
+/// event, a panic comes first, and then the guarantees that have a step of their own. The list may end in [`UNDECIDED`].
 pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, String> {
-    let mut broken = run.permanently_broken(scenario)?;
+    let mut world = scenario.open(run)?;
+    let is_over = run.finish(&mut *world).is_ok();
+    let outcomes = run.judge_by_premises(scenario, &mut *world, is_over)?;
+    let mut broken: Vec<_> =
+        outcomes.iter().filter(|(_, it)| it.is_broken()).map(|(it, _)| it.name).collect();
     if broken.len() > 1 {
         let mut world = scenario.open(run)?;
         let _ = run.finish(&mut *world);
@@ -38,6 +46,7 @@ pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, Stri
             None => (usize::MAX, true, true),
         });
     }
+    broken.extend(outcomes.iter().any(|(_, it)| it.is_undecided()).then_some(UNDECIDED));
     Ok(broken.into_iter().map(str::to_string).collect())
 }
 

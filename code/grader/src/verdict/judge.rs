@@ -22,7 +22,8 @@ pub struct Grade {
     pub tried: Option<Tried>,
     /// The number of runs that the search in rounds has tried in vain.
     pub reordered: usize,
-    /// The indexes of the steps that have not failed, but get no tick, because a run breaks another step's guarantee first.
+    /// The indexes of the steps that have not failed, but get no tick, because a run breaks another step's guarantee first,
+    /// or because a check gives up in most runs.
     pub undecided: Vec<usize>,
 }
 
@@ -169,11 +170,14 @@ impl Grading<'_> {
         let owned = owned(steps, step, scenario);
         let is_masked =
             self.known.answers(class).any(|it| why(it, &owned).is_some_and(|it| counts(&it)));
-        self.pass(
-            step,
-            runs,
-            is_masked.then(|| "a run breaks a guarantee of another step first".to_string()),
-        );
+        let doubt = if is_masked {
+            Some("a run breaks a guarantee of another step first")
+        } else if 2 * self.known.undecided(class) > runs {
+            Some("a check has used up its budget in most runs")
+        } else {
+            None
+        };
+        self.pass(step, runs, doubt.map(String::from));
     }
 
     /// Judges the steps that promise only safety once more, if their standstill has also cost a step that promises progress.
@@ -276,6 +280,11 @@ impl Grading<'_> {
             if situation.class == class && !is_reached && situation.unless.is_empty() {
                 remarks.push(format!("not reached: {}", situation.name));
             }
+        }
+        if let runs @ 1.. = self.known.undecided(class) {
+            remarks.push(format!(
+                "{runs} of these runs show nothing, because a check has used up its budget"
+            ));
         }
         self.grade.undecided.extend(undecided.is_some().then_some(step));
         let untried = Vec::from_iter(undecided);

@@ -1,6 +1,7 @@
 //! Plays the planned runs of a class, and remembers their answers.
 
-use super::charges::Why;
+use super::charges::{Why, why};
+use super::earliest::UNDECIDED;
 use super::task::{Answer, Player, Task};
 use crate::trials::Situation;
 use crate::trials::plan::Plan;
@@ -71,6 +72,12 @@ impl Known {
     /// Returns the answers to the runs of a class that have been played.
     pub(super) fn answers(&self, class: Runs) -> impl Iterator<Item = &Answer> {
         self.tasks.iter().filter(move |it| it.0 == class).flat_map(|it| &it.2)
+    }
+
+    /// Returns the number of those runs in which a check has used up its budget.
+    pub(super) fn undecided(&self, class: Runs) -> usize {
+        let undecided = [UNDECIDED.to_owned()];
+        self.answers(class).filter(|it| matches!(why(it, &undecided), Some(Why::Broken(_)))).count()
     }
 
     /// Returns the situations that have been tried, each with whether a run reached it.

@@ -3,16 +3,19 @@
 use crate::report::budget::cost;
 use crate::report::shown::Show;
 use crate::report::smallest::smallest;
-use crate::solution::guard::SAME_AGAIN;
+use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::solution::limits;
-use crate::trials::Trials;
+use crate::trials::{Trials, drawn::ALOUD};
 use crate::verdict::earliest::broken;
 use crate::verdict::task::{Answer, Task};
-use distsys::model::Timing;
 use distsys::node::ms;
-use distsys::scenarios::{Run, Scenario};
-use distsys::search::{Guided, Rounds, Systematic};
+use distsys::scenarios::{GENERATED, Run, Scenario};
+use distsys::search::{Budget, Method, Search};
 use distsys::sim::{EventId, Move};
+
+/// Stands for the template in a [`Task::Steer`] of a scenario without a project. The task then plays one method of its
+/// [`Search`], and its situation is the index of that method.
+pub(crate) const NO_PROJECT: &str = "no project";
 
 impl Task {
     /// Limits the processor time of this process for the task.
@@ -32,28 +35,31 @@ impl Task {
 pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(Answer)) -> Answer {
     let done = match task {
         Task::Play { run, twice } => play(scenario, &run, twice),
+        Task::Steer { template, situation, number } if template == NO_PROJECT => {
+            play_method(scenario, situation, number & ALOUD > 0, on_progress)
+        }
         Task::Steer { template, situation, number } => {
             steer(scenario, &template, situation, number, on_progress)
         }
-        Task::Vary { run, most, judged } => vary(scenario, &run, most, &judged, on_progress),
-        Task::Aim { runs, seed, events, judged, is_aloud } => {
-            let search = Guided::new(scenario, runs, seed).only(judged.iter().map(String::as_str));
-            aim(scenario, search, events, &mut |run| {
-                if is_aloud {
-                    on_progress(Answer::Trying(run.clone()));
-                }
-            })
+        Task::Vary { run, most, judged } => {
+            let searching = Searching { scenario, judged, is_aloud: true, on_progress };
+            searching.answer(|it| Search::among(it, vec![run]), |it| it.vary(most), found_nothing)
         }
-        Task::Reorder { runs, seed, events, judged, reports_runs } => {
-            let mut report = |run: &Run| on_progress(Answer::Trying(run.clone()));
-            Rounds::new(scenario, runs, seed).and_then(|search| {
-                let search = search.only(judged.iter().map(String::as_str));
-                reorder(
-                    scenario,
-                    if reports_runs { search.reporting(&mut report) } else { search },
-                    events,
-                )
-            })
+        Task::Aim { runs, seed, events, judged, is_aloud } => {
+            let searching = Searching { scenario, judged, is_aloud, on_progress };
+            searching.answer(
+                |it| Ok(Search::among(it, runs)?.with_seed(seed)),
+                |it| it.aim(events),
+                |it| Ok(Answer::Withstood(it.tried)),
+            )
+        }
+        Task::Reorder { runs, seed, events, judged, reports_runs: is_aloud } => {
+            let searching = Searching { scenario, judged, is_aloud, on_progress };
+            searching.answer(
+                |it| Ok(Search::among(it, runs)?.with_seed(seed)),
+                |it| it.reorder(events),
+                found_nothing,
+            )
         }
         Task::Shrink { run, guarantee } => {
             smallest(scenario, &run, &guarantee).map(Answer::Smallest)
@@ -92,7 +98,7 @@ fn steer(
     let situation = trials.all_situations().nth(situation).ok_or("there is no such situation")?;
     let on_run = &mut |run: &Run| on_progress(Answer::Trying(run.clone()));
     let (run, is_reached) = match situation.is_drawn() {
-        true => (trials.draw(scenario, situation.class, number, on_run)?, true),
+        true => (trials.draw(scenario, situation, number, on_run)?, true),
         false => situation.steer(scenario, number, on_run)?,
     };
     on_progress(Answer::Trying(run.clone()));
@@ -100,49 +106,61 @@ fn steer(
     Ok(Answer::Steered { run, is_reached, broken })
 }
 
-fn vary(
+/// A task that lets a search look for a violation of the `judged` guarantees.
+struct Searching<'a> {
+    scenario: &'a Scenario,
+    judged: Vec<String>,
+    /// Whether each run is reported before it is played.
+    is_aloud: bool,
+    on_progress: &'a mut dyn FnMut(Answer),
+}
+
+impl Searching<'_> {
+    fn answer(
+        self,
+        search: impl FnOnce(&Scenario) -> Result<Search, String>,
+        look: impl FnOnce(&mut Search) -> Result<Option<Run>, String>,
+        in_vain: impl FnOnce(Search) -> Result<Answer, String>,
+    ) -> Result<Answer, String> {
+        let mut report = |run: &Run| (self.on_progress)(Answer::Trying(run.clone()));
+        let mut search = search(self.scenario)?.only(self.judged.iter().map(String::as_str));
+        if self.is_aloud {
+            search = search.reporting(&mut report);
+        }
+        let Some(run) = look(&mut search)? else { return in_vain(search) };
+        let broken = broken(self.scenario, &run)?;
+        Ok(Answer::Found(Some((run, broken)), search.runs() as usize))
+    }
+}
+
+#[allow(clippy::needless_pass_by_value, reason = "other answers take parts of the search")]
+fn found_nothing(search: Search) -> Result<Answer, String> {
+    Ok(Answer::Found(None, search.runs() as usize))
+}
+
+fn play_method(
     scenario: &Scenario,
-    run: &Run,
-    most: usize,
-    judged: &[String],
+    index: usize,
+    is_aloud: bool,
     on_progress: &mut dyn FnMut(Answer),
 ) -> Result<Answer, String> {
-    let mut tried = 0;
-    for next in Systematic::of(scenario, 2).at_most(most).of_run(scenario, run) {
-        let run = next?.run;
-        // A change may delay a packet beyond the bound on which a synchronous algorithm relies.
-        if scenario.model.timing == Timing::Synchronous && !run.stays_within(scenario)? {
-            continue;
+    let method = *Method::ALL.get(index).ok_or("there is no such method")?;
+    let owed = scenario.promises.iter().filter(|it| ![ANSWERS, LEADS].contains(it));
+    let judged = owed.map(|it| it.name.to_owned()).collect();
+    let in_vain = |search: Search| match &search.unfinished {
+        _ if search.is_undecided() => {
+            Err("there is no verdict, because a check has used up its budget in most runs"
+                .to_owned())
         }
-        on_progress(Answer::Trying(run.clone()));
-        tried += 1;
-        let broken = broken(scenario, &run)?;
-        if broken.iter().any(|name| judged.contains(name)) {
-            return Ok(Answer::Found(Some((run, broken)), tried));
-        }
-    }
-    Ok(Answer::Found(None, tried))
-}
-
-fn aim(
-    scenario: &Scenario,
-    mut search: Guided,
-    events: u64,
-    on_progress: &mut dyn FnMut(&Run),
-) -> Result<Answer, String> {
-    let Some(run) = search.search_aloud(events, on_progress)? else {
-        return Ok(Answer::Withstood(search.tried));
+        // The generator may give correct nodes more work than a run has room for.
+        Some(run) if run.version < GENERATED => Err(format!(
+            "a run cannot be finished: {}",
+            run.report(scenario)?.error.unwrap_or_default()
+        )),
+        _ => found_nothing(search),
     };
-    let broken = broken(scenario, &run)?;
-    Ok(Answer::Found(Some((run, broken)), search.tried.runs as usize))
-}
-
-fn reorder(scenario: &Scenario, mut search: Rounds, events: u64) -> Result<Answer, String> {
-    let Some(run) = search.search(events)? else {
-        return Ok(Answer::Found(None, search.runs as usize));
-    };
-    let broken = broken(scenario, &run)?;
-    Ok(Answer::Found(Some((run, broken)), search.runs as usize))
+    let searching = Searching { scenario, judged, is_aloud, on_progress };
+    searching.answer(|it| Search::new(it), |it| it.play(method, Budget::USUAL), in_vain)
 }
 
 /// The work after which a walk ends: ten units for each event, and one for each that is pending meanwhile.

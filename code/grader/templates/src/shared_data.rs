@@ -83,11 +83,11 @@ pub(crate) const EVENTUAL: Template = Template {
             "A removal is a write. What is left of the key when the value is gone?",
         ),
         step(
-            "finds out what was lost",
-            "Replicas compare their records in pairs, and find the writes that did not arrive.",
+            "agrees on the latest write",
+            "Replicas compare their records in pairs, and find the writes that did not arrive. A write wins over those that its node has seen, whatever the clocks say.",
             (Runs::Lossy, Judged::All),
             &["on_start", "on_timeout", "send_hashes", "on_hashes", "on_ours"],
-            "Two replicas differ in one record. Follow the hashes down to it: who sends what, and who answers?",
+            "Two replicas differ in one record. Follow the hashes down to it: who sends what, and who answers? If both have it, which of the two writes wins, and why?",
         ),
         CUT,
         step(

@@ -22,6 +22,8 @@ use crate::looks;
 #[serde(rename_all = "camelCase")]
 pub(crate) struct JudgedRun {
     scenario: Option<String>,
+    #[serde(default)]
+    names: Vec<String>,
     trace: Trace<Text>,
     states: Vec<PrintedState>,
     #[serde(default)]
@@ -59,10 +61,13 @@ pub(crate) struct Overview<'a> {
 
 impl Run {
     pub(crate) fn new(
-        JudgedRun { scenario, trace, states, is_standstill, omitted }: JudgedRun,
+        JudgedRun { scenario, names, trace, states, is_standstill, omitted }: JudgedRun,
     ) -> Self {
         let scenario = scenario.unwrap_or_default();
-        let style = looks::style(&scenario, &trace);
+        let mut style = looks::style(&scenario, &trace);
+        if !names.is_empty() {
+            style.names = names;
+        }
         let board = looks::board(&scenario, &trace);
         let mut stage = Stage::of(&trace, &style);
         if board.is_some() {

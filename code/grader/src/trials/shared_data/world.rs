@@ -1,68 +1,103 @@
-//! Worlds of shared data with the grader's guarantees.
+//! Worlds of shared data that suit any design: values may repeat, and the nodes need never stop indicating.
 
-use crate::trials::world::World;
-use distsys::layer::{Service, Value};
-use distsys::scenarios::{Guarantee, Judge, Property, Scenario, graded};
-use distsys::service::{SharedMap, SharedText};
-use distsys::spec::Kind;
-use distsys::spec::shared_outcomes::{Written, repeats_a_character};
+use distsys::facts::Fact;
+use distsys::layer::{NodeId, SECONDS, Time};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Outcome, Outcomes, Scenario};
+use distsys::sim::hand::{Move, PendingEvent};
+use distsys::sim::trace::{Text, Trace};
+use distsys::spec::Violation;
 
-/// A service with guarantees beyond those of its scenario.
-pub(super) trait Graded: Service + Sized {
-    /// The guarantees of the scenario that assume more than the grader's runs keep to, such as values that all differ.
-    const DOUBTFUL: &[&str];
-    /// Returns the check that must fail as well for a violation of one of those to count.
-    fn confirmation() -> Property<Self>;
-    /// Returns the further guarantees.
-    fn guarantees() -> Vec<Property<Self>>;
+/// The time after the last request and the last fault for which indications keep a run going.
+const LONGEST: Time = 120 * SECONDS;
+
+/// This guarantee assumes that all values differ, which they do not in the grader's runs.
+const OVERWRITTEN: &str = "shared_map::overwritten";
+
+pub(super) fn lenient(scenario: Scenario) -> Scenario {
+    scenario.with_worlds(&[], |open| Ok(Box::new(World { world: open()? })))
 }
 
-impl<K: Value + Ord, V: Written> Graded for SharedMap<K, V> {
-    const DOUBTFUL: &[&str] = &["shared_map::overwritten"];
+struct World {
+    world: Box<dyn AnyWorld>,
+}
 
-    fn confirmation() -> Property<Self> {
-        graded::no_lost_write()
-    }
-
-    fn guarantees() -> Vec<Property<Self>> {
-        // Only the store has removals, and only its nodes recover.
-        let mut guarantees =
-            if V::REMOVAL.is_some() { graded::of_store() } else { graded::of_map() };
-        // The scenarios have this one themselves.
-        guarantees.retain(|it| it.promise != Self::confirmation().promise);
-        guarantees
+impl World {
+    /// Returns whether a violation of the guarantee with this name counts.
+    fn counts(&self, name: &str) -> bool {
+        name != OVERWRITTEN || self.world.breaks("map::latest", true).is_some()
     }
 }
 
-impl Graded for SharedText {
-    const DOUBTFUL: &[&str] = &[
-        "shared_text::nothing_lost",
-        "shared_text::nothing_lost_without_crash",
-        "shared_text::one_order",
-    ];
-
-    fn confirmation() -> Property<Self> {
-        let (name, says) = ("text::repeats", "a character is inserted twice");
-        Property {
-            promise: Guarantee { name, says, kind: Kind::Liveness },
-            check: repeats_a_character,
+impl AnyWorld for World {
+    fn outcomes(&self, over: bool) -> Outcomes {
+        let mut outcomes = self.world.outcomes(over);
+        for (guarantee, outcome) in &mut outcomes {
+            if outcome.is_broken() && !self.counts(guarantee.name) {
+                *outcome = Outcome::Holds;
+            }
         }
+        outcomes
     }
-
-    fn guarantees() -> Vec<Property<Self>> {
-        graded::of_text()
+    fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
+        Outcome::decided(self.outcomes(over))
     }
-}
-
-/// Adds the guarantees of `S` to a scenario whose nodes implement it.
-pub(super) fn with_guarantees<S: Graded>(scenario: Scenario) -> Scenario {
-    let added: Vec<_> = S::guarantees().iter().map(|property| property.promise).collect();
-    scenario.with_worlds(&added, |open| {
-        Ok(Box::new(World {
-            world: open()?,
-            added: Judge::of(S::guarantees()),
-            names: S::guarantees().iter().map(|it| it.promise.name).collect(),
-            doubtful: Some((S::DOUBTFUL, Judge::of(vec![S::confirmation()]))),
-        }))
-    })
+    fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
+        self.world.breaks(guarantee, over).filter(|_| self.counts(guarantee))
+    }
+    /// A run goes on for as long as this number grows.
+    fn delivered(&self) -> u64 {
+        let delivered = self.world.delivered();
+        if delivered > 0 && self.now() > self.planned() + LONGEST { u64::MAX } else { delivered }
+    }
+    fn plan_further(&mut self, at: Time, event: distsys::scenarios::Further) -> Result<(), String> {
+        self.world.plan_further(at, event)
+    }
+    fn simulator(&mut self) -> Option<&mut distsys::sim::World<distsys::sim::erased::Erased>> {
+        self.world.simulator()
+    }
+    fn pending(&self) -> Vec<PendingEvent> {
+        self.world.pending()
+    }
+    fn play(&mut self, action: Move) -> Result<(), String> {
+        self.world.play(action)
+    }
+    fn step_back(&mut self) -> bool {
+        self.world.step_back()
+    }
+    fn moves(&self) -> &[Move] {
+        self.world.moves()
+    }
+    fn finish(&mut self, until: Time) -> Result<(), String> {
+        self.world.finish(until)
+    }
+    fn limit(&mut self, records: usize) {
+        self.world.limit(records);
+    }
+    fn records(&self) -> usize {
+        self.world.records()
+    }
+    fn now(&self) -> Time {
+        self.world.now()
+    }
+    fn trace(&self) -> Trace<Text> {
+        self.world.trace()
+    }
+    fn beginning(&self, records: usize) -> Trace<Text> {
+        self.world.beginning(records)
+    }
+    fn facts(&self, node: NodeId) -> Vec<Fact> {
+        self.world.facts(node)
+    }
+    fn state(&self, node: NodeId) -> Option<String> {
+        self.world.state(node)
+    }
+    fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
+        self.world.judged_by(judge, over)
+    }
+    fn requests(&self) -> u32 {
+        self.world.requests()
+    }
+    fn planned(&self) -> Time {
+        self.world.planned()
+    }
 }

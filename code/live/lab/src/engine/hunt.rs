@@ -4,8 +4,10 @@ use crate::model::chapter::Chapter;
 use crate::model::lab::Lab;
 use crate::model::search::{Aim, Aimed, Hunt, Zoo};
 use crate::model::state::State;
-use distsys::scenarios::{Report, Run, Scenario, search};
-use distsys::search::{Guided, Tried, smallest};
+use distsys::scenarios::{Run, Scenario};
+use distsys::search::{Search, Tried, smallest};
+
+const SEEDS_OF_MENUS_ALONE: u64 = 20;
 
 impl Zoo {
     pub(crate) const fn of(topics: &'static [(zoo::Topic, zoo::Maker)]) -> Self {
@@ -24,15 +26,22 @@ impl Chapter {
         let Hunt { lab, scenario, from, seeds } = hunt;
         let lab = self.lab(lab)?;
         let scenario = self.scenario(scenario)?;
-        let hunts = self.hunts(lab, &scenario);
-        let breaks = |report: &Report| {
-            report.promised && report.error.is_none() && report.broken().is_some()
+        let safe_to_show = |run: &Run| {
+            let report = run.report(&scenario).ok();
+            report.is_some_and(|it| it.promised && it.error.is_none() && it.broken().is_some())
+                && lab.state(run.clone()).check(self).is_ok()
         };
+        let names = scenario.promises.iter().map(|it| it.name);
+        let mut search = Search::among(&scenario, self.hunts(lab, &scenario))?.only(names);
         for seed in *from..from.saturating_add(*seeds) {
-            for hunt in &hunts {
-                if let Some((run, _)) = search(&scenario, hunt, [seed], breaks)? {
-                    return Ok(Some(lab.state(run)));
-                }
+            let mut found = search.repeat([seed])?.filter(safe_to_show);
+            // The runs of menus are shorter and easier to read, so the generator joins in only after some of them.
+            if found.is_none() && seed >= SEEDS_OF_MENUS_ALONE && scenario.setting().named.is_none()
+            {
+                found = search.draw([seed])?.filter(safe_to_show);
+            }
+            if let Some(run) = found {
+                return Ok(Some(lab.state(run)));
             }
         }
         Ok(None)
@@ -50,9 +59,8 @@ impl Chapter {
     /// Aims faults at those runs.
     fn aim(&self, aim: &Aim) -> Result<Aimed, String> {
         let (lab, scenario) = (self.lab(&aim.lab)?, self.scenario(&aim.scenario)?);
-        let mut search = Guided::new(&scenario, self.hunts(lab, &scenario), aim.seed);
-        let found =
-            search.search(aim.events)?.filter(|run| run.stays_within(&scenario) == Ok(true));
+        let mut search = Search::among(&scenario, self.hunts(lab, &scenario))?.with_seed(aim.seed);
+        let found = search.aim(aim.events)?.filter(|run| run.stays_within(&scenario) == Ok(true));
         let tried = aim.tried.iter().cloned().fold(search.tried, Tried::merge);
         Ok(Aimed { found: found.map(|run| lab.state(run)), says: tried.to_string(), tried })
     }

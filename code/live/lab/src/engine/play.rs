@@ -200,7 +200,7 @@ impl State {
         let mut run = Run { subject: scenario.name.to_string(), ..self.run.clone() };
         // A rival may lack some parameters of the lab's own algorithm.
         run.parameters.retain(|name, _| {
-            name == distsys::scenarios::drawn::SEED
+            distsys::scenarios::drawn::PARAMETERS.contains(&name.as_str())
                 || scenario.parameters.iter().any(|it| it.name == name)
         });
         if self.hand.as_ref().is_some_and(|hand| hand.after == 0) {

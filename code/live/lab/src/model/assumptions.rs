@@ -2,18 +2,11 @@
 
 use crate::model::state::State;
 use distsys::node::Time;
-use distsys::scenarios::{Guarantee, Run, Scenario};
-use distsys::sim::fault::{in_order, keeps_clocks};
+use distsys::scenarios::{Circumstances, Guarantee, Run, Scenario};
+use distsys::sim::fault::in_order;
 use distsys::sim::hand::Move;
 use distsys::sim::{EventId, Fault};
 use distsys::spec::Kind;
-
-/// The guarantees about runs in which nothing goes wrong. They cannot see that a reader has changed the timing.
-const OF_CALM_RUNS: [&str; 3] = [
-    "raft::no_needless_election",
-    "atomic_commit::commits_when_calm",
-    "atomic_commit::commits_when_free",
-];
 
 /// The assumptions that a run violates, each as a clause that follows "because".
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,8 +15,8 @@ pub struct Assumptions {
     pub safety: Option<&'static str>,
     /// Of liveness.
     pub liveness: Option<&'static str>,
-    /// Whether something may have gone wrong that the trace does not show.
-    is_disturbed: bool,
+    /// The guarantees whose checks cannot see that a reader has changed the timing.
+    ruled_out: Vec<&'static str>,
 }
 
 impl Assumptions {
@@ -45,17 +38,17 @@ impl Assumptions {
         };
         let is_retimed = state.moves(end).any(retimes);
         let is_synchronous = scenario.model.timing == distsys::model::Timing::Synchronous;
-        let of_time = if !keeps_clocks(&faults) {
-            Some("a clock is further off than its node assumes")
-        } else if is_retimed && is_synchronous {
-            Some("the algorithm assumes a bound on delays")
-        } else {
-            None
-        };
+        let of_time =
+            (is_retimed && is_synchronous).then_some("the algorithm assumes a bound on delays");
         let lasting = if state.is_directed() { lasting_fault(&faults) } else { None };
-        let safety = run.unmet_assumption(scenario, Kind::Safety)?.or(of_time);
-        let liveness = safety.or(lasting).or(run.unmet_assumption(scenario, Kind::Liveness)?);
-        Ok(Assumptions { safety, liveness, is_disturbed: is_retimed || is_abridged })
+        let safety = run.excuse(scenario, Kind::Safety)?.or(of_time);
+        let liveness = safety.or(lasting).or(run.excuse(scenario, Kind::Liveness)?);
+        let mut timing = Circumstances::default();
+        timing.is_retimed = is_retimed || is_abridged;
+        let names = scenario.promises.iter().map(|it| it.name);
+        let ruled_out =
+            names.filter(|name| scenario.unmet_premise(name, timing).is_some()).collect();
+        Ok(Assumptions { safety, liveness, ruled_out })
     }
 
     /// Returns the assumption of this guarantee that the run violates.
@@ -65,7 +58,7 @@ impl Assumptions {
 
     /// Whether the guarantee is about other runs than this one.
     pub(crate) fn rule_out(&self, guarantee: &Guarantee) -> bool {
-        self.is_disturbed && OF_CALM_RUNS.contains(&guarantee.name)
+        self.ruled_out.contains(&guarantee.name)
     }
 }
 

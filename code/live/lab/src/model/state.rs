@@ -113,8 +113,11 @@ impl State {
     pub fn check(&self, chapter: &Chapter) -> Result<(), String> {
         let lab = chapter.lab(&self.lab)?;
         let scenario = self.scenario(&self.run.subject, chapter)?;
-        for (name, value) in
-            self.run.parameters.iter().filter(|it| it.0 != distsys::scenarios::drawn::SEED)
+        for (name, value) in self
+            .run
+            .parameters
+            .iter()
+            .filter(|it| !distsys::scenarios::drawn::PARAMETERS.contains(&it.0.as_str()))
         {
             let most = lab.most(&scenario, name)?;
             if *value > most {

@@ -1,8 +1,9 @@
 //! Turns an edited program of a page into one that judges its algorithm thoroughly, or that answers a live lab.
 //!
-//! An edited file is a mutant. Its harness names the scenarios, and a project or the zoo knows how to put the file into
-//! each of them. The reader's lines keep their numbers, so that the page can follow the compiler's messages.
+//! An edited file is a mutant. Its harness names the definitions, and a project or the zoo knows how to put the file into
+//! the scenario of each. A program that describes an `Algorithm` brings its own. The reader's lines keep their numbers, so that the page can follow the compiler's messages.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
@@ -24,6 +25,9 @@ const PRINTING: [&str; 5] = [
     "macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!(\"{} = {:?}\", stringify!($it), &it); it } }),*) } }",
 ];
 
+/// Returns the scenario of the `Algorithm` whose `main` the program calls, if it does.
+const OWN_SCENARIO: &str = "::distsys::scenario_of(|| _ = quick_runs())";
+
 /// The thorough judge of the programs in one notebook.
 #[derive(Clone)]
 pub struct Judge(pub Project);
@@ -41,6 +45,13 @@ impl Judge {
     /// Returns the program that judges `code`, which is the edited and joined program of the file `main`.
     /// Returns `None` if no scenario is known for it.
     pub fn program(&self, main: &str, code: &str) -> Option<String> {
+        if describes_an_algorithm(code) {
+            let judge = format!("::grader::page::judge(&[|| {OWN_SCENARIO}.unwrap()], &[\"own\"])");
+            let body = format!(
+                "if {OWN_SCENARIO}.is_some() {{ {judge} }} else {{ ::std::process::ExitCode::SUCCESS }}"
+            );
+            return with_main(code, &body);
+        }
         let scenarios = self.scenarios(main).join(", ");
         let chosen = chosen_scenarios(code).join(", ");
         if scenarios.is_empty() || chosen.is_empty() {
@@ -75,7 +86,11 @@ impl Judge {
     pub(super) fn lab(&self, asked: &TakeOver, folder: &Path) -> Result<Command> {
         static FOLDER_IN_USE: Mutex<()> = Mutex::new(());
         let TakeOver { main, code, replay: (index, run) } = asked;
-        let scenario = self.scenarios(main).into_iter().nth(*index);
+        let scenario = if describes_an_algorithm(code) {
+            Some(format!("|| {OWN_SCENARIO}.unwrap()"))
+        } else {
+            self.scenarios(main).into_iter().nth(*index)
+        };
         let code =
             scenario.and_then(|it| with_main(code, &format!("::live::take_over({it}, {run:?})")));
         let code = code.context("this program has no scenario")?;
@@ -105,8 +120,8 @@ impl Judge {
                 let name = format!("{:?}", place.scenario);
                 let module = format!("crate{}", file.module);
                 let made = made_by(place).replace("{name}", &name).replace("{mutant}", &module);
-                let closure = format!("|| {made}");
-                if files[0].text.contains(&name) && !closures.contains(&closure) {
+                let closure = format!("|| {made}.for_the_course()");
+                if defined_in(&files[0].text).any(|it| it == name) && !closures.contains(&closure) {
                     closures.push(closure);
                 }
             }
@@ -121,9 +136,25 @@ fn algorithm_of(file: &File) -> Option<&str> {
     file.path.strip_prefix("code/src/algorithms/").filter(|_| !is_submodule)
 }
 
-/// Returns the arguments of the calls of `Harness::scenario`. A constant among them lets the reader choose a variant.
-fn chosen_scenarios(code: &str) -> Vec<&str> {
-    code.split(".scenario(").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect()
+fn describes_an_algorithm(code: &str) -> bool {
+    code.contains("Algorithm::new") && code.contains(".main()")
+}
+
+/// Returns the names, in quotes, of the scenarios that a program's `Harness::of` or `Harness::scenario` can mean.
+fn defined_in(code: &str) -> impl Iterator<Item = String> {
+    let is_mentioned = |name: &&str| {
+        code.contains(&format!("definitions::{}(", name.replace('-', "_")))
+            || code.contains(&format!("{name:?}"))
+    };
+    let names: BTreeSet<_> = places().map(|place| place.scenario).filter(is_mentioned).collect();
+    names.into_iter().map(|name| format!("{name:?}"))
+}
+
+/// Returns an expression for each scenario to be judged. A constant in `Harness::scenario` lets the reader choose a variant.
+fn chosen_scenarios(code: &str) -> Vec<String> {
+    let arguments = code.split(".scenario(").skip(1).filter_map(|rest| rest.split_once(')'));
+    let named: Vec<_> = arguments.map(|(argument, _)| argument.to_owned()).collect();
+    if named.is_empty() { defined_in(code).collect() } else { named }
 }
 
 /// Returns the expression that puts a file into a scenario. A project's comes first, because the grader relies on it.

@@ -214,7 +214,7 @@ fn every_harness_with_a_scenario_has_a_thorough_judge() {
     let (judged, others) = harnesses();
     assert!(judged.len() >= 52, "{others:?}");
     for edit in others.iter().map(|name| Edit::of(name, &[])) {
-        assert!(!edit.code.contains(".scenario("), "{}", edit.main);
+        assert!(!edit.code.contains("Harness::of("), "{}", edit.main);
         assert_eq!(edit.start()["end"], "no-judge");
     }
 }

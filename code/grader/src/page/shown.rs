@@ -1,0 +1,79 @@
+//! Turns a pass or a failing run into a verdict with a run to show.
+
+use super::output::{self, Judged, Outcome, Progress, Step, Verdict};
+use super::recording::{Part, Recording};
+use super::{accident, witness};
+use crate::report::explain::smallest;
+use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
+use crate::verdict::charges::Why;
+use crate::workers::pool::Pool;
+use distsys::scenarios::{Guarantee, Run, Scenario};
+
+/// Returns a pass of the guarantees with these names, in the scenario with this index. It has no headline yet.
+pub(super) fn passed(index: usize, scenario: &Scenario, judged: &[String]) -> Verdict {
+    let mut verdict = Verdict::new(Outcome::Holds, "");
+    for guarantee in &scenario.promises {
+        let is_the_grader_s = [ANSWERS, LEADS, NO_PANIC].contains(guarantee);
+        if !is_the_grader_s && judged.iter().any(|name| name == guarantee.name) {
+            verdict.guarantees.push(Judged { says: guarantee.says, is: "holds" });
+        }
+    }
+    let run = Run::new(scenario, 1);
+    let recording = witness::record(index, &run, Part::Whole);
+    show(&mut verdict, recording, "a run without faults");
+    verdict.allow_replay(index, &run);
+    verdict
+}
+
+/// Returns the verdict on a run that fails, after shrinking it. The page keeps showing the `steps` meanwhile.
+pub(super) fn failed(
+    index: usize,
+    scenario: &Scenario,
+    (run, why): (&Run, &Why),
+    pool: &mut Pool,
+    steps: &[Step],
+) -> Result<Verdict, String> {
+    match why {
+        Why::Broken(name) => {
+            let guarantee =
+                scenario.promises.iter().find(|it| it.name == name).unwrap_or(&SAME_AGAIN);
+            let says =
+                &format!("A run breaks the guarantee that {}. Shrinking it …", guarantee.says);
+            output::say("progress", &Progress { says, part: 1.0, steps });
+            Ok(broken(index, &smallest(pool, run, name), guarantee))
+        }
+        Why::Died(how) => accident::verdict(index, run, how),
+        Why::Unfit(reason) => Err(reason.clone()),
+    }
+}
+
+fn broken(index: usize, run: &Run, guarantee: &Guarantee) -> Verdict {
+    let recording = witness::record(index, run, Part::Breaking(guarantee.name.to_owned()));
+    let headline = recording.as_ref().map_or("a run breaks a guarantee", |it| &it.explanation);
+    let mut verdict = Verdict::new(Outcome::Broken, headline);
+    if *guarantee == NO_PANIC {
+        verdict.outcome = Outcome::Accident;
+        verdict.places.extend(recording.as_ref().ok().and_then(|it| it.panic));
+    } else {
+        verdict.broken = Some(guarantee.says);
+    }
+    if *guarantee == SAME_AGAIN {
+        let advice = "A `HashMap` or `HashSet` has another order in every run, so use a `BTreeMap` or `BTreeSet`. Take times and random choices from `ctx`.";
+        verdict.remarks.push(advice.into());
+    }
+    show(&mut verdict, recording, "the smallest failing run that was found");
+    verdict.allow_replay(index, run);
+    verdict
+}
+
+/// Adds a run to a verdict, which stands even if the run could not be recorded.
+fn show(verdict: &mut Verdict, recording: Result<Recording, String>, about: &str) {
+    match recording {
+        Ok(Recording { mut run, remark, .. }) => {
+            run.about = about.to_owned();
+            verdict.remarks.extend(remark);
+            verdict.run = Some(run);
+        }
+        Err(reason) => verdict.remarks.push(format!("The run cannot be shown: {reason}.")),
+    }
+}
