@@ -6,7 +6,7 @@ use crate::failure::{explained, is_only_slow};
 use crate::golden;
 use crate::swarm::{Swarm, from_one_node};
 use distsys::scenarios::{Report, Run, Scenario};
-use distsys::search::Systematic;
+use distsys::search::Search;
 use distsys::sim::trace::Loss;
 use distsys::sim::{Script, Text, What};
 use std::collections::BTreeMap;
@@ -31,7 +31,7 @@ pub struct Trial {
     pub indications: &'static [&'static str],
 }
 
-/// Defines three tests for each named [`Trial`]. The name is also that of its golden file, `faced-NAME.md`.
+/// Defines four tests for each named [`Trial`]. The name is also that of its golden file, `faced-NAME.md`.
 #[macro_export]
 macro_rules! trials {
     ($($name:ident: $trial:expr;)*) => {
@@ -49,6 +49,11 @@ macro_rules! trials {
             #[test]
             fn keeps_its_guarantees_in_small_changes_of_calm_runs() {
                 $trial.with_small_changes();
+            }
+
+            #[test]
+            fn keeps_its_guarantees_with_adversarial_requests() {
+                $trial.with_adversarial_requests();
             }
 
             #[test]
@@ -119,23 +124,25 @@ impl Trial {
         seen
     }
 
+    /// Plays adversarial runs of every scenario, and panics if one of them breaks a guarantee.
+    pub fn with_adversarial_requests(&self) {
+        for scenario in (self.scenarios)() {
+            let mut search = Search::new(&scenario).expect("the hunts fit");
+            assert_found_nothing(
+                &scenario,
+                search.draw_adversarial(0..effort::seeds(self.swarm.0, self.swarm.1)),
+            );
+        }
+    }
+
     /// Makes small changes to every calm run of every scenario, and panics if one of them breaks a guarantee.
     pub fn with_small_changes(&self) {
         let most = if effort::thorough() { self.changes.1 } else { self.changes.0 };
         let mut tried = 0;
         for scenario in (self.scenarios)() {
-            for run in scenario.scenes() {
-                for next in Systematic::of(&scenario, 2).at_most(most).of_run(&scenario, &run) {
-                    let run = next.expect("it can be run").run;
-                    tried += 1;
-                    let mut broken = run.broken(&scenario).expect("it can be run");
-                    // If all timers are equal, nodes may start elections at the same time for ever.
-                    broken.retain(|name| *name != "raft::progress");
-                    let replay = || serde_json::to_string(&run).expect("a run is plain data");
-                    let name = scenario.name;
-                    assert!(broken.is_empty(), "{name} breaks {broken:?} in {}", replay());
-                }
-            }
+            let mut search = Search::among(&scenario, scenario.scenes()).expect("the scenes fit");
+            assert_found_nothing(&scenario, search.vary(most));
+            tried += search.runs();
         }
         assert!(tried > 0, "there was no run to change");
     }
@@ -182,6 +189,13 @@ fn is_fault(what: &What<Text>) -> bool {
     }
 }
 
+/// Panics if a search has found a run that goes wrong.
+pub fn assert_found_nothing(scenario: &Scenario, found: Result<Option<Run>, String>) {
+    if let Some(run) = found.expect("its runs fit") {
+        assert_kept(scenario, &run, &run.report(scenario).expect("it can be run"));
+    }
+}
+
 /// Plays each scripted hunt of the scenario, and panics if one breaks a guarantee.
 pub fn assert_hunts_kept(scenario: &Scenario) {
     for run in scenario.hunts().into_iter().filter(|hunt| hunt.script != Script::default()) {
@@ -196,7 +210,9 @@ pub fn assert_hunts_kept(scenario: &Scenario) {
 pub fn assert_kept(scenario: &Scenario, run: &Run, report: &Report) {
     let replay = serde_json::to_string(run).expect("a run is plain data");
     assert_eq!(report.error, None, "{} in the run {replay}", scenario.name);
-    if let Some((guarantee, violation)) = report.broken()
+    let circumstances = run.circumstances(scenario).expect("the run fits");
+    let applies = |name| scenario.unmet_premise(name, circumstances).is_none();
+    if let Some((guarantee, violation)) = report.violations().find(|(it, _)| applies(it.name))
         && !(effort::edited() && is_only_slow(scenario, run))
     {
         panic!(

@@ -3,23 +3,21 @@
 mod large;
 
 use crate::failure::{explained, is_only_slow};
-use distsys::scenarios::{AnyWorld, Parameter, Run, Scenario, drawn};
+use distsys::scenarios::{AnyWorld, Guarantee, Outcome, Parameter, Premise, Run, Scenario, drawn};
 use distsys::search::with_drawn_faults;
 use distsys::sim::erased::Erased;
 use distsys::sim::menu::Clocks;
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use distsys::sim::trace::{Record, Trace};
 use distsys::sim::{Allowed, What};
+use distsys::spec::Kind;
 use distsys::spec::fair_loss_link::AGAIN_AND_AGAIN;
-use distsys::spec::{Kind, Violation};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// Parameters that are the seeds of workloads.
 const SEEDS: [&str; 3] = ["workload", "plan", "pattern"];
-/// Parts of the names of the scenarios whose workloads make sense on a single node.
-const ALSO_ALONE: &str = "abd broadcast commit-wait copy gossip machine map quorum repair sequence swap text total-order transformation";
 /// Numbers of nodes for the scenarios that allow a whole alphabet of them, which would take too long.
 const SIZES: [u64; 10] = [1, 2, 2, 3, 3, 3, 3, 4, 5, 6];
 /// A run counts as at least this many records, because drawing and judging it takes time too.
@@ -32,7 +30,7 @@ pub const ENDLESS: &str = "the run ends";
 /// Lets the scenario have a single node, if its workload allows that. The catalogue asks for more nodes, so that the
 /// smallest runs that pages and graders show have some communication.
 pub fn from_one_node(mut scenario: Scenario) -> Scenario {
-    if ALSO_ALONE.split(' ').any(|part| scenario.name.contains(part)) {
+    if scenario.setting().fewest == 1 {
         let parameters = scenario.parameters.to_vec().leak();
         parameters.iter_mut().filter(|it| it.name == "nodes").for_each(|it| it.least = 1);
         scenario.parameters = parameters;
@@ -103,7 +101,9 @@ impl<'a> Swarm<'a> {
         let mut allowed = self.scenario.allowed_in(&run).for_seed(seed);
         let mut names = self.scenario.promises.iter().map(|guarantee| guarantee.name);
         if below(draws, 5) > 0 {
-            run = names.clone().fold(run, |run, name| with_premise(run, &mut allowed, name));
+            run = names.clone().fold(run, |run, name| {
+                with_premise(run, &mut allowed, name, self.scenario.premise(name))
+            });
         }
         // These two properties are defined only for messages that differ.
         let differ =
@@ -132,16 +132,24 @@ impl<'a> Swarm<'a> {
             let run = self.run(seed);
             let mut world = self.scenario.open(&run).expect("the run fits");
             let is_over = run.finish(&mut *world).is_ok();
-            let violations = world.verdicts(is_over).into_iter().filter_map(|(_, it)| it);
-            let (undecided, broken): (Vec<_>, Vec<_>) = violations.partition(is_undecided);
-            if !is_over || !broken.is_empty() && !is_only_slow(self.scenario, &run) {
+            let outcomes = world.outcomes(is_over);
+            let is_broken = |(it, outcome): &(Guarantee, Outcome)| {
+                outcome.is_broken() && self.applies(it, &run)
+            };
+            if !is_over || outcomes.iter().any(is_broken) && !is_only_slow(self.scenario, &run) {
                 self.assert_kept(&self.count([seed]));
-            } else if !undecided.is_empty() {
+            } else if outcomes.iter().any(|(_, it)| it.is_undecided()) {
                 println!("{}: seed {seed} is skipped, because it is undecided", self.scenario.name);
             }
             (seed, played) = (seed + 1, played + world.records().max(OVERHEAD));
         }
         println!("{}: {seed} runs", self.scenario.name);
+    }
+
+    /// Returns false for a guarantee about runs without faults in a run that has some.
+    fn applies(&self, guarantee: &Guarantee, run: &Run) -> bool {
+        self.scenario.premise(guarantee.name) != Some(Premise::NoFaults)
+            || !run.circumstances(self.scenario).expect("the run fits").has_faults
     }
 
     /// Counts the properties that excuse the run, and returns those that it breaks.
@@ -150,10 +158,12 @@ impl<'a> Swarm<'a> {
         let over = run.finish(&mut *world).is_ok();
         let mut broken = if over { Vec::new() } else { vec![ENDLESS] };
         let mut is_skipped = false;
-        for (guarantee, violation) in world.verdicts(over) {
-            if violation.as_ref().is_some_and(is_undecided) {
+        for (guarantee, outcome) in
+            world.outcomes(over).into_iter().filter(|(it, _)| self.applies(it, run))
+        {
+            if outcome.is_undecided() {
                 is_skipped = true;
-            } else if violation.is_some() {
+            } else if outcome.is_broken() {
                 broken.push(guarantee.name);
             } else if guarantee.kind == Kind::Liveness {
                 let is_excused = !obliges(&mut *world, guarantee.name);
@@ -183,13 +193,13 @@ impl<'a> Swarm<'a> {
     }
 }
 
-/// The linearizability checker gives up on a few histories with dozens of concurrent writes.
-fn is_undecided(violation: &Violation) -> bool {
-    violation.explanation.starts_with("not decided")
-}
-
 /// Adapts the run to a property that needs more than a majority that is up: all nodes, or a certain workload.
-fn with_premise(mut run: Run, allowed: &mut Allowed, property: &str) -> Run {
+fn with_premise(
+    mut run: Run,
+    allowed: &mut Allowed,
+    property: &str,
+    premise: Option<Premise>,
+) -> Run {
     match property {
         "fair_loss_link::fair_loss" => {
             // These attempts stand for infinitely many, which no cut could outlast.
@@ -218,7 +228,7 @@ fn with_premise(mut run: Run, allowed: &mut Allowed, property: &str) -> Run {
         // A crash excuses all earlier messages of its node.
         "replicated_log::no_backlog" if run.seed.is_multiple_of(4) => {}
         "replicated_log::no_backlog" => *allowed = allowed.without_crashes(),
-        _ if property.ends_with("without_crash") => *allowed = allowed.without_crashes(),
+        _ if premise == Some(Premise::NoCrash) => *allowed = allowed.without_crashes(),
         _ => {}
     }
     run

@@ -1,9 +1,6 @@
 //! The further runs that a scenario gets once its code has been edited.
 
-use distsys::scenarios::Scenario;
-use distsys::search::{Guided, Rounds};
-use distsys::sim::Synchrony;
-use distsys::spec::Kind;
+use distsys::search::{Budget, Search};
 use rayon::prelude::*;
 use tests::swarm::{Swarm, from_one_node};
 use tests::{effort, hunts, mutants};
@@ -26,20 +23,10 @@ fn scenarios_keep_their_guarantees_in_hunts_swarm_and_searches() {
         hunts::assert_hunts_kept(&scenario[0]);
         let share = (records / names.len()).clamp(LEAST, MOST);
         Swarm::of(&scenario[0]).assert_kept_for(share);
-        assert_safe_under_aimed_faults(&scenario[0], share as u64 / 10);
+        let scenario = mutants::scenario(name);
+        let budget =
+            if effort::edited() { Budget::USUAL } else { Budget::USUAL.with_events(30_000) };
+        let found = Search::new(&scenario).and_then(|mut search| search.run(budget));
+        hunts::assert_found_nothing(&scenario, found);
     });
-}
-
-/// Gives both searches this many events to find an order that chance would rarely produce.
-fn assert_safe_under_aimed_faults(scenario: &Scenario, events: u64) {
-    let safety = scenario.promises.iter().filter(|it| it.kind == Kind::Safety).map(|it| it.name);
-    let mut guided = Guided::new(scenario, scenario.hunts(), 0).only(safety.clone());
-    let untimed =
-        scenario.hunts().into_iter().filter(|it| it.faults.synchrony == Synchrony::Asynchronous);
-    let mut rounds = Rounds::new(scenario, untimed, 0).expect("the hunts fit").only(safety);
-    for found in [guided.search(events), rounds.search(events)] {
-        if let Some(run) = found.expect("the hunts fit") {
-            hunts::assert_kept(scenario, &run, &run.report(scenario).expect("it can be run"));
-        }
-    }
 }

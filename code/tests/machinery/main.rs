@@ -12,6 +12,7 @@ mod generator;
 mod grading;
 mod lab;
 mod old_names;
+mod one_search;
 mod sizes;
 mod starters;
 mod swarm;

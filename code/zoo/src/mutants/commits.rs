@@ -9,7 +9,7 @@ const PLACES: &[Place] = &[
     Place {
         module: "commit/two_phase.rs",
         scenario: "two-phase-commit",
-        made_by: "commit::strict_two_phase({name}, {mutant}::TwoPhaseCommit::new)",
+        made_by: "commit::of_the_course({name}, {mutant}::TwoPhaseCommit::new, |node| node.data().clone())",
     },
     Place {
         module: "commit/fault_tolerant.rs",

@@ -9,12 +9,12 @@ const PLACES: &[Place] = &[
     Place {
         module: "quorum/read_write.rs",
         scenario: "quorum",
-        made_by: "quorums::plain({name}, {mutant}::Quorum::new)",
+        made_by: "quorums::overlapping({name}, {mutant}::Quorum::new).for_the_course()",
     },
     Place {
         module: "quorum/read_write.rs",
         scenario: "read-repair",
-        made_by: "quorums::repairing({name}, |all, patience| {mutant}::Quorum::new(all, patience).with_read_repair())",
+        made_by: "quorums::repairing({name}, |all, patience| {mutant}::Quorum::new(all, patience).with_read_repair()).for_the_course()",
     },
 ];
 

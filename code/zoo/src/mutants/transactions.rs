@@ -9,7 +9,7 @@ const PLACES: &[Place] = &[
     Place {
         module: "spanner/commit_wait.rs",
         scenario: "commit-wait",
-        made_by: "transactions::strict_commit_wait({name}, |nodes| {mutant}::CommitWait::new(nodes))",
+        made_by: "transactions::committing({name}, |nodes| {mutant}::CommitWait::new(nodes)).for_the_course()",
     },
     Place {
         module: "spanner/small.rs",
@@ -19,7 +19,7 @@ const PLACES: &[Place] = &[
     Place {
         module: "spanner/true_time.rs",
         scenario: "true-time",
-        made_by: "true_time::scenario({name}, {mutant}::TrueTime::new)",
+        made_by: "true_time::scenario({name}, {mutant}::TrueTime::new).for_the_course()",
     },
 ];
 
