@@ -7,13 +7,14 @@ use std::thread::sleep;
 use std::time::Duration;
 use std::{env, fs};
 
-use anyhow::{Context as _, Error, Result, anyhow};
+use anyhow::{Context as _, Error, Result, anyhow, bail};
 use front::project::Project;
 use pages::index::outline::Outline;
 use pages::index::public::{Files, Publication};
 use pages::output::left_out;
 use pages::output::preprocess::{MAY_BE_ABANDONED, ONLY, PREVIEW};
 use pages::output::refusals::REMOVES_FILES;
+use pages::steps::runs::FAILED_RUN;
 
 use crate::book_toml;
 use crate::serve::Build;
@@ -46,7 +47,8 @@ pub fn build(publication: &Publication, program: &Path, destination: &Path) -> R
     let project = &publication.project;
     let status = command(project, program, destination)?.status();
     let status = status.with_context(|| cannot_start(program))?;
-    match judge(status.success()).and_then(|()| remove_private_files(project, destination)) {
+    let built = judge(status.success()).and_then(|()| refuse_failed_runs(destination));
+    match built.and_then(|()| remove_private_files(project, destination)) {
         Ok(files) => left_out::report(publication, &files),
         Err(error) => {
             // mdBook may have copied private files already, or an earlier site may have a page that is private now.
@@ -54,6 +56,22 @@ pub fn build(publication: &Publication, program: &Path, destination: &Path) -> R
             Err(anyhow!("{error:#}, so there is no site in {} now", destination.display()))
         }
     }
+}
+
+/// Fails if a page has an error in the place of a `{{#run}}`. That is no reason for mdBook to fail, because a preview must
+/// go on while its code is being written.
+fn refuse_failed_runs(site: &Path) -> Result<()> {
+    let mut files = Vec::new();
+    shell::list_files(site, &mut files);
+    for (file, ..) in files {
+        let is_page =
+            file.extension().is_some_and(|it| it == "html") && !file.ends_with("print.html");
+        if is_page && fs::read_to_string(&file).is_ok_and(|html| html.contains(FAILED_RUN)) {
+            let page = file.strip_prefix(site)?.display();
+            bail!("a {{{{#run}}}} of {page} cannot be drawn, as the warning above explains");
+        }
+    }
+    Ok(())
 }
 
 /// Removes the private files from a site, because mdBook has copied them like all others.

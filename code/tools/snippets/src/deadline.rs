@@ -1,4 +1,4 @@
-//! Runs a program or the tests from a page, and stops them if they hang.
+//! Runs a program or the tests from a page, and stops them if they hang. A [`Stopwatch`] measures their time.
 
 mod descendants;
 
@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use anyhow::{Context as _, Result};
+use shell::Stopwatch;
 
 /// The environment variable that gives a program or a test more seconds than [`MINUTE`].
 const VARIABLE: &str = "DISTSYS_TEST_TIMEOUT";
@@ -34,7 +35,8 @@ pub(crate) struct Ended {
     pub(crate) hanging: Option<String>,
 }
 
-fn limit() -> Result<Duration> {
+/// Returns the time that a program, a test or the run of a page may take.
+pub fn limit() -> Result<Duration> {
     let Ok(text) = env::var(VARIABLE) else { return Ok(MINUTE) };
     let seconds = text.trim().parse();
     let seconds =
@@ -43,7 +45,7 @@ fn limit() -> Result<Duration> {
 }
 
 /// Returns the message for something that has taken too long.
-pub(crate) fn too_long(what: &str) -> Result<String> {
+pub fn too_long(what: &str) -> Result<String> {
     let seconds = limit()?.as_secs();
     Ok(format!(
         "{what} was stopped after {seconds} s: does it hang? If not, set {VARIABLE} to more seconds."
@@ -52,9 +54,8 @@ pub(crate) fn too_long(what: &str) -> Result<String> {
 
 /// Runs a program without input.
 pub(crate) fn output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
-    let (start, limit) = (Instant::now(), limit()?);
-    let mut ended =
-        watched(program, folder, |_| (start.elapsed() > limit).then(|| "it".to_owned()))?;
+    let limit = limit()?;
+    let mut ended = watched(program, folder, |_, spent| (spent > limit).then(|| "it".to_owned()))?;
     ended.said = ended.said.chars().take(KEPT).collect();
     Ok(ended)
 }
@@ -66,12 +67,14 @@ pub(crate) fn tests_in_time(tests: &mut Command, folder: &Path) -> Result<Ended>
     if env::var_os("RUST_TEST_THREADS").is_none() {
         tests.env("RUST_TEST_THREADS", threads.to_string());
     }
-    let (grace, mut noticed) = (limit()?.saturating_sub(MINUTE), BTreeMap::new());
-    watched(tests, folder, |said| {
+    let (limit, mut readings, mut began) = (limit()?, Vec::new(), BTreeMap::new());
+    watched(tests, folder, |said, spent| {
+        readings.push((Instant::now(), spent));
+        // A test that has just become overdue began a minute ago.
+        let earlier = readings.iter().rfind(|(at, _)| at.elapsed() >= MINUTE);
+        let at_start = earlier.map_or(Duration::ZERO, |(_, spent)| *spent);
         let mut late = overdue(said).map(str::to_owned);
-        late.find(|test| {
-            noticed.entry(test.clone()).or_insert_with(Instant::now).elapsed() >= grace
-        })
+        late.find(|test| spent - *began.entry(test.clone()).or_insert(at_start) >= limit)
     })
 }
 
@@ -84,12 +87,12 @@ fn overdue(said: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Runs a program until it ends, or until `what_hangs` names something in its output so far. The output goes to a file in
+/// Runs a program until it ends, or until `what_hangs` names something in its output and its time so far. The output goes to a file in
 /// `folder`, because a child of the program might keep a pipe open.
 fn watched(
     program: &mut Command,
     folder: &Path,
-    mut what_hangs: impl FnMut(&str) -> Option<String>,
+    mut what_hangs: impl FnMut(&str, Duration) -> Option<String>,
 ) -> Result<Ended> {
     let path = folder.join("output.txt");
     let file = File::create(&path).with_context(|| path.display().to_string())?;
@@ -99,12 +102,14 @@ fn watched(
     let mut child =
         child.with_context(|| format!("cannot start {}", program.get_program().display()))?;
     let (mut stopped, mut hanging, mut looked) = (None, None, Instant::now());
+    let mut stopwatch = Stopwatch::start(child.id());
     while stopped.is_none() && child.try_wait()?.is_none() {
         thread::sleep(Duration::from_millis(5));
+        let spent = stopwatch.spent();
         if file.metadata()?.len() > MOST_OUTPUT {
             stopped = Some(format!("it was stopped after printing {} MB", MOST_OUTPUT >> 20));
         } else if looked.elapsed() > Duration::from_secs(1) {
-            (hanging, looked) = (what_hangs(&output()?), Instant::now());
+            (hanging, looked) = (what_hangs(&output()?, spent), Instant::now());
             stopped = hanging.as_deref().map(too_long).transpose()?;
         }
     }

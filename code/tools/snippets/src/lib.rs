@@ -2,7 +2,7 @@
 //! them to the Playground.
 
 pub mod bundle;
-mod deadline;
+pub mod deadline;
 mod doctests;
 pub mod editable;
 pub mod externs;

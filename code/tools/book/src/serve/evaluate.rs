@@ -15,19 +15,21 @@ use super::library::Library;
 use super::remote::{PROGRESS, Remote};
 use super::server::Setup;
 
-/// How long an edited program waits for the library. Its page shows why, and has a button to stop it.
+/// How long an edited program waits for the library, and then for its result. Its page shows why, and has a button to stop it.
 const WAIT_FOR_LIBRARY: Duration = Duration::from_secs(3_600);
 /// Bytes of output of an edited program, whose verdict contains a whole run.
 const OUTPUT_OF_EDIT: usize = 32 * 1024 * 1024;
+/// The processor time of the grader's workers together. Each of them also limits that of a run.
+const TIME_OF_JUDGE: Duration = Duration::from_secs(1_200);
 /// The memory of the grader's workers together. Each of them also limits its own.
 const MEMORY_OF_JUDGE: u64 = 4 * 1024 * 1024 * 1024;
 
 /// Limits of a program. The page waits longer than all of them together (`run.js`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Limits {
-    /// The total time for queueing, compiling and running.
+    /// The total wall time for queueing, compiling and running.
     pub answer: Duration,
-    /// The time for running alone.
+    /// The time for running alone, as a [`shell::Stopwatch`] measures it.
     pub run: Duration,
     /// Bytes of output.
     pub output: usize,
@@ -59,9 +61,10 @@ impl Default for Limits {
 impl Limits {
     /// Returns the limits of an edited program. The grader limits each of its runs, and has a worker for each core.
     fn for_edit(&self, is_judged: bool) -> Limits {
-        let mut limits = Limits { output: OUTPUT_OF_EDIT, ..self.clone() };
+        let answer = self.answer.max(WAIT_FOR_LIBRARY);
+        let mut limits = Limits { output: OUTPUT_OF_EDIT, answer, ..self.clone() };
         if is_judged {
-            limits.run = self.answer;
+            limits.run = TIME_OF_JUDGE;
             limits.memory = MEMORY_OF_JUDGE;
             limits.processes += std::thread::available_parallelism().map_or(1, usize::from);
         }

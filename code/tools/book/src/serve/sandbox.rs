@@ -21,6 +21,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
+use shell::Stopwatch;
 use tempfile::TempDir;
 
 use super::evaluate::{Ending, Job, Limits, Reply};
@@ -33,6 +34,7 @@ const LOOK: Duration = Duration::from_millis(10);
 const LOOKS_PER_COUNT: usize = 5;
 /// Memory that the compiler may use in any case: the reader has no influence on its needs.
 const COMPILER_MEMORY: u64 = 2 * 1024 * 1024 * 1024;
+const COMPILER_TIME: Duration = Duration::from_secs(300);
 const EDITIONS: [&str; 4] = ["2015", "2018", "2021", "2024"];
 
 /// Reads a job from standard input and writes the reply to standard output.
@@ -67,7 +69,8 @@ fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
     let folder = private_folder(&job.scratch)?;
     fs::write(folder.path().join("snippet.rs"), &job.code).context("cannot write the program")?;
 
-    let limits = Limits { memory: job.limits.memory.max(COMPILER_MEMORY), ..job.limits.clone() };
+    let memory = job.limits.memory.max(COMPILER_MEMORY);
+    let limits = Limits { memory, run: COMPILER_TIME, ..job.limits.clone() };
     let compiler = Watch { who: "the compiler", limits: &limits, deadline, cancelled };
     let compiled = compiler.run(&mut compile(job, folder.path())?)?;
     if !compiled.is_success() {
@@ -75,7 +78,6 @@ fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
     }
     report(r#"{"says":"Running …"}"#);
     processes::limit_this_process(&job.limits);
-    let deadline = deadline.min(Instant::now() + job.limits.run);
     let program = Watch { who: "the program", limits: &job.limits, deadline, cancelled };
     Ok(program.run(&mut run(folder.path()))?.into_reply(Ending::Failed))
 }
@@ -170,11 +172,11 @@ impl Watch<'_> {
 
     /// Waits for the process's end, or for a reason to end it.
     fn wait(&self, child: &mut Child, output: &Output) -> Result<End> {
-        let start = Instant::now();
+        let (start, mut stopwatch) = (Instant::now(), Stopwatch::start(child.id()));
         for look in 1.. {
             let status = child.try_wait().context("lost a process")?;
             let is_time_to_count = look % LOOKS_PER_COUNT == 0;
-            let stop = self.reason_to_stop(start, output);
+            let stop = self.reason_to_stop(start, stopwatch.spent(), output);
             let stop = stop.or_else(|| is_time_to_count.then(|| self.takes_too_much())?);
             match (stop, status) {
                 (Some(why), _) => return Ok(End::Stopped(why)),
@@ -185,12 +187,18 @@ impl Watch<'_> {
         unreachable!("the looks are without end")
     }
 
-    fn reason_to_stop(&self, start: Instant, output: &Output) -> Option<String> {
+    fn reason_to_stop(&self, start: Instant, spent: Duration, output: &Output) -> Option<String> {
         if output.is_full.load(Ordering::SeqCst) {
             return Some(format!("wrote more than {} bytes", self.limits.output));
         }
         if self.cancelled.load(Ordering::SeqCst) {
             return Some("was left alone by the notebook's server".to_owned());
+        }
+        if spent > self.limits.run {
+            return Some(format!(
+                "was not done after {} s of processor time or sleep",
+                self.limits.run.as_secs_f32()
+            ));
         }
         let is_late = Instant::now() >= self.deadline;
         is_late.then(|| format!("was not done after {:.1} s", start.elapsed().as_secs_f32()))

@@ -30,6 +30,9 @@ const LOADER: &str = include_str!("runs/loader.js");
 /// Starts a line of HTML. Markdown ends such a block with its line, so no blank line has to follow it.
 const OPENING: &str = "<!-- run -->";
 
+/// Starts the HTML that stands in the place of a run that cannot be drawn.
+pub const FAILED_RUN: &str = "<div class=\"run run-mistake\"><p>";
+
 kept!(Drawn { html, has_lab });
 
 /// The source of the pictures of one build.
@@ -157,10 +160,7 @@ fn complaint(problem: &Problem) -> String {
     let output = output.lines().map(escape).collect::<Vec<_>>().join("&#10;");
     let output =
         if output.is_empty() { output } else { format!("<pre tabindex=\"0\">{output}</pre>") };
-    format!(
-        "<div class=\"run run-mistake\"><p><strong>{}</strong></p>{output}</div>",
-        escape(first)
-    )
+    format!("{FAILED_RUN}<strong>{}</strong></p>{output}</div>", escape(first))
 }
 
 #[cfg(test)]

@@ -6,16 +6,16 @@ use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{self, Command, ExitStatus, Stdio};
 use std::thread::{self, sleep};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context as _, Error, Result, anyhow, bail};
 use front::project::Project;
 use front::{examples, names};
 use serde_json::Value;
+use shell::Stopwatch;
+use snippets::deadline;
 use snippets::externs::{self, LIBRARY, artifacts};
 
-/// The time after which a program that has not drawn its picture is stopped.
-const PATIENCE: Duration = Duration::from_secs(30);
 /// The greatest number of lines of a compiler's or a program's output that a page shows.
 const LINES: usize = 40;
 
@@ -130,18 +130,19 @@ fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf>
     }
 }
 
-/// Runs a program to its end, or stops it after [`PATIENCE`].
+/// Runs a program to its end, or stops it at the [limit](deadline::limit).
 fn finish(program: &mut Command) -> Result<ExitStatus> {
     let lost = "cannot run the program";
-    let (mut child, start) = (program.spawn().context(lost)?, Instant::now());
+    let limit = deadline::limit()?;
+    let mut child = program.spawn().context(lost)?;
+    let mut stopwatch = Stopwatch::start(child.id());
     loop {
         if let Some(status) = child.try_wait().context(lost)? {
             return Ok(status);
         }
-        if start.elapsed() > PATIENCE {
+        if stopwatch.spent() > limit {
             child.kill().and_then(|()| child.wait()).context(lost)?;
-            let seconds = PATIENCE.as_secs();
-            bail!("the run takes more than {seconds} s: does a handler loop for ever?");
+            bail!(deadline::too_long("the run")?);
         }
         sleep(Duration::from_millis(10));
     }
