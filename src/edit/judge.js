@@ -28,8 +28,10 @@ function recordedVerdict(program) {
 
 class ProgramJudge {
     static #OUTCOMES = ["holds", "broken", "accident", "invalid", "unjudged", "ran"];
-    /** The folder of the course's programs. Only those of them that name a scenario have a thorough judge. */
-    static #COURSE = "code/harnesses/";
+    /** What a program with a thorough judge contains: a definition of the course, or an algorithm's description. */
+    static #DEFINED = /\bdefinitions::|\.scenario\(|\bAlgorithm::new\b/;
+    /** The remarks of a quick verdict that say that some of its runs were not played or not judged. */
+    static #ABOUT_LOST_RUNS = /room for fewer runs|used up its budget/;
     static #QUICK = "This was a quick check, which can miss a bug.";
     static #THOROUGH = "For the thorough verdict, run it under `cargo book serve`.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
@@ -65,8 +67,11 @@ class ProgramJudge {
         // The reader may have added runs, and this verdict must never be weaker than the Playground's.
         const onProgress = () => watch.onProgress({ says: "Playing the program's own runs …", part: 1, steps: thorough.steps });
         const quick = await this.#judgeQuickly({ signal: watch.signal, onProgress });
-        const hasPassed = quick.outcome === "holds" || quick.outcome === "ran";
-        return hasPassed ? { ...thorough, output: quick.output || thorough.output } : quick;
+        if (quick.outcome === "unjudged") return ProgramJudge.#withRemark(thorough, `The program's own runs have no verdict. ${quick.headline}`);
+        if (quick.outcome !== "holds" && quick.outcome !== "ran") return quick;
+        const cut = quick.remarks?.filter((it) => ProgramJudge.#ABOUT_LOST_RUNS.test(it)) ?? [];
+        const remarks = [...(thorough.remarks ?? []), ...cut.map((it) => `About the program's own runs: ${it}`)];
+        return { ...thorough, remarks, output: quick.output || thorough.output };
     }
 
     /** Returns nothing if the program has no thorough judge. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
@@ -84,7 +89,8 @@ class ProgramJudge {
             const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
             verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
         }
-        return verdict.outcome === "ran" ? { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." } : verdict;
+        // A program's `main` may never call that of its algorithm.
+        return verdict.outcome === "ran" ? undefined : verdict;
     }
 
     /** @param {JudgeWatch} watch */
@@ -100,7 +106,7 @@ class ProgramJudge {
     quickVerdict(ending) {
         const verdict = this.#verdictOf(ending, this.#quick);
         if (verdict.outcome !== "holds") return verdict;
-        const wouldServerHelp = !this.#runner.token && this.#program.main.startsWith(ProgramJudge.#COURSE) && this.#files[0].text.includes(".scenario(");
+        const wouldServerHelp = !this.#runner.token && ProgramJudge.#DEFINED.test(this.#files[0].text);
         const remark = wouldServerHelp ? `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}` : ProgramJudge.#QUICK;
         return ProgramJudge.#withRemark(verdict, remark);
     }

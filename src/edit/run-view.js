@@ -145,8 +145,11 @@ class RunView {
         const box = make("div", { class: "lab run", id: `${this.#id}-lab` });
         Object.assign(box.dataset, { lab, program, chapter: "own", transient: "" });
         RunView.#keepKeys(box);
-        const back = button("Back to the judged run", () => this.#handBack(), { class: "report-more" });
-        fill(this.#host, back, box);
+        const back = button("Stop", () => this.#handBack(), { class: "report-more" });
+        const progress = make("p", {}, "Compiling your code for the lab …");
+        const start = performance.now();
+        const clock = setInterval(() => fill(progress, `Compiling your code for the lab … ${Math.round((performance.now() - start) / 1000)} s`), 1000);
+        fill(this.#host, back, progress, box);
         back.focus();
         try {
             await labLoad([...labFiles().lab, ...labFiles().program]);
@@ -156,6 +159,10 @@ class RunView {
         } catch (error) {
             const why = error instanceof Error ? error.message : "Its scripts cannot be loaded.";
             fill(box, make("p", { role: "alert" }, `The lab cannot be started. ${why}`));
+        } finally {
+            clearInterval(clock);
+            progress.remove();
+            fill(back, "Back to the judged run");
         }
     }
 

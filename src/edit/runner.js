@@ -1,5 +1,5 @@
 // Run and Stop: has a program judged, and shows the verdict.
-/* global button, fill, judgeProgram, make, recordedVerdict, VerdictReport */
+/* global button, fill, judgeProgram, make, path_to_root, recordedVerdict, VerdictReport */
 /* exported RunControls */
 
 class RunControls {
@@ -14,6 +14,8 @@ class RunControls {
     /** The verdict of the last run, and the files that it is about. @type {{ verdict: Verdict, files: ProgramFile[] } | undefined} */
     #judged;
     #showsRecording = false;
+    /** Whether the page was reloaded during the last run, as it is whenever a file is saved under a server. */
+    #wasInterrupted;
     #runButton = button("Run", () => void this.run(), { class: "program-run", title: "Ctrl+Enter" });
     #stopButton = button("Stop", () => this.stop(), { class: "program-stop", hidden: true });
     status = make("span", { class: "program-status", role: "status" });
@@ -26,6 +28,7 @@ class RunControls {
         this.#tabs = tabs;
         this.#report = new VerdictReport({ goTo: (place) => tabs.goTo(place) });
         this.output.append(this.#report.element);
+        this.#wasInterrupted = this.#noteRunning(false);
     }
 
     async run() {
@@ -45,7 +48,7 @@ class RunControls {
         // A newer run has taken this one's place.
         if (this.#running !== running) return;
         this.#judged = { verdict, files };
-        this.#report.show(verdict);
+        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [] });
         this.#setRunning(undefined);
         this.update();
         if (this.#isStale()) return;
@@ -60,9 +63,32 @@ class RunControls {
     /** @param {AbortController | undefined} running */
     #setRunning(running) {
         this.#running = running;
+        this.#noteRunning(Boolean(running));
         if (document.activeElement === this.#stopButton) this.#runButton.focus();
         this.#stopButton.hidden = !running;
         this.output.ariaBusy = String(Boolean(running));
+    }
+
+    /** Notes for the next page load whether a run is going on, and returns the earlier note. @param {boolean} isRunning */
+    #noteRunning(isRunning) {
+        const key = `distsys-running ${location.pathname} ${this.#program.main}`;
+        try {
+            const wasRunning = sessionStorage.getItem(key) !== null;
+            if (isRunning) sessionStorage.setItem(key, "");
+            else sessionStorage.removeItem(key);
+            return wasRunning;
+        } catch {
+            // The browser's storage is switched off.
+            return false;
+        }
+    }
+
+    /** Links to the ways that need no Playground, unless the program has run on this machine. */
+    static #waysOut() {
+        if (/** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.token) return [];
+        const link = (/** @type {string} */ page, /** @type {string} */ text) => make("a", { href: path_to_root + page }, text);
+        return [make("p", {}, "You can also ", link("reading.html#on-your-own-machine", "run it on your own machine"),
+            ", or ", link("python/start.html", "write the algorithm in Python"), ", which this browser grades by itself.")];
     }
 
     /** Scrolls to the report, unless the reader has moved on to another part of the page. @param {Verdict} verdict */
@@ -88,6 +114,7 @@ class RunControls {
         if (!recorded) this.#report.clear();
         else if (!this.#showsRecording) this.#report.show(recorded);
         this.#showsRecording = Boolean(recorded);
+        if (this.#wasInterrupted) return this.#say("The page was reloaded, which stopped the last run. Run it again.");
         this.#say(recorded ? "Below is the recorded result of the original." : "");
     }
 
@@ -98,7 +125,7 @@ class RunControls {
 
     destroy() {
         this.stop();
-        this.#running = undefined;
+        this.#setRunning(undefined);
         this.#report.clear();
     }
 }

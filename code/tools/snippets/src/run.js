@@ -128,6 +128,12 @@
             line.textContent = note;
             box.prepend(line);
         }
+        if (!notebook.token && text.includes(ADVICE)) {
+            const link = document.createElement("a");
+            link.href = `${path_to_root}reading.html#on-your-own-machine`;
+            link.textContent = "How to set that up";
+            box.append(" ", link);
+        }
         // A long output scrolls within its box, by keyboard too.
         if (box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth) box.setAttribute("tabindex", "0");
         else box.removeAttribute("tabindex");
