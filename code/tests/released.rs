@@ -1,5 +1,5 @@
-//! The public names of `notebook` in the releases from `af0492c4` to `00d825d5`, which owners' examples use, and a
-//! stored run. The names of `distsys` are in `released.md`.
+//! The public names of `notebook` in the releases from `af0492c4` to `bb76ad97`, which owners' examples use, and
+//! stored runs. The names of `distsys` are in `released.md`.
 
 #![allow(deprecated, unused_imports, reason = "it is enough that they compile")]
 

@@ -1,4 +1,4 @@
-"""What was written against the releases from 159baee4 to 00d825d5 keeps working. Never write the files in `released` anew."""
+"""What was written against the releases from 159baee4 to bb76ad97 keeps working. Never write the files in `released` anew."""
 
 import inspect
 import json

@@ -103,6 +103,29 @@ pub fn committing_guarantees() -> Vec<Property<Transactions>> {
     guarantees().into_iter().chain([property!(Safety, transactions::as_requested, says)]).collect()
 }
 
+/// Checks [`transactions::as_requested`], unless an update goes to a node that lacks one of its keys, and so has to abort.
+pub(crate) fn as_requested_of_owners(
+    trace: &simulator::TraceOf<Transactions>,
+) -> properties::Verdict {
+    for record in &trace.records {
+        if let simulator::What::Request {
+            request: Invoke { call: Tx::Update { reads, writes }, .. },
+            ..
+        } = &record.what
+            && reads.iter().chain(writes.keys()).any(|key| owner(*key, trace.nodes) != record.node)
+        {
+            return Ok(());
+        }
+    }
+    transactions::as_requested(trace)
+}
+
+/// Returns the node that has this key: one of [`KEYS`], or one of those that [`mix`] deals out.
+fn owner(key: Key, nodes: u32) -> NodeId {
+    let place = KEYS.iter().position(|it| *it == key);
+    NodeId(place.map_or(u32::from(key) % nodes, |it| it as u32))
+}
+
 /// Returns the style in which runs of transactions are drawn.
 pub fn style() -> Style {
     let show = Show { timers: true, stores: false, choices: false, facts: false };
@@ -231,7 +254,7 @@ fn mix(tx: &mut Tx, turn: u64, (now, node): (Time, NodeId), p: &Parameters) {
     let mut draws = draws(p.get("mixed"), Purpose::Workload, 0, turn);
     let mut draw = |bound| below(&mut draws, bound);
     let all = ('a'..='z').take(2 * p.nodes() as usize);
-    let own = all.clone().filter(|key| u32::from(*key) % p.nodes() == node.0);
+    let own = all.clone().filter(|key| owner(*key, p.nodes()) == node);
     // Each set of keys is a number in binary.
     let some = |keys: &mut dyn Iterator<Item = Key>, set: u64| -> BTreeSet<Key> {
         keys.zip(0..).filter(|(_, bit)| set >> bit & 1 == 1).map(|(key, _)| key).collect()

@@ -23,10 +23,17 @@ fn scenarios_keep_their_guarantees_in_hunts_swarm_and_searches() {
         hunts::assert_hunts_kept(&scenario[0]);
         let share = (records / names.len()).clamp(LEAST, MOST);
         Swarm::of(&scenario[0]).assert_kept_for(share);
-        let scenario = mutants::scenario(name);
-        let budget =
-            if effort::edited() { Budget::USUAL } else { Budget::USUAL.with_events(30_000) };
+        let (scenario, budget) = (mutants::scenario(name), budget(name, names.len()));
         let found = Search::new(&scenario).and_then(|mut search| search.run(budget));
         hunts::assert_found_nothing(&scenario, found);
     });
+}
+
+/// Returns the whole budget for a scenario whose own algorithm is edited. Those that only build on it share one.
+fn budget(scenario: &str, scenarios: usize) -> Budget {
+    let is_its_own = zoo::mutants().any(|it| it.scenario == scenario && it.misfit().is_some());
+    let parts = if is_its_own { 1 } else { (scenarios as u64).clamp(4, 20) };
+    let mut budget = Budget::USUAL.with_events(Budget::USUAL.events / parts);
+    budget.seeds /= parts;
+    budget
 }

@@ -45,12 +45,17 @@ pub fn numbers(nodes: u32, seed: u64) -> Requests<Perform<u64>> {
     requests
 }
 
+/// Returns how many nodes are clients in [`work`].
+pub(crate) fn clients_among(nodes: u32) -> u32 {
+    if nodes >= 5 { 2 } else { 1 }
+}
+
 /// Lets the last node, or the last two of five or more, start transactions of any length. All of them write z.
 pub fn work(nodes: u32, seed: u64) -> Requests<Work> {
     let (mut it, mut requests) = (Schedule::new(nodes, seed, 10), Vec::new());
-    let clients = if nodes >= 5 { 2 } else { 1 };
+    let clients = clients_among(nodes);
     while it.advance() {
-        let client = NodeId(nodes - 1 - it.node.0 % clients);
+        let client = NodeId(nodes - 1 - it.number as u32 % clients);
         let (name, takes) = (it.number as u32, (1 + it.below(50)) * MILLIS);
         requests.push((it.at, client, Work { name, takes, keys: vec![it.key(), 'z'] }));
     }

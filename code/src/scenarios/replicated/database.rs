@@ -1,6 +1,6 @@
 //! Scenario of a database with a leader.
 
-use crate::{Parameter, Parameters, Property, Run, Scenario, definitions};
+use crate::{Parameter, Parameters, Property, Run, Scenario, definitions, drawn};
 use algorithms::link::{self, Retransmit};
 use contract::layer::{Layer, MILLIS, NodeId, SECONDS, Time, Value};
 use contract::node::names::A;
@@ -18,7 +18,11 @@ where
 {
     let nodes = move |p: &Parameters| {
         let n = p.nodes();
-        let followers = NodeId::all(n).skip(1).take(p.get("followers") as usize).collect();
+        // The guarantees take every node that gets no request for a replica.
+        let is_drawn = p.0.contains_key(drawn::SEED);
+        let count =
+            if is_drawn { n - 1 - drawn::clients_among(n) } else { p.get("followers") as u32 };
+        let followers = NodeId::all(n).skip(1).take(count as usize).collect();
         let node = upper(A, followers).over(link::Fifo::new(n).over(Retransmit::new(n)));
         vec![node; n as usize]
     };

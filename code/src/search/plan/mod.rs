@@ -39,6 +39,10 @@ const EVENTS_PER_RUN: u64 = 1_000;
 /// Adversarial runs go on until they have had the events of the budget, but at most one is drawn for this many.
 const EVENTS_PER_ADVERSARIAL_RUN: u64 = 100;
 
+/// A scenario gets the whole budget if the first few runs of its menus have this many events on average.
+const LONG_RUN: u64 = 100;
+const SAMPLES: usize = 4;
+
 /// A way to look for a run that goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -199,6 +203,8 @@ impl<'a> Search<'a> {
 
     /// Tries one method, with its share of the budget.
     pub fn play(&mut self, method: Method, Budget { seeds, events }: Budget) -> Found {
+        let runs = events / EVENTS_PER_RUN;
+        let events = self.share_of(events);
         let has_safety = !self.wanted_among(|it| it.kind == Kind::Safety).is_empty();
         let has_endless = has_safety && !self.targets.aimed.is_empty();
         let timely = match (self.targets.timely.is_empty(), has_endless) {
@@ -210,7 +216,6 @@ impl<'a> Search<'a> {
         let has_rounds =
             has_endless && self.targets.reordered.iter().any(|it| self.may_reorder(it));
         let rounds = if has_rounds { events / 2 - events / 16 } else { 0 };
-        let runs = events / EVENTS_PER_RUN;
         match method {
             Method::Seeds => {
                 self.repeat(1..=seeds.div_ceil(self.targets.seeded.len().max(1) as u64))
@@ -229,6 +234,25 @@ impl<'a> Search<'a> {
                 })
             }
         }
+    }
+
+    /// Returns the events that the scenario gets of a budget. The course's scenarios with short runs get fewer, because the
+    /// same events would repeat each of their few behaviours many times. An owner's workload may be short for a deep bug.
+    fn share_of(&self, events: u64) -> u64 {
+        if self.scenario.setting().named.is_some() || self.targets.seeded.is_empty() {
+            return events;
+        }
+        let length = |run: &Run| {
+            let mut world = self.scenario.open(run).ok()?;
+            run.finish(&mut *world).ok()?;
+            Some(world.moves().len() as u64)
+        };
+        let samples = self.targets.seeded.iter().take(SAMPLES);
+        let lengths = samples
+            .clone()
+            .map(|run| catch_unwind(AssertUnwindSafe(|| length(run))).ok().flatten());
+        let mean = lengths.map(|it| it.unwrap_or(LONG_RUN)).sum::<u64>() / samples.len() as u64;
+        events / LONG_RUN * mean.clamp(LONG_RUN / 5, LONG_RUN)
     }
 
     /// Returns this many seeds, none of which a search with the next seed has.

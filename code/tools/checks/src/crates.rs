@@ -125,6 +125,7 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
     if let Some(edits) = &edits {
         edits.announce();
         cargo.args(edits.topics.iter().map(|topic| format!("--test={topic}")));
+        cargo.args((!edits.scenarios.is_empty()).then_some("--test=graded"));
     }
     if matches!(tests, Tests::OfReaders | Tests::All) {
         cargo.args(examples::own(project).iter().map(|name| format!("--example={name}")));

@@ -11,7 +11,7 @@ use pages::index::sources::{Key, SourceMap};
 pub(crate) struct Edits {
     /// The topics whose test targets are run, without their recordings.
     pub(crate) topics: BTreeSet<String>,
-    /// The scenarios that get a large swarm.
+    /// The scenarios that get a large swarm, the search and their graders.
     pub(crate) scenarios: Vec<String>,
 }
 
@@ -42,7 +42,7 @@ impl Edits {
         );
         if !self.scenarios.is_empty() {
             println!(
-                "These scenarios run your code, and get many more random runs: {}.",
+                "These scenarios run your code, and get many more random runs, the searches and their graders: {}.",
                 self.scenarios.join(", ")
             );
         }
