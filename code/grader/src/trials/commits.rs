@@ -108,7 +108,7 @@ const fn situation(
 
 const SITUATIONS: &[Situation] = &[
     situation("a packet is lost, and a later transaction needs the locks", Runs::Lossy, 10, loss),
-    situation("old packets overtake a late one after a restart", Runs::Crashes, 60, overtaken),
+    situation("old packets overtake a late one after a restart", Runs::Crashes, 80, overtaken),
 ];
 
 /// Returns whether a request is of this kind, and about the transaction.
@@ -160,7 +160,7 @@ fn overtaken(it: &mut Director) -> Steered {
     let number = &mut it.seed();
     let round = pick(number, &[2, 1, 3, 4, 0]);
     let restarting = pick::<&[NodeId]>(number, &[&[B], &[C], &[D], &[A, B, C, D]]);
-    let (delay, restarts_again) = pick(number, &[(45, false), (45, true), (1_000, false)]);
+    let (restarts_again, delay) = (pick(number, &[false, true]), pick(number, &[45, 1_000]));
     transact(it, 1, false)?;
     it.wait((10 * round + 5) * MILLIS)?;
     it.hold(|packet| packet.from == D || packet.to == D);

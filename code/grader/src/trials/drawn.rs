@@ -30,7 +30,11 @@ const fn drawn(name: &'static str, class: Runs, runs: u64) -> Situation {
 impl Situation {
     /// Returns whether the generator makes its runs.
     pub fn is_drawn(&self) -> bool {
-        DRAWN.iter().chain(&ADVERSARIAL).any(|it| it.name == self.name)
+        self.is_adversarial() || DRAWN.iter().any(|it| it.name == self.name)
+    }
+
+    pub(crate) fn is_adversarial(&self) -> bool {
+        ADVERSARIAL.iter().any(|it| it.name == self.name)
     }
 }
 
@@ -44,12 +48,12 @@ impl Trials {
     pub(crate) fn draw(
         &self,
         scenario: &Scenario,
-        &Situation { name, class, .. }: &Situation,
+        situation: &Situation,
         number: u64,
         on_run: &mut dyn FnMut(&Run),
     ) -> Result<Run, String> {
+        let (class, is_adversarial) = (situation.class, situation.is_adversarial());
         let place = DRAWN.iter().position(|it| it.class == class).unwrap_or(0);
-        let is_adversarial = ADVERSARIAL.iter().any(|it| it.name == name);
         let workload = if is_adversarial { adversarial_workload } else { drawn_workload };
         let run = workload(
             scenario,

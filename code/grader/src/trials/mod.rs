@@ -37,6 +37,8 @@ pub(crate) struct Trials {
     pub(crate) once: fn(&Scenario) -> Vec<Run>,
     /// Situations into which the nodes are steered.
     pub(crate) situations: &'static [Situation],
+    /// How many times the usual number of adversarial runs it gets.
+    pub(crate) adversarial: u64,
     /// The number of events for the guided search.
     pub(crate) events: u64,
     /// The number of events for the search in rounds.
@@ -55,6 +57,7 @@ impl Trials {
         hunts: Scenario::hunts,
         once: |_| Vec::new(),
         situations: &[],
+        adversarial: 1,
         events: 120_000,
         reordered: 20_000,
         searches_progress: true,

@@ -65,6 +65,9 @@ impl Plan {
         let mut seen = HashSet::new();
         runs.retain(|run| seen.insert(run.clone()));
         let count = |situation: &'static Situation| match situation.is_drawn() {
+            true if situation.is_adversarial() => {
+                (situation, effort.of(trials.adversarial * situation.runs * template.seeds / 2))
+            }
             true => (situation, effort.of(situation.runs * template.seeds / 2)),
             false => (situation, effort.of(situation.runs).max(situation.runs)),
         };

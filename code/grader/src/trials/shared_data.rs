@@ -21,6 +21,8 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
             scenes: map_scenes,
             once: of_the_store,
             situations: situations::ALL,
+            // They have only a few requests each.
+            adversarial: 2,
             ..usual
         },
         "operation-map" | "state-map" | "multi-value-map" => {

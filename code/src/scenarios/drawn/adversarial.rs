@@ -157,10 +157,13 @@ pub fn map(nodes: u32, seed: u64) -> Requests<MapRequest<String, String>> {
 fn short_history(nodes: u32, seed: u64) -> Requests<u64> {
     let (mut it, mut requests) = (Schedule::new(nodes, seed, 8), Vec::new());
     let (length, repeats) = (3 + it.below(3), it.below(2) == 0);
+    let are_all_slow = it.below(3) > 0;
     while it.number < length {
         it.advance();
         // Writes that follow each other at once meet the same reading of a clock; slow ones see each other.
-        it.at += it.below(2) * it.below(1_500) * MILLIS;
+        if are_all_slow || it.below(2) == 0 {
+            it.at += (400 + it.below(1_100)) * MILLIS;
+        }
         let is_zero = repeats && (length - it.number).is_multiple_of(2);
         // An ideal causal broadcast needs the microsecond to deliver a node's own message first.
         requests.push((it.at + it.number * MICROS, it.node, if is_zero { 0 } else { it.number }));

@@ -2,13 +2,15 @@
 //! far apart. Other runs draw nothing here, so their seeds keep their meaning.
 
 use super::strikes::{Target, Wanted};
+use super::temper::Temper;
 use super::{Generator, HOUR, Phase, records};
 use crate::rng::Rng;
 use contract::layer::{MILLIS, NodeId, SECONDS, Time, Timing};
+use contract::random::{Purpose, draws};
 use simulator::pending::Pending;
-use simulator::{Allowed, Fault, Node, What, World};
+use simulator::{Allowed, Delay, Fault, Node, Record, What, World};
 
-/// The longest time for which a request waits for a timer.
+/// The longest time for which a request waits for a timer, and the time for which buried news is on its way.
 const LONGEST_WAIT: Time = 10 * SECONDS;
 
 /// How often each thing happens in one run, out of four times.
@@ -22,25 +24,70 @@ pub(super) struct Adversary {
     holds_replies: u64,
     /// An indication is followed at once by a packet that was held up.
     ambushes: u64,
+    /// The seed that decides whom each broadcast misses at first, if broadcasts miss some nodes.
+    detours: Option<u64>,
+    /// The number of requests that follow the one whose news arrives last of all.
+    buries: Option<u64>,
+    /// The node and the time of that request, until the next one is made.
+    buried: Option<(NodeId, Time)>,
     /// Whether the workload lets the next request wait, and that has not been decided yet.
     pub(super) may_wait: bool,
 }
 
 impl Adversary {
-    pub(super) fn draw(allowed: &Allowed, rng: &mut Rng) -> Self {
+    /// Most adversaries try one trick often, and calm the `temper`, because other faults would spoil its timing.
+    pub(super) fn draw(
+        allowed: &Allowed,
+        requests: u64,
+        temper: &mut Temper,
+        rng: &mut Rng,
+    ) -> Self {
         if !allowed.is_adversarial {
             return Adversary::default();
         }
         let may_delay = allowed.delays && !matches!(allowed.timing, Timing::Synchronous);
+        let may_isolate = allowed.cuts || may_delay && allowed.pauses;
+        match rng.below(11) {
+            0 if may_delay => {
+                temper.calm_down();
+                (temper.sloth, temper.network.delay) = (0, Delay::Uniform(MILLIS, 3 * MILLIS));
+                let (waits, holds_replies) = (rng.below(2), 2 + rng.below(2));
+                return Adversary { waits, holds_replies, ambushes: 4, ..Adversary::default() };
+            }
+            1 | 2 if allowed.recovery => {
+                temper.calm_down();
+                (temper.restarts, temper.has_echoes) = (3, allowed.duplicates && may_delay);
+                return Adversary::default();
+            }
+            3 if may_isolate => {
+                temper.calm_down();
+                return Adversary { isolates: 2, ..Adversary::default() };
+            }
+            4..=6 if may_delay => {
+                temper.calm_down();
+                (temper.sloth, temper.network.delay) = (0, Delay::Uniform(MILLIS, 3 * MILLIS));
+                let (detours, ambushes) = (Some(rng.seed()), 4 * rng.below(2));
+                return Adversary { detours, ambushes, ..Adversary::default() };
+            }
+            7 | 8 if may_delay && requests >= 3 => {
+                temper.calm_down();
+                temper.sloth = 0;
+                return Adversary {
+                    buries: Some(1 + rng.below(requests - 2)),
+                    ..Adversary::default()
+                };
+            }
+            _ => {}
+        }
         // Each is off in half of the runs, because together they would let the nodes finish nothing.
         let mut often =
             |is_allowed: bool, most| u64::from(is_allowed) * rng.below(2) * (1 + rng.below(most));
         Adversary {
             waits: often(true, 4),
-            isolates: often(allowed.cuts || may_delay && allowed.pauses, 1),
+            isolates: often(may_isolate, 1),
             holds_replies: often(may_delay, 2),
             ambushes: often(may_delay, 4),
-            may_wait: false,
+            ..Adversary::default()
         }
     }
 }
@@ -52,7 +99,11 @@ impl<N: Node> Generator<N> {
 
     /// Sets some times of day wrong from the start, by anything from milliseconds to an hour.
     pub(super) fn set_clocks_apart(&mut self, world: &mut World<N>) {
-        if self.allowed.is_adversarial && self.allowed.clock_steps {
+        // Buried news would not be outdated if it came from a clock that is far ahead.
+        if self.allowed.is_adversarial
+            && self.allowed.clock_steps
+            && self.adversary.buries.is_none()
+        {
             for node in NodeId::all(self.nodes) {
                 if self.rng.one_in(2) {
                     let jump = (HOUR >> self.rng.below(16)) as i64;
@@ -104,8 +155,23 @@ impl<N: Node> Generator<N> {
         if self.allowed.cuts { self.cut(target, world) } else { self.stall(target) }
     }
 
+    /// Notes whether all that this request's node sends until the next request is to arrive when it is long outdated.
+    pub(super) fn bury_request(&mut self, node: NodeId, at: Time) {
+        self.adversary.buried =
+            (self.adversary.buries == Some(self.requests_left)).then_some((node, at));
+    }
+
+    /// Returns the time before which the packet that this record sends does not arrive, if the adversary holds it up.
+    pub(super) fn end_of_hold(&mut self, sent: usize, world: &World<N>) -> Time {
+        let Record { at, node, .. } = records(world)[sent];
+        match self.adversary.buried {
+            Some((buried, since)) if node == buried && at >= since => at + LONGEST_WAIT,
+            _ => self.end_of_slow_reply(sent, world).max(self.end_of_detour(sent, world)),
+        }
+    }
+
     /// Returns the time before which the packet that this record sends does not arrive, if it is a reply that is held up.
-    pub(super) fn end_of_slow_reply(&mut self, sent: usize, world: &World<N>) -> Time {
+    fn end_of_slow_reply(&mut self, sent: usize, world: &World<N>) -> Time {
         let records = records(world);
         let is_reply = matches!(records[sent].cause, Some(cause) if matches!(records[cause as usize].what, What::Receive { .. }));
         if !is_reply || !self.in_four(self.adversary.holds_replies) {
@@ -117,6 +183,35 @@ impl<N: Node> Generator<N> {
             shortest = shortest.min(timeout);
         }
         records[sent].at + shortest / 2 + self.rng.below(2 * shortest)
+    }
+
+    /// Returns the time before which the packet that this record sends does not arrive, if its broadcast misses it. A
+    /// broadcast mostly misses a minority of its receivers, so that each step of a protocol has another quorum.
+    fn end_of_detour(&mut self, sent: usize, world: &World<N>) -> Time {
+        let records = records(world);
+        let (Some(seed), Some(event)) = (self.adversary.detours, records[sent].cause) else {
+            return 0;
+        };
+        let (mut place, mut sends) = (0, 0);
+        for index in event as usize + 1..records.len() {
+            if records[index].at > records[sent].at {
+                break;
+            }
+            if records[index].cause == Some(event)
+                && matches!(records[index].what, What::Send { .. })
+            {
+                (place, sends) = (place + u64::from(index < sent), sends + 1);
+            }
+        }
+        // All packets of one broadcast make the same draws.
+        let mut rng = Rng(draws(seed, Purpose::Swarm, 4, event));
+        let (first, missed) = (rng.below(sends), if rng.one_in(4) { sends } else { sends / 2 });
+        if sends < 2 || (place + sends - first) % sends >= missed {
+            return 0;
+        }
+        // The packets of a stalled broadcast trickle in among the next steps. Most others come too late to matter.
+        let is_late = missed < sends && !self.rng.one_in(4);
+        records[sent].at + self.rng.below(200 * MILLIS) + u64::from(is_late) * SECONDS
     }
 
     /// Perhaps lets a held packet arrive right after an indication, when the news in it has just become outdated.

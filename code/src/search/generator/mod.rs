@@ -120,13 +120,14 @@ impl<N: Node> Generator<N> {
             let fault = Box::new(Fault::Crash(lost[0]));
             held.enter(MILLIS << rng.below(7), Pending::Fault { ordinal: 0, fault });
         }
-        let temper =
+        let mut temper =
             Temper::draw(&allowed, &mut rng, nodes, count, (world.network, world.synchrony));
+        let adversary = Adversary::draw(&allowed, count, &mut temper, &mut rng);
         (world.network, world.synchrony) = (temper.network, temper.synchrony(Time::MAX));
         let mut generator = Generator {
             allowed,
             temper,
-            adversary: Adversary::draw(&allowed, &mut rng),
+            adversary,
             rng,
             nodes,
             phase: Phase::Striking,
@@ -209,6 +210,7 @@ impl<N: Node> Generator<N> {
         if let (Some(node), Phase::Striking) = (node, self.phase) {
             self.strike_around_request(node, at, world);
             self.isolate_request(node, at, world);
+            self.bury_request(node, at);
         }
         let gap = self.requests.peek().map(|(next, _)| next - planned);
         let may_widen = matches!((gap, self.allowed.widens_gaps_from), (Some(gap), Some(least)) if gap >= least);

@@ -105,9 +105,10 @@ impl<N: Node> Generator<N> {
             return false;
         }
         let is_hit = self.is_hit(id, sent as usize, records(world));
-        let as_reply = self.end_of_slow_reply(sent as usize, world);
+        let of_adversary = self.end_of_hold(sent as usize, world);
         let (sent, link) = (records(world)[sent as usize].at, self.link(id.from, id.to));
-        let earliest = self.stalls[link].max(sent + self.temper.link_delays[link]).max(as_reply);
+        let earliest =
+            self.stalls[link].max(sent + self.temper.link_delays[link]).max(of_adversary);
         let original = PacketId { copy: 0, ..id };
         let is_decided = self.decided.packets.contains(&original);
         let may_hold =

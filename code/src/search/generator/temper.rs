@@ -125,6 +125,15 @@ impl Temper {
         }
     }
 
+    /// Takes away the faults that come at random times.
+    pub(super) fn calm_down(&mut self) {
+        self.network = Network { delay: self.network.delay, ..Network::reliable() };
+        self.link_delays.fill(0);
+        (self.storm, self.strikes, self.ambushes, self.restarts) = (0, 0, 0, 0);
+        (self.has_echoes, self.limits_reach) = (false, false);
+        (self.losses, self.long_spans, self.last_requests) = (0, 0, 0);
+    }
+
     /// Returns the timing of the run, if its faults end at this time.
     pub(super) fn synchrony(&self, stable_from: Time) -> Synchrony {
         match self.timing {

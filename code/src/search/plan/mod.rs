@@ -212,7 +212,7 @@ impl<'a> Search<'a> {
             (false, true) => events / 2,
             (false, false) => events,
         };
-        // The search in rounds needs fewer events to make faults coincide, so it gets most of the other half.
+        // The search in rounds needs fewer events to make faults coincide.
         let has_rounds =
             has_endless && self.targets.reordered.iter().any(|it| self.may_reorder(it));
         let rounds = if has_rounds { events / 2 - events / 16 } else { 0 };
@@ -223,10 +223,10 @@ impl<'a> Search<'a> {
             Method::Changes => self.vary(runs as usize),
             Method::Timely => self.aim_in_time(timely),
             Method::Rounds => self.reorder(rounds),
-            Method::Guided => self.aim(events - timely - rounds),
+            Method::Guided => self.aim(events - timely.max(rounds)),
             Method::Generator => self.draw(self.seeds_of_generator(runs)),
             Method::Adversary => {
-                let enough = self.events + events / 2;
+                let enough = self.events + events;
                 let seeds = self.seeds_of_generator(events / EVENTS_PER_ADVERSARIAL_RUN);
                 self.first_of(seeds.zip(0..), |search, (seed, played)| {
                     let is_done = played >= runs / 2 && search.events >= enough;

@@ -1,11 +1,15 @@
 //! The runs from which each method of a search starts.
 
-use scenarios::{NamedFaults, Run, Scenario};
+use contract::model::Timing;
+use scenarios::{NamedFaults, Run, Scenario, drawn};
 use simulator::{FaultMenu, Network, Partitions, Rate, Script, Synchrony};
 use std::collections::BTreeMap;
 
 /// A run with more requests is too long for the aimed searches.
 const MOST_REQUESTS: u32 = 50;
+
+/// The number of drawn workloads at which faults are aimed, besides the usual one.
+const DRAWN_WORKLOADS: u64 = 3;
 
 #[derive(Default)]
 pub(super) struct Targets {
@@ -81,7 +85,10 @@ impl Targets {
         let follows_model = is_usual && named.includes_model;
         let names_end = named.has_deadline || run.faults.until != FaultMenu::default().until;
         let has_deadline = has_deadline || names_end && !follows_model;
-        let untimed = untimed(run, is_usual && named.stabilises);
+        let stabilises = is_usual && named.stabilises;
+        // The delays of a menu promise nothing if the faults of the model count as well.
+        let is_unbounded = follows_model && scenario.model.timing != Timing::Synchronous;
+        let untimed = untimed(run, stabilises, is_unbounded);
         let mut targets = Targets {
             seeded: vec![run.clone()],
             timely: vec![with_its_delays(run)],
@@ -94,8 +101,10 @@ impl Targets {
             targets.aimed.push(with_its_delays(run));
             if follows_model && let Some(untimed) = &untimed {
                 let widened = with_faults_of_model(scenario, untimed);
-                targets.aimed.push(widened.clone());
-                targets.reordered.push(widened);
+                let seeds = (0..DRAWN_WORKLOADS).filter(|_| scenario.has_drawn_workload());
+                targets.reordered.push(widened.clone());
+                targets.reordered.extend(seeds.map(|seed| widened.clone().with(drawn::SEED, seed)));
+                targets.aimed.extend(targets.reordered.clone());
             } else {
                 targets.reordered.extend(untimed);
             }
@@ -125,7 +134,7 @@ pub fn short_runs(
 }
 
 /// Returns the run in which packets may be late by any amount, unless the model or the menu has promised otherwise.
-fn untimed(run: &Run, stabilises: bool) -> Option<Run> {
+fn untimed(run: &Run, stabilises: bool, is_unbounded: bool) -> Option<Run> {
     let (mut free, mut timing) = (run.clone(), Synchrony::Asynchronous);
     if stabilises
         && let Synchrony::Synchronous { bound } | Synchrony::PartiallySynchronous { bound, .. } =
@@ -134,7 +143,8 @@ fn untimed(run: &Run, stabilises: bool) -> Option<Run> {
         free.faults.synchrony = Synchrony::Asynchronous;
         timing = Synchrony::PartiallySynchronous { bound, stable_from: run.faults.until };
     }
-    let is_free = with_its_delays(&free).faults.synchrony == Synchrony::Asynchronous;
+    let promised = if is_unbounded { free.clone() } else { with_its_delays(&free) };
+    let is_free = promised.faults.synchrony == Synchrony::Asynchronous;
     free.faults.synchrony = timing;
     is_free.then_some(free)
 }
