@@ -95,7 +95,11 @@ impl<'t, 'a> Search<'t, 'a> {
         for id in self.tree.named(module, name) {
             self.follow(id, &mut found);
         }
-        if found.iter().all(|id| self.tree.items[*id].kind == Kind::Module) {
+        // A glob's own path names a module, which shadows those of the other globs. Asking them would try every order.
+        let is_here =
+            |id: &Id| (self.tree.items[*id].name, self.tree.items[*id].home) == ("*", module);
+        let is_shadowed = !found.is_empty() && self.open.last().is_some_and(is_here);
+        if !is_shadowed && found.iter().all(|id| self.tree.items[*id].kind == Kind::Module) {
             self.by_globs(module, name, &mut found);
         }
         if found.is_empty() {
