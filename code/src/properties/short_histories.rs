@@ -12,9 +12,13 @@ use simulator::trace::{Terms, Trace};
 
 type Op<C> = Operation<C, <C as OnRegister>::Result>;
 
+/// The search gives up after this many dead ends.
+const MOST_DEAD_ENDS: usize = 2_000;
+
 /// Checks that every operation takes effect at a single instant between its call and its return.
 ///
-/// The time that this takes is exponential in the number of concurrent writes to a key.
+/// The time that this takes is exponential in the number of concurrent writes to a key. With too many, the verdict is
+/// [undecided](Violation::undecided).
 pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = Invoke<C>, Indication = Return<C::Result>>,
@@ -38,7 +42,13 @@ fn check_key<C: OnRegister>(operations: &[Op<C>], key: Key) -> Verdict {
         left.push(operation.call.key() == key);
     }
     let mut search = Search { operations, left, dead_ends: Vec::new(), furthest: 0 };
-    if search.succeeds(None) { Ok(()) } else { Err(search.violation(key)) }
+    if search.succeeds(None) {
+        Ok(())
+    } else if search.dead_ends.len() >= MOST_DEAD_ENDS {
+        Err(Violation::undecided("too many writes are concurrent"))
+    } else {
+        Err(search.violation(key))
+    }
 }
 
 /// Returns the index of the record in which an operation returns, or the greatest number if it never does.
@@ -63,28 +73,36 @@ impl<C: OnRegister> Search<'_, C> {
         let due = self.next_return();
         self.furthest = self.furthest.max(due);
         let state = (self.left.clone(), content);
-        if due == u64::MAX || self.dead_ends.contains(&state) {
+        if due == u64::MAX
+            || self.dead_ends.len() >= MOST_DEAD_ENDS
+            || self.dead_ends.contains(&state)
+        {
             return due == u64::MAX;
         }
-        for (index, Operation { call, result, invoked, .. }) in self.operations.iter().enumerate() {
-            if !self.left[index] || invoked.position > due {
-                continue;
+        for index in self.candidates(due, &state.1) {
+            self.left[index] = false;
+            if self.succeeds(self.operations[index].call.act(&state.1).1) {
+                return true;
             }
-            let (expected, next) = call.act(&state.1);
-            if result.as_ref().is_none_or(|result| *result == expected) {
-                self.left[index] = false;
-                if self.succeeds(next) {
-                    return true;
-                }
-                self.left[index] = true;
-                if call.effect(result.as_ref()) == Effect::None {
-                    // A read changes nothing, so a later place for it would fail too.
-                    break;
-                }
-            }
+            self.left[index] = true;
         }
         self.dead_ends.push(state);
         false
+    }
+
+    /// Returns the operations that are worth trying next. A read changes nothing, so if one fits, no other order is better.
+    fn candidates(&self, due: u64, content: &Option<C::Content>) -> Vec<usize> {
+        let mut candidates = Vec::new();
+        for (index, Operation { call, result, invoked, .. }) in self.operations.iter().enumerate() {
+            let may_come = self.left[index] && invoked.position <= due;
+            if may_come && result.as_ref().is_none_or(|it| *it == call.act(content).0) {
+                if call.effect(result.as_ref()) == Effect::None {
+                    return vec![index];
+                }
+                candidates.push(index);
+            }
+        }
+        candidates
     }
 
     /// Returns the earliest end among the operations that are left.
