@@ -135,6 +135,22 @@ fn folders_and_recordings_of_the_first_release_open() {
     }
 }
 
+/// Release `bb76ad97` added the watermarks. Only A has the write of x, so its stable storage is the longest.
+#[test]
+fn the_first_watermarks_are_read() {
+    let output_after = |change: fn(&Path)| {
+        let folder = Folder::new("watermarks");
+        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1/watermarks"), &folder);
+        change(&folder);
+        let mut cluster = Command::new(env!("CARGO_BIN_EXE_cluster"));
+        let output = cluster.args(["store", "--dir"]).arg(&*folder).stdin(Stdio::null()).output();
+        String::from_utf8(output.unwrap().stderr).unwrap()
+    };
+    assert!(!output_after(|_| {}).contains("lost entries"));
+    let said = output_after(|folder| std::fs::remove_file(folder.join("A/stable")).unwrap());
+    assert!(said.contains("it had at least 43"), "{said}");
+}
+
 /// Returns the output of a program that gets these bytes as its input.
 fn output_for(program: &mut Command, input: &[u8]) -> String {
     let mut process = program.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();

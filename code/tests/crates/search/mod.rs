@@ -4,3 +4,4 @@ mod changes;
 mod guided;
 mod parallel;
 mod trial;
+mod verdicts;

@@ -189,6 +189,15 @@ mod tests {
     }
 
     #[test]
+    fn a_site_with_a_failed_run_is_refused() {
+        let site = |html: &str| {
+            refuse_failed_runs(Fixture::new(&[("site/a.html", html)]).project().root())
+        };
+        assert!(site("<p>A picture</p>").is_ok());
+        assert!(site(FAILED_RUN).unwrap_err().to_string().contains("a.html cannot be drawn"));
+    }
+
+    #[test]
     fn a_second_output_leaves_the_site_in_its_place_with_its_settings() {
         let (fixture, program) = notebook(
             "[output.html]\ndefault-theme = \"coal\"\n[output.markdown]\n[output.not-installed]\n",

@@ -30,11 +30,21 @@ impl Edit {
     }
 
     fn of_starter(harness: &str, starter: Option<&str>, changes: &[(&str, &str)]) -> Self {
-        let main = format!("code/harnesses/examples/{harness}.rs");
+        Self::of_file(format!("code/harnesses/examples/{harness}.rs"), starter, changes)
+    }
+
+    /// Edits an `Algorithm`, which gets the library's prelude as it does in a page.
+    fn of_example(example: &str, changes: &[(&str, &str)]) -> Self {
+        let Edit { main, code } =
+            Self::of_file(format!("code/examples/{example}.rs"), None, changes);
+        Edit { main, code: code.replace("notebook::prelude", "distsys::prelude") }
+    }
+
+    fn of_file(main: String, starter: Option<&str>, changes: &[(&str, &str)]) -> Self {
         let program = Program::read(&Project::find().unwrap(), &main, starter, &|_| ()).unwrap();
         let mut code = format!("#![allow(warnings)]\n{}", program.joined());
         for (old, new) in changes {
-            assert!(code.contains(old), "{harness} has no {old}");
+            assert!(code.contains(old), "{main} has no {old}");
             code = code.replace(old, new);
         }
         Edit { main, code }
@@ -91,6 +101,34 @@ fn taken_over(Edit { main, code }: &Edit, verdict: &Value) -> Value {
     let mut answer: Value = serde_json::from_str(&answer.body).unwrap();
     assert_eq!([&answer["error"], &answer["ok"]["trouble"]], [&Value::Null; 2], "{main}");
     answer["ok"]["view"].take()
+}
+
+#[test]
+fn a_mistake_in_paxos_has_the_lesson_s_names_and_lines_and_can_be_taken_over() {
+    let edit = Edit::of_example("ch06_paxos", &[("b >= self.promised;", "true;")]);
+    let verdict = edit.expect("broken", "oak");
+    assert_eq!(verdict["run"]["names"], json!(["P", "A", "B", "C", "Q"]));
+    let effects = list(&verdict["run"]["effects"]);
+    assert!(effects.iter().any(|it| edit.line(&it[2]).contains("ctx.indicate(Decide")));
+    assert!(taken_over(&edit, &verdict).is_object());
+}
+
+#[test]
+#[ignore = "needs --thorough"]
+fn paxos_and_the_leases_get_requests_that_their_workloads_lack() {
+    let stores_ballot = "self.saved.ballot = b;\n        ctx.store(self.saved);";
+    let keeps_promise = "(self.promised, self.accepted) = (b, Some((b, value)));";
+    for (example, change) in [
+        ("ch06_paxos", (stores_ballot, "self.saved.ballot = b;")),
+        ("ch06_paxos", (keeps_promise, "self.accepted = Some((b, value));")),
+        ("ch06_paxos", ("self.highest.max(report)", "report.or(self.highest)")),
+        ("lease_fenced", ("now + LEASE + MARGIN;", "now + LEASE;")),
+    ] {
+        Edit::of_example(example, &[change]).expect("broken", "");
+    }
+    for example in ["ch06_paxos", "lease_fenced"] {
+        Edit::of_example(example, &[]).expect("holds", "");
+    }
 }
 
 #[test]

@@ -1,0 +1,56 @@
+//! What a search makes of runs that are undecided or excused.
+
+use algorithms::link::Retransmit;
+use contract::layer::names::{A, B};
+use contract::layer::{MILLIS, Service};
+use contract::service::{ReliableLink, SendTo};
+use properties::{Kind, Verdict, Violation};
+use scenarios::{Definition, Guarantee, Outcome, Parameter, Premise, Run, Scenario};
+use search::{Budget, Search};
+use simulator::{TraceOf, What};
+use std::sync::Arc;
+
+const NODES: &[Parameter] =
+    &[Parameter { name: "nodes", about: "", default: 3, least: 3, most: 3 }];
+const BUDGET: Budget = Budget::USUAL.with_events(4_000);
+
+type Link = ReliableLink<u8>;
+
+fn scenario(check: fn(&TraceOf<Link>) -> Verdict, premise: Option<Premise>) -> Scenario {
+    let mut definition = Definition::new("link", "A link");
+    let guarantee = Guarantee { name: "checked", says: "", kind: Kind::Safety };
+    definition.oblige(guarantee, Arc::new(check)).premise = premise;
+    let workload = |_: &_| Ok(vec![(MILLIS, A, SendTo { to: B, msg: 7 })]);
+    Scenario::of(definition, NODES, |_| vec![Retransmit::new(3); 3], workload)
+}
+
+fn nobody_crashes<S: Service>(trace: &TraceOf<S>) -> Verdict {
+    match trace.records.iter().position(|it| matches!(it.what, What::Crash { .. })) {
+        Some(at) => Err(Violation { explanation: "a crash".into(), records: vec![at as u64] }),
+        None => Ok(()),
+    }
+}
+
+#[test]
+fn a_check_that_gives_up_is_neither_broken_nor_a_pass() {
+    let scenario = scenario(|_| Err(Violation::undecided("it is too hard")), None);
+    let run = Run::new(&scenario, 1);
+    assert!(run.judge(&scenario).unwrap()[0].1.is_undecided());
+    assert_eq!(run.broken(&scenario), Ok(Vec::new()));
+    let mut search = Search::new(&scenario).unwrap();
+    assert_eq!(search.run(BUDGET), Ok(None));
+    assert!(search.is_undecided());
+}
+
+#[test]
+fn a_premise_excuses_the_run_that_breaks_the_guarantee_without_it() {
+    let strict = scenario(nobody_crashes::<Link>, None);
+    let run = Search::new(&strict).unwrap().repeat(1..=50).unwrap().expect("a node crashes");
+    assert!(run.judge(&strict).unwrap()[0].1.is_broken());
+
+    let lenient = scenario(nobody_crashes::<Link>, Some(Premise::NoCrash));
+    assert_eq!(run.judge(&lenient).unwrap()[0].1, Outcome::Excused("a node crashes"));
+    let mut search = Search::new(&lenient).unwrap();
+    assert_eq!(search.run(BUDGET), Ok(None));
+    assert!(!search.is_undecided());
+}
