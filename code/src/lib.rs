@@ -152,9 +152,6 @@ pub use histories::{consistency, history};
 pub use histories::txn;
 
 #[cfg(feature = "description")]
-#[doc(hidden)]
-pub use description::scenario_of;
-#[cfg(feature = "description")]
 #[doc(inline)]
 pub use description::{Algorithm, prelude};
 #[cfg(feature = "harness")]

@@ -3,19 +3,21 @@
 mod large;
 
 use crate::failure::{explained, is_only_slow};
+use distsys::layer::{SECONDS, names::C};
 use distsys::scenarios::{AnyWorld, Guarantee, Outcome, Parameter, Premise, Run, Scenario, drawn};
 use distsys::search::with_drawn_faults;
 use distsys::sim::erased::Erased;
 use distsys::sim::menu::Clocks;
 use distsys::sim::random::{Draws, Purpose, below, draws};
 use distsys::sim::trace::{Record, Trace};
-use distsys::sim::{Allowed, What};
+use distsys::sim::{Allowed, Fault, What};
 use distsys::spec::Kind;
 use distsys::spec::fair_loss_link::AGAIN_AND_AGAIN;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+const REMEMBERED: &str = "atomic_commit::remembered";
 /// Parameters that are the seeds of workloads.
 const SEEDS: [&str; 3] = ["workload", "plan", "pattern"];
 /// Numbers of nodes for the scenarios that allow a whole alphabet of them, which would take too long.
@@ -70,7 +72,18 @@ impl<'a> Swarm<'a> {
     /// Returns the run of this seed. Its parameters are the first ones drawn that fit the scenario and give it work to do.
     pub fn run(&self, seed: u64) -> Run {
         let (run, allowed) = self.workload(seed);
-        with_drawn_faults(self.scenario, &run, allowed, &mut |_| {}).expect("the run fits")
+        let mut run =
+            with_drawn_faults(self.scenario, &run, allowed, &mut |_| {}).expect("the run fits");
+        // This guarantee obliges only a participant that restarts after its transactions have ended.
+        if self.scenario.promises.iter().any(|it| it.name == REMEMBERED) && !seed.is_multiple_of(4)
+        {
+            let at = run.faults.until + 10 * SECONDS;
+            run.script
+                .faults
+                .get_or_insert_default()
+                .extend([(at, Fault::Crash(C)), (at + 1, Fault::Recover(C))]);
+        }
+        run
     }
 
     /// Returns the run of this seed before the generator has added faults, and the faults that it may add.
@@ -280,6 +293,9 @@ fn fulfils(trace: &Trace<Erased>, record: &Record<Erased>, property: &str) -> bo
     match (&record.what, property) {
         // The broadcaster's own delivery is what obliges it to send.
         (What::Deliver { .. }, "gossip::relay") => matches!(cause(), Some(What::Receive { .. })),
+        (What::Deliver { indication }, REMEMBERED) => {
+            format!("{indication:?}").starts_with("WasOver")
+        }
         // A participant's yes vote is what obliges it to end the transaction.
         (What::Deliver { indication }, _) if property.starts_with("atomic_commit::") => {
             !format!("{indication:?}").starts_with("Ready")

@@ -251,7 +251,8 @@ pub fn interval_holds_true_time<V: Terms<Indication = Reading>>(trace: &Trace<V>
     Ok(())
 }
 
-/// A clock that is read at all reports an interval of less than a second in the end.
+/// A clock that is read at all reports an interval of less than a second in the end, unless a packet is lost or late, or a
+/// node fails.
 ///
 /// A liveness property.
 pub fn interval_becomes_narrow<V: Terms<Indication = Reading>>(trace: &Trace<V>) -> Verdict {
@@ -266,7 +267,7 @@ pub fn interval_becomes_narrow<V: Terms<Indication = Reading>>(trace: &Trace<V>)
     }
     let is_read = trace.records.iter().any(|it| matches!(it.what, What::Request { .. }));
     match last_wide {
-        _ if !is_read => Ok(()),
+        _ if !is_read || is_disturbed(trace) => Ok(()),
         None => Err(Violation {
             explanation: "the clock reports no interval".into(),
             records: Vec::new(),
@@ -277,6 +278,22 @@ pub fn interval_becomes_narrow<V: Terms<Indication = Reading>>(trace: &Trace<V>)
             Err(Violation { explanation, records: vec![index] })
         }
     }
+}
+
+fn is_disturbed<V: Terms>(trace: &Trace<V>) -> bool {
+    trace.records.iter().any(|record| match (&record.what, record.cause) {
+        (What::Receive { .. }, Some(sent)) => {
+            record.at - trace.records[sent as usize].at > contract::node::SECONDS / 4
+        }
+        (what, _) => matches!(
+            what,
+            What::Lose { .. }
+                | What::Crash { .. }
+                | What::Pause
+                | What::Cut { .. }
+                | What::Slow { .. }
+        ),
+    })
 }
 
 /// Returns the timestamp of a committed transaction.

@@ -202,7 +202,8 @@ impl<S: Service> Definition<S> {
         self
     }
 
-    /// Gives it the name of a mutant or of a builder's project.
+    /// Gives it the name of a mutant or of a builder's project. The course's scenarios repeat their own names, because the map
+    /// of the sources finds a scenario's algorithm from where its name stands as a string.
     pub(crate) fn called(self, name: &'static str) -> Self {
         Definition { name, ..self }
     }

@@ -20,8 +20,10 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own clocks.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        scenario(definitions::lamport_clock(), |_| Lamport::new()),
-        scenario(definitions::lamport_clock_on_disk(), |_| DurableLamport::new()),
+        scenario(definitions::lamport_clock().called("lamport-clock"), |_| Lamport::new()),
+        scenario(definitions::lamport_clock_on_disk().called("lamport-clock-on-disk"), |_| {
+            DurableLamport::new()
+        }),
         vector("vector-clock", Vector::new),
     ]
 }

@@ -47,7 +47,9 @@ impl Premise {
             Premise::FairTimers if run.is_calm => Some(
                 "the timers and random choices of this run are fixed, and progress needs fair ones",
             ),
-            Premise::UsualTiming if run.is_retimed => Some("the timing was changed by hand"),
+            Premise::NoFaults | Premise::UsualTiming if run.is_retimed => {
+                Some("the timing was changed by hand")
+            }
             _ => None,
         }
     }

@@ -16,8 +16,8 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        scenario(definitions::quorum(), Quorum::new),
-        scenario(definitions::read_repair(), |all, patience| {
+        scenario(definitions::quorum().called("quorum"), Quorum::new),
+        scenario(definitions::read_repair().called("read-repair"), |all, patience| {
             Quorum::new(all, patience).with_read_repair()
         }),
     ]

@@ -23,12 +23,14 @@ pub fn scenarios() -> Vec<Scenario> {
         plain("remote-call", requests),
         once("remote-call-once", Room::Enough, Dedup::new, requests),
         once("remote-call-once-little-room", Room::Little, Dedup::new, requests),
-        connected(definitions::shared_connection_by_order(), |till| {
-            Connection::new(till, Matching::ByOrder)
-        }),
-        connected(definitions::shared_connection_by_number(), |till| {
-            Connection::new(till, Matching::ByNumber)
-        }),
+        connected(
+            definitions::shared_connection_by_order().called("shared-connection-by-order"),
+            |till| Connection::new(till, Matching::ByOrder),
+        ),
+        connected(
+            definitions::shared_connection_by_number().called("shared-connection-by-number"),
+            |till| Connection::new(till, Matching::ByNumber),
+        ),
         framed("framed-link", |n| Framed::<Word, Typed>::new(n, 20)),
     ]
 }

@@ -21,7 +21,7 @@ pub use self::scenarios as subjects;
 
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
-    vec![scenario(definitions::commit_wait(), CommitWait::new)]
+    vec![scenario(definitions::commit_wait().called("commit-wait"), CommitWait::new)]
 }
 
 /// Uncertainty that nodes assume for their clocks in these runs.

@@ -19,7 +19,7 @@ pub fn two_phase_commit() -> Definition<AtomicCommit> {
         .owing(data_guarantees())
         .of_the_course(strict_guarantees())
         .given(Premise::UsualTiming, &OF_CALM_RUNS)
-        .given(Premise::UsualTiming, &["atomic_commit::ends_when_calm"])
+        .given(Premise::NoFaults, &["atomic_commit::ends_when_calm"])
         .named(&["client", "coordinator"])
         .at_least(3)
 }

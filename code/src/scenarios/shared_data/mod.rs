@@ -28,12 +28,15 @@ pub use self::scenarios as subjects;
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![
-        maps::scenario(definitions::operation_map(), OperationMap::new),
-        maps::scenario(definitions::state_map(), StateMap::new),
-        maps::scenario(definitions::multi_value_map(), MultiValueMap::new),
-        texts::scenario(definitions::text(), |_| Text::new()),
-        texts::scenario(definitions::sequence(), |_| Fugue::new()),
-        texts::scenario(definitions::transformation(), ServerOrder::new),
+        maps::scenario(definitions::operation_map().called("operation-map"), OperationMap::new),
+        maps::scenario(definitions::state_map().called("state-map"), StateMap::new),
+        maps::scenario(
+            definitions::multi_value_map().called("multi-value-map"),
+            MultiValueMap::new,
+        ),
+        texts::scenario(definitions::text().called("text"), |_| Text::new()),
+        texts::scenario(definitions::sequence().called("sequence"), |_| Fugue::new()),
+        texts::scenario(definitions::transformation().called("transformation"), ServerOrder::new),
     ]
 }
 

@@ -50,7 +50,10 @@ pub(super) fn lower(trials: &mut Trials) {
 }
 
 fn names(trials: &Trials) -> impl Iterator<Item = &'static str> + use<> {
-    trials.scenario.parameters.iter().map(|parameter| parameter.name)
+    // An owner's nodes may send to each other by name, and would panic if one were missing.
+    let keeps_nodes = trials.scenario.setting().needs_everything;
+    let names = trials.scenario.parameters.iter().map(|parameter| parameter.name);
+    names.filter(move |name| !keeps_nodes || *name != "nodes")
 }
 
 /// Returns smaller values of a parameter to try: the smallest ones, then values that halve the

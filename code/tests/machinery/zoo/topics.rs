@@ -1,6 +1,7 @@
 //! Checks for the mutants of every topic.
 
 use distsys::scenarios::scenarios;
+use distsys::search::Search;
 use rayon::prelude::*;
 use std::collections::BTreeSet;
 use tests::mutants;
@@ -35,10 +36,24 @@ fn no_mutant_passes_for_its_original() {
 #[test]
 fn every_property_of_every_scenario_rejects_some_mutant() {
     let broken: BTreeSet<_> = mutants().map(|mutant| mutant.breaks).collect();
-    for guarantee in scenarios().iter().flat_map(|scenario| &scenario.promises) {
-        let known = broken.contains(guarantee.name) || ELSEWHERE.contains(&guarantee.name);
-        assert!(known, "no mutant breaks {}", guarantee.name);
+    // A test of the graders checks that the mistake in each of these rows breaks its guarantee.
+    let required = include_str!("../../../grader/solutions/requirements.txt");
+    for scenario in scenarios() {
+        for name in scenario.promises.iter().map(|it| it.name) {
+            let is_known = broken.contains(name)
+                || ELSEWHERE.contains(&name)
+                || required.contains(&format!("| {name} |"));
+            assert!(is_known || is_also_broken(scenario.name, name), "no mutant breaks {name}");
+        }
     }
+}
+
+/// Returns whether a mutant of the scenario breaks this guarantee besides its own.
+fn is_also_broken(scenario: &str, guarantee: &str) -> bool {
+    zoo::mutants_of(scenario).iter().any(|(_, mutant)| {
+        let mut search = Search::new(mutant).unwrap().only([guarantee]);
+        search.repeat(0..10).unwrap().is_some()
+    })
 }
 
 /// A reader may change an algorithm so that a mutant no longer fits it. Permanent changes of an

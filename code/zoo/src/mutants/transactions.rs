@@ -139,5 +139,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "true-time-answer-takes-no-time" breaks "transactions::interval_holds_true_time": "the client does not allow for the time that the server's answer was on its way",
             - "latest: told.latest + way,"
             + "latest: told.latest,";
+        "true-time-never-set" breaks "transactions::interval_becomes_narrow": "the client discards the server's answer, so its interval never becomes useful",
+            - "self.set = Some((set, monotonic));" + "";
     }
 };

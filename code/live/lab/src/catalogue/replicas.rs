@@ -20,7 +20,9 @@ pub const REPLICAS: Chapter = Chapter {
     labs: &[TWO_PHASE],
     explorers: &[],
     scenarios: || all([commit::scenarios]),
-    opened: || vec![commit::strict_two_phase("two-phase-commit", TwoPhaseCommit::new)],
+    opened: || {
+        vec![commit::of_the_course("two-phase-commit", TwoPhaseCommit::new, |it| it.data().clone())]
+    },
     judge: None,
     zoo: Some(Zoo::of(&[(zoo::topic("commit"), zoo::broken::commit)])),
 };

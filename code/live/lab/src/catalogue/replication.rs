@@ -18,7 +18,7 @@ pub const REPLICATION: Chapter = Chapter {
     labs: &[QUORUM],
     explorers: &[QUORUMS],
     scenarios: || all([quorums::scenarios, registers::scenarios]),
-    opened: || vec![quorums::plain("quorum", Quorum::new)],
+    opened: || vec![quorums::overlapping("quorum", Quorum::new).for_the_course()],
     judge: None,
     zoo: Some(Zoo::of(&[
         (zoo::topic("quorum"), zoo::broken::quorum),

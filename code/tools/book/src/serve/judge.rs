@@ -26,7 +26,7 @@ const PRINTING: [&str; 5] = [
 ];
 
 /// Returns the scenario of the `Algorithm` whose `main` the program calls, if it does.
-const OWN_SCENARIO: &str = "::distsys::scenario_of(|| _ = quick_runs())";
+const OWN_SCENARIO: &str = "::description::scenario_of(|| _ = quick_runs())";
 
 /// The thorough judge of the programs in one notebook.
 #[derive(Clone)]
@@ -79,7 +79,7 @@ impl Judge {
 
     /// Compiles the crates that such a program needs.
     pub fn crates(&self) -> Result<Externs> {
-        self.crates_with(["--example", "judge_for_pages"], &["grader"])
+        self.crates_with(["--example", "judge_for_pages"], &["description", "grader"])
     }
 
     /// Compiles the program of a lab in this folder, and returns its command.
@@ -94,7 +94,8 @@ impl Judge {
         let code =
             scenario.and_then(|it| with_main(code, &format!("::live::take_over({it}, {run:?})")));
         let code = code.context("this program has no scenario")?;
-        let crates = self.crates_with(["--bin", "unbuffered-link"], &["grader", "live"])?;
+        let crates =
+            self.crates_with(["--bin", "unbuffered-link"], &["description", "grader", "live"])?;
         let _alone = FOLDER_IN_USE.lock().unwrap_or_else(PoisonError::into_inner);
         let program = crates.compile_program(folder, &code)?;
         Ok(Command::new(shell::private(&program).map_err(Error::msg)?))
