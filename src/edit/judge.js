@@ -89,8 +89,9 @@ class ProgramJudge {
             const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
             verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
         }
+        if (verdict.outcome !== "ran") return verdict;
         // A program's `main` may never call that of its algorithm.
-        return verdict.outcome === "ran" ? undefined : verdict;
+        return joined.code.includes("Algorithm::new") ? undefined : { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." };
     }
 
     /** @param {JudgeWatch} watch */

@@ -172,8 +172,10 @@ fn with_main(code: &str, body: &str) -> Option<String> {
     let (attributes, rest) = code.split_once('\n')?;
     let (before, after) = rest.rsplit_once("fn main(")?;
     let macros = PRINTING.join(" ");
+    // An inner doc comment may not follow the macros.
+    let before = format!("\n{before}").replace("\n//!", "\n// ");
     Some(format!(
-        "{attributes} {macros}\n{before}fn quick_runs({after}\n\
+        "{attributes} {macros}{before}fn quick_runs({after}\n\
          fn main() -> ::std::process::ExitCode {{ use ::distsys::{{link, scenarios::*}}; {body} }}\n"
     ))
 }
