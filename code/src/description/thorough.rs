@@ -72,7 +72,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         assert!(names.contains(&guarantee), "there is no guarantee {guarantee:?} among {names:?}");
         match self.search(Some(guarantee)) {
             Ok((Searched { found: Some(found), .. }, _)) => {
-                assert!(found.report.broken().is_some(), "{}", found.text)
+                assert!(found.report.broken().is_some(), "{}", found.text);
             }
             Ok((_, tried)) => panic!(
                 "no run breaks {guarantee}.\n{}",

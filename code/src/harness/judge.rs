@@ -76,10 +76,10 @@ impl<'a, N: Node> Trial<'a, N> {
         for record in &trace.records {
             match record.what {
                 What::Crash { .. } => {
-                    (circumstances.has_crash, circumstances.has_faults) = (true, true)
+                    (circumstances.has_crash, circumstances.has_faults) = (true, true);
                 }
                 What::Lose { .. } | What::Cut { .. } | What::Pause => {
-                    circumstances.has_faults = true
+                    circumstances.has_faults = true;
                 }
                 _ => {}
             }

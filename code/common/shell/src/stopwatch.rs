@@ -97,13 +97,12 @@ mod tests {
 
     /// Watches a shell command until it has spent half a second.
     fn watched(script: &str) -> Stopwatch {
-        let mut child = Command::new("sh").args(["-c", script]).spawn().unwrap();
+        let mut child = Command::new("sh").args(["-c", script]).spawn().expect("there is a shell");
         let mut stopwatch = Stopwatch::start(child.id());
         while stopwatch.spent() < 5 * LOOK_EVERY {
             sleep(TICK);
         }
-        child.kill().unwrap();
-        child.wait().unwrap();
+        child.kill().and_then(|()| child.wait()).expect("it can be ended");
         stopwatch
     }
 
@@ -115,7 +114,7 @@ mod tests {
 
     #[test]
     fn a_name_may_look_like_fields() {
-        let stat = parse("7 (a) R 1 (b) S 3 0 0 0 0 0 0 0 0 0 10 20 30 40 0").unwrap();
+        let stat = parse("7 (a) R 1 (b) S 3 0 0 0 0 0 0 0 0 0 10 20 30 40 0").expect("it is valid");
         assert_eq!((stat.id, stat.parent, stat.is_awake, stat.ticks), (7, 3, false, 100));
     }
 }

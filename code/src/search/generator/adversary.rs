@@ -13,6 +13,16 @@ use simulator::{Allowed, Delay, Fault, Node, Record, What, World};
 /// The longest time for which a request waits for a timer, and the time for which buried news is on its way.
 const LONGEST_WAIT: Time = 10 * SECONDS;
 
+/// The one thing that most adversaries try.
+#[derive(Clone, Copy)]
+enum Trick {
+    LateReplies,
+    Restarts,
+    Isolation,
+    Detours,
+    BuriedNews,
+}
+
 /// How often each thing happens in one run, out of four times.
 #[derive(Default)]
 pub(super) struct Adversary {
@@ -47,37 +57,18 @@ impl Adversary {
         }
         let may_delay = allowed.delays && !matches!(allowed.timing, Timing::Synchronous);
         let may_isolate = allowed.cuts || may_delay && allowed.pauses;
-        match rng.below(11) {
-            0 if may_delay => {
-                temper.calm_down();
-                (temper.sloth, temper.network.delay) = (0, Delay::Uniform(MILLIS, 3 * MILLIS));
-                let (waits, holds_replies) = (rng.below(2), 2 + rng.below(2));
-                return Adversary { waits, holds_replies, ambushes: 4, ..Adversary::default() };
-            }
-            1 | 2 if allowed.recovery => {
-                temper.calm_down();
-                (temper.restarts, temper.has_echoes) = (3, allowed.duplicates && may_delay);
-                return Adversary::default();
-            }
-            3 if may_isolate => {
-                temper.calm_down();
-                return Adversary { isolates: 2, ..Adversary::default() };
-            }
-            4..=6 if may_delay => {
-                temper.calm_down();
-                (temper.sloth, temper.network.delay) = (0, Delay::Uniform(MILLIS, 3 * MILLIS));
-                let (detours, ambushes) = (Some(rng.seed()), 4 * rng.below(2));
-                return Adversary { detours, ambushes, ..Adversary::default() };
-            }
-            7 | 8 if may_delay && requests >= 3 => {
-                temper.calm_down();
-                temper.sloth = 0;
-                return Adversary {
-                    buries: Some(1 + rng.below(requests - 2)),
-                    ..Adversary::default()
-                };
-            }
-            _ => {}
+        let trick = match rng.below(11) {
+            0 if may_delay => Some(Trick::LateReplies),
+            1 | 2 if allowed.recovery => Some(Trick::Restarts),
+            3 if may_isolate => Some(Trick::Isolation),
+            4..=6 if may_delay => Some(Trick::Detours),
+            7 | 8 if may_delay && requests >= 3 => Some(Trick::BuriedNews),
+            _ => None,
+        };
+        if let Some(trick) = trick {
+            temper.calm_down();
+            temper.has_echoes = matches!(trick, Trick::Restarts) && allowed.duplicates && may_delay;
+            return Adversary::playing(trick, requests, temper, rng);
         }
         // Each is off in half of the runs, because together they would let the nodes finish nothing.
         let mut often =
@@ -89,6 +80,25 @@ impl Adversary {
             ambushes: often(may_delay, 4),
             ..Adversary::default()
         }
+    }
+
+    fn playing(trick: Trick, requests: u64, temper: &mut Temper, rng: &mut Rng) -> Self {
+        let mut it = Adversary::default();
+        let quick = Delay::Uniform(MILLIS, 3 * MILLIS);
+        match trick {
+            Trick::LateReplies => {
+                (temper.sloth, temper.network.delay) = (0, quick);
+                (it.waits, it.holds_replies, it.ambushes) = (rng.below(2), 2 + rng.below(2), 4);
+            }
+            Trick::Restarts => temper.restarts = 3,
+            Trick::Isolation => it.isolates = 2,
+            Trick::Detours => {
+                (temper.sloth, temper.network.delay) = (0, quick);
+                (it.detours, it.ambushes) = (Some(rng.seed()), 4 * rng.below(2));
+            }
+            Trick::BuriedNews => (temper.sloth, it.buries) = (0, Some(1 + rng.below(requests - 2))),
+        }
+        it
     }
 }
 

@@ -99,11 +99,7 @@ impl Temper {
             limits_reach: matches!(weather, Weather::LimitedReach),
             ambushes: if is_chain { 8 } else { ambushes(allowed, rng) },
             ambush_rarity: if is_chain { 1 } else { 2 << rng.below(5) },
-            restarts: if allowed.recovery && !is_long {
-                rng.below(6).saturating_sub(4 - eagerness)
-            } else {
-                0
-            },
+            restarts: if allowed.recovery && !is_long { restarts(eagerness, rng) } else { 0 },
             has_echoes: allowed.duplicates && !is_synchronous && rng.one_in(4 / eagerness),
             store_rarity: 1 + rng.below(3),
             storm_losses: rng.below(4),
@@ -162,6 +158,10 @@ fn weather(allowed: &Allowed, rng: &mut Rng) -> Weather {
 
 fn ambushes(allowed: &Allowed, rng: &mut Rng) -> u64 {
     u64::from(allowed.crashes_within_events) * ((1 << rng.below(6)) - 1)
+}
+
+fn restarts(eagerness: u64, rng: &mut Rng) -> u64 {
+    rng.below(6).saturating_sub(4 - eagerness)
 }
 
 fn strikes(rng: &mut Rng, is_long: bool) -> u64 {

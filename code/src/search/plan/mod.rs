@@ -93,7 +93,7 @@ impl Method {
 type Found = Result<Option<Run>, String>;
 
 /// A search for a run that goes wrong: one that breaks a guarantee whose premise it meets, or in which a node panics. The
-/// same seed gives the same runs. [`smallest`](crate::smallest) shrinks what it finds.
+/// same seed gives the same runs. [`smallest`](crate::smallest()) shrinks what it finds.
 ///
 /// ```
 /// use distsys::scenarios::links;
@@ -310,7 +310,7 @@ impl<'a> Search<'a> {
             let runs = match &search.targets.drawing {
                 Drawing::FromHunts(hunts) => hunts,
                 Drawing::Around { run, .. } if search.scenario.setting().named.is_some() => {
-                    std::slice::from_ref(run)
+                    std::slice::from_ref(&**run)
                 }
                 // A run of the course's scenario that is given by hand keeps its workload.
                 Drawing::Around { .. } | Drawing::Never => return Ok(None),

@@ -34,7 +34,7 @@ pub(super) enum Drawing {
     Never,
     FromHunts(Vec<Run>),
     Around {
-        run: Run,
+        run: Box<Run>,
         /// Whether only the kinds of faults in its menu are allowed, and not all of the model.
         keeps_to_menu: bool,
     },
@@ -95,7 +95,8 @@ impl Targets {
             ..Targets::default()
         };
         if follows_model || untimed.is_some() && !has_deadline {
-            targets.drawing = Drawing::Around { run: run.clone(), keeps_to_menu: !follows_model };
+            targets.drawing =
+                Drawing::Around { run: Box::new(run.clone()), keeps_to_menu: !follows_model };
         }
         if !has_deadline {
             targets.aimed.push(with_its_delays(run));
