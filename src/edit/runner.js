@@ -29,6 +29,8 @@ class RunControls {
         this.#report = new VerdictReport({ goTo: (place) => tabs.goTo(place) });
         this.output.append(this.#report.element);
         this.#wasInterrupted = this.#noteRunning(false);
+        // By the time of `pagehide`, the browser has cancelled the run's requests, and so ended it.
+        addEventListener("beforeunload", () => void (this.#running && this.#noteRunning(true)));
     }
 
     async run() {
@@ -63,7 +65,6 @@ class RunControls {
     /** @param {AbortController | undefined} running */
     #setRunning(running) {
         this.#running = running;
-        this.#noteRunning(Boolean(running));
         if (document.activeElement === this.#stopButton) this.#runButton.focus();
         this.#stopButton.hidden = !running;
         this.output.ariaBusy = String(Boolean(running));
@@ -125,7 +126,7 @@ class RunControls {
 
     destroy() {
         this.stop();
-        this.#setRunning(undefined);
+        this.#running = undefined;
         this.#report.clear();
     }
 }

@@ -5,6 +5,7 @@
 
 mod accident;
 mod grading;
+mod names;
 mod output;
 mod printing;
 mod recording;

@@ -1,5 +1,6 @@
 //! Turns a run into the data from which a page draws it.
 
+use super::names::with_names;
 use super::output::{JudgedRun, Place};
 use super::printing;
 use crate::report::cause::{self, Broken, Details};
@@ -154,10 +155,11 @@ fn described(
             .extend(printing::collected(event).lines().map(|line| (record, line.to_owned())));
     });
     for Details { record, node, state, effects } in events {
-        shown.states.extend(state.map(|state| (record, node.0, state)));
+        let named = |text: String| with_names(&text, &shown.names);
+        shown.states.extend(state.map(|state| (record, node.0, named(state))));
         shown
             .effects
-            .extend(effects.into_iter().map(|(text, line)| (record, text, Place { line })));
+            .extend(effects.into_iter().map(|(text, line)| (record, named(text), Place { line })));
     }
     Ok(Recording { run: shown, explanation: String::new(), remark: None, panic: None })
 }

@@ -34,7 +34,7 @@ pub fn note_origins(origins: &[Origin]) {
 
 /// Returns whether the layer with this type name is the builder's, and not one of the library.
 pub(crate) fn is_own(layer: &str) -> bool {
-    let library = ["algorithms::", "contract::", "scenarios::", "simulator::"];
+    let library = ["algorithms::", "contract::", "description::", "scenarios::", "simulator::"];
     !library.iter().any(|name| layer.starts_with(name))
 }
 
