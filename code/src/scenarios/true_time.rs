@@ -40,6 +40,7 @@ fn in_words(value: &Printed) -> Option<String> {
     match value.name() {
         "Ask" if !value.parts().is_empty() => Some("what time is it?".into()),
         "ReadClock" => Some("read the clock".into()),
+        _ if value.find_field("latest")?.number() == Some(Time::MAX) => Some("any time".into()),
         _ => {
             let millis = |field| {
                 let time: i128 = value.find_field(field)?.number()?;
