@@ -7,9 +7,6 @@ mod course;
 #[path = "shared/situations.rs"]
 mod situations;
 
-#[path = "shared/terms.rs"]
-mod terms;
-
 use distsys::harness::{Harness, Setup};
 use distsys::layer::names::{A, B, C, D, E};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
@@ -163,11 +160,6 @@ fn doubled_refusal(_: u64) -> Run {
 
 fn main() {
     Harness::of(definitions::raft())
-        .guarantee(
-            spec::Kind::Safety,
-            "a node does not keep standing for election in terms that it has already heard of",
-            Box::new(terms::no_outdated_elections),
-        )
         .runs(2, "three nodes broadcast, and nothing goes wrong", |seed| {
             cluster(3, seed, &[(A, 1), (B, 1_200), (B, 1_201), (C, 1_202)])
         })

@@ -51,6 +51,8 @@ mod outages;
 pub mod quorums;
 pub mod raft;
 mod raft_deliveries;
+#[doc(hidden)]
+pub mod raft_elections;
 mod raft_progress;
 pub mod raft_recovery;
 #[cfg(feature = "histories")]

@@ -4,7 +4,7 @@ use crate::{Guarantee, Property};
 use contract::layer::{Service, Value};
 use contract::service::{SharedMap, SharedText};
 use properties::shared_outcomes::{self, Written};
-use properties::{Kind, Verdict, raft_recovery, shared_indications};
+use properties::{Kind, Verdict, raft_elections, raft_recovery, shared_indications};
 use simulator::TraceOf;
 
 /// The guarantee that [`raft_recovery::term_is_kept`] checks.
@@ -27,6 +27,18 @@ pub fn of_raft<S: Service>() -> Vec<Property<S>> {
         Property { promise: TERM_IS_KEPT, check: raft_recovery::term_is_kept },
         Property { promise: LOG_IS_KEPT, check: raft_recovery::log_is_kept },
     ]
+}
+
+/// Returns the one that only the course's Raft owes, because another design may ignore candidates for longer.
+#[doc(hidden)]
+pub fn of_elections<S: Service>() -> Vec<Property<S>> {
+    let says = "a node does not keep standing for election in terms that it has already heard of";
+    vec![named(
+        Kind::Safety,
+        "raft::no_outdated_elections",
+        says,
+        raft_elections::no_outdated_elections,
+    )]
 }
 
 /// Returns those of the store, whose nodes recover, and in which one of several concurrent values wins.

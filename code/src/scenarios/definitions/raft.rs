@@ -13,6 +13,7 @@ pub fn raft() -> Definition<FifoTotalOrderBroadcast<String>> {
     Definition::new("raft", "Raft")
         .owing(crate::raft::guarantees())
         .owing(graded::of_raft())
+        .of_the_course(graded::of_elections())
         .given(Premise::FairTimers, &["raft::progress"])
         .given(Premise::UsualTiming, &["raft::no_needless_election"])
         .drawing(drawn::distinct_broadcasts)

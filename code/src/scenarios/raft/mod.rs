@@ -18,7 +18,7 @@ pub(crate) use extended::log_guarantees;
 pub use extended::{key_value, members, snapshots, store, store_guarantees};
 pub use labels::style;
 #[cfg(feature = "raft")]
-pub use practical::{log_calls, practical, practical_guarantees};
+pub use practical::{log_calls, practical, practical_as_built, practical_guarantees};
 pub use scripts::{
     doubled_refusal, figure_8, forgotten_vote, isolated_node, late_request, longer_log, lost_entry,
     request_of_an_old_term, two_candidates, unshared_entry, unwritten_vote, vote_of_an_old_term,
@@ -67,6 +67,7 @@ where
     Scenario::of(definitions::raft().called(name), parameters, nodes, |p| Ok(workload::<N>(p)))
         .with_hunts(hunts::scenes, hunts::hunts)
         .with_style(style())
+        .for_any_design()
 }
 
 /// Returns the guarantees of Raft.

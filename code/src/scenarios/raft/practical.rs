@@ -70,6 +70,25 @@ pub fn practical<N>(name: &'static str, log: fn(&Parameters, Vec<NodeId>) -> N) 
 where
     N: Node + Layer<Implements = ReplicatedLog<Word, u64>>,
 {
+    practical_with(name, log)
+}
+
+/// Does the same as [`practical`] for a log that brings its own options. `log` gets the number of nodes, and the members.
+#[doc(hidden)]
+pub fn practical_as_built<N>(name: &'static str, log: fn(u32, Vec<NodeId>) -> N) -> Scenario
+where
+    N: Node + Layer<Implements = ReplicatedLog<Word, u64>>,
+{
+    practical_with(name, move |p, members| log(p.nodes(), members))
+}
+
+fn practical_with<N>(
+    name: &'static str,
+    log: impl Fn(&Parameters, Vec<NodeId>) -> N + Send + Sync + 'static,
+) -> Scenario
+where
+    N: Node + Layer<Implements = ReplicatedLog<Word, u64>>,
+{
     let nodes = move |p: &Parameters| {
         vec![log(p, NodeId::all(p.some_nodes("members")).collect()); p.nodes() as usize]
     };

@@ -8,7 +8,7 @@ pub(super) const TOPIC: Topic = Topic { name: "raft-beyond", places: PLACES, mut
 const WITH_OPTIONS: &str = "raft::replicated({name}, |n| {mutant}::Raft::new(n).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
 const WITH_MEMBERS: &str =
     "raft::members({name}, |n, members| {mutant}::Extended::new(n).with_members(members))";
-const PRACTICAL: &str = "raft::practical({name}, |p, members| {mutant}::Extended::new(p.nodes()).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
+const PRACTICAL: &str = "raft::practical_as_built({name}, |n, members| {mutant}::Extended::new(n).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
 const KEY_VALUE: &str = "raft::key_value({name}, {mutant}::Extended::new)";
 pub(super) const PLACES: &[Place] = &[
     Place { module: "raft/beyond/options.rs", scenario: "raft-options", made_by: WITH_OPTIONS },

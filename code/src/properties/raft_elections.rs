@@ -1,9 +1,9 @@
-// A node that ignores higher terms can block elections, but only while the timeouts are unlucky.
-// Unlucky timeouts can also block correct nodes, so this check looks for the cause instead.
+//! A node that ignores higher terms can block elections, but only while the timeouts are unlucky.
+//! Unlucky timeouts can also block correct nodes, so this check looks for the cause instead.
 
-use distsys::layer::{PerNode, Time};
-use distsys::sim::trace::{Terms, Trace, What};
-use distsys::spec::{Verdict, Violation};
+use crate::{Verdict, Violation};
+use contract::node::{PerNode, Time};
+use simulator::trace::{Terms, Trace, What};
 
 /// A correct node may ignore a candidate now and then, for example while it trusts a leader.
 const MOST_IN_A_ROW: u32 = 4;
@@ -19,6 +19,7 @@ struct Node {
     outdated: u32,
 }
 
+/// Checks that a node does not keep standing for election in terms that it has already heard of.
 pub fn no_outdated_elections<V: Terms>(trace: &Trace<V>) -> Verdict {
     let mut nodes = PerNode::new(trace.nodes, Node::default());
     for (index, record) in (0..).zip(&trace.records) {
