@@ -191,6 +191,20 @@ impl<'a, L: Layer> Context<'a, L> {
         lines::note(&effect);
         self.effects.push_back(effect);
     }
+    /// Returns the indexes of the stores that begin a new step, for a runtime that passes the effects to [`Self::repeat`].
+    #[doc(hidden)]
+    pub fn into_late_stores(self) -> Vec<usize> {
+        self.late
+    }
+    /// Asks for an effect that a handler has asked for in another context. It is not noted again.
+    #[doc(hidden)]
+    pub fn repeat(&mut self, effect: Effect<L>, is_late_store: bool) {
+        if is_late_store {
+            self.late.push(self.effects.len());
+        }
+        self.has_stored |= matches!(effect, Effect::Store(_));
+        self.effects.push_back(effect);
+    }
     /// Sends a request to the service below.
     #[track_caller]
     pub fn request(&mut self, request: Request<L::Uses>) {

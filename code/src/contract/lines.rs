@@ -59,16 +59,24 @@ pub(crate) fn note<L: Layer>(effect: &Effect<L>) {
     }
 }
 
-// These two are not in `note`, because the compiler would generate their code again for each layer.
+// These are not in `note`, because the compiler would generate their code again for each layer.
+/// Returns whether the caller runs inside [`noted`].
+#[doc(hidden)]
 #[inline(never)]
-fn listens() -> bool {
+pub fn listens() -> bool {
     LISTENS.get()
 }
 
 fn add(layer: &'static str, effect: &dyn Debug, place: &'static Location<'static>) {
     let line = Line { file: place.file(), number: place.line() };
-    let mut notes = NOTES.take().unwrap_or_default();
-    notes.push(Noted { layer, effect: format!("{effect:?}"), line });
+    pass_on(Noted { layer, effect: format!("{effect:?}"), line });
+}
+
+/// Records an effect of a layer that may be in another program, if the caller runs inside [`noted`].
+#[doc(hidden)]
+pub fn pass_on(note: Noted) {
+    let Some(mut notes) = NOTES.take() else { return };
+    notes.push(note);
     NOTES.set(Some(notes));
     if let Some(mut stacks) = STACKS.take() {
         stacks.push(Backtrace::force_capture());
