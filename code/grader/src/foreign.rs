@@ -12,3 +12,4 @@ pub use crate::trials::watched::watched_as;
 pub use crate::verdict::charges::{why, why_step_fails};
 pub use crate::verdict::judge::{StepResult, Steps, grade_steps};
 pub use crate::workers::execute::carry_out;
+pub use crate::workers::tasks::{Played, Tasks};

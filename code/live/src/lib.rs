@@ -4,36 +4,28 @@
 //! this program (`src/lab/program.js`), with the same questions and answers. The nodes run in a process of
 //! their own (`engine.rs`), because unfinished code may loop forever.
 
+#[cfg(not(target_family = "wasm"))]
 mod engine;
+#[cfg(not(target_family = "wasm"))]
 mod options;
+#[cfg(not(target_family = "wasm"))]
 mod page;
+#[cfg(not(target_family = "wasm"))]
+mod programs;
+#[cfg_attr(target_family = "wasm", allow(dead_code))]
 mod project;
+#[cfg(not(target_family = "wasm"))]
 mod server;
 mod take_over;
 mod view;
+#[cfg(not(target_family = "wasm"))]
 mod watch;
 
+#[cfg(not(target_family = "wasm"))]
+pub use programs::run;
+#[cfg(not(target_family = "wasm"))]
+#[doc(hidden)]
+pub use programs::take_over;
 pub use project::lab_of;
 #[doc(hidden)]
-pub use take_over::take_over;
-
-use distsys::scenarios::Scenario;
-use std::process::ExitCode;
-
-/// Runs the program `live` of a project; for its `main`. `own` creates the scenario with the
-/// project's nodes.
-pub fn run(own: fn() -> Scenario) -> ExitCode {
-    shell::end_when_output_closes();
-    let chapter = project::chapter(own);
-    if engine::is_wanted() {
-        engine::work(&chapter);
-        return ExitCode::SUCCESS;
-    }
-    match options::read().and_then(|options| server::serve(chapter, &options)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("error: {error}");
-            ExitCode::from(2)
-        }
-    }
-}
+pub use take_over::TakenOver;

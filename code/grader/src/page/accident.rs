@@ -1,59 +1,42 @@
 //! The verdict on a run that has killed its worker: an endless loop, endless recursion, or a flood.
 
+use super::Runner;
 use super::output::{Outcome, Verdict};
 use super::recording::{FLOOD_SHOWN, Part};
-use super::witness::{self, Ending};
-use crate::solution::{limits, watchdog};
+use super::witness::{self, Death, Ending, Question};
 use distsys::node::ms;
 use distsys::scenarios::Run;
 use distsys::sim::{Record, Text, What};
 use std::collections::BTreeMap;
 
 /// Plays the run again to find its last event. `how` is the pool's account of the death.
-pub(super) fn verdict(index: usize, run: &Run, how: &str) -> Result<Verdict, String> {
-    let ending = witness::follow(index, run)?;
-    if ending.status.success() {
+pub(super) fn verdict(runner: &mut dyn Runner, run: &Run, how: &str) -> Result<Verdict, String> {
+    let Ending { records, printed, death, .. } = runner.witness(&Question::Follow(run.clone()))?;
+    let Some(death) = death else {
         return Err(format!("a run could not be finished, but it could the second time: {how}"));
-    }
-    let is_flood =
-        ending.status.code() == Some(watchdog::FLOODED) || limits::computed_too_long(ending.status);
-    match ending.records {
-        Some(records) if is_flood => flood(index, run, records),
-        Some(records) => fatal_event(index, run, records, &ending),
+    };
+    match records {
+        Some(records) if death == Death::Flood => flood(runner, run, records),
+        Some(records) => fatal_event(runner, run, records, (&death, &printed)),
         None => {
-            let mut verdict = Verdict::new(
-                Outcome::Accident,
-                &format!("{} when a node starts", symptom(&ending)),
-            );
-            verdict.output = ending.printed;
+            let headline = format!("{} when a node starts", death.symptom());
+            let mut verdict = Verdict::new(Outcome::Accident, &headline);
+            verdict.output = printed;
             Ok(verdict)
         }
     }
 }
 
-fn symptom(ending: &Ending) -> &'static str {
-    // Rust's runtime aborts after both of the later accidents, and only its message tells them apart.
-    if ending.status.code() == Some(watchdog::STUCK) {
-        "the handler never returns"
-    } else if ending.errors.contains("has overflowed its stack") {
-        "the stack overflows"
-    } else if ending.errors.contains("memory allocation of") {
-        "the memory runs out"
-    } else {
-        "the program ends"
-    }
-}
-
 fn fatal_event(
-    index: usize,
+    runner: &mut dyn Runner,
     run: &Run,
     records: usize,
-    ending: &Ending,
+    (death, printed): (&Death, &str),
 ) -> Result<Verdict, String> {
-    let mut shown = witness::record(index, run, Part::UntilFatal(records))?.run;
+    let mut shown = witness::record(runner, run, Part::UntilFatal(records))?.run;
     let last = shown.trace.records.len() - 1;
-    let headline = format!("{} when {}", symptom(ending), in_words(&shown.trace.records[last]));
-    shown.printed.extend(ending.printed.lines().map(|line| (last, line.to_owned())));
+    let headline = format!("{} when {}", death.symptom(), in_words(&shown.trace.records[last]));
+    shown.printed.extend(printed.lines().map(|line| (last, line.to_owned())));
     shown.about = "the run up to the event that does not end".into();
     let mut verdict = Verdict::new(Outcome::Accident, &headline);
     verdict.remarks.push(
@@ -63,8 +46,8 @@ fn fatal_event(
     Ok(verdict)
 }
 
-fn flood(index: usize, run: &Run, records: usize) -> Result<Verdict, String> {
-    let mut shown = witness::record(index, run, Part::Flood(records))?.run;
+fn flood(runner: &mut dyn Runner, run: &Run, records: usize) -> Result<Verdict, String> {
+    let mut shown = witness::record(runner, run, Part::Flood(records))?.run;
     let example = most_frequent(&shown.trace.records).ok_or("a run without events does not end")?;
     let event = in_words(&shown.trace.records[example]);
     shown.marked = vec![example];

@@ -1,12 +1,11 @@
 //! Grades the reader's code by the steps of a project, and reports the progress.
 
 use super::output::{self, Progress, Tried, Verdict};
-use super::shown;
+use super::{Runner, shown};
 use crate::trials::plan::Effort;
 use crate::verdict::charges::judged;
 use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps};
 use crate::verdict::task::{Answer, Player, Task};
-use crate::workers::pool::Pool;
 use distsys::scenarios::Scenario;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -27,14 +26,13 @@ fn about(runs: Runs) -> &'static str {
     }
 }
 
-/// Returns the verdict in the scenario with this index.
 pub(super) fn verdict(
-    index: usize,
+    runner: &mut dyn Runner,
     scenario: &Scenario,
     template: &'static Template,
 ) -> Result<Verdict, String> {
     let results = RefCell::new(Results { template, steps: BTreeMap::new() });
-    let mut player = Reporting { pool: Pool::with_argument(&index.to_string()), results: &results };
+    let mut player = Reporting { runner, results: &results };
     let mut on_step =
         |result: &StepResult| _ = results.borrow_mut().steps.insert(result.step, result.clone());
     let grade = grade_steps(
@@ -48,12 +46,10 @@ pub(super) fn verdict(
     let results = results.borrow();
     let steps = results.as_steps(None);
     let mut verdict = match &grade.failure {
-        Some(Failure { run, why, .. }) => {
-            shown::failed(index, scenario, (run, why), &mut player.pool, &steps)?
-        }
+        Some(Failure { run, why, .. }) => shown::failed(runner, scenario, (run, why), &steps)?,
         None => match results.steps.values().find_map(|it| it.untried.first()) {
             Some(doubt) => return Err(format!("there is no verdict, because {doubt}")),
-            None => passed(index, scenario, template, &grade),
+            None => passed(runner, scenario, template, &grade),
         },
     };
     verdict.steps = steps;
@@ -61,9 +57,14 @@ pub(super) fn verdict(
     Ok(verdict)
 }
 
-fn passed(index: usize, scenario: &Scenario, template: &Template, grade: &Grade) -> Verdict {
+fn passed(
+    runner: &mut dyn Runner,
+    scenario: &Scenario,
+    template: &Template,
+    grade: &Grade,
+) -> Verdict {
     let names: Vec<_> = template.steps.iter().flat_map(|step| judged(step, scenario)).collect();
-    let mut verdict = shown::passed(index, scenario, &names);
+    let mut verdict = shown::passed(runner, scenario, &names);
     let missed =
         grade.situations.iter().filter(|(it, is_reached)| !is_reached && it.unless.is_empty());
     verdict
@@ -104,7 +105,7 @@ impl Results {
 
 /// A player that tells the page how far it has got.
 struct Reporting<'a> {
-    pool: Pool,
+    runner: &'a mut dyn Runner,
     results: &'a RefCell<Results>,
 }
 
@@ -122,7 +123,7 @@ impl Player for Reporting<'_> {
         };
         report(0);
         let answered = AtomicUsize::new(1);
-        self.pool.play(tasks, &|answer| {
+        self.runner.play(tasks, &|answer| {
             let done = answered.fetch_add(1, Ordering::Relaxed);
             if done.is_multiple_of(count.div_ceil(REPORTS)) {
                 report(done);

@@ -1,69 +1,62 @@
-//! The judge behind *Edit and run* under `cargo book serve`. It prints its progress and its verdict as JSON.
+//! The judge behind *Edit and run*. It says its progress and its verdict as JSON.
 //!
-//! The server appends a `main` that calls [`judge`] to the reader's code. That process runs no handler itself. It
-//! starts the same program again: as workers that grade, and as a witness that plays the run to be shown.
+//! The judge runs no handler itself. It has workers that grade, and a witness that plays the run to be shown. Under
+//! `cargo book serve` these are processes, and on a published site they are instances of a WebAssembly module.
 
 mod accident;
 mod grading;
+pub mod instances;
 mod names;
 mod output;
 mod printing;
+mod processes;
 mod recording;
 mod searching;
 mod shown;
 mod witness;
 
 pub use printing::print;
+pub use processes::judge;
 
-use crate::solution::watchdog;
-use crate::trials::watched::watched;
-use crate::workers::pool;
+use crate::verdict::task::Player;
 use distsys::scenarios::Scenario;
 use output::{Outcome, Verdict};
-use std::process::ExitCode;
 use templates::Template;
+use witness::{Ending, Question};
 
-/// Judges the reader's code in each scenario whose name is `chosen`, up to the first in which it fails.
-pub fn judge(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> ExitCode {
-    // A worker and a witness get the index of their scenario after the argument that names their role.
-    let index = std::env::args().nth(2).and_then(|index| index.parse::<usize>().ok());
-    if let Some(make) = index.and_then(|index| scenarios.get(index)) {
-        let scenario = watched(make());
-        if pool::is_worker() {
-            watchdog::start(None);
-            return pool::work(&scenario);
-        }
-        return witness::work(&scenario);
-    }
-    let verdict = verdict_in_all(scenarios, chosen)
-        .unwrap_or_else(|reason| Verdict::new(Outcome::Unjudged, &reason));
-    output::say("verdict", &verdict);
-    if verdict.outcome == Outcome::Holds { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+/// The workers and the witness for one scenario.
+trait Runner: Player {
+    /// Returns the index of the scenario in the reader's program.
+    fn index(&self) -> usize;
+    /// Has a new witness answer a question.
+    fn witness(&mut self, question: &Question) -> Result<Ending, String>;
 }
 
-fn verdict_in_all(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> Result<Verdict, String> {
-    let mut passes = Vec::new();
-    for (index, make) in scenarios.iter().enumerate() {
-        let scenario = make();
-        if !chosen.contains(&scenario.name) {
-            continue;
-        }
-        let scenario = watched(scenario);
-        let verdict = match Template::of_scenario(scenario.name) {
-            Ok(template) => grading::verdict(index, &scenario, template)?,
-            Err(_) => searching::verdict(index, &scenario)?,
-        };
-        if verdict.outcome != Outcome::Holds {
-            return Ok(verdict);
-        }
-        passes.push(verdict);
+/// Judges the reader's code in one scenario: by the steps of its project, or else by its search.
+fn verdict(scenario: &Scenario, runner: &mut dyn Runner) -> Result<Verdict, String> {
+    match Template::of_scenario(scenario.name) {
+        Ok(template) => grading::verdict(runner, scenario, template),
+        Err(_) => searching::verdict(runner, scenario),
     }
-    let mut verdict =
-        passes.into_iter().reduce(Verdict::and).ok_or("there is no scenario to judge")?;
+}
+
+/// Returns the first of the verdicts that is no pass, or else a pass in all of their scenarios.
+fn combined(verdicts: impl Iterator<Item = Result<Verdict, String>>) -> Verdict {
+    let mut passes = Vec::new();
+    for verdict in verdicts {
+        match verdict {
+            Ok(verdict) if verdict.outcome == Outcome::Holds => passes.push(verdict),
+            Ok(verdict) => return verdict,
+            Err(reason) => return Verdict::new(Outcome::Unjudged, &reason),
+        }
+    }
+    let Some(mut verdict) = passes.into_iter().reduce(Verdict::and) else {
+        return Verdict::new(Outcome::Unjudged, "there is no scenario to judge");
+    };
     let runs: usize = verdict.tried.iter().map(|it| it.count).sum();
     verdict.headline = format!("Every guarantee holds in {runs} runs.");
     verdict
         .remarks
         .insert(0, "That is no proof, because some mistakes show only in rare runs.".into());
-    Ok(verdict)
+    verdict
 }

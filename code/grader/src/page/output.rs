@@ -3,13 +3,33 @@
 use crate::report::text::capitalised;
 use distsys::scenarios::Run;
 use distsys::sim::{Text, Trace};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use std::sync::OnceLock;
+
+/// Takes the place of standard output, which WebAssembly lacks.
+static DIVERTED: OnceLock<fn(&str)> = OnceLock::new();
+
+pub(super) fn divert(to: fn(&str)) {
+    DIVERTED.get_or_init(|| to);
+}
 
 /// Prints a value as one line, which begins with `@` and its kind.
 pub(super) fn say(kind: &str, value: &impl Serialize) {
-    if let Ok(json) = serde_json::to_string(value) {
-        println!("\n@{kind} {json}");
+    let Ok(json) = serde_json::to_string(value) else { return };
+    match DIVERTED.get() {
+        Some(say) => say(&format!("@{kind} {json}")),
+        None => println!("\n@{kind} {json}"),
     }
+}
+
+/// Returns the values of one kind in what has been said, the last one first.
+pub(super) fn heard<T: DeserializeOwned>(
+    kind: &str,
+    said: &str,
+) -> impl DoubleEndedIterator<Item = T> {
+    let lines = said.lines().rev().filter_map(move |it| it.strip_prefix('@')?.strip_prefix(kind));
+    lines.filter_map(|json| serde_json::from_str(json).ok())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]

@@ -12,6 +12,11 @@ thread_local! {
     static COLLECTED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
+/// Returns whether [`print()`] would keep anything.
+pub fn is_heard() -> bool {
+    SINK.get().is_some() && ROOM.get() > 0
+}
+
 /// Takes the place of standard output and standard error in the macros that print.
 pub fn print(arguments: Arguments) {
     let room = ROOM.get();

@@ -26,7 +26,7 @@ pub(super) const FLOOD_SHOWN: usize = 600;
 const FLOOD_SEARCHED: usize = 20_000;
 
 /// The part of a run that is recorded.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) enum Part {
     /// All that matters for the guarantee with this name.
     Breaking(String),
@@ -52,11 +52,16 @@ thread_local! {
     static PANIC: Cell<Option<Place>> = const { Cell::new(None) };
 }
 
+/// Notes the reader's line in which a node has panicked.
+pub fn note_panic(line: Option<u32>) {
+    PANIC.set(line.map(|line| Place { line }));
+}
+
 pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Recording, String> {
     panic::set_hook(Box::new(|panic| {
         // The reader's code is one file in the current folder.
         let own = panic.location().filter(|at| Path::new(at.file()).components().count() == 1);
-        PANIC.set(own.map(|at| Place { line: at.line() }));
+        note_panic(own.map(panic::Location::line));
     }));
     match *part {
         Part::Breaking(ref guarantee) => breaking(scenario, run, guarantee),

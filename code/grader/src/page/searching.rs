@@ -1,36 +1,45 @@
 //! Judges the reader's code in a scenario that has no project: the workers share the methods of its search.
 
 use super::output::{self, Progress, Tried, Verdict};
-use super::shown;
+use super::{Runner, shown};
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::charges::why;
-use crate::verdict::task::{Answer, Player, Task};
+use crate::verdict::task::{Answer, Task};
 use crate::workers::execute::NO_PROJECT;
-use crate::workers::pool::Pool;
+use crate::workers::tasks::Tasks;
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::Method;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Returns the verdict in the scenario with this index.
-pub(super) fn verdict(index: usize, scenario: &Scenario) -> Result<Verdict, String> {
-    let named = scenario.setting().named.as_ref();
+/// Returns the names of the guarantees that are judged.
+fn judged(scenario: &Scenario) -> Vec<String> {
     // An owner's algorithm need not answer its requests.
+    let must_answer = scenario.setting().named.is_none();
     let owed =
-        scenario.promises.iter().filter(|it| **it != LEADS && (**it != ANSWERS || named.is_none()));
-    let judged: Vec<_> = owed.chain([&SAME_AGAIN]).map(|it| it.name.to_owned()).collect();
+        scenario.promises.iter().filter(|it| **it != LEADS && (**it != ANSWERS || must_answer));
+    owed.chain([&SAME_AGAIN]).map(|it| it.name.to_owned()).collect()
+}
 
-    let first =
-        Run::new(scenario, 1).with_faults(named.map(|it| it.menu.clone()).unwrap_or_default());
-    let mut tasks = vec![Task::Play { run: first.clone(), twice: true }];
-    tasks.extend((0..Method::ALL.len()).map(|situation| Task::Steer {
-        template: NO_PROJECT.into(),
-        situation,
-        number: 0,
-    }));
+fn first_run(scenario: &Scenario) -> Run {
+    let menu = scenario.setting().named.as_ref().map(|it| it.menu.clone());
+    Run::new(scenario, 1).with_faults(menu.unwrap_or_default())
+}
 
+/// Returns a task for the first run, and one for each method.
+fn all_tasks(scenario: &Scenario) -> Vec<Task> {
+    let method = |situation| Task::Steer { template: NO_PROJECT.into(), situation, number: 0 };
+    let first = Task::Play { run: first_run(scenario), twice: true };
+    [first].into_iter().chain((0..Method::ALL.len()).map(method)).collect()
+}
+
+pub(super) fn tasks(scenario: &Scenario) -> Tasks {
+    Tasks::one_by_one(all_tasks(scenario), &judged(scenario))
+}
+
+pub(super) fn verdict(runner: &mut dyn Runner, scenario: &Scenario) -> Result<Verdict, String> {
+    let (judged, first) = (judged(scenario), first_run(scenario));
     let answered = AtomicUsize::new(0);
-    let mut pool = Pool::with_argument(&index.to_string());
-    let answers = pool.play(tasks, &|answer| {
+    let answers = runner.play(all_tasks(scenario), &|answer| {
         report_progress(answered.fetch_add(1, Ordering::Relaxed));
         why(answer, &judged).is_some()
     });
@@ -40,9 +49,9 @@ pub(super) fn verdict(index: usize, scenario: &Scenario) -> Result<Verdict, Stri
             Answer::Found(Some((run, _)), _) | Answer::Died(_, Some(run)) => run,
             _ => &first,
         };
-        return shown::failed(index, scenario, (run, &why), &mut pool, &[]);
+        return shown::failed(runner, scenario, (run, &why), &[]);
     }
-    let mut verdict = shown::passed(index, scenario, &judged);
+    let mut verdict = shown::passed(runner, scenario, &judged);
     for (method, answer) in Method::ALL.iter().zip(answers.iter().skip(1)) {
         if let Answer::Found(_, count @ 1..) = *answer {
             verdict.tried.push(Tried { count, about: method.about() });

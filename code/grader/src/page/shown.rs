@@ -2,15 +2,14 @@
 
 use super::output::{self, Judged, Outcome, Progress, Step, Verdict};
 use super::recording::{Part, Recording};
-use super::{accident, witness};
+use super::{Runner, accident, witness};
 use crate::report::explain::smallest;
 use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
 use crate::verdict::charges::Why;
-use crate::workers::pool::Pool;
 use distsys::scenarios::{Guarantee, Run, Scenario};
 
-/// Returns a pass of the guarantees with these names, in the scenario with this index. It has no headline yet.
-pub(super) fn passed(index: usize, scenario: &Scenario, judged: &[String]) -> Verdict {
+/// Returns a pass of the guarantees with these names. It has no headline yet.
+pub(super) fn passed(runner: &mut dyn Runner, scenario: &Scenario, judged: &[String]) -> Verdict {
     let mut verdict = Verdict::new(Outcome::Holds, "");
     for guarantee in &scenario.promises {
         let is_the_grader_s = [ANSWERS, LEADS, NO_PANIC].contains(guarantee);
@@ -19,18 +18,17 @@ pub(super) fn passed(index: usize, scenario: &Scenario, judged: &[String]) -> Ve
         }
     }
     let run = Run::new(scenario, 1);
-    let recording = witness::record(index, &run, Part::Whole);
+    let recording = witness::record(runner, &run, Part::Whole);
     show(&mut verdict, recording, "a run without faults");
-    verdict.allow_replay(index, &run);
+    verdict.allow_replay(runner.index(), &run);
     verdict
 }
 
 /// Returns the verdict on a run that fails, after shrinking it. The page keeps showing the `steps` meanwhile.
 pub(super) fn failed(
-    index: usize,
+    runner: &mut dyn Runner,
     scenario: &Scenario,
     (run, why): (&Run, &Why),
-    pool: &mut Pool,
     steps: &[Step],
 ) -> Result<Verdict, String> {
     match why {
@@ -40,15 +38,16 @@ pub(super) fn failed(
             let says =
                 &format!("A run breaks the guarantee that {}. Shrinking it …", guarantee.says);
             output::say("progress", &Progress { says, part: 1.0, steps });
-            Ok(broken(index, &smallest(pool, run, name), guarantee))
+            let run = smallest(runner, run, name);
+            Ok(broken(runner, &run, guarantee))
         }
-        Why::Died(how) => accident::verdict(index, run, how),
+        Why::Died(how) => accident::verdict(runner, run, how),
         Why::Unfit(reason) => Err(reason.clone()),
     }
 }
 
-fn broken(index: usize, run: &Run, guarantee: &Guarantee) -> Verdict {
-    let recording = witness::record(index, run, Part::Breaking(guarantee.name.to_owned()));
+fn broken(runner: &mut dyn Runner, run: &Run, guarantee: &Guarantee) -> Verdict {
+    let recording = witness::record(runner, run, Part::Breaking(guarantee.name.to_owned()));
     let headline = recording.as_ref().map_or("a run breaks a guarantee", |it| &it.explanation);
     let mut verdict = Verdict::new(Outcome::Broken, headline);
     if *guarantee == NO_PANIC {
@@ -62,7 +61,7 @@ fn broken(index: usize, run: &Run, guarantee: &Guarantee) -> Verdict {
         verdict.remarks.push(advice.into());
     }
     show(&mut verdict, recording, "the smallest failing run that was found");
-    verdict.allow_replay(index, run);
+    verdict.allow_replay(runner.index(), run);
     verdict
 }
 

@@ -1,15 +1,13 @@
-//! A process that plays the run to be shown. It reports as it goes, so that its last event is known if it dies.
+//! Plays the run to be shown. The witness reports as it goes, so that its last event is known if it dies.
 
 use super::recording::{self, Part, Recording};
-use super::{output, printing};
-use crate::solution::{limits, watchdog};
+use super::{Runner, output, printing};
+use crate::solution::limits;
 use distsys::scenarios::{Run, Scenario};
 use serde::{Deserialize, Serialize};
-use std::io::{Write as _, stdin};
-use std::process::{Command, ExitCode, ExitStatus, Stdio};
 
-#[derive(Serialize, Deserialize)]
-enum Question {
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) enum Question {
     /// Plays a run that has killed a worker.
     Follow(Run),
     Record(Run, Part),
@@ -23,85 +21,83 @@ enum News {
     Recorded(Result<Box<Recording>, String>),
 }
 
+/// The way in which the reader's code has killed a worker or a witness.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Death {
+    /// A handler has not returned.
+    Stuck,
+    /// A run has had too many events, or has taken too long.
+    Flood,
+    /// The stack has overflowed.
+    Stack,
+    /// The memory has run out.
+    Memory,
+    /// Anything else, as the system describes it.
+    Other(String),
+}
+
+impl Death {
+    pub(super) fn symptom(&self) -> &'static str {
+        match self {
+            Death::Stuck => "the handler never returns",
+            Death::Stack => "the stack overflows",
+            Death::Memory => "the memory runs out",
+            Death::Flood | Death::Other(_) => "the program ends",
+        }
+    }
+}
+
 /// The last that is known of a run.
 pub(super) struct Ending {
     /// The number of records before its last event; `None` if the nodes were still starting.
     pub(super) records: Option<usize>,
     /// What that event printed.
     pub(super) printed: String,
-    pub(super) status: ExitStatus,
-    /// The standard error of the process.
-    pub(super) errors: String,
+    pub(super) death: Option<Death>,
     recording: Option<Result<Box<Recording>, String>>,
 }
 
-/// Plays a run of the scenario with this index, until it ends or kills its process.
-pub(super) fn follow(index: usize, run: &Run) -> Result<Ending, String> {
-    ask(index, &Question::Follow(run.clone()))
-}
-
-/// Records a part of a run of the scenario with this index.
-pub(super) fn record(index: usize, run: &Run, part: Part) -> Result<Recording, String> {
-    let Ending { recording, status, .. } = ask(index, &Question::Record(run.clone(), part))?;
-    let recording = recording.ok_or_else(|| format!("its process ended with {status}"))?;
-    Ok(*recording?)
-}
-
-fn ask(index: usize, question: &Question) -> Result<Ending, String> {
-    let output = output_for(index, question)
-        .map_err(|error| format!("cannot start this program again: {error}"))?;
-    let errors = String::from_utf8_lossy(&output.stderr).into_owned();
-    let mut ending = Ending {
-        records: None,
-        printed: String::new(),
-        status: output.status,
-        errors,
-        recording: None,
-    };
-    let said = String::from_utf8_lossy(&output.stdout);
-    let lines = said.lines().filter_map(|line| line.strip_prefix("@news "));
-    for news in lines.filter_map(|json| serde_json::from_str(json).ok()) {
-        match news {
-            News::Event(records) => {
-                ending.records = Some(records);
-                ending.printed.clear();
+impl Ending {
+    /// Reads what a witness has said.
+    pub(super) fn read(said: &str, death: Option<Death>) -> Self {
+        let mut ending = Ending { records: None, printed: String::new(), death, recording: None };
+        for news in output::heard("news", said).rev() {
+            match news {
+                News::Event(records) => {
+                    ending.records = Some(records);
+                    ending.printed.clear();
+                }
+                News::Printed(text) => ending.printed += &text,
+                News::Recorded(recording) => ending.recording = Some(recording),
             }
-            News::Printed(text) => ending.printed += &text,
-            News::Recorded(recording) => ending.recording = Some(recording),
         }
+        ending
     }
-    Ok(ending)
 }
 
-fn output_for(index: usize, question: &Question) -> std::io::Result<std::process::Output> {
-    let mut command = Command::new(std::env::current_exe()?);
-    command.args(["--witness", &index.to_string()]);
-    let mut child =
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-    if let Some(mut input) = child.stdin.take() {
-        input.write_all(&serde_json::to_vec(question)?)?;
-    }
-    child.wait_with_output()
+/// Has a witness record a part of a run.
+pub(super) fn record(runner: &mut dyn Runner, run: &Run, part: Part) -> Result<Recording, String> {
+    let Ending { recording, death, .. } = runner.witness(&Question::Record(run.clone(), part))?;
+    let why_not = || death.as_ref().map_or("the witness says nothing", Death::symptom).to_owned();
+    Ok(*recording.ok_or_else(why_not)??)
 }
 
-/// Answers the question on standard input.
-pub(super) fn work(scenario: &Scenario) -> ExitCode {
-    limits::limit_memory();
-    match serde_json::from_reader(stdin()) {
-        Ok(Question::Follow(run)) => {
+/// Answers a question as the witness. `watch` starts the watchdog, which calls its argument before each event.
+pub(super) fn answer(scenario: &Scenario, question: Question, watch: fn(fn(usize))) {
+    match question {
+        Question::Follow(run) => {
             limits::allow_in_all(limits::seconds_for(scenario, &run));
             printing::begin_event(tell_printed);
-            watchdog::start(Some(tell_event));
+            watch(tell_event);
             let _ = run.permanently_broken(scenario);
         }
-        Ok(Question::Record(run, part)) => {
+        Question::Record(run, part) => {
             limits::allow_in_all(limits::SECONDS_TO_SHRINK);
             let recording = recording::record(scenario, &run, &part);
             output::say("news", &News::Recorded(recording.map(Box::new)));
         }
-        Err(_) => return ExitCode::FAILURE,
     }
-    ExitCode::SUCCESS
 }
 
 fn tell_event(records: usize) {

@@ -1,5 +1,6 @@
 //! Limits for a process that runs a builder's code.
 
+use super::fuel;
 use distsys::scenarios::{Run, Scenario};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -26,21 +27,26 @@ static EACH_RUN: AtomicU64 = AtomicU64::new(0);
 /// Lets this process compute for this many more seconds, however many runs it plays.
 pub(crate) fn allow_in_all(seconds: u64) {
     EACH_RUN.store(0, Ordering::Relaxed);
-    system::allow(seconds);
+    allow(seconds);
 }
 
 /// Lets this process compute for this many seconds from now, and from the start of each run. A search plays further
 /// runs to choose the next one, and their time must not count against the run before them.
 pub(crate) fn allow_each_run(seconds: u64) {
     EACH_RUN.store(seconds, Ordering::Relaxed);
-    system::allow(seconds);
+    allow(seconds);
 }
 
 /// Renews the limit of [`allow_each_run`], if it is in force.
 pub(crate) fn begin_run() {
     if let seconds @ 1.. = EACH_RUN.load(Ordering::Relaxed) {
-        system::allow(seconds);
+        allow(seconds);
     }
+}
+
+fn allow(seconds: u64) {
+    system::allow(seconds);
+    fuel::allow(seconds);
 }
 
 /// The memory that a process may take, in bytes.

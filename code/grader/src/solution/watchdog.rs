@@ -20,7 +20,7 @@ pub(crate) const FLOODED: i32 = 72;
 /// The number of records after which a run shows that it is still moving.
 const STRIDE: usize = 64;
 /// The processor time that a stride may take. Without a clock for that, wall time must allow for a busy machine.
-const PATIENCE: Duration = Duration::from_millis(if cfg!(unix) { 400 } else { 1_500 });
+const PATIENCE: Duration = Duration::from_millis(if cfg!(windows) { 1_500 } else { 400 });
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
 /// A flood has more records than this in one simulated second, plus an allowance for each request of the workload.
@@ -30,31 +30,59 @@ const FLOOD_PER_REQUEST: usize = 2_000;
 /// A function that gets the number of records before each event.
 type OnEvent = fn(usize);
 
+struct Armed {
+    on_event: Option<OnEvent>,
+    on_flood: fn() -> !,
+}
+
 /// Set once the watchdog runs.
-static STARTED: OnceLock<Option<OnEvent>> = OnceLock::new();
+static STARTED: OnceLock<Armed> = OnceLock::new();
 /// Counts signs of life. It is odd while the nodes' code may be running.
 static PULSE: AtomicU64 = AtomicU64::new(0);
 
 /// Starts to watch this process.
 pub(crate) fn start(on_event: Option<OnEvent>) {
-    STARTED.get_or_init(|| on_event);
+    arm(on_event, || process::exit(FLOODED));
     thread::spawn(|| {
-        let mut last_pulse = 0;
-        let mut since = limits::used();
+        let mut watch = Watch::new(limits::used);
         loop {
             thread::sleep(LOOK_EVERY);
-            // The clock is read first, so that a pause of this thread is not held against the nodes.
-            let now = limits::used();
-            let pulse = PULSE.load(Ordering::Relaxed);
-            let is_in_nodes = pulse % 2 == 1;
-            if pulse != last_pulse || !is_in_nodes {
-                last_pulse = pulse;
-                since = limits::used();
-            } else if now.saturating_sub(since) > PATIENCE {
+            if watch.is_stuck() {
                 process::exit(STUCK);
             }
         }
     });
+}
+
+/// Makes runs show signs of life, and end at a flood. The caller must consult a [`Watch`] now and then.
+pub(crate) fn arm(on_event: Option<OnEvent>, on_flood: fn() -> !) {
+    STARTED.get_or_init(|| Armed { on_event, on_flood });
+}
+
+/// An observer of the signs of life.
+pub(crate) struct Watch {
+    clock: fn() -> Duration,
+    last_pulse: u64,
+    since: Duration,
+}
+
+impl Watch {
+    pub(crate) fn new(clock: fn() -> Duration) -> Self {
+        Watch { clock, last_pulse: 0, since: clock() }
+    }
+
+    /// Returns whether the nodes' code has run for too long since the last sign of life.
+    pub(crate) fn is_stuck(&mut self) -> bool {
+        // The clock is read first, so that a pause of this thread is not held against the nodes.
+        let now = (self.clock)();
+        let pulse = PULSE.load(Ordering::Relaxed);
+        let is_in_nodes = pulse % 2 == 1;
+        if pulse != self.last_pulse || !is_in_nodes {
+            self.last_pulse = pulse;
+            self.since = (self.clock)();
+        }
+        now.saturating_sub(self.since) > PATIENCE
+    }
 }
 
 /// Runs code that calls handlers. It must neither panic nor call this function again.
@@ -70,7 +98,7 @@ pub(super) fn watching<T>(act: impl FnOnce() -> T) -> T {
 
 /// Plays a world up to this time, and fails if it gets more records than `limit`.
 pub(super) fn finish(world: &mut dyn AnyWorld, until: Time, limit: usize) -> Result<(), String> {
-    let Some(on_event) = STARTED.get() else {
+    let Some(Armed { on_event, on_flood }) = STARTED.get() else {
         world.limit(limit);
         return world.finish(until);
     };
@@ -87,7 +115,7 @@ pub(super) fn finish(world: &mut dyn AnyWorld, until: Time, limit: usize) -> Res
             return result;
         }
         if is_flooded(world) {
-            process::exit(FLOODED);
+            on_flood();
         }
         PULSE.fetch_add(2, Ordering::Relaxed);
     }

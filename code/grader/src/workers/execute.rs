@@ -19,7 +19,7 @@ pub(crate) const NO_PROJECT: &str = "no project";
 
 impl Task {
     /// Limits the processor time of this process for the task.
-    pub(crate) fn limit(&self, scenario: &Scenario) {
+    fn limit(&self, scenario: &Scenario) {
         limits::allow_each_run(match self {
             Task::Shrink { .. } => return limits::allow_in_all(limits::SECONDS_TO_SHRINK),
             Task::Show { .. } | Task::Measure => limits::SECONDS_TO_SHRINK,
@@ -29,6 +29,21 @@ impl Task {
             }
         });
     }
+}
+
+/// Does the same as [`carry_out`], and ends the process if a run exceeds the limits for a builder's code.
+pub(crate) fn carry_out_within_limits(
+    scenario: &Scenario,
+    task: Task,
+    on_progress: &dyn Fn(&Answer),
+) -> Answer {
+    task.limit(scenario);
+    carry_out(scenario, task, &mut |answer| {
+        if let Answer::Trying(run) = &answer {
+            limits::allow_each_run(limits::seconds_for(scenario, run));
+        }
+        on_progress(&answer);
+    })
 }
 
 /// Carries out a task, and passes progress reports to `on_progress`.

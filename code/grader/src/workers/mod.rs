@@ -3,3 +3,4 @@
 pub(crate) mod execute;
 pub(crate) mod player;
 pub(crate) mod pool;
+pub(crate) mod tasks;

@@ -1,7 +1,6 @@
 //! Executors of tasks. A builder's code runs in worker processes (`pool.rs`); trusted code runs in this process.
 
-use super::execute::carry_out;
-use crate::solution::limits;
+use super::execute::{carry_out, carry_out_within_limits};
 use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::Scenario;
 use std::sync::Mutex;
@@ -29,14 +28,8 @@ pub struct Limited<'a>(pub &'a Scenario);
 impl Player for Limited<'_> {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
         let Limited(scenario) = *self;
-        let answer = |(): &mut (), task: &Task| {
-            task.limit(scenario);
-            carry_out(scenario, task.clone(), &mut |answer| {
-                if let Answer::Trying(run) = answer {
-                    limits::allow_each_run(limits::seconds_for(scenario, &run));
-                }
-            })
-        };
+        let answer =
+            |(): &mut (), task: &Task| carry_out_within_limits(scenario, task.clone(), &|_| {});
         share(&mut [()], answer, &tasks, enough)
     }
 }

@@ -2,7 +2,7 @@
 //! answers as lines of JSON. Workers report their progress, so the last step of one that dies is known. A new worker
 //! replaces it.
 
-use super::execute::carry_out;
+use super::execute::carry_out_within_limits;
 use super::player::share;
 use crate::solution::{guard, limits};
 use crate::trials::{Trials, drawn::ALOUD};
@@ -32,22 +32,15 @@ pub(crate) fn work(scenario: &Scenario) -> ExitCode {
     limits::limit_memory();
     guard::keep_panics_quiet();
     let say = |answer: &Answer| {
-        if let Answer::Trying(run) = answer {
-            limits::allow_each_run(limits::seconds_for(scenario, run));
-        }
         if let Ok(answer) = serde_json::to_string(answer) {
             println!("{MARK}{answer}");
         }
     };
     for line in std::io::stdin().lines().map_while(Result::ok) {
-        let answer = match serde_json::from_str::<Task>(&line) {
-            Ok(task) => {
-                task.limit(scenario);
-                carry_out(scenario, task, &mut |answer| say(&answer))
-            }
+        say(&match serde_json::from_str::<Task>(&line) {
+            Ok(task) => carry_out_within_limits(scenario, task, &say),
             Err(error) => Answer::Unfit(format!("not a task: {error}")),
-        };
-        say(&answer);
+        });
     }
     ExitCode::SUCCESS
 }
@@ -99,7 +92,7 @@ impl Player for Pool {
 
 /// Returns the answer to a task. If the worker dies during a search, its last run is blamed only if that run also
 /// kills a worker by itself.
-fn confirmed(task: &Task, mut ask: impl FnMut(&Task) -> Answer) -> Answer {
+pub(crate) fn confirmed(task: &Task, mut ask: impl FnMut(&Task) -> Answer) -> Answer {
     let mut answer = ask(task);
     if matches!(answer, Answer::Died(..)) {
         // Reporting each run is slow, so the searches do that only after a death.

@@ -57,7 +57,7 @@ fn answer(project: Project, question: Question) -> Result<Value, String> {
             let effort = if thorough { Effort::Thorough } else { Effort::Usual };
             tasks::plan(project, effort, if all_steps { Steps::All } else { Steps::UntilFailure })
         }
-        Question::Play(index) => tasks::play(project, index),
+        Question::Play(index) => tasks::play(index),
         Question::Judge(answers) => tasks::judge(project, &answers),
         Question::Retry { step, guarantee, run } => {
             grading::retry(project, step, &guarantee, read(&run)?)
