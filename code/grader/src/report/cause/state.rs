@@ -24,6 +24,22 @@ impl fmt::Display for Change {
     }
 }
 
+/// Replaces the type in each `PhantomData<…>` by `_`. It is no part of the state, and its commas would look like further fields.
+pub(super) fn without_phantom_types(mut text: &str) -> String {
+    let mut plain = String::new();
+    while let Some((before, after)) = text.split_once(": PhantomData<") {
+        let mut depth = 1;
+        let end = after.find(|letter| {
+            depth += i32::from(letter == '<') - i32::from(letter == '>');
+            depth == 0
+        });
+        let Some(end) = end else { break };
+        plain.extend([before, ": PhantomData<_"]);
+        text = &after[end..];
+    }
+    plain + text
+}
+
 /// Returns the part of a node's text that describes the layer with this type name, or else the topmost layer.
 pub(super) fn of_layer(node: &str, layer: Option<&str>) -> String {
     let Ok(whole) = Printed::parse(node) else { return node.to_string() };
@@ -183,5 +199,14 @@ mod tests {
         let python = |acked| format!("N {{ peer: P(queue=[{long}], acked={acked}) }}");
         assert_eq!(changed(&python(1), &python(2)), ["peer.acked: 1 → 2"]);
         assert_eq!(changed("3 of (5", "4 of (5"), [": 3 of (5 → 4 of (5"]);
+    }
+
+    #[test]
+    fn a_layer_is_found_above_one_that_names_a_type_with_several_parameters() {
+        let node = "Stack { upper: Map { clock: 0 }, lower: Eager { messages: PhantomData<a::Set<K, V>> } }";
+        assert_eq!(
+            of_layer(&without_phantom_types(node), Some("own::Map<K, V>")),
+            "Map { clock: 0 }"
+        );
     }
 }

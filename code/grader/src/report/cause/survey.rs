@@ -42,6 +42,9 @@ pub(super) struct Kind {
     is_at_leader: bool,
 }
 
+/// The start of the type that stands for the reader's layer in a stack, in the judge of a published site.
+const REMOTE: &str = "page_judge::remote::Remote<";
+
 /// The effects of all layers in one event, in short.
 struct Reaction {
     lines: BTreeSet<(Line, BTreeSet<String>)>,
@@ -101,7 +104,7 @@ impl Survey {
 
     /// Returns the builder's part of a node's state, as text.
     pub(super) fn state(&self, host: &Host) -> String {
-        let whole = format!("{:?}", host.node);
+        let whole = state::without_phantom_types(&format!("{:?}", host.node));
         if self.has_several_layers { whole } else { state::of_layer(&whole, self.own) }
     }
 }
@@ -142,7 +145,7 @@ fn own(layers: &BTreeSet<&'static str>) -> Option<&'static str> {
 fn below(own: Option<&str>, layers: &BTreeSet<&'static str>) -> Option<&'static str> {
     let stack = layers.iter().filter(|it| it.starts_with(STACK)).max_by_key(|it| it.len())?;
     let top = stack.len() - stack.trim_start_matches(STACK).len();
-    let own = own.and_then(|own| stack.find(own)).unwrap_or(top);
+    let own = own.and_then(|own| stack.find(own)).or_else(|| stack.find(REMOTE)).unwrap_or(top);
     let places = layers.iter().filter_map(|layer| Some((stack.find(layer)?, *layer)));
     places.filter(|(place, _)| *place > own).min().map(|(_, layer)| layer)
 }
