@@ -31,7 +31,7 @@ mod summary;
 pub mod tables;
 #[cfg(test)]
 mod typed;
-mod variants;
+pub mod variants;
 
 pub use crates::{Mode, Tests, compile, side_by_side};
 use std::time::Instant;

@@ -14,7 +14,7 @@ use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::code_hash;
 use pages::index::sources::{Key, derive};
-use pages::steps::edited_labs;
+use pages::steps::{edited_labs, page_judge};
 
 use manifests::Packages;
 
@@ -28,7 +28,8 @@ pub struct Module {
     /// Its file or folder, from the root of the notebook.
     pub path: &'static str,
     stamp: &'static str,
-    key: Key<'static>,
+    /// Its line in the map of the sources. Without one, it runs all topics.
+    key: Option<Key<'static>>,
     /// The arguments of the `cargo book` command that compiles it.
     pub command: &'static str,
 }
@@ -37,7 +38,7 @@ pub struct Module {
 pub const LABS: Module = Module {
     path: "src/lab/generated",
     stamp: edited_labs::STAMP,
-    key: Key::Module("labs"),
+    key: Some(Key::Module("labs")),
     command: "labs",
 };
 
@@ -45,7 +46,7 @@ pub const LABS: Module = Module {
 pub const PYTHON: Module = Module {
     path: "code/python/distsys/grader.wasm.gz",
     stamp: "code/python/bridge/sources.txt",
-    key: Key::Module("python"),
+    key: Some(Key::Module("python")),
     command: "labs --python",
 };
 
@@ -53,12 +54,20 @@ pub const PYTHON: Module = Module {
 pub const VIEWER: Module = Module {
     path: "src/lab/generated/viewer.js",
     stamp: "code/live/viewer/sources.txt",
-    key: Key::Module("viewer"),
+    key: Some(Key::Module("viewer")),
     command: "labs --viewer",
 };
 
+/// The judge of *Edit and run* on a published site.
+pub const JUDGE: Module = Module {
+    path: page_judge::MODULE,
+    stamp: "code/live/judge/sources.txt",
+    key: None,
+    command: "labs --judge",
+};
+
 /// All modules.
-pub const MODULES: [Module; 3] = [LABS, PYTHON, VIEWER];
+pub const MODULES: [Module; 4] = [LABS, PYTHON, VIEWER, JUDGE];
 
 /// The number of changed files that a message names.
 const NAMED: usize = 5;
@@ -66,7 +75,8 @@ const NAMED: usize = 5;
 impl Module {
     /// Stamps the module with those of the `compiled` inputs that it runs. Paths start at the root of the notebook.
     pub fn write_stamp(&self, project: &Project, compiled: &BTreeSet<String>) -> Result<()> {
-        let unused = derive::current(project, &Page::all(project)?)?.unused_by(self.key);
+        let map = derive::current(project, &Page::all(project)?)?;
+        let unused = self.key.map(|key| map.unused_by(key)).unwrap_or_default();
         self.write(project, &(compiled - &unused))
     }
 

@@ -15,6 +15,7 @@ use notes::document::Document;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::zoo::Zoo;
+use serde_json::json;
 use snippets::externs::Externs;
 use snippets::snippets_of;
 
@@ -55,6 +56,19 @@ pub(crate) fn check(project: &Project, pages: &[Page], externs: &Externs) -> Res
     let survivors = survivors.filter_map(|line| line.split_once('\t'));
     problems.extend(survivors.map(|(page, what)| Problem::new(page, what)));
     Ok(CheckResult::Counted(report.lines().filter(|line| *line == "caught").count(), problems))
+}
+
+/// Returns each broken variant as JSON: its name, its patch, its scenario, and whether a lesson names it.
+pub fn as_edits(project: &Project) -> Result<String> {
+    let (zoo, pages) = (Zoo::read(project)?, Page::all(project)?);
+    let lessons = pages.iter().filter(|page| is_lesson(page.below_src()));
+    let lessons = String::from_iter(lessons.map(|page| &*page.text));
+    let named = shown(zoo.variants(), &BTreeSet::new(), &lessons);
+    let edits = zoo.variants().filter_map(|(name, _)| {
+        let scenario = zoo.scenario(name)?;
+        Some(json!({ "scenario": scenario, "name": name, "patch": zoo.patch(name)?, "isNamed": named.contains(&name) }))
+    });
+    Ok(json!(Vec::from_iter(edits)).to_string())
 }
 
 /// Returns the code of the snippets that `mdbook test` runs, and that assert something about the crate.

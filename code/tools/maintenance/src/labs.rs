@@ -4,9 +4,9 @@
 //! variants. A module is a script that holds the WebAssembly as text, so that it also loads from a file.
 
 mod build;
+pub(crate) mod graders;
 mod inputs;
 mod pack;
-pub(crate) mod python;
 mod share;
 mod toolchain;
 mod traces;

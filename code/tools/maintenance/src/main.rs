@@ -23,7 +23,8 @@ fn labs(mut arguments: Parser) -> Result<()> {
     match arguments.next()? {
         None | Some(Arg::Long("record")) => labs::write(&project, false),
         Some(Arg::Long("all")) => labs::write(&project, true),
-        Some(Arg::Long("python")) => labs::python::write(&project),
+        Some(Arg::Long("judge")) => labs::graders::write_for_rust(&project),
+        Some(Arg::Long("python")) => labs::graders::write_for_python(&project),
         Some(Arg::Long("viewer")) => labs::viewer::write(&project),
         Some(Arg::Long("check")) => report("compiled modules", || labs::check(&project)),
         Some(Arg::Long("compare")) => report("runs of the labs", || labs::compare(&project)),
@@ -35,6 +36,11 @@ fn mutants(mut arguments: Parser) -> Result<()> {
     let (mut noticed_by, mut names) = (mutants::NoticedBy::Tests, Vec::new());
     while let Some(argument) = arguments.next()? {
         match argument {
+            // For the tests of the browser, which type them into editors.
+            Arg::Long("as-edits") => {
+                println!("{}", checks::variants::as_edits(&project()?)?);
+                return Ok(());
+            }
             Arg::Long("graders") => noticed_by = mutants::NoticedBy::Graders,
             Arg::Value(name) => names.push(name.to_string_lossy().into_owned()),
             other => return Err(unexpected(other)),

@@ -11,6 +11,7 @@ fn every_third_party_crate_in_the_labs_has_a_notice() {
     // Macros and build scripts only run in the compiler.
     cargo.args([
         "--package=lab",
+        "--package=page_judge",
         "--package=viewer",
         "--edges=normal,no-proc-macro",
         "--target=wasm32-unknown-unknown",

@@ -86,7 +86,7 @@ mod tests {
     use snippets::externs::artifacts;
 
     use super::*;
-    use crate::labs::{PACKERS, python, viewer};
+    use crate::labs::{PACKERS, graders, viewer};
 
     #[test]
     fn cargo_reports_what_is_compiled_embedded_or_read_by_a_build_script() {
@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn the_unreported_inputs_exist() {
         let project = Project::find().unwrap();
-        for file in UNREPORTED.into_iter().chain(PACKERS).chain([python::RECIPE, viewer::RECIPE]) {
+        for file in UNREPORTED.into_iter().chain(PACKERS).chain([graders::RECIPE, viewer::RECIPE]) {
             assert!(project.root().join(file).is_file(), "{file}");
         }
     }
