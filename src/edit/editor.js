@@ -1,5 +1,5 @@
 // The panel behind "Edit and run" and "Solve it in Rust": the tabs, the tools, notices about the drafts, Run and the report.
-/* global button, EditLink, editorLibraries, make, ProgramTabs, refill, RunControls */
+/* global button, EditLink, editorLibraries, make, ProgramJudge, ProgramTabs, refill, RunControls */
 /* exported ProgramEditor */
 
 /**
@@ -11,6 +11,7 @@
  * @property {string | null} tab the tab to show first
  * @property {string} words what run.js needs to know about its bundle
  * @property {string | null} recorded the output of the unedited program
+ * @property {JudgeInPage | null} judge
  * @property {boolean} isSlow
  * @property {boolean} isExercise
  * @property {string | null} types the declarations of the library's items that a starter uses
@@ -67,7 +68,7 @@ class ProgramEditor {
     #warning() {
         const { token } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
         const isLocal = this.#program.words.includes("local-only");
-        if (token || !(isLocal || this.#program.isSlow)) return undefined;
+        if (token || ProgramJudge.isInPage(this.#program) || !(isLocal || this.#program.isSlow)) return undefined;
         const why = isLocal ? "The Rust Playground cannot run this program." : "This program is large, so the Rust Playground may give up on it.";
         return make("p", { class: "quiet-note" }, `${why} It runs on your own machine under `, make("code", {}, "cargo book serve"), ".");
     }

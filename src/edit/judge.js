@@ -1,6 +1,6 @@
-// Gets the verdict on a program: from the thorough judge under `cargo book serve`, and from its own quick runs elsewhere.
-/* global JoinedProgram, runLocally, runOnPlayground, RustDiagnostics */
-/* exported judgeProgram, recordedVerdict */
+// Gets the verdict on a program: from the thorough judge, under `cargo book serve` or in this page, and else from its own quick runs.
+/* global JoinedProgram, labLoad, PageJudge, RecordedEdit, runLocally, runOnPlayground, RustDiagnostics */
+/* exported judgeProgram, ProgramJudge, recordedVerdict */
 
 /** @typedef {{ signal: AbortSignal, onProgress: (progress: VerdictProgress) => void }} JudgeWatch */
 
@@ -10,14 +10,20 @@
  * @returns {Promise<Verdict>}
  */
 async function judgeProgram(program, files, watch) {
+    /** @type {VerdictStep[]} */
+    let steps = [];
+    const onProgress = (/** @type {VerdictProgress} */ progress) => {
+        steps = progress.steps ?? steps;
+        watch.onProgress(progress);
+    };
     try {
-        const verdict = await new ProgramJudge(program, files).judge(watch);
+        const verdict = await new ProgramJudge(program, files).judge({ signal: watch.signal, onProgress });
         // A run that has failed before Stop has failed all the same.
         if (!watch.signal.aborted || ProgramJudge.isFailure(verdict)) return verdict;
     } catch (error) {
         if (!watch.signal.aborted) return { outcome: "unjudged", headline: `The program could not be judged: ${error}` };
     }
-    return { outcome: "unjudged", headline: "Stopped." };
+    return { outcome: "unjudged", headline: "Stopped.", steps: steps.map((it) => (it.is === "running" ? { ...it, is: "not graded" } : it)) };
 }
 
 /** Returns the verdict on the unedited program, if its output was recorded. @param {EditableProgram} program */
@@ -34,6 +40,10 @@ class ProgramJudge {
     static #ABOUT_LOST_RUNS = /room for fewer runs|used up its budget/;
     static #QUICK = "This was a quick check, which can miss a bug.";
     static #THOROUGH = "For the thorough verdict, run it under `cargo book serve`.";
+    static #IN_PAGE = "Any edit of the algorithm gets the thorough judge.";
+    static #UNEDITED = "The code is unchanged, so this is its recorded result.";
+    static #RECORDED = "This verdict was recorded, because the notebook suggests this edit. Any other edit is judged in this page.";
+    static #FALLBACK = "The thorough judge could not be used, so the quick runs took over.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
 
     #runner = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
@@ -53,10 +63,34 @@ class ProgramJudge {
         return outcome === "broken" || outcome === "accident";
     }
 
+    /** Returns whether this page can judge a program thoroughly by itself. A page on a disk can start no workers. @param {EditableProgram} program */
+    static isInPage({ judge }) {
+        return Boolean(judge?.guest) && location.protocol !== "file:";
+    }
+
     /** @param {JudgeWatch} watch @returns {Promise<Verdict>} */
     async judge(watch) {
-        const hasServer = this.#runner.token && !this.#quick.unbalanced;
-        const thorough = hasServer ? await this.#judgeThoroughly(watch) : undefined;
+        const { token } = this.#runner;
+        const recorded = token || this.#edited().length > 0 ? undefined : recordedVerdict(this.#program);
+        if (recorded) return ProgramJudge.#withRemark(recorded, ProgramJudge.#UNEDITED);
+        if (token) return this.#completed(this.#quick.unbalanced ? undefined : await this.#judgeLocally(watch), watch);
+        let thorough;
+        try {
+            thorough = await this.#judgeInPage(watch);
+        } catch (error) {
+            const quick = await this.#judgeQuickly(watch);
+            const why = error instanceof Error ? error.message : "This page cannot load its scripts.";
+            return { ...quick, remarks: [...(quick.remarks ?? []), `${ProgramJudge.#FALLBACK} ${why}`] };
+        }
+        return this.#completed(thorough, watch);
+    }
+
+    #edited() {
+        return this.#files.filter(({ text }, index) => text !== this.#program.files[index].text);
+    }
+
+    /** Returns the verdict of the quick runs if there is no thorough one, or if they can add to it. @param {Verdict | undefined} thorough @param {JudgeWatch} watch @returns {Promise<Verdict>} */
+    async #completed(thorough, watch) {
         if (!thorough) return this.#judgeQuickly(watch);
         // No error is in the reader's lines, so it is the scenario's use of them that does not compile.
         if (thorough.outcome === "invalid" && !thorough.places?.length) {
@@ -64,7 +98,15 @@ class ProgramJudge {
             return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, ProgramJudge.#UNFIT) : quick;
         }
         if (thorough.outcome !== "holds") return thorough;
-        // The reader may have added runs, and this verdict must never be weaker than the Playground's.
+        const { judged = [], unreached = [] } = this.#program.judge ?? {};
+        const unjudged = this.#edited().filter(({ module }) => !judged.includes(module) || unreached.includes(module));
+        if (this.#program.judge && unjudged.length === 0) return thorough;
+        const unused = unjudged.filter(({ module }) => unreached.includes(module)).map(({ tab }) => `These runs do not use \`${tab}\`, so that file got only a quick check.`);
+        return this.#withOwnRuns({ ...thorough, remarks: [...unused, ...(thorough.remarks ?? [])] }, watch);
+    }
+
+    /** Plays the program's own runs after a pass, because the reader may have added some. @param {Verdict} thorough @param {JudgeWatch} watch @returns {Promise<Verdict>} */
+    async #withOwnRuns(thorough, watch) {
         const onProgress = () => watch.onProgress({ says: "Playing the program's own runs …", part: 1, steps: thorough.steps });
         const quick = await this.#judgeQuickly({ signal: watch.signal, onProgress });
         if (quick.outcome === "unjudged") return ProgramJudge.#withRemark(thorough, `The program's own runs have no verdict. ${quick.headline}`);
@@ -75,16 +117,12 @@ class ProgramJudge {
     }
 
     /** Returns nothing if the program has no thorough judge. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
-    async #judgeThoroughly(watch) {
-        const joined = new JoinedProgram(this.#files, this.#runner.masked, { isPlain: true });
+    async #judgeLocally(watch) {
+        const joined = new JoinedProgram(this.#files, this.#runner.masked, { judge: "local" });
         const files = { main: this.#program.main };
         const ending = await runLocally({ code: joined.code, files }, watch);
         if (ending.end === "no-judge") return undefined;
         const verdict = this.#verdictOf(ending, joined);
-        if (verdict.outcome === "holds") {
-            const unreached = this.#files.filter(({ module }) => ending.unreached?.includes(module));
-            verdict.remarks = [...unreached.map(({ tab }) => `These runs do not use \`${tab}\`, so that file got only a quick check.`), ...(verdict.remarks ?? [])];
-        }
         if (verdict.run && verdict.replay) {
             const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
             verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
@@ -92,6 +130,31 @@ class ProgramJudge {
         if (verdict.outcome !== "ran") return verdict;
         // A program's `main` may never call that of its algorithm.
         return joined.code.includes("Algorithm::new") ? undefined : { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." };
+    }
+
+    /** Does the same on a published site. Throws the reason if the judge cannot be used. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
+    async #judgeInPage(watch) {
+        const guest = this.#program.judge?.guest;
+        const chosen = guest ? this.#chosenPlacements(guest) : [];
+        if (!guest || chosen.length === 0) return undefined;
+        await labLoad(["pool", "compiler", "judge-instance", "page-judge", "recorded"].map((name) => `../edit/${name}`));
+        const joined = new JoinedProgram([{ tab: "", module: "", text: guest.root }, ...this.#files.slice(1)], this.#runner.masked, { judge: "page" });
+        if (joined.unbalanced) return undefined;
+        const judge = new PageJudge(guest, joined.code);
+        const output = await new RecordedEdit(joined.code, chosen).output(guest.recorded);
+        if (!output && !ProgramJudge.isInPage(this.#program)) throw new Error("It needs a web server, and this page was opened from a disk.");
+        const verdict = this.#verdictOf(output ? { end: "exited", output } : await judge.run(chosen, watch), joined);
+        const { run, replay } = verdict;
+        if (run && replay && ProgramJudge.isInPage(this.#program)) run.live = { lab: "edit", program: "", address: "", start: () => judge.takeOver("edit", replay, this.#program.isExercise) };
+        return output ? ProgramJudge.#withRemark(verdict, ProgramJudge.#RECORDED) : verdict;
+    }
+
+    /** Returns the indexes of the placements to judge. A constant in the harness lets the reader choose a variant. @param {PageGuest} guest */
+    #chosenPlacements({ placements }) {
+        const [{ text }] = this.#files;
+        const variant = /\bconst SCENARIO: &str = "(.*?)";/.exec(text)?.[1];
+        const hasVariants = this.#program.files[0].text.includes(".scenario(SCENARIO)");
+        return placements.flatMap(([, scenario], index) => (!hasVariants || scenario === variant ? [index] : []));
     }
 
     /** @param {JudgeWatch} watch */
@@ -108,7 +171,9 @@ class ProgramJudge {
         const verdict = this.#verdictOf(ending, this.#quick);
         if (verdict.outcome !== "holds") return verdict;
         const wouldServerHelp = !this.#runner.token && ProgramJudge.#DEFINED.test(this.#files[0].text);
-        const remark = wouldServerHelp ? `${ProgramJudge.#QUICK} ${ProgramJudge.#THOROUGH}` : ProgramJudge.#QUICK;
+        const isUnedited = this.#edited().length === 0;
+        const advice = isUnedited && ProgramJudge.isInPage(this.#program) ? ProgramJudge.#IN_PAGE : ProgramJudge.#THOROUGH;
+        const remark = wouldServerHelp ? `${ProgramJudge.#QUICK} ${advice}` : ProgramJudge.#QUICK;
         return ProgramJudge.#withRemark(verdict, remark);
     }
 

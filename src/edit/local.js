@@ -4,14 +4,14 @@
 /**
  * Compiles and runs a joined program. With `files`, the server judges its algorithm thoroughly instead.
  * @param {{ code: string, files?: { main: string } }} program @param {JudgeWatch} watch
- * @returns {Promise<ProgramEnding & { unreached?: string[] }>} `unreached` has the modules that the thorough judge does not run
+ * @returns {Promise<ProgramEnding>}
  */
 async function runLocally({ code, files }, { signal, onProgress }) {
     const ended = new AbortController();
     try {
         // This request is never aborted, because only its answer names the run to stop.
         let news = await askLocalServer({ start: { code, main: files?.main } });
-        const { id, unreached } = news;
+        const { id } = news;
         const stop = () => askLocalServer({ stop: id }, { keepalive: true });
         addEventListener("pagehide", () => void stop(), { signal: ended.signal });
         while (!news.end) {
@@ -19,7 +19,7 @@ async function runLocally({ code, files }, { signal, onProgress }) {
             news = await (signal.aborted ? stop() : askLocalServer({ news: id }));
         }
         const reason = news.reason?.replace(/^./, (letter) => letter.toUpperCase()).replace(/[^.]$/, "$&.");
-        return { end: news.end, output: news.output ?? "", reason, unreached };
+        return { end: news.end, output: news.output ?? "", reason };
     } catch (error) {
         return { end: "unjudged", output: "", reason: error instanceof Error ? error.message : String(error) };
     } finally {
@@ -29,7 +29,7 @@ async function runLocally({ code, files }, { signal, onProgress }) {
 
 /**
  * @param {object} order @param {RequestInit} [options]
- * @returns {Promise<Partial<ProgramEnding> & { id?: number, unreached?: string[], progress?: VerdictProgress }>}
+ * @returns {Promise<Partial<ProgramEnding> & { id?: number, progress?: VerdictProgress }>}
  */
 async function askLocalServer(order, options) {
     const { token = "" } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;

@@ -3,7 +3,7 @@
 
 /**
  * @typedef {object} ProgramFile
- * @property {string} tab the label of its tab
+ * @property {string} tab the label of its tab; empty if the editor does not show it
  * @property {string} module the path of its module, such as `::course::log`; empty for the file with `main`
  * @property {string} text
  *
@@ -14,15 +14,16 @@ class JoinedProgram {
     /** The lines in which cargo and rustc say nothing about the program. */
     static #NOISE = /^(?: +(?:Compiling|Finished|Running) .*(?:playground|target).*|error: (?:could not compile|aborting due).*|note: run with `RUST_BACKTRACE.*|.* ended with exit (?:status|code): 1\W*)\n?/gm;
 
-    /** Hands what an algorithm prints to its harness, which shows it below the event. */
+    /** The macros that hand what an algorithm prints to its judge, which shows it below the event. They need `print_for_judge`. */
     static #PRINTING = [
         ...["print", "eprint"].flatMap((name) => [
-            `macro_rules! ${name} { ($($all:tt)*) => { crate::print_in_harness(&format!($($all)*)) } }`,
+            `macro_rules! ${name} { ($($all:tt)*) => { crate::print_for_judge(format_args!($($all)*)) } }`,
             `macro_rules! ${name}ln { () => { print!("\\n") }; ($($all:tt)*) => { print!("{}\\n", format_args!($($all)*)) } }`,
         ]),
         'macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!("{} = {:?}", stringify!($it), &it); it } }),*) } }',
-        "use distsys::harness::print_text as print_in_harness;",
     ].join(" ");
+    static #PRINTS_IN_HARNESS = "fn print_for_judge(all: std::fmt::Arguments) { distsys::harness::print_text(&std::fmt::format(all)) }";
+    static #PRINTS_IN_GUEST = "use guest::host::print as print_for_judge;";
 
     /** The signs of a program that plays quick runs, by a `Harness` or by an `Algorithm`. */
   static #QUICK_RUNS = [
@@ -30,7 +31,10 @@ class JoinedProgram {
     [/\bdistsys\b/, /\bAlgorithm\b/, /\.main\(\)/],
   ];
 
-  /** The first statement of `main`, which makes each harness print its verdict as data. */
+    /** The modules that earlier releases' harnesses had, for readers' drafts of those. @type {ProgramFile[]} */
+    static #RETIRED = [{ tab: "", module: "::terms", text: "pub use distsys::spec::raft_elections::no_outdated_elections;" }];
+
+    /** The first statement of `main`, which makes each harness print its verdict as data. */
     static #FOR_PAGE = " distsys::harness::run_for_page(|| std::process::Termination::report(main()));";
 
     /** A harness uses only a part of an algorithm's file, and warnings about the rest would bury its report. */
@@ -43,17 +47,18 @@ class JoinedProgram {
     /**
      * @param {ProgramFile[]} files the one with `main` first
      * @param {(code: string) => string} masked blanks the comments and strings of some code
-     * @param {{ isPlain?: boolean }} [options] `isPlain` joins the files and adds nothing for a harness
+     * @param {{ judge?: "quick" | "local" | "page" }} [options] the judge for which the files are joined; the local one adds its own macros
      */
-    constructor(files, masked, { isPlain = false } = {}) {
+    constructor(files, masked, { judge = "quick" } = {}) {
         this.#files = files;
         this.#masked = masked;
         /** A file with a stray bracket, which is compiled alone, because the compiler would blame the next file. */
         this.unbalanced = files.find((file) => !JoinedProgram.#isBalanced(masked(file.text)));
         const code = files.map(({ text }) => masked(text)).join("\n");
-        const isHarness = !isPlain && !this.unbalanced && JoinedProgram.#QUICK_RUNS.some((signs) => signs.every((it) => it.test(code)));
+        const isHarness = judge === "quick" && !this.unbalanced && JoinedProgram.#QUICK_RUNS.some((signs) => signs.every((it) => it.test(code)));
         this.#add(this.unbalanced ?? (isHarness ? this.#forPage(files[0]) : files[0]));
-        if (isHarness) this.#addPrinting();
+        if (isHarness) this.#addPrinting(JoinedProgram.#PRINTS_IN_HARNESS);
+        if (judge === "page") this.#addPrinting(JoinedProgram.#PRINTS_IN_GUEST);
         this.code = this.#lines.join("\n");
     }
 
@@ -70,10 +75,10 @@ class JoinedProgram {
         return { ...file, text: file.text.slice(0, end) + JoinedProgram.#FOR_PAGE + file.text.slice(end) };
     }
 
-    /** Inserts the macros for printing, after any inner attributes and documentation. */
-    #addPrinting() {
+    /** Inserts the macros for printing, after any inner attributes and documentation. @param {string} printer defines `print_for_judge` */
+    #addPrinting(printer) {
         const first = this.#lines.findIndex((line) => !/^\s*(#!\[|\/\/(?!\/)|$)/.test(line));
-        this.#lines.splice(first, 0, JoinedProgram.#PRINTING);
+        this.#lines.splice(first, 0, `${JoinedProgram.#PRINTING} ${printer}`);
         this.#places.splice(first, 0, undefined);
     }
 
@@ -91,10 +96,10 @@ class JoinedProgram {
     #add(file) {
         const code = this.#masked(file.text).split("\n");
         file.text.split("\n").forEach((text, index) => {
-            const place = { tab: file.tab, line: index + 1 };
+            const place = file.tab ? { tab: file.tab, line: index + 1 } : undefined;
             let [start, closing] = [0, ""];
             for (const match of code[index].matchAll(/\bmod\s+([^\s;]+)\s*;/g)) {
-                const inner = this.#files.find(({ module }) => module === `${file.module}::${match[1]}`);
+                const inner = [...this.#files, ...JoinedProgram.#RETIRED].find(({ module }) => module === `${file.module}::${match[1]}`);
                 if (!inner || this.unbalanced) continue;
                 const end = match.index + match[0].length;
                 this.#push(`${closing}${text.slice(start, end - 1)} {`, place);
@@ -105,7 +110,7 @@ class JoinedProgram {
         });
     }
 
-    /** @param {string} text @param {ProgramPlace} place */
+    /** @param {string} text @param {ProgramPlace | undefined} place */
     #push(text, place) {
         this.#lines.push(text);
         this.#places.push(place);

@@ -141,21 +141,21 @@ class RunView {
     }
 
     /** Replaces the view by a lab whose nodes run the reader's code. @param {NonNullable<JudgedRun["live"]>} live */
-    async #takeOver({ lab, program, address }) {
+    async #takeOver({ lab, program, address, start }) {
         const box = make("div", { class: "lab run", id: `${this.#id}-lab` });
         Object.assign(box.dataset, { lab, program, chapter: "own", transient: "" });
         RunView.#keepKeys(box);
         const back = button("Stop", () => this.#handBack(), { class: "report-more" });
         const progress = make("p", {}, "Compiling your code for the lab …");
-        const start = performance.now();
-        const clock = setInterval(() => fill(progress, `Compiling your code for the lab … ${Math.round((performance.now() - start) / 1000)} s`), 1000);
+        const begin = performance.now();
+        const clock = setInterval(() => fill(progress, `Compiling your code for the lab … ${Math.round((performance.now() - begin) / 1000)} s`), 1000);
         fill(this.#host, back, progress, box);
         back.focus();
         try {
             await labLoad([...labFiles().lab, ...labFiles().program]);
-            const engine = await ProgramEngine.start(box);
+            const engine = await (start ? start() : ProgramEngine.start(box));
             // The reader may have left while the program was compiled.
-            if (box.isConnected) this.#lab = new Lab(box, engine, address);
+            if (box.isConnected) this.#lab = new Lab(box, /** @type {ProgramEngine} */ (engine), address);
         } catch (error) {
             const why = error instanceof Error ? error.message : "Its scripts cannot be loaded.";
             fill(box, make("p", { role: "alert" }, `The lab cannot be started. ${why}`));

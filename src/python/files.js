@@ -7,7 +7,7 @@
 /** The files of a lab, in order, without those of its engine: in the sandbox, Python plays the runs. */
 const PYTHON_LAB = [...labFiles().chapter, ...labFiles().lab].filter((name) => name !== "unpack" && name !== "engine");
 /** The scripts of the sandbox's frame, and its styles. */
-const PYTHON_FRAME = [...PYTHON_LAB.filter((name) => !name.endsWith(".css")).map((name) => `lab/${name}.js`), "python/lab.js", "python/pool.js", "python/frame.js"];
+const PYTHON_FRAME = [...PYTHON_LAB.filter((name) => !name.endsWith(".css")).map((name) => `lab/${name}.js`), "edit/pool.js", "python/lab.js", "python/pool.js", "python/frame.js"];
 const PYTHON_STYLES = ["lab.css", ...PYTHON_LAB.filter((name) => name.endsWith(".css"))].map((name) => `lab/${name}`);
 
 /** Fetches a file of the site. The error says what to do. @param {string} path */

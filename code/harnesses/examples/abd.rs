@@ -8,13 +8,12 @@ mod replica;
 
 use distsys::harness::{Harness, Setup};
 use distsys::layer::{MILLIS, NodeId};
-use distsys::quorum::read_write::Timestamp;
 use distsys::scenarios::{definitions, drawn};
 use distsys::*;
 
 /// The default timestamp of `replica`.
 mod read_write {
-    pub(crate) use super::Timestamp;
+    pub(crate) use distsys::quorum::read_write::Timestamp;
 }
 
 fn main() {

@@ -9,7 +9,7 @@ mod merkle;
 use distsys::harness::{Harness, Setup, Workload};
 use distsys::layer::names::{A, B};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
-use distsys::replication::{LastWriterWins, register};
+use distsys::replication::LastWriterWins;
 use distsys::scenarios::definitions;
 use distsys::service::MapRequest;
 use distsys::sim::{Fault, Network};
@@ -17,7 +17,7 @@ use distsys::*;
 
 /// Makes `anti_entropy` use the Merkle tree above in place of the library's.
 mod replication {
-    pub(crate) use super::register;
+    pub(crate) use distsys::replication::register;
     pub(crate) mod merkle {
         pub(crate) use super::super::merkle::{MerkleTree, Part};
     }

@@ -12,13 +12,12 @@ use distsys::layer::{Layer, MILLIS, NodeId, Time};
 use distsys::scenarios::{definitions, drawn};
 use distsys::sim::clock::LocalClock;
 use distsys::sim::{Delay, Fault, Network};
-use distsys::spanner::commands::{self};
 use distsys::*;
 
 /// Makes `commit_wait` use the versions above in place of the library's.
 mod spanner {
-    pub(crate) use super::commands;
     pub(crate) use super::versions::Versions;
+    pub(crate) use distsys::spanner::commands;
 }
 
 /// Sets the clock of a node this many milliseconds ahead.

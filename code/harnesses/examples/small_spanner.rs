@@ -12,12 +12,11 @@ use distsys::layer::{Layer, MILLIS, NodeId, SECONDS};
 use distsys::scenarios::{definitions, drawn};
 use distsys::service::Transactions;
 use distsys::sim::clock::LocalClock;
-use distsys::spanner::{Versions, commands};
 use distsys::*;
 
 /// Makes `small` use the orphans above in place of the library's.
 mod spanner {
-    pub(crate) use super::{Versions, commands};
+    pub(crate) use distsys::spanner::{Versions, commands};
     pub(crate) mod orphans {
         pub(crate) use super::super::orphans::Stalled;
     }

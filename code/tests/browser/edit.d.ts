@@ -5,5 +5,10 @@ declare const hljs: { highlightBlock(code: HTMLElement): void };
 interface ProgramRunner {
     token?: string;
     programs: Record<string, EditableProgram>;
+    playground: string;
+    /** Recorded verdicts, packed, by their keys. */
+    verdicts?: Record<string, string>;
     masked(code: string): string;
+    load(bundle: string): Promise<string>;
+    withModules(code: string, bundle: string): string;
 }

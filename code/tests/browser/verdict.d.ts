@@ -78,6 +78,6 @@ interface JudgedRun {
     main?: number[];
     /** The effects that the reader's layer asked for in an event, if the judge knows their lines. */
     effects?: [event: number, text: string, place: CodePlace][];
-    /** Under `cargo book serve`: the `data-lab` and `data-program` of a lab with these nodes, and this run's address in it. */
-    live?: { lab: string; program: string; address: string };
+    /** The `data-lab` and `data-program` of a lab with these nodes, and this run's address in it. Without a server, `start` returns its engine. */
+    live?: { lab: string; program: string; address: string; start?: () => Promise<PageLabEngine> };
 }

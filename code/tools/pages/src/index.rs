@@ -6,6 +6,7 @@ pub mod glossary;
 pub(crate) mod opening;
 pub mod originals;
 pub mod outline;
+pub mod placements;
 pub mod public;
 pub(crate) mod questions;
 pub mod sources;

@@ -9,6 +9,7 @@ pub mod edited_labs;
 mod editions;
 mod editors;
 pub mod forms;
+pub mod page_judge;
 pub mod python;
 mod riddles;
 pub mod runs;
@@ -21,10 +22,12 @@ use std::collections::BTreeMap;
 
 use anyhow::{Error, Result, bail};
 use front::course::{is_of_the_course, pages_of_the_course};
+use front::project::Project;
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::problem::Problem;
 use serde_json::json;
+use snippets::editable::guest::Guests;
 use snippets::run_buttons::Buttons;
 
 use crate::cache::kept;
@@ -52,6 +55,12 @@ struct Prepared {
 
 kept!(Prepared { json, warnings, files });
 
+/// Adds the compiled graders that the pages load to their files.
+pub(crate) fn add_modules(project: &Project, files: &mut Files) -> Result<()> {
+    python::add_module(project, files)?;
+    page_judge::add_module(project, files)
+}
+
 /// The steps of one build, with what they share.
 pub(crate) struct Steps<'a> {
     outline: &'a Outline<'a>,
@@ -62,6 +71,9 @@ pub(crate) struct Steps<'a> {
     settings: String,
     runs: Runs<'a>,
     buttons: Buttons<'a>,
+    guests: Guests<'a>,
+    /// The address of the compiler, unless it is the Rust Playground.
+    playground: Option<&'a str>,
     map: SourceMap,
     edited: age::Edited,
     /// Whether the site has all pages of the course, and all others that SUMMARY.md lists.
@@ -89,8 +101,13 @@ impl<'a> Steps<'a> {
             python::edits(page, cache)?,
             tables::edits(page, &tables::of_page(outline, path)),
             tables::without_secret_terms(page, self.withheld.places()),
-            editors::edits(page, &self.buttons, cache, !outline.reader.shows_solutions)?,
-            buttons::edits(page, &self.buttons, cache)?,
+            editors::edits(
+                page,
+                (&self.guests, &self.buttons),
+                cache,
+                !outline.reader.shows_solutions,
+            )?,
+            buttons::edits(page, &self.buttons, self.playground, cache)?,
         ])
     }
 
@@ -109,6 +126,7 @@ impl<'a> Steps<'a> {
         zoo: &'a Zoo,
         withheld: &'a Withheld,
         seed: u64,
+        playground: Option<&'a str>,
     ) -> Self {
         let cache = outline.cache();
         let mutants = String::from_iter(zoo.variants().flat_map(|(name, _)| [name, " "]));
@@ -122,11 +140,24 @@ impl<'a> Steps<'a> {
         let buttons = Buttons::new(cache.project()).withholding(withheld.rust(cache.project()));
         let (mermaid, secrets) = (outline.reader.vault.draws_mermaid, buttons.secrets_hash());
         let settings = format!(
-            "{seed} {mermaid} {mutants} {:?} {secrets} {prints} {is_complete} {private:?}",
+            "{seed} {mermaid} {mutants} {:?} {secrets} {prints} {is_complete} {private:?} {playground:?}",
             edited.engine
         );
-        let runs = Runs::new(cache);
-        Self { outline, zoo, withheld, seed, settings, runs, buttons, map, edited, is_complete }
+        let (runs, guests) = (Runs::new(cache), Guests::new(cache.project()));
+        Self {
+            outline,
+            zoo,
+            withheld,
+            seed,
+            settings,
+            runs,
+            buttons,
+            guests,
+            playground,
+            map,
+            edited,
+            is_complete,
+        }
     }
 
     /// Prepares the `content` that mdBook has for the page with this path below `src/`, and returns it as JSON. Prints

@@ -4,6 +4,7 @@
 //! `distsys::link::Fifo` means the same as here.
 
 mod declarations;
+mod forms;
 mod gates;
 mod graph;
 mod impls;
@@ -42,6 +43,13 @@ const FOR_EDITOR: &str = "use distsys::harness::{print_text, run_for_page};";
 
 /// The constant of the harness that decides whether the compiler generates the code of its text report.
 const TEXT_SWITCH: &str = "const CHECK_PRINTS_TEXT: bool = ";
+
+/// The crate of which a reader's module gets all, and its one module that needs the crate `rand`.
+const CONTRACT: &str = "contract";
+const RANDOM: &str = "random";
+
+/// The types whose forms `live/guest/forms.rs` has.
+const WITH_FORMS: [&str; 2] = ["NodeId", "Reading"];
 
 /// The texts of all sources.
 pub struct Sources {
@@ -90,6 +98,16 @@ impl Sources {
     /// Parses the sources into a tree of the items that bundles may have.
     pub fn tree(&self) -> Result<Tree<'_>> {
         Tree::read(self, &gates::WITHOUT)
+    }
+
+    /// Parses the sources for a reader's module, in which the files of this folder replace those of the contract.
+    pub(crate) fn tree_for_guests(&mut self, stand_ins: &Path) -> Result<Tree<'_>> {
+        self.add_files(stand_ins)?;
+        for (path, text) in self.texts.clone().into_iter().filter(|it| it.0.starts_with(stand_ins))
+        {
+            self.texts.insert(self.folder.join(CONTRACT).join(path.strip_prefix(stand_ins)?), text);
+        }
+        Tree::read(self, gates::WITHOUT_IN_GUESTS)
     }
 
     /// Parses the sources with all their features.
@@ -168,6 +186,32 @@ impl Bundle<'_, '_, '_> {
         Self { named: widen::to_modules(self.library.tree, self.named), ..self }.with_types()
     }
 
+    /// Adds all that is public in the contract, so that an edit can use any of it.
+    pub(crate) fn with_contract(mut self) -> Self {
+        let tree = self.library.tree;
+        let is_wanted = |id: &Id| {
+            let item = &tree.items[*id];
+            let is_inside = Some(tree.crate_of(*id)) == tree.crate_named(CONTRACT);
+            item.kind == Kind::Module && is_inside && item.name != RANDOM
+        };
+        let modules = Vec::from_iter((0..tree.items.len()).filter(is_wanted));
+        self.named.extend(widen::to_modules(tree, modules));
+        self.with_types()
+    }
+
+    /// Returns the same as [`Self::text`], with a form for each type in `crossing` that derives `Serialize`.
+    pub(crate) fn text_with_forms(&self, crossing: &Self) -> String {
+        let tree = self.library.tree;
+        let crosses = |id: Id| {
+            let item = &tree.items[id];
+            item.kind == Kind::Type
+                && crossing.reach.kept[id]
+                && !WITH_FORMS.contains(&item.name)
+                && names_serde(&tree.files[item.file][item.start..item.tokens.start])
+        };
+        self.library.texts.bundle(&self.reach.kept, false, &crosses)
+    }
+
     /// Returns whether it has code from one of these lines of these files.
     pub fn has_any(&self, lines: &BTreeMap<PathBuf, BTreeSet<usize>>) -> bool {
         let tree = self.library.tree;
@@ -192,7 +236,7 @@ impl Bundle<'_, '_, '_> {
         if !kept[ROOT] {
             return String::new();
         }
-        let text = self.library.texts.bundle(kept, *has_serde);
+        let text = self.library.texts.bundle(kept, *has_serde, &|_| false);
         if self.is_for_editor {
             text.replace(&format!("{TEXT_SWITCH}true"), &format!("{TEXT_SWITCH}false"))
         } else {

@@ -1,6 +1,7 @@
 //! `{{#edit FILE}}`: a Rust program that readers edit and run in the page, with a tab for each of its files.
 
 mod files;
+pub mod guest;
 mod listings;
 mod test;
 #[cfg(test)]
@@ -17,7 +18,7 @@ use notes::document::{Directive, Document};
 pub use files::{File, Program};
 pub use listings::{ShownLines, mark_listings};
 pub use test::{keys, test};
-pub use widget::{Widget, widget};
+pub use widget::{PageJudge, Widget, widget};
 
 /// The name of the directive.
 pub const DIRECTIVE: &str = "edit";

@@ -16,6 +16,7 @@
  * @property {string} [token] put there by `cargo book serve`: proves to the server that the page is its own
  * @property {Record<string, string>} [bundles] parts of the crate, by their names
  * @property {Record<string, string>} [recorded] outputs of snippets, by their hashes
+ * @property {string} [playground] the address of the compiler; a setting may have put it there
  * @property {boolean} [runs] whether this script has already run: print.html holds it many times
  *
  * @typedef {{ edit(code: Element): { getValue(): string, originalCode?: string } }} Ace the editor; mdBook adds the code as it was
@@ -29,9 +30,10 @@
     const page = /** @type {Window & { notebook?: Notebook, playground_text?: (block: Element) => string, ace?: Ace }} */ (window);
     const notebook = (page.notebook ??= {});
     if (notebook.runs) return;
-    Object.assign(notebook, { runs: true, execute, masked });
+    Object.assign(notebook, { runs: true, execute, masked, load, withModules });
 
-    const PLAYGROUND = "https://play.rust-lang.org";
+    const PUBLIC_PLAYGROUND = "https://play.rust-lang.org";
+    const PLAYGROUND = (notebook.playground ??= PUBLIC_PLAYGROUND);
     /** The timeout for the Playground, which gives up after 10 s but may add delays before and after. */
     const LIMIT_OF_PLAYGROUND = 20_000;
     /** The timeout for the notebook's server, which gives up earlier by itself (`Limits` in `evaluate.rs`). */
@@ -48,7 +50,7 @@
     const send = window.fetch.bind(window);
 
     window.fetch = async (resource, options) => {
-        if (resource !== `${PLAYGROUND}/meta/crates`) return send(resource, options);
+        if (resource !== `${PUBLIC_PLAYGROUND}/meta/crates`) return send(resource, options);
         // mdBook then hides Run from every snippet with `extern crate`, and `look.css` shows it again.
         return Response.json({ crates: [] });
     };

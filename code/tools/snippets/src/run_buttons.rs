@@ -117,6 +117,11 @@ impl<'a> Buttons<'a> {
         self.secrets.contains_key(&self.project.root().join(file))
     }
 
+    /// Returns whether a bundle has none of the lines that are withheld.
+    pub(crate) fn may_send(&self, bundle: &Bundle<'_, '_, '_>) -> bool {
+        !bundle.has_any(&self.secrets)
+    }
+
     /// Returns whether the button of a snippet depends on the library's sources.
     pub fn needs_library(code: &str) -> bool {
         code.contains("distsys") || code.contains(owner::CRATE)
@@ -135,14 +140,9 @@ impl<'a> Buttons<'a> {
             Err(_) => button.words = LOCAL_ONLY.into(),
             Ok(bundle) if bundle.is_empty() => {}
             Ok(bundle) => {
-                let name = sha256(&bundle, 16);
-                // It is a script, so that pages opened from disk can load it.
-                let text = format!(
-                    "((window.notebook ??= {{}}).bundles ??= {{}})[\"{name}\"] = {};\n",
-                    json!(bundle)
-                );
+                let (name, file) = script_of(&bundle);
                 button.words += &format!(",library-{name}");
-                button.bundle = Some((format!("{name}.js"), text));
+                button.bundle = Some(file);
             }
         }
         if has_only_tests(code) || ends_with_result(code) {
@@ -232,8 +232,7 @@ impl<'a> Buttons<'a> {
 
     /// Returns the widest bundle that fits and gives no solution away.
     fn widened(&self, reached: &Bundle<'_, '_, '_>, breadth: Breadth) -> Result<String, String> {
-        let public =
-            |bundle: &Bundle<'_, '_, '_>| (!bundle.has_any(&self.secrets)).then(|| bundle.text());
+        let public = |bundle: &Bundle<'_, '_, '_>| self.may_send(bundle).then(|| bundle.text());
         let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules());
         (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
             .or_else(|| {
@@ -242,6 +241,16 @@ impl<'a> Buttons<'a> {
             .or_else(|| public(reached))
             .ok_or_else(|| "it needs the code of a hidden solution".to_owned())
     }
+}
+
+/// Returns the name under which `run.js` loads a bundle, and the name and the text of its file.
+pub fn script_of(bundle: &str) -> (String, (String, String)) {
+    let name = sha256(bundle, 16);
+    // It is a script, so that pages opened from disk can load it.
+    let text =
+        format!("((window.notebook ??= {{}}).bundles ??= {{}})[\"{name}\"] = {};\n", json!(bundle));
+    let file = (format!("{name}.js"), text);
+    (name, file)
 }
 
 /// A program that readers can run.
@@ -302,8 +311,13 @@ pub fn runnable(page: &Document) -> Vec<Fence> {
     fences
 }
 
-/// Makes the Run buttons of a page work. `button` returns the data for the code of each snippet.
-pub fn edits(page: &Document, button: &mut dyn FnMut(&str) -> Result<Button>) -> Result<Edits> {
+/// Makes the Run buttons of a page work. `button` returns the data for the code of each snippet, and `playground`
+/// is the address of another compiler than the Rust Playground.
+pub fn edits(
+    page: &Document,
+    playground: Option<&str>,
+    button: &mut dyn FnMut(&str) -> Result<Button>,
+) -> Result<Edits> {
     let (fences, mut edits, mut outputs) =
         (runnable(page), Edits::default(), serde_json::Map::new());
     let open = if page.directives(editable::DIRECTIVE).is_empty() { "" } else { OPEN };
@@ -328,7 +342,9 @@ pub fn edits(page: &Document, button: &mut dyn FnMut(&str) -> Result<Button>) ->
     let outputs = json!(outputs).to_string().replace('<', "\\u003c");
     let recorded =
         format!("Object.assign((window.notebook ??= {{}}).recorded ??= {{}}, {outputs});");
-    let script = format!("<script>\n{recorded}\n{SCRIPT}{EDITS}{open}</script>\n");
+    let address = playground.map(|it| format!(" notebook.playground = {};", json!(it)));
+    let address = address.unwrap_or_default().replace('<', "\\u003c");
+    let script = format!("<script>\n{recorded}{address}\n{SCRIPT}{EDITS}{open}</script>\n");
     if page.ends_in_code() {
         edits.insert(0, script + "\n");
     } else {
@@ -376,9 +392,11 @@ mod tests {
 
     fn with_buttons(buttons: &Buttons<'_>, page: &str) -> String {
         let page = Document::of(page);
-        page.edited(&edits(&page, &mut |code| buttons.of(PAGE, code, Breadth::Modules)).unwrap())
-            .text()
-            .to_owned()
+        page.edited(
+            &edits(&page, None, &mut |code| buttons.of(PAGE, code, Breadth::Modules)).unwrap(),
+        )
+        .text()
+        .to_owned()
     }
 
     fn has_buttons(page: &str) -> bool {

@@ -1,20 +1,18 @@
 //! Turns an edited program of a page into one that judges its algorithm thoroughly, or that answers a live lab.
 //!
-//! An edited file is a mutant. Its harness names the definitions, and a project or the zoo knows how to put the file into
-//! the scenario of each. A program that describes an `Algorithm` brings its own. The reader's lines keep their numbers, so that the page can follow the compiler's messages.
+//! A file of the course has its placements, and a program that describes an `Algorithm` brings its own scenario. The
+//! reader's lines keep their numbers, so that the page can follow the compiler's messages.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Error, Result};
 use front::project::Project;
-use pages::index::zoo::{Place, places};
+use pages::index::placements::{Placement, defined_in, placements};
 use serde::Deserialize;
-use snippets::editable::{File, Program};
+use snippets::editable::Program;
 use snippets::externs::{self, Externs, LIBRARY};
-use templates::Template;
 
 /// Sends what the algorithm prints to the judge, which shows it with its event.
 const PRINTING: [&str; 5] = [
@@ -60,23 +58,6 @@ impl Judge {
         with_main(code, &format!("::grader::page::judge(&[{scenarios}], &[{chosen}])"))
     }
 
-    /// Returns the modules of the course in a program that no scenario is made with, and that no other module imports.
-    pub fn unreached(&self, main: &str) -> Vec<String> {
-        let Ok(Program { files }) = Program::read(&self.0, main, None, &|_| ()) else {
-            return Vec::new();
-        };
-        let scenarios = self.scenarios(main).concat();
-        let mut unreached = Vec::new();
-        for file in files.iter().filter(|file| algorithm_of(file).is_some()) {
-            let is_placed = scenarios.contains(&format!("crate{}::", file.module));
-            let import = format!("super{}::", file.module);
-            if !is_placed && !files.iter().any(|it| it.text.contains(&import)) {
-                unreached.push(file.module.clone());
-            }
-        }
-        unreached
-    }
-
     /// Compiles the crates that such a program needs.
     pub fn crates(&self) -> Result<Externs> {
         self.crates_with(["--example", "judge_for_pages"], &["description", "grader"])
@@ -111,59 +92,28 @@ impl Judge {
 
     /// Returns a closure in Rust for each way to put a module of a program into a scenario that it mentions.
     fn scenarios(&self, main: &str) -> Vec<String> {
-        let Ok(Program { files }) = Program::read(&self.0, main, None, &|_| ()) else {
-            return Vec::new();
+        let Ok(program) = Program::read(&self.0, main, None, &|_| ()) else { return Vec::new() };
+        let closure = |Placement { module, place }| {
+            let made = place.made_by.replace("{name}", &format!("{:?}", place.scenario));
+            format!("|| {}.for_the_course()", made.replace("{mutant}", &module))
         };
-        let mut closures = Vec::new();
-        for file in &files {
-            let path = algorithm_of(file);
-            for place in places().filter(|place| Some(place.module) == path) {
-                let name = format!("{:?}", place.scenario);
-                let module = format!("crate{}", file.module);
-                let made = made_by(place).replace("{name}", &name).replace("{mutant}", &module);
-                let closure = format!("|| {made}.for_the_course()");
-                if defined_in(&files[0].text).any(|it| it == name) && !closures.contains(&closure) {
-                    closures.push(closure);
-                }
-            }
-        }
-        closures
+        placements(&program).into_iter().map(closure).collect()
     }
-}
-
-/// Returns a file's path below the course's algorithms. A submodule has none, because it is judged with its parent.
-fn algorithm_of(file: &File) -> Option<&str> {
-    let is_submodule = file.module.matches("::").count() > 1;
-    file.path.strip_prefix("code/src/algorithms/").filter(|_| !is_submodule)
 }
 
 fn describes_an_algorithm(code: &str) -> bool {
     code.contains("Algorithm::new") && code.contains(".main()")
 }
 
-/// Returns the names, in quotes, of the scenarios that a program's `Harness::of` or `Harness::scenario` can mean.
-fn defined_in(code: &str) -> impl Iterator<Item = String> {
-    let is_mentioned = |name: &&str| {
-        code.contains(&format!("definitions::{}(", name.replace('-', "_")))
-            || code.contains(&format!("{name:?}"))
-    };
-    let names: BTreeSet<_> = places().map(|place| place.scenario).filter(is_mentioned).collect();
-    names.into_iter().map(|name| format!("{name:?}"))
-}
-
 /// Returns an expression for each scenario to be judged. A constant in `Harness::scenario` lets the reader choose a variant.
 fn chosen_scenarios(code: &str) -> Vec<String> {
     let arguments = code.split(".scenario(").skip(1).filter_map(|rest| rest.split_once(')'));
     let named: Vec<_> = arguments.map(|(argument, _)| argument.to_owned()).collect();
-    if named.is_empty() { defined_in(code).collect() } else { named }
-}
-
-/// Returns the expression that puts a file into a scenario. A project's comes first, because the grader relies on it.
-fn made_by(place: &Place) -> &'static str {
-    let has_the_file =
-        |project: &&Template| project.sources.iter().any(|it| it.ends_with(place.module));
-    let project = Template::of_scenario(place.scenario).ok().filter(has_the_file);
-    project.map_or(place.made_by, |project| project.made_by)
+    if named.is_empty() {
+        defined_in(code).iter().map(|it| format!("{it:?}")).collect()
+    } else {
+        named
+    }
 }
 
 /// Gives a joined program another `main`. The old one is still checked, but no code is generated for it.

@@ -59,12 +59,7 @@ impl Runs {
             Order::Start { code, main: None } => self.start(code, false),
             Order::Start { code, main: Some(main) } => {
                 match self.judge.as_ref().and_then(|judge| judge.program(&main, &code)) {
-                    Some(code) => {
-                        let mut started = self.start(code, true);
-                        started["unreached"] =
-                            json!(self.judge.as_ref().map(|judge| judge.unreached(&main)));
-                        started
-                    }
+                    Some(code) => self.start(code, true),
                     None => json!({ "end": "no-judge", "output": "" }),
                 }
             }

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use book::serve::{Judge, Limits};
 use front::project::Project;
+use pages::index::placements::{placements, unreached};
 use serde_json::{Value, json};
 use snippets::editable::Program;
 
@@ -238,13 +239,15 @@ fn harnesses() -> (BTreeSet<String>, BTreeSet<String>) {
 
 #[test]
 fn the_page_learns_which_files_the_grader_never_runs() {
-    let judge = Judge(Project::find().unwrap());
-    let all =
-        harnesses().0.into_iter().flat_map(|name| judge.unreached(&Edit::of(&name, &[]).main));
+    let programs = programs_with_a_judge();
+    let all = programs.iter().flat_map(|program| unreached(program, &placements(program)));
     assert_eq!(Vec::from_iter(all), ["::stub", "::machines"]);
-    let started = Edit::of("remote_call", &[]).start();
-    order(&json!({ "stop": started["id"] }));
-    assert_eq!(started["unreached"], json!(["::stub"]));
+}
+
+fn programs_with_a_judge() -> Vec<Program> {
+    let project = Project::find().unwrap();
+    let read = |name: &String| Program::read(&project, &Edit::of(name, &[]).main, None, &|_| ());
+    harnesses().0.iter().map(|name| read(name).unwrap()).collect()
 }
 
 #[test]

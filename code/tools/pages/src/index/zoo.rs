@@ -87,6 +87,11 @@ impl Zoo {
         Some((mutant.module, mutant.old, mutant.new))
     }
 
+    /// Returns the scenario of the mutant with this name.
+    pub fn scenario(&self, name: &str) -> Option<&'static str> {
+        self.changes.iter().find(|it| it.mutant.name == name).map(|it| it.mutant.scenario)
+    }
+
     /// Reads the algorithms.
     pub fn read(project: &Project) -> Result<Self> {
         let modules =

@@ -25,7 +25,7 @@ use super::{beside, cards, chapters, notice, previews, prose, refusals, theme};
 use crate::index::outline::{self, Outline};
 use crate::index::public::Publication;
 use crate::paths::published;
-use crate::steps::{Files, Steps, Top, python, runs};
+use crate::steps::{Files, Steps, Top, add_modules, runs};
 pub use partial::ONLY;
 use partial::is_wanted;
 
@@ -157,7 +157,8 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let (zoo, withheld) = outline.zoo_and_withheld()?;
     refusals::check_all(config, &publication, &outline, &withheld)?;
     include::warn(&outline::duplicates(&outline.course));
-    let steps = Steps::new(&outline, &zoo, &withheld, settings.seed.unwrap_or(1));
+    let (seed, playground) = (settings.seed.unwrap_or(1), settings.playground.as_deref());
+    let steps = Steps::new(&outline, &zoo, &withheld, seed, playground);
     let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = &page_of(chapter);
@@ -190,7 +191,7 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     } else {
         partial::leave_out_the_rest(book, config)?;
     }
-    python::add_module(project, &mut files)?;
+    add_modules(project, &mut files)?;
     beside::wait_for_turn(project, &settings, is_served(config))?;
     let head = previews::beyond_the_course(&rendered)
         + &previews::template(&rendered, settings.address.as_deref());

@@ -129,7 +129,7 @@ mod tests {
         let outline = Outline::read(fixture.project(), solutions).unwrap();
         let zoo = Zoo::read(&Project::find().unwrap()).unwrap();
         let withheld = Withheld::of_all(outline.pages.values().map(|it| &it.withheld));
-        let steps = Steps::new(&outline, &zoo, &withheld, 1);
+        let steps = Steps::new(&outline, &zoo, &withheld, 1, None);
         let finish = |path: &String| {
             let page = outline.reader.page(path).unwrap();
             let content = steps

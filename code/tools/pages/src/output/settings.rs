@@ -19,6 +19,8 @@ pub struct Settings {
     pub hides_solutions: bool,
     /// Seed of every exercise that is run without `--seed`.
     pub seed: Option<u64>,
+    /// Address of the service that compiles readers' edits, unless it is the Rust Playground.
+    pub playground: Option<String>,
 }
 
 impl Settings {
@@ -41,7 +43,15 @@ impl Settings {
         let seed = look_up("seed").map(|seed| {
             seed.parse().map_err(|_| anyhow!("a seed is a whole number, not \"{seed}\""))
         });
+        let playground = look_up("playground").map(|url| url.trim_end_matches('/').to_owned());
+        if let Some(url) = playground
+            .as_ref()
+            .filter(|url| !url.starts_with("https://") && !url.starts_with("http://"))
+        {
+            bail!("the address of a playground begins with https://, but \"{url}\" does not");
+        }
         Ok(Self {
+            playground,
             repository: look_up("repository").map(|url| url.trim_end_matches('/').to_owned()),
             site_url: look_up("site-url"),
             address: look_up("address").map(|url| url.trim_end_matches('/').to_owned()),
@@ -97,6 +107,7 @@ mod tests {
     fn a_value_that_makes_no_sense_is_refused() {
         assert!(settings(&[("solutions", "hide")]).is_err());
         assert!(settings(&[("seed", "seven")]).is_err());
+        assert!(settings(&[("playground", "play.example.org")]).is_err());
         assert!(settings(&[("solutions", "hidden")]).unwrap().hides_solutions);
     }
 }

@@ -17,9 +17,15 @@ use crate::cache::{Cache, kept};
 kept!(Button { words, bundle, recorded });
 
 /// Makes the Run buttons of a page work. Each is kept by itself, so that an edit of the prose bundles nothing.
-pub(super) fn edits(page: &Document, buttons: &Buttons<'_>, cache: &Cache<'_>) -> Result<Edits> {
+/// `playground` is the address of another compiler than the Rust Playground.
+pub(super) fn edits(
+    page: &Document,
+    buttons: &Buttons<'_>,
+    playground: Option<&str>,
+    cache: &Cache<'_>,
+) -> Result<Edits> {
     let mut count = 0;
-    let mut edits = run_buttons::edits(page, &mut |code| {
+    let mut edits = run_buttons::edits(page, playground, &mut |code| {
         count += 1;
         cache.get(
             &format!("snippet {count} of {}", page.name()),

@@ -2,10 +2,11 @@
 
 use anyhow::Result;
 use notes::document::{Document, Edits};
+use snippets::editable::guest::Guests;
 use snippets::editable::{self, Placed, ShownLines, Widget};
 use snippets::run_buttons::Buttons;
 
-use super::buttons;
+use super::{buttons, page_judge};
 use crate::cache::{Cache, kept};
 use crate::read::dialects::literal;
 
@@ -23,7 +24,7 @@ kept!(Made { widget, mistake });
 /// an edit of the prose bundles nothing.
 pub(super) fn edits(
     page: &Document,
-    buttons: &Buttons<'_>,
+    (guests, buttons): (&Guests<'_>, &Buttons<'_>),
     cache: &Cache<'_>,
     hides_solutions: bool,
 ) -> Result<Edits> {
@@ -39,9 +40,12 @@ pub(super) fn edits(
                 });
                 Ok(match read {
                     Ok((program, editor)) => {
-                        let widget = editable::widget(&editor, &program, page.name(), buttons)?;
-                        let bundle = widget.files.get(1).map(|(_, text)| &**text);
-                        buttons::depend_on_inputs(cache, &program.joined(), bundle);
+                        let judge = page_judge::of(&editor, (guests, buttons), &program, cache)?;
+                        let widget =
+                            editable::widget(&editor, &program, page.name(), buttons, judge)?;
+                        let sent = String::from_iter(widget.files.iter().skip(1).map(|it| &*it.1));
+                        let sent = Some(&*sent).filter(|it| !it.is_empty());
+                        buttons::depend_on_inputs(cache, &program.joined(), sent);
                         Made { widget, mistake: None }
                     }
                     Err(what) => {

@@ -7,6 +7,7 @@ use std::fmt::Write as _;
 use front::owner;
 
 use super::OWN_IMPORT;
+use super::forms::form_of;
 use super::gates::is_gate;
 use super::items::{Id, Item, Kind, ROOT, Tree, attribute, end_of_part};
 use super::names::Search;
@@ -37,6 +38,8 @@ struct Writer<'t, 'a> {
     texts: &'t Texts<'t, 'a>,
     kept: Vec<bool>,
     has_serde: bool,
+    /// Whether a type gets a form.
+    crosses: &'t dyn Fn(Id) -> bool,
     code: String,
 }
 
@@ -47,9 +50,14 @@ impl<'t, 'a> Texts<'t, 'a> {
     }
 
     /// Returns the module `distsys` with the items that are kept.
-    pub(super) fn bundle(&self, kept: &[bool], has_serde: bool) -> String {
+    pub(super) fn bundle(
+        &self,
+        kept: &[bool],
+        has_serde: bool,
+        crosses: &dyn Fn(Id) -> bool,
+    ) -> String {
         let kept = self.with_exports(kept);
-        let mut writer = Writer { texts: self, kept, has_serde, code: String::new() };
+        let mut writer = Writer { texts: self, kept, has_serde, crosses, code: String::new() };
         writer.write_parts(ROOT);
         let has_own = self.tree.crate_named(owner::CRATE).is_some_and(|id| writer.kept[id]);
         let import = if has_own { OWN_IMPORT } else { "" };
@@ -87,7 +95,11 @@ impl Writer<'_, '_> {
             }
             let item = &tree.items[id];
             let text = &texts[id][usize::from(self.has_serde)];
-            self.code += text.get_or_init(|| text_of(tree, item, self.has_serde));
+            let text = text.get_or_init(|| text_of(tree, item, self.has_serde));
+            self.code += text;
+            if (self.crosses)(id) {
+                self.code += &form_of(text);
+            }
             if matches!(item.kind, Kind::Module | Kind::Impl | Kind::Trait) {
                 self.write_parts(id);
                 self.code += "\n}";

@@ -89,7 +89,10 @@ fn a_program_with_a_line_of_a_hidden_solution_gets_no_editor() {
     ] {
         let program = program(&fixture, words, true).unwrap();
         assert_eq!(
-            widget(&Editor::default(), &program, "src/a.md", &buttons).unwrap().files.len(),
+            widget(&Editor::default(), &program, "src/a.md", &buttons, PageJudge::default())
+                .unwrap()
+                .files
+                .len(),
             files
         );
     }
@@ -109,7 +112,10 @@ fn a_listing_names_its_lines_in_the_next_editor_that_is_no_exercise() {
     for Placed { bytes, editor } in editors(&page) {
         let editor = editor.unwrap();
         let program = editor.program(fixture.project(), false, &|_| ()).unwrap();
-        widgets.push((bytes.start, widget(&editor, &program, "src/a.md", &buttons).unwrap()));
+        widgets.push((
+            bytes.start,
+            widget(&editor, &program, "src/a.md", &buttons, PageJudge::default()).unwrap(),
+        ));
     }
     let fences = page.edited(&mark_listings(&page, &widgets)).fences();
     assert_eq!(fences[0].info, format!("rust,ignore,listing-{}-1-2-3", widgets[2].1.name));

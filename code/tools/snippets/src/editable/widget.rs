@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use notes::hash::sha256;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::listings::{ShownLines, origins};
 use super::{Editor, Program};
@@ -14,12 +14,21 @@ use crate::run_buttons::{Breadth, Button, Buttons};
 pub struct Widget {
     /// One line of HTML.
     pub html: String,
-    /// The names and texts of the files in `src/bundles`: the program, and then its bundle.
+    /// The names and texts of the files in `src/bundles`: the program, its bundle, and those for its judge.
     pub files: Vec<(String, String)>,
     /// The name under which the program's script stores it.
     pub name: String,
     /// The files whose listings open this editor. An exercise has none, because its drafts are its own.
     pub shown: Vec<ShownLines>,
+}
+
+/// What a published page needs to judge a program by itself.
+#[derive(Default)]
+pub struct PageJudge {
+    /// A `JudgeInPage` of `src/edit/page-judge.js`, or `null` if the program has only its quick runs there.
+    pub data: Value,
+    /// The names and texts of further files in `src/bundles`.
+    pub files: Vec<(String, String)>,
 }
 
 /// Returns the widget of a program on the page with this name. It is empty if the program shows a hidden solution.
@@ -28,6 +37,7 @@ pub fn widget(
     program: &Program,
     page: &str,
     buttons: &Buttons<'_>,
+    judge: PageJudge,
 ) -> Result<Widget> {
     if program.files.iter().any(|file| buttons.is_secret(&file.path)) {
         return Ok(Widget::default());
@@ -48,6 +58,7 @@ pub fn widget(
         "tab": editor.tab,
         "words": words,
         "recorded": recorded.map(|(_, output)| output),
+        "judge": judge.data,
         "isSlow": editor.is_slow,
         "isExercise": editor.starter.is_some(),
         "types": starter.and_then(|file| buttons.declarations(&with_quoted_types(&file.text))),
@@ -59,7 +70,11 @@ pub fn widget(
         .map(|it| ShownLines { path: it.path.clone(), origins: origins(&it.source, &it.text) });
     Ok(Widget {
         html: html(editor, program, &name),
-        files: [(format!("{name}.js"), script)].into_iter().chain(bundle).collect(),
+        files: [(format!("{name}.js"), script)]
+            .into_iter()
+            .chain(bundle)
+            .chain(judge.files)
+            .collect(),
         shown: shown.collect(),
         name,
     })

@@ -1,0 +1,95 @@
+//! The files with which a published page judges an edit by itself.
+
+use std::fs;
+
+use anyhow::{Context as _, Result};
+use boundaries::Boundary;
+use front::project::Project;
+use serde_json::json;
+use snippets::editable::guest::{self, Guest, Guests, Placements};
+use snippets::editable::{Editor, PageJudge, Program};
+use snippets::run_buttons::{Buttons, script_of};
+
+use super::Files;
+use crate::cache::Cache;
+use crate::index::placements::{Placement, is_algorithm, placements, unreached};
+
+/// The compiled judge, from the root of the notebook.
+pub const MODULE: &str = "code/live/judge/judge.wasm.gz";
+
+/// The folder of the verdicts that `tests/browser/record-verdicts.mjs` writes.
+const RECORDED: &str = "code/live/judge/recorded";
+
+/// Its file in `src/bundles`. Some servers would unpack a file that ends in `.gz`.
+const PUBLISHED: &str = "judge.bin";
+
+/// Returns what the page needs for the program of an editor.
+pub(super) fn of(
+    editor: &Editor,
+    (guests, buttons): (&Guests<'_>, &Buttons<'_>),
+    program: &Program,
+    cache: &Cache<'_>,
+) -> Result<PageJudge> {
+    // A starter stands for the file that it replaces.
+    let opened = |file: &str| cache.depend_on(&[file]);
+    let original = Program::read(cache.project(), &editor.main, None, &opened);
+    let original = original.map_err(anyhow::Error::msg)?;
+    let placed = placements(&original);
+    let judged = original.files.iter().filter(|it| is_algorithm(it)).map(|it| &it.module);
+    let judged = Vec::from_iter(judged);
+    if placed.is_empty() {
+        return Ok(PageJudge::default());
+    }
+    let data = json!({ "judged": judged, "unreached": unreached(&original, &placed) });
+    let mut judge = PageJudge { data, files: Vec::new() };
+    let Some(boundaries) = boundaries_of(&placed) else { return Ok(judge) };
+    cache.depend_on(&[guest::FOLDER]);
+    let guest = guests.of(program, &|file| judged.contains(&&file.module), &boundaries, buttons)?;
+    if let Some(Guest { root, own, bundle }) = guest {
+        let ((own, own_file), (library, library_file)) = (script_of(&own), script_of(&bundle));
+        let placements =
+            Vec::from_iter(placed.iter().map(|it| [it.place.module, it.place.scenario]));
+        cache.depend_on(&[RECORDED]);
+        let recorded = recorded(cache.project(), editor)?;
+        let names = Vec::from_iter(recorded.iter().map(|(name, _)| name.trim_end_matches(".js")));
+        judge.data["guest"] = json!({ "root": root, "bundles": [own, library], "placements": placements, "recorded": names });
+        judge.files = [own_file, library_file].into_iter().chain(recorded).collect();
+    }
+    Ok(judge)
+}
+
+/// Returns the names and the texts of the recorded verdicts of an editor. A name begins with that of the program, and
+/// an exercise has only those of its starters, because the others would tell of its solution.
+fn recorded(project: &Project, editor: &Editor) -> Result<Vec<(String, String)>> {
+    let program = editor.main.rsplit('/').next().unwrap_or_default().trim_end_matches(".rs");
+    let start = format!("{program}{}.", if editor.starter.is_some() { "-starter" } else { "" });
+    let mut files = Vec::new();
+    for entry in fs::read_dir(project.root().join(RECORDED)).into_iter().flatten().flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if name.starts_with(&start) {
+            files.push((name, fs::read_to_string(entry.path()).context(RECORDED)?));
+        }
+    }
+    files.sort();
+    Ok(files)
+}
+
+/// Returns the reader's side of the boundaries, if each placement has one.
+fn boundaries_of(placed: &[Placement]) -> Option<Placements> {
+    let (mut expressions, mut types) = (Vec::new(), Vec::new());
+    for Placement { module, place } in placed {
+        let boundary = Boundary::of(place.module, place.scenario)?;
+        expressions.push(boundary.for_guest(place.made_by, module));
+        types.push(boundary.types());
+    }
+    Some(Placements { imports: boundaries::IMPORTS, expressions, types })
+}
+
+/// Adds the compiled judge to the files of the pages, if the notebook has it.
+pub(crate) fn add_module(project: &Project, files: &mut Files) -> Result<()> {
+    let path = project.root().join(MODULE);
+    if path.is_file() {
+        files.insert(PUBLISHED.into(), fs::read(path).context(MODULE)?);
+    }
+    Ok(())
+}

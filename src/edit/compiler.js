@@ -1,0 +1,121 @@
+// Has the Rust Playground compile a program to WebAssembly. It is a free service, so the page sends each program once, and
+// one at a time.
+/* exported compileForPage, hashOfText */
+
+/** A module, the compiler's errors, or the reason why there is neither. @typedef {{ module?: Uint8Array<ArrayBuffer>, errors?: string, failure?: string }} Compiled */
+
+/** Returns the 64-bit FNV-1a hash of a text. `crypto.subtle` is missing on sites without HTTPS. @param {string} text */
+function hashOfText(text) {
+    let hash = 0xcbf29ce484222325n;
+    for (const byte of new TextEncoder().encode(text)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+    return hash.toString(16).padStart(16, "0");
+}
+
+/**
+ * Compiles a program. It never rejects.
+ * @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {AbortSignal} signal a request that waits for its turn is then dropped
+ * @returns {Promise<Compiled>}
+ */
+function compileForPage(code, assemble, signal) {
+    return PageCompiler.inTurn(() => PageCompiler.compile(code, assemble, signal));
+}
+
+class PageCompiler {
+    static #NAME = "notebook-compiled-modules";
+    /** The number of modules that the browser keeps. Each has about a megabyte. */
+    static #MOST_KEPT = 20;
+    /** The Playground gives up after 10 s, but its answer of some megabytes may take long to arrive. */
+    static #PATIENCE_MS = 60_000;
+    /** The results since the page was loaded, by their hashes. @type {Map<string, Compiled>} */
+    static #known = new Map();
+    /** @type {Promise<unknown>} */
+    static #last = Promise.resolve();
+
+    /** Waits for the earlier requests of this page, and if the browser allows it, for those of its other tabs. @param {() => Promise<Compiled>} act @returns {Promise<Compiled>} */
+    static inTurn(act) {
+        const acrossTabs = async () => await (navigator.locks ? navigator.locks.request(PageCompiler.#NAME, act).catch(act) : act());
+        const result = PageCompiler.#last.then(acrossTabs);
+        PageCompiler.#last = result;
+        return result;
+    }
+
+    /** @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {AbortSignal} signal @returns {Promise<Compiled>} */
+    static async compile(code, assemble, signal) {
+        const hash = hashOfText(code);
+        const known = PageCompiler.#known.get(hash) ?? (await PageCompiler.#stored(hash));
+        if (known) return known;
+        if (signal.aborted) return { failure: "It was stopped." };
+        // Stop does not abort a request, because the service would go on with it anyway.
+        const { text, ...reply } = await PageCompiler.#request(code);
+        const compiled = text === undefined ? reply : await PageCompiler.#assembled(text, assemble);
+        if (!compiled.failure) PageCompiler.#known.set(hash, compiled);
+        if (compiled.module) await PageCompiler.#store(hash, compiled.module);
+        return compiled;
+    }
+
+    /** @param {string} text @param {(text: string) => Promise<PoolReply>} assemble @returns {Promise<Compiled>} */
+    static async #assembled(text, assemble) {
+        const { ok, error } = await assemble(text);
+        return ok ? { module: ok } : { failure: `The Rust Playground's answer is no module that this page can read (${error}).` };
+    }
+
+    /** @param {string} code @returns {Promise<Compiled & { text?: string }>} */
+    static async #request(code) {
+        if (!navigator.onLine) return { failure: "You are offline." };
+        const { playground } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
+        // Only debug mode checks for overflows.
+        const body = JSON.stringify({ target: "wasm", channel: "stable", mode: "debug", edition: "2024", crateType: "cdylib", tests: false, code });
+        const signal = AbortSignal.timeout(PageCompiler.#PATIENCE_MS);
+        try {
+            const response = await fetch(`${playground}/compile`, { method: "POST", headers: { "Content-Type": "application/json" }, body, signal });
+            return PageCompiler.#read(response.status, await response.text());
+        } catch {
+            return { failure: signal.aborted ? "The Rust Playground did not answer within a minute." : "The Rust Playground did not answer the request for WebAssembly." };
+        }
+    }
+
+    /** @param {number} status @param {string} body @returns {Compiled & { text?: string }} */
+    static #read(status, body) {
+        const { success, code, stderr, error } = PageCompiler.#parsed(body);
+        if (status === 200 && success === true && typeof code === "string") return { text: code };
+        if (status === 200 && success === false) {
+            // Without a place in the program, it is the service that has failed.
+            if (/^ *--> src\/lib\.rs:/m.test(stderr)) return { errors: stderr.replaceAll("src/lib.rs", "src/main.rs") };
+            return { failure: "The Rust Playground's compiler stopped without naming an error in the code." };
+        }
+        if (/timed out/i.test(error)) return { failure: "The Rust Playground gave up after 10 s. It may be busy, so try again." };
+        if (status === 429) return { failure: "The Rust Playground has too much to do. Try again in a minute." };
+        return { failure: `The Rust Playground answered in a way that this page does not know (status ${status}).` };
+    }
+
+    /** @param {string} body @returns {Record<string, any>} */
+    static #parsed(body) {
+        try {
+            return JSON.parse(body) ?? {};
+        } catch {
+            return {};
+        }
+    }
+
+    /** @param {string} hash @returns {Promise<Compiled | undefined>} */
+    static async #stored(hash) {
+        try {
+            const response = await (await caches.open(PageCompiler.#NAME)).match(`/${hash}`);
+            return response && { module: new Uint8Array(await response.arrayBuffer()) };
+        } catch {
+            // The browser has no storage for this site.
+            return undefined;
+        }
+    }
+
+    /** @param {string} hash @param {Uint8Array<ArrayBuffer>} module */
+    static async #store(hash, module) {
+        try {
+            const cache = await caches.open(PageCompiler.#NAME);
+            await cache.put(`/${hash}`, new Response(module));
+            for (const old of (await cache.keys()).slice(0, -PageCompiler.#MOST_KEPT)) await cache.delete(old);
+        } catch {
+            // The module is then kept only until the page is left.
+        }
+    }
+}
