@@ -68,6 +68,17 @@ jobs:
       - run: .ci/run release
       - run: cargo book labs --compare
 
+  # One request a week to the real Rust Playground, which compiles readers' edits.
+  playground:
+    if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install stable --profile minimal
+      - run: rustup default stable
+      - run: .ci/run playground
+
   # The names of the graded projects, for the next job.
   projects:
     if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'

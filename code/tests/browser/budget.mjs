@@ -5,9 +5,11 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
+import { edited, serveFiles } from "./judged-edits.mjs";
 import { SECONDS_FOR_PROGRAM, SECONDS_OF_YARDSTICK, startPlayground, YARDSTICK } from "./playground.mjs";
+import { compileToWasm } from "./wasm-compiler.mjs";
 
 /** For the compiler alone. */
 const MOST_YARDSTICKS = 2;
@@ -24,17 +26,21 @@ const folder = join(site, "../playground/stand-in");
 
 /** Presses every Run button of a page after a harmless edit, and returns what each sends. */
 async function programsOf(page, path) {
-    await page.goto(pathToFileURL(join(site, path)).href);
+    await page.goto(files.url + path);
     await page.locator("details").evaluateAll((all) => all.forEach((it) => (it.open = true)));
     const sent = async (button) => (await Promise.all([page.waitForRequest("**/evaluate.json"), button.dispatchEvent("click")]))[0].postDataJSON().code;
     const programs = [];
     for (const box of await page.locator(".editable-program:has([aria-label='Edit and run'])").all()) {
         await box.locator("> button").dispatchEvent("click");
         await box.locator(".program-run").waitFor();
-        const { main, files, isSlow, words } = await box.evaluate((it) => window.notebook.programs[it.dataset.source]);
-        if (words.includes("local-only")) continue;
-        const code = await sent(box.locator(".program-run"));
-        programs.push({ name: basename(main), text: files.slice(files.length > 1 ? 1 : 0).map(({ text }) => text).join(""), isSlow, code });
+        const program = await box.evaluate((it) => window.notebook.programs[it.dataset.source]);
+        const { main, files, isSlow, words, judge } = program;
+        if (words.includes("local-only") && !judge?.guest) continue;
+        const harmless = edited(program, [[files.at(files.length > 1 ? 1 : 0).path, "\n", " \n"]]);
+        const run = page.evaluate(([program, files]) => window.judgeProgram(program, files, { signal: new AbortController().signal, onProgress() {} }), [program, harmless]);
+        const [request] = await Promise.all([page.waitForRequest(/\/(compile|evaluate\.json)$/), run]);
+        const text = files.slice(files.length > 1 ? 1 : 0).map(({ text }) => text).join("");
+        programs.push({ name: basename(main), text, isSlow: isSlow && !judge?.guest, ...request.postDataJSON() });
     }
     for (const [index, block] of (await page.locator(".playground:has(code.editable:not(.compile_fail))").all()).entries()) {
         await page.evaluate(() => (window.notebook.recorded = {}));
@@ -53,6 +59,17 @@ function timed(...command) {
     return { status, stderr, seconds: user + system, megabytes: Math.round(kilobytes / 1000) };
 }
 
+/** Returns the processor time and the memory that a request for WebAssembly takes. */
+async function costOfModule(request) {
+    const limited = ([, , script], cwd, { PATH }) => {
+        const { status, stderr, seconds, megabytes } = timed("env", `--chdir=${cwd}`, `PATH=${PATH}`, `CARGO_TARGET_DIR=${join(cwd, "target")}`, "sh", "-c", script);
+        return { status, stderr, stdout: "", seconds, memory: megabytes };
+    };
+    const { answer, seconds, memory } = await compileToWasm(join(folder, "wasm"), request, limited);
+    if (!answer.success) throw new Error(`a program does not compile:\n${answer.stderr}`);
+    return { seconds, megabytes: memory };
+}
+
 /** Returns the processor time that the compiler takes for a program, and its memory. */
 function cost(code) {
     writeFileSync(join(folder, "src/main.rs"), code);
@@ -62,7 +79,7 @@ function cost(code) {
 }
 
 const browser = await launch("the budget of the Playground");
-const page = await browser.newPage();
+const [page, files] = [await browser.newPage(), await serveFiles(site)];
 await page.route("https://play.rust-lang.org/**", (route) => route.fulfill({ json: { result: "" } }));
 const programs = new Map();
 for (const path of readdirSync(site, { recursive: true }).filter((it) => /(?<!print|index)\.html$/.test(it)).sort()) {
@@ -75,15 +92,17 @@ await browser.close();
 console.log("| program | lines | kB sent | seconds | ÷ yardstick | seconds to run | MB | |\n| --- | --: | --: | --: | --: | --: | --: | --- |");
 const yardsticks = [cost(YARDSTICK).seconds, cost(YARDSTICK).seconds];
 let failed = 0;
-for (const [index, { name, text, isSlow, code }] of [...programs.values()].entries()) {
+for (const [index, program] of [...programs.values()].entries()) {
+    const { name, text, isSlow, code, target } = program;
+    const compile = () => (target === "wasm" ? costOfModule(program) : cost(code));
     if (index % 3 === 0) yardsticks.push(cost(YARDSTICK).seconds);
     const yardstick = yardsticks.slice(-3).sort((a, b) => a - b)[1];
-    const { seconds, megabytes } = cost(code);
-    const running = timed("target/debug/playground").seconds;
+    const { seconds, megabytes } = await compile();
+    const running = target === "wasm" ? 0 : timed("target/debug/playground").seconds;
     const most = Math.min(MOST_YARDSTICKS, MOST_YARDSTICKS_WITH_RUN - running / yardstick);
     const ratios = [seconds / yardstick];
     while (ratios.length < TRIES && !isSlow && megabytes <= MOST_MEGABYTES && Math.min(...ratios) > most) {
-        ratios.push(cost(code).seconds / cost(YARDSTICK).seconds);
+        ratios.push((await compile()).seconds / cost(YARDSTICK).seconds);
     }
     const fails = !isSlow && (Math.min(...ratios) > most || megabytes > MOST_MEGABYTES);
     const mean = ratios.reduce((sum, ratio) => sum + ratio) / ratios.length;

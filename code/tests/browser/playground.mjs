@@ -1,10 +1,11 @@
 // A stand-in for the Rust Playground on this machine, with its limits and the crate that snippets need. It answers
-// `/evaluate.json` as the Playground does, refusals included.
+// `/evaluate.json` and `/compile` as the Playground does, refusals included.
 // @ts-check
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { compileToWasm } from "./wasm-compiler.mjs";
 
 /** The proxy in front of the Playground takes no more, and its refusal lacks the header that would let a page read it. */
 const MOST_BYTES = 1024 * 1024;
@@ -36,7 +37,7 @@ export const YARDSTICK = readFileSync(new URL("yardstick.txt", import.meta.url),
 /** The speed of the Playground is unknown. The budget assumes that it compiles the yardstick in this time. */
 export const SECONDS_OF_YARDSTICK = 2.4;
 
-/** @typedef {{ bytes: number, seconds: number, memory: number }} Used what a program took */
+/** @typedef {{ path?: string, bytes: number, seconds: number, memory: number, reply?: string }} Used what a program took */
 
 /**
  * Starts it. `lock` is a Cargo.lock with the versions to use.
@@ -61,7 +62,7 @@ export async function startPlayground(folder, lock) {
     const used = [];
     /** One program at a time. @type {Promise<unknown>} */
     let turn = Promise.resolve();
-    /** Several sites send the same programs, which are compiled only once. @type {Map<string, ReturnType<typeof evaluate>>} */
+    /** Several sites send the same programs, which are compiled only once. @type {Map<string, Promise<any>>} */
     const runs = new Map();
     const server = createServer(async (request, response) => {
         const headers = { "Access-Control-Allow-Origin": "*", "Access-Control-Allow-Headers": "content-type" };
@@ -71,17 +72,20 @@ export async function startPlayground(folder, lock) {
         for await (const chunk of request) chunks.push(chunk);
         const body = Buffer.concat(chunks);
         if (body.length > MOST_BYTES) return response.writeHead(413).end("<html>Request Entity Too Large</html>");
-        const { code, tests } = JSON.parse(body.toString());
-        const key = JSON.stringify([code, tests]);
+        const asked = JSON.parse(body.toString());
+        const { code, tests } = asked;
+        const key = JSON.stringify([request.url, code, tests]);
+        /** @type {() => Promise<any>} */
+        const compile = () => compileToWasm(join(folder, "wasm"), asked, (command, cwd, env) => limited(command, cwd, slowness, env));
         let run = runs.get(key);
         if (!run) {
-            run = turn.then(() => evaluate(folder, code, slowness, tests));
+            run = turn.then(() => (request.url === "/compile" ? compile() : evaluate(folder, code, slowness, tests)));
             runs.set(key, run);
             turn = run;
         }
         const { answer, seconds, memory } = await run;
-        used.push({ bytes: Buffer.byteLength(code), seconds, memory });
-        const status = "result" in answer ? 200 : 500;
+        used.push({ path: request.url, bytes: Buffer.byteLength(code), seconds, memory, reply: answer.code });
+        const status = "result" in answer || "success" in answer ? 200 : 500;
         response.writeHead(status, { ...headers, "Content-Type": "application/json" }).end(JSON.stringify(answer));
     });
     await new Promise((done) => server.listen(0, "127.0.0.1", () => done(undefined)));
@@ -98,7 +102,15 @@ function environment(folder) {
 /** Compiles and runs a program. @param {string} folder @param {string} code @param {number} slowness @param {boolean} [tests] */
 async function evaluate(folder, code, slowness, tests) {
     writeFileSync(join(folder, "src/main.rs"), code);
-    const child = spawn("cargo", [tests ? "test" : "run"], { cwd: folder, env: environment(folder), detached: true });
+    const { status, stdout, stderr, refusal, seconds, memory } = await limited(["cargo", tests ? "test" : "run"], folder, slowness);
+    if (refusal) return { answer: { error: refusal }, seconds, memory };
+    const result = status === 0 ? stdout : stderr + stdout;
+    return { answer: { result, error: status === 0 ? null : result }, seconds, memory };
+}
+
+/** Runs a command within the Playground's limits. @param {string[]} command @param {string} folder @param {number} slowness @param {Record<string, string>} [env] */
+async function limited([program, ...words], folder, slowness, env) {
+    const child = spawn(program, words, { cwd: folder, env: { ...environment(folder), ...env }, detached: true });
     /** @type {string | undefined} */
     let refusal;
     const kill = (/** @type {string | undefined} */ why) => {
@@ -110,7 +122,7 @@ async function evaluate(folder, code, slowness, tests) {
         }
     };
     const output = { stdout: "", stderr: "" };
-    for (const stream of ["stdout", "stderr"]) {
+    for (const stream of /** @type {const} */ (["stdout", "stderr"])) {
         let bytes = 0;
         child[stream].setEncoding("utf8").on("data", (text) => {
             output[stream] += text;
@@ -131,9 +143,7 @@ async function evaluate(folder, code, slowness, tests) {
     }, SECONDS_BETWEEN_LOOKS * 1000);
     const status = await new Promise((done) => child.on("close", done));
     clearInterval(watch);
-    if (refusal) return { answer: { error: refusal }, seconds, memory };
-    const result = status === 0 ? output.stdout : output.stderr + output.stdout;
-    return { answer: { result, error: status === 0 ? null : result }, seconds, memory };
+    return { status, ...output, refusal, seconds, memory };
 }
 
 /** Returns whether all threads of a process sleep, and do not merely wait for a processor. @param {number} id */

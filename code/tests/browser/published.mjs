@@ -4,11 +4,12 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { createServer } from "node:http";
-import { basename, dirname, extname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { startPlayground } from "./playground.mjs";
 import { testEditing, testEditingUnderMdbook, visitor } from "./editing.mjs";
+import { serveFiles } from "./judged-edits.mjs";
+import { testPageJudge } from "./page-judge.mjs";
 import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
 import { testReports } from "./reports.mjs";
@@ -16,7 +17,6 @@ import { testReviewFromDisk } from "./review.mjs";
 import { testRunView } from "./run-view.mjs";
 import { testSearch } from "./search.mjs";
 
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
 /** Of these pages, the first snippet is run where not all are. */
 const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft", "my-code"];
 
@@ -30,23 +30,6 @@ function build(root) {
 
 /** The folder of the built notebook, once there is one. */
 let builtSite = process.env.SITE;
-
-/** Serves the files of a folder. @param {string} folder */
-async function serveFiles(folder) {
-    const server = createServer(async (request, response) => {
-        const path = decodeURIComponent(new URL(request.url ?? "/", "http://x").pathname);
-        const type = /** @type {Record<string, string>} */ (TYPES)[extname(path)] ?? "application/octet-stream";
-        try {
-            const content = await readFile(join(folder, join("/", path)));
-            response.writeHead(200, { "Content-Type": type }).end(content);
-        } catch {
-            response.writeHead(404).end();
-        }
-    });
-    await new Promise((done) => server.listen(0, "127.0.0.1", () => done(undefined)));
-    const address = /** @type {import("node:net").AddressInfo} */ (server.address());
-    return { url: `http://127.0.0.1:${address.port}/`, stop: () => server.close() };
-}
 
 /** Tests Python on a site that is not at the root of its server. @param {Parameters<typeof testPublished>[0]} tools */
 export async function testPublishedPython({ root, browser, test }) {
@@ -188,6 +171,7 @@ export async function testPublished({ root, all, browser, test }) {
         assert.match(outputs.join("|"), /^The Rust Playground cannot run.*\|distsys\|7\|.*test it \.\.\. ok/s);
     });
     await testReports({ context, test, url: site.url });
+    await testPageJudge({ browser, folder, playground, test, url: site.url });
     await testEditing({ visit: visitor(context, site.url), test, where: "published" });
     await testEditingUnderMdbook({ root, folder: join(folder, "../playground/served"), context, test });
     await context.close();

@@ -15,12 +15,13 @@ const exited = (/** @type {string} */ result) => ({ json: { result, error: null 
 const failed = (/** @type {string} */ output) => ({ json: { result: RUNNING + output, error: RUNNING + output } });
 
 /** Judges a program with this `main` and this module, and shows the verdict. @param {Page} page @returns {Promise<any>} */
-function judge(page, main = "", module = "") {
+function judge(page, main = "", module = "", judge = /** @type {object | null} */ (null)) {
     const files = [{ tab: "main.rs", module: "", text: `mod node;\nfn main() { ${main} }` }, { tab: "node.rs", module: "::node", text: module }];
+    const program = { main: "code/harnesses/main.rs", words: "", recorded: null, judge, files: [files[0], { ...files[1], text: "// the original" }] };
     return page.evaluate(`(async () => {
         window.stopper = new AbortController();
         const watch = { signal: stopper.signal, onProgress: (progress) => report.progress(progress) };
-        const verdict = await judgeProgram({ main: "code/harnesses/main.rs", words: "" }, ${JSON.stringify(files)}, watch);
+        const verdict = await judgeProgram(${JSON.stringify(program)}, ${JSON.stringify(files)}, watch);
         report.show(verdict);
         return verdict;
     })()`);
@@ -63,7 +64,7 @@ async function refusals(page) {
         assert.match(`${outcome}: ${headline}`, expected);
     }
     await page.route("**/evaluate.json", () => page.evaluate("stopper.abort()"));
-    assert.deepEqual(await judge(page), { outcome: "unjudged", headline: "Stopped." });
+    assert.deepEqual(await judge(page), { outcome: "unjudged", headline: "Stopped.", steps: [] });
 }
 
 /** @param {Page} page */
@@ -107,9 +108,9 @@ async function twoJudges(page) {
     assert.match(String((await judgeReply(page, exited(line(HOLDS)))).remarks), /can miss a bug.$/);
     const ending = (/** @type {object} */ verdict) => ({ end: "exited", output: line(verdict) });
     const thoroughPass = ending({ ...HOLDS, judge: "thorough" });
-    for (const [thorough, quick, expected] of /** @type {[object, object, RegExp][]} */ ([
+    for (const [thorough, quick, expected, judged] of /** @type {[object, object, RegExp, object?][]} */ ([
         [thoroughPass, ending(HOLDS), /^holds thorough $/],
-        [{ ...thoroughPass, unreached: ["::node"] }, ending(HOLDS), /^holds thorough .*`node.rs`.*only a quick check/],
+        [thoroughPass, ending(HOLDS), /^holds thorough .*`node.rs`.*only a quick check/, { judged: ["::node"], unreached: ["::node"] }],
         [thoroughPass, ending(BROKEN), /^broken quick/],
         [thoroughPass, { end: "unjudged", output: line(HOLDS) }, /^holds thorough .*own runs have no verdict/],
         [thoroughPass, ending({ ...HOLDS, remarks: ["There was room for fewer runs."] }), /^holds thorough .*fewer runs/],
@@ -119,7 +120,7 @@ async function twoJudges(page) {
         [{ end: "invalid", output: "error: no `new`\n --> snippet.rs:999:1" }, ending(HOLDS), /^holds quick .*cannot create your nodes/],
     ])) {
         await page.evaluate(`notebook.token = "mock"; window.runLocally = ({ files }) => files ? ${JSON.stringify(thorough)} : ${JSON.stringify(quick)}; 0`);
-        const verdict = await judge(page);
+        const verdict = await judge(page, "", "", judged);
         assert.match(`${verdict.outcome} ${verdict.judge} ${verdict.remarks ?? ""}`, expected);
     }
 }
