@@ -67,8 +67,8 @@ class ProgramEditor {
     /** Returns a note if Run may not work here. */
     #warning() {
         const { token } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
-        const isLocal = this.#program.words.includes("local-only");
-        if (token || ProgramJudge.isInPage(this.#program) || !(isLocal || this.#program.isSlow)) return undefined;
+        const isLocal = this.#program.words.includes("local-only") && !ProgramJudge.isInPage(this.#program);
+        if (token || !(isLocal || this.#program.isSlow)) return undefined;
         const why = isLocal ? "The Rust Playground cannot run this program." : "This program is large, so the Rust Playground may give up on it.";
         return make("p", { class: "quiet-note" }, `${why} It runs on your own machine under `, make("code", {}, "cargo book serve"), ".");
     }

@@ -40,7 +40,7 @@ async function programsOf(page, path) {
         const run = page.evaluate(([program, files]) => window.judgeProgram(program, files, { signal: new AbortController().signal, onProgress() {} }), [program, harmless]);
         const [request] = await Promise.all([page.waitForRequest(/\/(compile|evaluate\.json)$/), run]);
         const text = files.slice(files.length > 1 ? 1 : 0).map(({ text }) => text).join("");
-        programs.push({ name: basename(main), text, isSlow: isSlow && !judge?.guest, ...request.postDataJSON() });
+        programs.push({ name: basename(main), text, isSlow, ...request.postDataJSON() });
     }
     for (const [index, block] of (await page.locator(".playground:has(code.editable:not(.compile_fail))").all()).entries()) {
         await page.evaluate(() => (window.notebook.recorded = {}));
@@ -61,8 +61,9 @@ function timed(...command) {
 
 /** Returns the processor time and the memory that a request for WebAssembly takes. */
 async function costOfModule(request) {
+    // The Playground has an optimised `wasm-tools`, whose time is small beside the compiler's.
     const limited = ([, , script], cwd, { PATH }) => {
-        const { status, stderr, seconds, megabytes } = timed("env", `--chdir=${cwd}`, `PATH=${PATH}`, `CARGO_TARGET_DIR=${join(cwd, "target")}`, "sh", "-c", script);
+        const { status, stderr, seconds, megabytes } = timed("env", `--chdir=${cwd}`, `PATH=${PATH}`, `CARGO_TARGET_DIR=${join(cwd, "target")}`, "sh", "-c", script.replace(/&&.*/, "&& touch compilation"));
         return { status, stderr, stdout: "", seconds, memory: megabytes };
     };
     const { answer, seconds, memory } = await compileToWasm(join(folder, "wasm"), request, limited);

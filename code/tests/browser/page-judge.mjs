@@ -123,12 +123,12 @@ async function takeOver({ page, url }) {
     await press(box, "Run");
     await press(box, "Take over");
     await box.locator(".lab:not(.run-view) svg").first().waitFor();
-    await press(box, "Next");
+    await press(box, "Back");
     await press(box, "Back to the judged run");
 }
 
 function fewWarnings({ folder }) {
-    const warning = [...programsIn(folder)].filter(([, { program }]) => !program.judge?.guest && (program.isSlow || program.words.includes("local-only")));
+    const warning = [...programsIn(folder)].filter(([, { program }]) => program.isSlow || (program.words.includes("local-only") && !program.judge?.guest));
     assert.ok(warning.length <= 8, String(warning.map(([name]) => name)));
 }
 

@@ -131,6 +131,28 @@ export async function testPublished({ root, all, browser, test }) {
         await page.close();
     }
 
+    await test("published: a snippet carries only what it uses, until an edit names more", async () => {
+        const page = await context.newPage();
+        await page.goto(`${site.url}ch03-time/3.1-physical-clocks.html`);
+        await page.locator("details").evaluateAll((all) => all.forEach((it) => it.setAttribute("open", "")));
+        const snippet = page.locator(".playground:has(code.editable[class*=library-])").first();
+        await editorIn(snippet);
+        const sizeAfter = async (/** @type {string} */ line) => {
+            await snippet.locator("code.editable").evaluate((element, line) => {
+                const editor = /** @type {any} */ (window).ace.edit(element);
+                editor.setValue(`${editor.getValue()}\n${line}`, -1);
+            }, line);
+            playground.used.length = 0;
+            check((await press(snippet)).text, false);
+            assert.equal(playground.used.length, 1);
+            return playground.used[0].bytes;
+        };
+        const narrow = await sizeAfter("// edited");
+        const name = await page.evaluate("Object.values(notebook.narrow)[0].lacks.find((it) => /^[a-z]\\w{4}/.test(it))");
+        assert.ok((await sizeAfter(`#[allow(unused)] mod ${name} {}`)) > narrow + 500);
+        await page.close();
+    });
+
     await test("published: a refusal of the Playground is told in words", async () => {
         const page = await context.newPage();
         await page.goto(`${site.url}${FEW[0]}.html`);
@@ -192,6 +214,6 @@ async function press(snippet) {
     await result.waitFor({ timeout: 300_000 });
     const note = result.locator(".note");
     const recorded = (await note.count()) > 0;
-    const text = await result.evaluate((box) => box.lastChild?.textContent ?? "");
+    const text = await result.evaluate((box) => [...box.childNodes].map((it) => (it instanceof Text ? it.data : "")).join(""));
     return { text: text.trim(), recorded };
 }

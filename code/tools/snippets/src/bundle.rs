@@ -212,6 +212,13 @@ impl Bundle<'_, '_, '_> {
         self.library.texts.bundle(&self.reach.kept, false, &crosses)
     }
 
+    /// Returns the names of the items that this bundle has and a `narrower` one lacks.
+    pub(crate) fn names_beyond(&self, narrower: &Self) -> BTreeSet<&str> {
+        let items = self.library.tree.items.iter().enumerate();
+        let added = items.filter(|(id, _)| self.reach.kept[*id] && !narrower.reach.kept[*id]);
+        added.map(|(_, item)| item.name).collect()
+    }
+
     /// Returns whether it has code from one of these lines of these files.
     pub fn has_any(&self, lines: &BTreeMap<PathBuf, BTreeSet<usize>>) -> bool {
         let tree = self.library.tree;

@@ -15,6 +15,7 @@
  * @typedef {object} Notebook
  * @property {string} [token] put there by `cargo book serve`: proves to the server that the page is its own
  * @property {Record<string, string>} [bundles] parts of the crate, by their names
+ * @property {Record<string, { text: string, lacks: string[] }>} [narrow] for each part, what the unedited code uses of it, and the names of the rest
  * @property {Record<string, string>} [recorded] outputs of snippets, by their hashes
  * @property {string} [playground] the address of the compiler; a setting may have put it there
  * @property {boolean} [runs] whether this script has already run: print.html holds it many times
@@ -175,9 +176,10 @@
      * @param {{ code: string, tests: boolean, edition: string }} program
      * @param {string | null} words the classes that describe its part of the crate; `null` to send it as it is
      * @param {AbortSignal} [signal]
+     * @param {boolean} [isWide] whether to send all of that part, even if the code seems to use less
      * @returns {Promise<Execution>}
      */
-    async function execute({ code, tests, edition }, words, signal) {
+    async function execute({ code, tests, edition }, words, signal, isWide = false) {
         if (notebook.token) {
             const lost = "The notebook's server does not answer: is `cargo book serve` still running?";
             const headers = { "X-Notebook-Token": notebook.token };
@@ -185,7 +187,7 @@
         }
         if (!navigator.onLine) return refused(`You are offline. ${ADVICE}`);
         if (words?.includes("local-only")) return refused(`${LOCAL_ONLY} ${ADVICE}`);
-        let bundle = "";
+        let [bundle, isNarrow] = ["", false];
         const crate = /\bdistsys\b|\bmy_code(?=::)/.exec(masked(code))?.[0];
         if (words !== null && crate) {
             const name = /\blibrary-(\w+)/.exec(words)?.[1];
@@ -193,6 +195,9 @@
             if (!name) return refused(`This snippet was published without \`${crate}\`. ${ADVICE}`);
             bundle = await load(name);
             if (!bundle) return refused(`The part of \`distsys\` that this snippet uses cannot be loaded: reload the page.`);
+            const [narrow, used] = [notebook.narrow?.[name], new Set(masked(code).match(/\w+/g))];
+            isNarrow = !isWide && Boolean(narrow) && !narrow.lacks.some((word) => used.has(word));
+            if (isNarrow) bundle = narrow.text;
         }
         const lost = `The Rust Playground cannot be reached. ${ADVICE}`;
         // Appended, so that the snippet's own lines keep their numbers.
@@ -200,6 +205,8 @@
         if (new Blob([whole]).size > MOST) return refused(`This snippet is too long for the Rust Playground. ${ADVICE}`);
         const { end, text: said } = await post(`${PLAYGROUND}/evaluate.json`, {}, { code: whole, tests, edition }, LIMIT_OF_PLAYGROUND, lost, signal);
         const lacks = bundle && /error\[E0432\]|could not find `\w+` in `|not found in `|`[^`]*(Ser|Deser)ialize.*not satisfied/.test(said);
+        // A known name may have been used for another item, or a trait without its name.
+        if (isNarrow && !RUNNING.test(said) && /error\[E0(277|4\d\d|599)\]/.test(said)) return execute({ code, tests, edition }, words, signal, true);
         const note = `If that is in \`distsys\`: the Playground gets only the part that the published code uses. ${ADVICE}`;
         const text = lacks ? `${said}\n${note}` : ofFailedRun(said, code.split("\n").length, whole);
         return { end: end === "failed" && !RUNNING.test(said) ? "invalid" : end, text };

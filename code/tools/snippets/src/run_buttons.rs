@@ -13,8 +13,9 @@ use front::owner;
 use front::project::Project;
 use notes::document::{Document, Edits, Fence};
 use notes::hash::sha256;
-use serde_json::json;
+use serde_json::{Value, json};
 
+use crate::bundle::tokens::tokens_of_piece;
 use crate::bundle::{Bundle, Library, Sources};
 use crate::editable::{self, Placed};
 use crate::playground::{self, LOCAL_ONLY, NARROW, Verdicts};
@@ -81,6 +82,8 @@ pub(crate) struct Sent {
     pub(crate) hash: String,
     /// Its part of the crate, or why that cannot go to the Playground.
     pub(crate) bundle: Result<String, String>,
+    /// If that part is more than the program uses: the rest alone, and the words for which an edit needs the whole.
+    narrow: Option<Value>,
     pub(crate) recorded: Option<String>,
 }
 
@@ -129,10 +132,10 @@ impl<'a> Buttons<'a> {
 
     /// Returns the button of a snippet, as it is compiled, on the page with this name.
     pub fn of(&self, page: &str, code: &str, breadth: Breadth) -> Result<Button> {
-        let Sent { hash, mut bundle, recorded } = self.sent(page, code, breadth)?;
+        let Sent { hash, mut bundle, mut narrow, recorded } = self.sent(page, code, breadth)?;
         let verdict = self.verdicts.get_or_init(|| playground::verdicts(self.project)).get(&hash);
         if verdict.is_some_and(|words| words.contains(NARROW)) {
-            bundle = self.sent(page, code, breadth.narrowest())?.bundle;
+            (bundle, narrow) = (self.sent(page, code, breadth.narrowest())?.bundle, None);
         }
         let mut button =
             Button { words: verdict.cloned().unwrap_or_default(), ..Button::default() };
@@ -140,7 +143,7 @@ impl<'a> Buttons<'a> {
             Err(_) => button.words = LOCAL_ONLY.into(),
             Ok(bundle) if bundle.is_empty() => {}
             Ok(bundle) => {
-                let (name, file) = script_of(&bundle);
+                let (name, file) = script_of(&bundle, narrow.as_ref());
                 button.words += &format!(",library-{name}");
                 button.bundle = Some(file);
             }
@@ -191,7 +194,7 @@ impl<'a> Buttons<'a> {
     pub(crate) fn sent(&self, page: &str, code: &str, breadth: Breadth) -> Result<Sent> {
         let reached = self.reached(code);
         let text = reached.iter().flatten().next().map(Bundle::text).unwrap_or_default();
-        let bundle = match reached {
+        let bundles = match reached {
             Ok(Some(_)) if text.len() > MOST => {
                 let [size, most] = [text.len(), MOST].map(|bytes| bytes.div_ceil(1000));
                 Err(format!(
@@ -199,14 +202,16 @@ impl<'a> Buttons<'a> {
                 ))
             }
             Ok(Some(reached)) if breadth.narrowest() == Breadth::Editor => {
-                self.widened(&reached.for_editor(), breadth)
+                self.widened(&reached.for_editor(), breadth, code)
             }
-            Ok(Some(reached)) => self.widened(&reached, breadth),
-            Ok(None) => Ok(String::new()),
+            Ok(Some(reached)) => self.widened(&reached, breadth, code),
+            Ok(None) => Ok((String::new(), None)),
             Err(why) => Err(why),
         };
         let hash = hash_of(code, &text);
-        Ok(Sent { recorded: self.recording(page, &hash)?, hash, bundle })
+        let narrow = bundles.as_ref().ok().and_then(|(_, narrow)| narrow.clone());
+        let bundle = bundles.map(|(text, _)| text);
+        Ok(Sent { recorded: self.recording(page, &hash)?, hash, bundle, narrow })
     }
 
     /// Returns what a program reaches of the library, if it uses it.
@@ -230,25 +235,40 @@ impl<'a> Buttons<'a> {
         }
     }
 
-    /// Returns the widest bundle that fits and gives no solution away.
-    fn widened(&self, reached: &Bundle<'_, '_, '_>, breadth: Breadth) -> Result<String, String> {
-        let public = |bundle: &Bundle<'_, '_, '_>| self.may_send(bundle).then(|| bundle.text());
+    /// Returns the widest bundle that fits and gives no solution away, and what [`Sent::narrow`] is for this `code`.
+    fn widened(
+        &self,
+        reached: &Bundle<'_, '_, '_>,
+        breadth: Breadth,
+        code: &str,
+    ) -> Result<(String, Option<Value>), String> {
         let modules = (breadth == Breadth::Modules).then(|| reached.clone().with_modules());
-        (modules.as_ref().and_then(public).filter(|text| text.len() <= MOST_WITH_MODULES))
-            .or_else(|| {
-                public(&(breadth != breadth.narrowest()).then(|| reached.clone().with_types())?)
-            })
-            .or_else(|| public(reached))
-            .ok_or_else(|| "it needs the code of a hidden solution".to_owned())
+        let fits =
+            |it: &Bundle<'_, '_, '_>| self.may_send(it) && it.text().len() <= MOST_WITH_MODULES;
+        let types = || (breadth != breadth.narrowest()).then(|| reached.clone().with_types());
+        let Some(wide) = modules.filter(fits).or_else(|| types().filter(|it| self.may_send(it)))
+        else {
+            let text = self.may_send(reached).then(|| (reached.text(), None));
+            return text.ok_or_else(|| "it needs the code of a hidden solution".to_owned());
+        };
+        let mut lacks = wide.names_beyond(reached);
+        for token in tokens_of_piece(code) {
+            lacks.remove(token.text);
+        }
+        Ok((wide.text(), Some(json!({ "text": reached.text(), "lacks": lacks }))))
     }
 }
 
-/// Returns the name under which `run.js` loads a bundle, and the name and the text of its file.
-pub fn script_of(bundle: &str) -> (String, (String, String)) {
-    let name = sha256(bundle, 16);
+/// Returns the name under which `run.js` loads a bundle, and the name and the text of its file, which may also
+/// have a `narrow` form of it.
+pub fn script_of(bundle: &str, narrow: Option<&Value>) -> (String, (String, String)) {
+    let name = sha256(format!("{bundle}{}", json!(narrow)), 16);
     // It is a script, so that pages opened from disk can load it.
-    let text =
-        format!("((window.notebook ??= {{}}).bundles ??= {{}})[\"{name}\"] = {};\n", json!(bundle));
+    let stores = |field, value: &Value| {
+        format!("((window.notebook ??= {{}}).{field} ??= {{}})[\"{name}\"] = {value};\n")
+    };
+    let text = stores("bundles", &json!(bundle))
+        + &narrow.map(|it| stores("narrow", it)).unwrap_or_default();
     let file = (format!("{name}.js"), text);
     (name, file)
 }

@@ -46,7 +46,8 @@ pub(super) fn of(
     cache.depend_on(&[guest::FOLDER]);
     let guest = guests.of(program, &|file| judged.contains(&&file.module), &boundaries, buttons)?;
     if let Some(Guest { root, own, bundle }) = guest {
-        let ((own, own_file), (library, library_file)) = (script_of(&own), script_of(&bundle));
+        let ((own, own_file), (library, library_file)) =
+            (script_of(&own, None), script_of(&bundle, None));
         let placements =
             Vec::from_iter(placed.iter().map(|it| [it.place.module, it.place.scenario]));
         cache.depend_on(&[RECORDED]);
