@@ -149,12 +149,12 @@ class ProgramJudge {
         return output ? ProgramJudge.#withRemark(verdict, ProgramJudge.#RECORDED) : verdict;
     }
 
-    /** Returns the indexes of the placements to judge. A constant in the harness lets the reader choose a variant. @param {PageGuest} guest */
+    /** Returns the indexes of the placements to judge. With a constant `BOUNDARY`, a harness lets the reader choose a variant. @param {PageGuest} guest */
     #chosenPlacements({ placements }) {
         const [{ text }] = this.#files;
-        const variant = /\bconst SCENARIO: &str = "(.*?)";/.exec(text)?.[1];
-        const hasVariants = this.#program.files[0].text.includes(".scenario(SCENARIO)");
-        return placements.flatMap(([, scenario], index) => (!hasVariants || scenario === variant ? [index] : []));
+        const variant = /\bconst BOUNDARY\b[^=]*=[^;]*?(\w+)\s*;/.exec(text)?.[1].toLowerCase() ?? "none";
+        const hasVariants = this.#program.files[0].text.includes("const BOUNDARY");
+        return placements.flatMap(([, scenario], index) => (!hasVariants || scenario.replaceAll("-", "").endsWith(variant) ? [index] : []));
     }
 
     /** @param {JudgeWatch} watch */

@@ -14,12 +14,12 @@ use distsys::sim::Network;
 use distsys::*;
 use words::send;
 
-/// Change this to `"fifo-link-at-least-once"` to try the other variant, with its own guarantees.
-const SCENARIO: &str = "fifo-link-at-most-once";
+/// Change this to `AtLeastOnce` to try the other variant, with its own guarantees.
+const BOUNDARY: durable::Boundary = durable::Boundary::AtMostOnce;
 
-const BOUNDARY: durable::Boundary = match SCENARIO.as_bytes() {
-    b"fifo-link-at-most-once" => durable::Boundary::AtMostOnce,
-    _ => durable::Boundary::AtLeastOnce,
+const SCENARIO: &str = match BOUNDARY {
+    durable::Boundary::AtMostOnce => "fifo-link-at-most-once",
+    _ => "fifo-link-at-least-once",
 };
 
 const WORDS: [&str; 6] = ["alfa", "bravo", "charlie", "delta", "echo", "foxtrot"];

@@ -50,7 +50,7 @@ impl Judge {
             );
             return with_main(code, &body);
         }
-        let scenarios = self.scenarios(main).join(", ");
+        let scenarios = self.scenarios(main, code).join(", ");
         let chosen = chosen_scenarios(code).join(", ");
         if scenarios.is_empty() || chosen.is_empty() {
             return None;
@@ -70,7 +70,7 @@ impl Judge {
         let scenario = if describes_an_algorithm(code) {
             Some(format!("|| {OWN_SCENARIO}.unwrap()"))
         } else {
-            self.scenarios(main).into_iter().nth(*index)
+            self.scenarios(main, code).into_iter().nth(*index)
         };
         let code =
             scenario.and_then(|it| with_main(code, &format!("::live::take_over({it}, {run:?})")));
@@ -91,13 +91,13 @@ impl Judge {
     }
 
     /// Returns a closure in Rust for each way to put a module of a program into a scenario that it mentions.
-    fn scenarios(&self, main: &str) -> Vec<String> {
+    fn scenarios(&self, main: &str, code: &str) -> Vec<String> {
         let Ok(program) = Program::read(&self.0, main, None, &|_| ()) else { return Vec::new() };
         let closure = |Placement { module, place }| {
             let made = place.made_by.replace("{name}", &format!("{:?}", place.scenario));
             format!("|| {}.for_the_course()", made.replace("{mutant}", &module))
         };
-        placements(&program).into_iter().map(closure).collect()
+        placements(&program).into_iter().filter(|it| it.fits(code)).map(closure).collect()
     }
 }
 

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use snippets::bundle::tokens::tokens_of_piece;
 use snippets::editable::{File, Program};
 
 use super::zoo::{Place, places};
@@ -18,6 +19,17 @@ pub struct Placement {
     pub module: String,
     /// The file and the scenario, with the expression that makes it.
     pub place: Place,
+}
+
+impl Placement {
+    /// Returns whether some code has each variant of an enum that this placement names. A bare starter may lack one.
+    pub fn fits(&self, code: &str) -> bool {
+        let tokens = tokens_of_piece(code);
+        let paths = self.place.made_by.split("{mutant}::").skip(1);
+        let names = paths.filter_map(|it| it.split([',', ')', '(']).next()?.split("::").nth(1));
+        let mut variants = names.filter(|it| it.starts_with(char::is_uppercase));
+        variants.all(|name| tokens.iter().any(|it| it.is(name)))
+    }
 }
 
 /// Returns each way to put a file of a program into a scenario that it mentions.
@@ -67,4 +79,27 @@ pub fn defined_in(code: &str) -> BTreeSet<&'static str> {
             || code.contains(&format!("{name:?}"))
     };
     places().map(|place| place.scenario).filter(is_mentioned).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use front::project::Project;
+
+    #[test]
+    fn a_bare_starter_is_judged_only_in_the_variant_that_it_has() {
+        let (project, main) =
+            (Project::find().unwrap(), "code/harnesses/examples/fifo_link_recovery.rs");
+        let read = |starter| Program::read(&project, main, starter, &|_| ()).unwrap();
+        let all = placements(&read(None));
+        let fitting = |program: Program| {
+            let code = program.joined();
+            Vec::from_iter(all.iter().filter(|it| it.fits(&code)).map(|it| it.place.scenario))
+        };
+        assert_eq!(fitting(read(None)).len(), 2);
+        assert_eq!(
+            fitting(read(Some("code/harnesses/starters/bare/durable.rs"))),
+            ["fifo-link-at-most-once"]
+        );
+    }
 }

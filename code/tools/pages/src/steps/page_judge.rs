@@ -34,7 +34,8 @@ pub(super) fn of(
     let opened = |file: &str| cache.depend_on(&[file]);
     let original = Program::read(cache.project(), &editor.main, None, &opened);
     let original = original.map_err(anyhow::Error::msg)?;
-    let placed = placements(&original);
+    let (mut placed, code) = (placements(&original), program.joined());
+    placed.retain(|it| it.fits(&code));
     let judged = original.files.iter().filter(|it| is_algorithm(it)).map(|it| &it.module);
     let judged = Vec::from_iter(judged);
     if placed.is_empty() {
