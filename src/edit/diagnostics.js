@@ -35,6 +35,7 @@ class RustDiagnostics {
     ofCompiler(output) {
         const errors = output.split(/^(?=error\b|warning\b)/m).filter((it) => it.startsWith("error"));
         if (errors.length === 0) return { outcome: "unjudged", headline: "The compiler stopped without naming an error. It may have run out of memory.", output };
+        /** @type {NonNullable<Verdict["places"]>} */
         const places = [];
         const suspects = [];
         for (const error of errors) {
@@ -42,7 +43,8 @@ class RustDiagnostics {
             // An error within a macro of the library names the reader's line further down.
             const named = Array.from(error.matchAll(/^ *(?:-->|:::) (.*)/gm), ([, text]) => this.#placeOf(text));
             const place = named.find(Boolean);
-            if (place) places.push({ ...place, message });
+            const isNew = !places.some((it) => it.tab === place?.tab && it.line === place?.line && it.message === message);
+            if (place && isNew) places.push({ ...place, message });
             suspects.push(this.#suspectTypes(message));
         }
         // A program without nodes may use any type.
