@@ -2,6 +2,7 @@
 //! Unlucky timeouts can also block correct nodes, so this check looks for the cause instead.
 
 use crate::{Verdict, Violation};
+use contract::facts::Fact;
 use contract::node::{PerNode, Time};
 use simulator::trace::{Terms, Trace, What};
 
@@ -33,7 +34,7 @@ pub fn no_outdated_elections<V: Terms>(trace: &Trace<V>) -> Verdict {
                 }
             }
             What::Facts { facts } => {
-                let term = facts.iter().find_map(|fact| fact.term()).unwrap_or(node.term);
+                let term = facts.iter().find_map(Fact::term).unwrap_or(node.term);
                 match cause.what {
                     What::Recover => node = Node::default(),
                     _ if term == node.term => continue,
