@@ -14,6 +14,7 @@ const EXEMPT = [
     "code/live/page/page.js",
     "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
     "src/lab/generated/",
+    "code/live/judge/recorded/",
     "src/search/minisearch.js",
     "src/edit/libraries.js",
     "src/review/{file,fresh,fsrs,load,review,schedule}.js",
