@@ -56,7 +56,7 @@ fn all_runs_every_check_once_and_the_stamps_come_first() {
     let (usual, mut all) = (checks_in(&usual), checks_in(&all));
     assert_eq!((usual[0], all[0]), ("stamps", "modules"));
     assert!(usual.iter().all(|name| all.contains(name)) && !usual.contains(&"modules"));
-    all.extend(["rest", "browser", "sweeps", "release", "budget"]);
+    all.extend(["rest", "browser", "sweeps", "release", "budget", "record_verdicts", "playground"]);
     all.sort_unstable();
     assert_eq!(all, Vec::from_iter(std::collections::BTreeSet::from_iter(defined)));
     assert_eq!(checks_in(&shell(&repository, ".ci/run python-lints").1), ["python_lints"]);

@@ -95,7 +95,8 @@ fn the_viewer_is_stale_after_an_edit_of_its_pictures_or_of_itself() {
 
 #[test]
 fn only_the_packages_and_profiles_of_a_module_make_it_stale() {
-    for built in MODULES.map(Built::new) {
+    for module in MODULES {
+        let (runs_all_topics, built) = (module.key.is_none(), Built::new(module));
         let after = |file, old: &str, new: &str| {
             built.after(&[file], |_, text| {
                 assert!(text.contains(old), "{old}");
@@ -115,7 +116,8 @@ fn only_the_packages_and_profiles_of_a_module_make_it_stale() {
         );
         assert_ne!(after("code/Cargo.toml", "[profile.lab]", "[profile.lab]\nrpath = true"), "");
         assert_ne!(after("code/Cargo.toml", "serde_json = \"", "serde_json = \"9"), "");
-        assert!(!built.0.project().code().join("src/algorithms/generals/oral.rs").exists());
+        let other_topic = built.0.project().code().join("src/algorithms/generals/oral.rs");
+        assert_eq!(other_topic.exists(), runs_all_topics);
     }
 }
 
