@@ -17,7 +17,9 @@ class LabCounterexample {
         this.says = make("p", { class: "lab-says" });
         this.button = button("", () => (this.frame ? this.stand(this.beat) : this.play()), { class: "lab-button lab-play" });
         this.pager = new LabPager(root, (by) => this.stand(Math.floor(this.beat) + by));
-        const link = make("a", { href: `${path_to_root}ch06-consensus/6.2-raft.html#lab=${view.address}` }, "Open this run in the lab");
+        // An owner may have taken the lesson out of the book.
+        const lesson = "ch06-consensus/6.2-raft.html";
+        const link = document.querySelector(`.chapter a[href$="${lesson}"]`) && make("a", { href: `${path_to_root}${lesson}#lab=${view.address}` }, "Open this run in the lab");
         // Screen readers announce the remarks only once the reader has asked for them.
         root.addEventListener("click", () => this.says.setAttribute("aria-live", "polite"), { capture: true });
         root.classList.add("lab-live");

@@ -69,6 +69,8 @@ async function turnAllPages(page, site) {
         assert.ok(!seen.has(next), `${page.url()} leads back to ${next}`);
         seen.add(next);
         await page.goto(next);
+        // The front page adds a link once its counterexample is drawn.
+        await page.locator("#counterexample:not(.lab-live)").waitFor({ state: "detached" });
         const links = await page.locator("main a[href]").evaluateAll((all) => all.map((link) => String(link.href)));
         const dead = links.filter((link) => link.startsWith("file:") && !existsSync(fileURLToPath(link)));
         troubles.push(...dead.map((link) => `${page.url()} links to ${link}`));
