@@ -81,6 +81,8 @@ pub mod logical;
 mod object;
 mod old_names;
 mod parameters;
+#[doc(hidden)]
+pub mod plain;
 mod premise;
 #[cfg(feature = "quorum")]
 pub mod quorums;
@@ -325,7 +327,7 @@ impl Scenario {
         let is_of_drawn = |name: &str| self.drawn.is_some() && drawn::PARAMETERS.contains(&name);
         let mut values = BTreeMap::new();
         for (name, value) in given {
-            if is_of_drawn(name) {
+            if is_of_drawn(name) || name == plain::PLAIN {
                 values.insert(name.clone(), *value);
             } else if self.parameters.iter().all(|p| p.name != name) {
                 return Err(format!("{} has no parameter {name:?}; it has {}", self.name, names()));
@@ -352,7 +354,10 @@ impl Scenario {
                 self.name
             ));
         }
-        let requests = self.workload(&parameters)?;
+        let mut requests = self.workload(&parameters)?;
+        if let Some(&kinds) = run.parameters.get(plain::PLAIN) {
+            plain::make_plain(&mut requests, kinds, &run.script.without);
+        }
         run.check(self, parameters.nodes(), requests.len() as u32)?;
         if run.tampers() && self.mutator.is_none() {
             return Err(format!(

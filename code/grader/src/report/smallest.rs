@@ -1,6 +1,7 @@
 //! Makes a failing run small. The result stays within the assumptions of its guarantee, so a run in which something never
 //! happens has fair timers, and it breaks no other guarantee sooner.
 
+use super::plain::plainer;
 use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
 use crate::trials::assumptions::excuse;
@@ -38,7 +39,14 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
     // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.
     let stays_broken =
         |run: &&Run| run.permanently_broken(scenario).ok().is_none_or(|it| it.contains(&guarantee));
-    Ok(trials.failing.iter().rfind(stays_broken).unwrap_or(run).clone())
+    let smallest = trials.failing.iter().rfind(stays_broken).unwrap_or(run).clone();
+    // These few trials are worth their cost even if shrinking has used up the budget.
+    trials.left = BUDGET;
+    let mut fails = |run: &Run| {
+        trials.play(run).is_some()
+            && run.permanently_broken(scenario).is_ok_and(|it| it.contains(&guarantee))
+    };
+    Ok(plainer(scenario, smallest, &mut fails))
 }
 
 /// Something that can make a failing run misleading.

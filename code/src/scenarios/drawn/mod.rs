@@ -28,7 +28,7 @@ pub const SEED: &str = "drawn";
 pub const ADVERSARIAL: &str = "adversarial";
 
 /// The parameters that every scenario with a drawn workload accepts.
-pub const PARAMETERS: [&str; 2] = [SEED, ADVERSARIAL];
+pub const PARAMETERS: [&str; 3] = [SEED, ADVERSARIAL, crate::plain::PLAIN];
 
 /// The generator keeps requests together that are closer than this.
 pub const SHORTEST_GAP: Time = 10 * MICROS;
