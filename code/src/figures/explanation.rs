@@ -24,6 +24,17 @@ const PHRASES: [(&str, &str); 14] = [
 
 /// Returns the explanation as a reader would write it.
 pub fn in_words(explanation: &str) -> String {
+    worded(explanation, &[100, 10])
+}
+
+/// Like [`in_words`], but with the two decimals that the times in labels and states have.
+#[doc(hidden)]
+pub fn in_words_for_report(explanation: &str) -> String {
+    worded(explanation, &[10])
+}
+
+/// `units` are the numbers of thousandths to which decimals may be rounded, the coarsest first.
+fn worded(explanation: &str, units: &[i64]) -> String {
     let replace = |text: String, (old, new): &(&str, &str)| text.replace(old, new);
     let mut text = PHRASES.iter().fold(reworded(explanation), replace);
     if explanation.contains("{'") {
@@ -32,7 +43,7 @@ pub fn in_words(explanation: &str) -> String {
     if text.split(' ').next().is_some_and(|first| first.contains('(')) {
         text.insert_str(0, "the operation ");
     }
-    rounded(&text.split(' ').map(variant).collect::<Vec<_>>())
+    rounded(&text.split(' ').map(variant).collect::<Vec<_>>(), units)
 }
 
 /// Writes a variant such as `Deposit(1000),` as `"deposit 1000",`.
@@ -43,13 +54,13 @@ fn variant(word: &str) -> String {
     }
 }
 
-/// Joins the words, and rounds decimals to as few digits as keep different numbers apart, but to at least one.
-fn rounded(words: &[String]) -> String {
+/// Joins the words, and rounds decimals to as few digits as keep different numbers apart.
+fn rounded(words: &[String], units: &[i64]) -> String {
     let count = |unit| {
         let numbers = words.iter().filter_map(|word| thousandths(word)).chain([0]);
         numbers.map(|number| to_nearest(unit, number)).collect::<BTreeSet<_>>().len()
     };
-    let unit = [100, 10].into_iter().find(|&unit| count(unit) == count(1)).unwrap_or(1);
+    let unit = units.iter().copied().find(|&unit| count(unit) == count(1)).unwrap_or(1);
     let short = |word: &String| match thousandths(word) {
         Some(number) if word.contains('.') => decimal(to_nearest(unit, number)),
         _ => word.clone(),

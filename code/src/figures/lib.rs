@@ -88,6 +88,9 @@ pub mod transcript;
 #[cfg(feature = "pages")]
 pub mod tree;
 #[cfg(feature = "pages")]
+#[doc(hidden)]
+pub mod values;
+#[cfg(feature = "pages")]
 pub mod waiting;
 #[cfg(any(feature = "runs", feature = "histories"))]
 mod wording;

@@ -22,9 +22,14 @@ const MOST: usize = 400;
 
 /// Returns a layout that is narrow enough for a phone, or else for a laptop, or else the usual one.
 pub(crate) fn fitted(story: &Story, style: &Style) -> Layout {
+    first_of(story, style, &[PHONE, LAPTOP])
+}
+
+/// Returns a layout that keeps to the first possible of these widths, or else the usual one.
+pub(crate) fn first_of(story: &Story, style: &Style, widths: &[i32]) -> Layout {
     let usual = Layout::of_story(story, style);
     let moments = moments(story, style);
-    let limits = [PHONE, LAPTOP].into_iter();
+    let limits = widths.iter().copied();
     let mut limits = limits.filter(|&widest| widest < usual.width && moments.len() <= MOST);
     limits.find_map(|widest| within(story, style, &moments, widest)).unwrap_or(usual)
 }
