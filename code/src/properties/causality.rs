@@ -36,7 +36,7 @@ where
     for (a, b) in stamps.pairs() {
         let rises = a.1 < b.1;
         if before.holds(a.0, b.0) && !rises {
-            return Err(stamps.violation(a, b, "although the first happened before the second"));
+            return Err(stamps.misordered(a, b, "although the first happened before the second"));
         }
     }
     Ok(())
@@ -79,7 +79,7 @@ where
             (false, true, _) => "although the first did not happen before the second",
             _ => continue,
         };
-        return Err(stamps.violation(a, b, says));
+        return Err(stamps.misordered(a, b, says));
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use contract::layer::Value;
 use contract::node::NodeId;
 use simulator::event::PacketId;
 use simulator::trace::{Record, Terms, Trace, What};
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Events of a run whose nodes have logical clocks.
@@ -65,6 +66,23 @@ impl<T: Value> Stamps<T> {
         };
         let explanation = format!("{} and {}, {relation}", of(a), of(b));
         Violation { explanation, records: vec![self.records[a.0], self.records[b.0]] }
+    }
+
+    /// Also says how the timestamps compare, because they may be right and their order wrong. Numbers speak for themselves.
+    pub(super) fn misordered(&self, a: (usize, &T), b: (usize, &T), relation: &str) -> Violation
+    where
+        T: PartialOrd,
+    {
+        if format!("{:?}", a.1).parse::<u64>().is_ok() {
+            return self.violation(a, b, relation);
+        }
+        let order = match a.1.partial_cmp(b.1) {
+            Some(Ordering::Less) => "the first less",
+            Some(Ordering::Equal) => "them equal",
+            Some(Ordering::Greater) => "the first greater",
+            None => "them incomparable",
+        };
+        self.violation(a, b, &format!("and `partial_cmp` calls {order}, {relation}"))
     }
 }
 
