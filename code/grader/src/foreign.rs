@@ -3,6 +3,7 @@
 
 pub use crate::report::explain::question;
 pub use crate::report::hint::{Hint, Stuck};
+pub use crate::report::shown::most_telling;
 pub use crate::report::single_run::{first_broken, kept};
 pub use crate::report::steps::{passed, result};
 pub use crate::report::text::capitalised;

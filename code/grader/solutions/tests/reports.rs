@@ -186,12 +186,13 @@ fn is_ending_true(
             .iter()
             .any(|it| matches!(it.what, What::Slow { lag: 1.. })));
     }
-    let Some(waited) = ending.strip_prefix("The grader waited for ") else {
+    let Some(until) = ending.strip_prefix("The grader let the run go on until ") else {
         return Ok(ending.is_empty()
             || world.finish(3_600 * SECONDS).is_ok() && world.pending().is_empty());
     };
-    let waited: u64 = waited.split(' ').next().unwrap().parse().unwrap();
-    world.finish(world.planned() + waited * SECONDS)?;
+    let end = until.split(' ').next().unwrap().parse::<u64>().unwrap() * SECONDS / 1_000;
+    let waited = (end + SECONDS / 1_000 - world.planned()) / SECONDS;
+    world.finish(end)?;
     // These are the times of the READMEs.
     let promised = if ending.contains("too many events") { 10 } else { 20 };
     Ok(waited >= promised && world.breaks(guarantee, true).is_some())

@@ -1,9 +1,12 @@
 //! The verdict on a run that has killed its worker: an endless loop, endless recursion, or a flood.
 
 use super::Runner;
-use super::output::{Outcome, Verdict};
+use super::output::{JudgedRun, Outcome, Verdict};
 use super::recording::{FLOOD_SHOWN, Part};
 use super::witness::{self, Death, Ending, Question};
+use distsys::draw::story::Story;
+use distsys::draw::values::Values;
+use distsys::draw::{Layers, Style};
 use distsys::node::ms;
 use distsys::scenarios::Run;
 use distsys::sim::{Record, Text, What};
@@ -35,7 +38,7 @@ fn fatal_event(
 ) -> Result<Verdict, String> {
     let mut shown = witness::record(runner, run, Part::UntilFatal(records))?.run;
     let last = shown.trace.records.len() - 1;
-    let headline = format!("{} when {}", death.symptom(), in_words(&shown.trace.records[last]));
+    let headline = format!("{} when {}", death.symptom(), in_words(&shown, last));
     shown.printed.extend(printed.lines().map(|line| (last, line.to_owned())));
     shown.about = "the run up to the event that does not end".into();
     let mut verdict = Verdict::new(Outcome::Accident, &headline);
@@ -49,7 +52,7 @@ fn fatal_event(
 fn flood(runner: &mut dyn Runner, run: &Run, records: usize) -> Result<Verdict, String> {
     let mut shown = witness::record(runner, run, Part::Flood(records))?.run;
     let example = most_frequent(&shown.trace.records).ok_or("a run without events does not end")?;
-    let event = in_words(&shown.trace.records[example]);
+    let event = in_words(&shown, example);
     shown.marked = vec![example];
     shown.about = "the beginning of the flood".into();
     let mut verdict = Verdict::new(
@@ -82,13 +85,21 @@ fn most_frequent(records: &[Record<Text>]) -> Option<usize> {
     kinds.into_values().max().map(|(_, event)| event)
 }
 
-fn in_words(Record { at, node, what, .. }: &Record<Text>) -> String {
+/// Describes an event, without the headers of lower layers.
+fn in_words(run: &JudgedRun, record: usize) -> String {
+    let Record { at, node, what, .. } = &run.trace.records[record];
+    let style = Style { names: run.names.clone(), layers: Layers::Packets, ..Style::default() };
     let event = match what {
         What::Request { request, .. } => format!("gets the request `{request}`"),
-        What::Receive { id, packet } => format!("receives `{packet}` from {}", id.from),
+        What::Receive { id, packet } => format!(
+            "receives `{}` from {}",
+            Story::unfolded(&run.trace, &style).shown(packet),
+            id.from
+        ),
         What::Timeout { timer, .. } => format!("handles the timer `{timer}`"),
         What::Recover => "recovers".to_owned(),
         _ => "starts".to_owned(),
     };
-    format!("{node} {event}, at {}", ms(*at))
+    let values = Values::of(&run.trace, std::iter::empty(), &style);
+    format!("{}, at {}", values.written(&format!("{node} {event}")), ms(*at))
 }

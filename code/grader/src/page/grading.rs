@@ -49,7 +49,7 @@ pub(super) fn verdict(
         Some(Failure { run, why, .. }) => shown::failed(runner, scenario, (run, why), &steps)?,
         None => match results.steps.values().find_map(|it| it.untried.first()) {
             Some(doubt) => return Err(format!("there is no verdict, because {doubt}")),
-            None => passed(runner, scenario, template, &grade),
+            None => passed(runner, scenario, template, (&grade, &steps)),
         },
     };
     verdict.steps = steps;
@@ -61,10 +61,10 @@ fn passed(
     runner: &mut dyn Runner,
     scenario: &Scenario,
     template: &Template,
-    grade: &Grade,
+    (grade, steps): (&Grade, &[output::Step]),
 ) -> Verdict {
     let names: Vec<_> = template.steps.iter().flat_map(|step| judged(step, scenario)).collect();
-    let mut verdict = shown::passed(runner, scenario, &names);
+    let mut verdict = shown::passed(runner, scenario, &names, steps);
     let missed =
         grade.situations.iter().filter(|(it, is_reached)| !is_reached && it.unless.is_empty());
     verdict

@@ -8,7 +8,7 @@ pub use super::recording::note_panic;
 pub use super::witness::Death;
 
 use super::witness::{self, Ending, Question};
-use super::{Runner, combined, output, searching, verdict};
+use super::{Runner, combined, of_the_course, output, searching, verdict};
 use crate::solution::watchdog::{self, Watch};
 use crate::solution::{fuel, limits};
 use crate::trials::plan::Effort;
@@ -95,9 +95,11 @@ impl Order {
                     let report = |answer: &Answer| output::say("trying", answer);
                     output::say("answer", &carry_out_within_limits(scenario, task, &report));
                 }
-                Job::Witness(question) => witness::answer(scenario, question, |on_event| {
-                    watchdog::arm(Some(on_event), || die(&Death::Flood));
-                }),
+                Job::Witness(question) => {
+                    witness::answer(scenario, of_the_course, question, |on_event| {
+                        watchdog::arm(Some(on_event), || die(&Death::Flood));
+                    })
+                }
             }
             Ok(())
         })
@@ -109,6 +111,7 @@ impl Order {
 struct Helpers {
     index: usize,
     give: Give,
+    compares: bool,
 }
 
 impl Helpers {
@@ -154,6 +157,10 @@ impl<P: Player> Runner for Repeating<P> {
         self.helpers.index
     }
 
+    fn compares(&self) -> bool {
+        self.helpers.compares
+    }
+
     fn witness(&mut self, question: &Question) -> Result<Ending, String> {
         let (said, death) = self.helpers.order(Job::Witness(question.clone()));
         Ok(Ending::read(&said, death))
@@ -172,8 +179,9 @@ struct Share {
 pub struct Judge(Vec<Share>);
 
 impl Judge {
-    /// Lists the tasks of the scenarios with the `chosen` indexes.
-    pub fn new(chosen: &[usize], make: Make, give: Give) -> Result<Self, String> {
+    /// Lists the tasks of the scenarios with the `chosen` indexes. `compares` says whether the reader has edited the
+    /// course's algorithm, and so may be told what that does.
+    pub fn new(chosen: &[usize], compares: bool, make: Make, give: Give) -> Result<Self, String> {
         let (mut shares, mut first) = (Vec::new(), 0);
         for &index in chosen {
             let scenario = watched(make(index)?);
@@ -182,7 +190,12 @@ impl Judge {
                 Err(_) => searching::tasks(&scenario),
             };
             let count = tasks.count();
-            shares.push(Share { scenario, tasks, first, helpers: Helpers { index, give } });
+            shares.push(Share {
+                scenario,
+                tasks,
+                first,
+                helpers: Helpers { index, give, compares },
+            });
             first += count;
         }
         Ok(Judge(shares))

@@ -6,7 +6,7 @@
 mod accident;
 mod grading;
 pub mod instances;
-mod names;
+mod original;
 mod output;
 mod printing;
 mod processes;
@@ -15,8 +15,9 @@ mod searching;
 mod shown;
 mod witness;
 
+pub use original::{Original, of_the_course};
 pub use printing::print;
-pub use processes::judge;
+pub use processes::{judge, judge_beside};
 
 use crate::verdict::task::Player;
 use distsys::scenarios::Scenario;
@@ -28,6 +29,8 @@ use witness::{Ending, Question};
 trait Runner: Player {
     /// Returns the index of the scenario in the reader's program.
     fn index(&self) -> usize;
+    /// Returns whether the witness knows an original to compare the reader's code with.
+    fn compares(&self) -> bool;
     /// Has a new witness answer a question.
     fn witness(&mut self, question: &Question) -> Result<Ending, String>;
 }
@@ -55,8 +58,12 @@ fn combined(verdicts: impl Iterator<Item = Result<Verdict, String>>) -> Verdict 
     };
     let runs: usize = verdict.tried.iter().map(|it| it.count).sum();
     verdict.headline = format!("Every guarantee holds in {runs} runs.");
-    verdict
-        .remarks
-        .insert(0, "That is no proof, because some mistakes show only in rare runs.".into());
+    let caveat = match verdict.same_runs {
+        Some(count) => format!(
+            "No run behaved differently from the original, of {count} that were compared. So these runs have not tested your edit: it changes nothing, or only what they never reach."
+        ),
+        None => "That is no proof, because some mistakes show only in rare runs.".into(),
+    };
+    verdict.remarks.insert(0, caveat);
     verdict
 }

@@ -56,6 +56,12 @@ pub(super) struct Verdict {
     pub(super) output: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) run: Option<JudgedRun>,
+    /// The same run with the unedited algorithm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) original: Option<JudgedRun>,
+    /// The number of runs that were compared with the original, if a pass has behaved as it does in all of them.
+    #[serde(skip)]
+    pub(super) same_runs: Option<usize>,
     /// What the server needs to play the run in a lab: the index of its scenario, and its description. This is text,
     /// because JavaScript would round large numbers.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -76,6 +82,8 @@ impl Verdict {
             tried: Vec::new(),
             output: String::new(),
             run: None,
+            original: None,
+            same_runs: None,
             replay: None,
         }
     }
@@ -98,6 +106,7 @@ impl Verdict {
                 self.guarantees.push(guarantee);
             }
         }
+        self.same_runs = self.same_runs.zip(other.same_runs).map(|(one, other)| one + other);
         self.remarks.extend(other.remarks);
         self
     }

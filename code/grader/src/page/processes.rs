@@ -3,7 +3,7 @@
 
 use super::output::{self, Outcome};
 use super::witness::{self, Death, Ending, Question};
-use super::{Runner, combined, verdict};
+use super::{Original, Runner, combined, verdict};
 use crate::solution::{limits, watchdog};
 use crate::trials::watched::watched;
 use crate::verdict::task::{Answer, Player, Task};
@@ -14,34 +14,45 @@ use std::process::{Command, ExitCode, Output, Stdio};
 
 /// Judges the reader's code in each scenario whose name is `chosen`, up to the first in which it fails.
 pub fn judge(scenarios: &[fn() -> Scenario], chosen: &[&str]) -> ExitCode {
+    judge_beside(scenarios, chosen, None)
+}
+
+/// Does the same as [`judge`], and compares the reader's code with its original.
+#[doc(hidden)]
+pub fn judge_beside(
+    scenarios: &[fn() -> Scenario],
+    chosen: &[&str],
+    original: Option<Original>,
+) -> ExitCode {
     // A worker and a witness get the index of their scenario after the argument that names their role.
     let index = std::env::args().nth(2).and_then(|index| index.parse::<usize>().ok());
     if let Some(make) = index.and_then(|index| scenarios.get(index)) {
-        return play_a_role(&watched(make()));
+        return play_a_role(&watched(make()), original.unwrap_or(|_| None));
     }
     let all = scenarios.iter().map(|make| make()).enumerate();
     let verdict = combined(all.filter(|(_, it)| chosen.contains(&it.name)).map(|(index, it)| {
         let pool = Pool::with_argument(&index.to_string());
-        verdict(&watched(it), &mut Processes { index, pool })
+        verdict(&watched(it), &mut Processes { index, pool, compares: original.is_some() })
     }));
     output::say("verdict", &verdict);
     if verdict.outcome == Outcome::Holds { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn play_a_role(scenario: &Scenario) -> ExitCode {
+fn play_a_role(scenario: &Scenario, original: Original) -> ExitCode {
     if pool::is_worker() {
         watchdog::start(None);
         return pool::work(scenario);
     }
     limits::limit_memory();
     let Ok(question) = serde_json::from_reader(stdin()) else { return ExitCode::FAILURE };
-    witness::answer(scenario, question, |on_event| watchdog::start(Some(on_event)));
+    witness::answer(scenario, original, question, |on_event| watchdog::start(Some(on_event)));
     ExitCode::SUCCESS
 }
 
 struct Processes {
     index: usize,
     pool: Pool,
+    compares: bool,
 }
 
 impl Player for Processes {
@@ -53,6 +64,10 @@ impl Player for Processes {
 impl Runner for Processes {
     fn index(&self) -> usize {
         self.index
+    }
+
+    fn compares(&self) -> bool {
+        self.compares
     }
 
     fn witness(&mut self, question: &Question) -> Result<Ending, String> {

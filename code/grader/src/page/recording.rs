@@ -1,13 +1,14 @@
 //! Turns a run into the data from which a page draws it.
 
-use super::names::with_names;
 use super::output::{JudgedRun, Place};
 use super::printing;
-use crate::report::cause::{self, Broken, Details};
-use crate::report::shown::{Show, ending, with_nodes};
+use crate::report::cause::{self, Broken, Details, Edited};
+use crate::report::shown::{Show, ending, most_telling, with_nodes};
 use crate::verdict::earliest::first_showing;
-use distsys::draw::explanation::in_words;
+use distsys::draw::explanation::in_words_for_report;
+use distsys::draw::values::abridged;
 use distsys::layer::NodeId;
+use distsys::node::ms;
 use distsys::scenarios::{AnyWorld, Run, Scenario};
 use distsys::sim::hand::PendingEvent;
 use distsys::sim::{EventId, Fault, Move, Record, Text, Trace, What};
@@ -43,6 +44,8 @@ pub(super) struct Recording {
     pub(super) run: JudgedRun,
     /// The violation in a sentence.
     pub(super) explanation: String,
+    /// The name of the guarantee that it is about.
+    pub(super) guarantee: String,
     pub(super) remark: Option<String>,
     /// The reader's line in which a node panics.
     pub(super) panic: Option<Place>,
@@ -63,23 +66,25 @@ pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Reco
         let own = panic.location().filter(|at| Path::new(at.file()).components().count() == 1);
         note_panic(own.map(panic::Location::line));
     }));
+    let described =
+        |trace, length| described(scenario, &edited(scenario, run, length)?, run, trace, length);
     match *part {
         Part::Breaking(ref guarantee) => breaking(scenario, run, guarantee),
         Part::Whole => {
             let trace = run.report(scenario)?.trace;
             let length = length_without_repetitions(&trace.records);
-            described(scenario, run, trace, length)
+            described(trace, length)
         }
         Part::Flood(all) => {
             let trace = played(scenario, run, all.min(FLOOD_SEARCHED))?.trace();
             let length = start_of_flood(&trace.records) + FLOOD_SHOWN;
-            let mut recording = described(scenario, run, trace, length)?;
+            let mut recording = described(trace, length)?;
             recording.run.omitted = all.saturating_sub(recording.run.trace.records.len());
             Ok(recording)
         }
         Part::UntilFatal(length) => {
             let world = played(scenario, run, length)?;
-            let mut recording = described(scenario, run, world.trace(), length)?;
+            let mut recording = described(world.trace(), length)?;
             let records = &mut recording.run.trace.records;
             let fatal = world.pending().into_iter().find_map(|next| first_record(next, records));
             recording.run.marked = vec![records.len()];
@@ -89,7 +94,40 @@ pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Reco
     }
 }
 
+/// Records the original in a run for which the reader's code has this many records. Its run may need more to get as far.
+pub(super) fn of_original(
+    (scenario, original): (&Scenario, &Scenario),
+    run: &Run,
+    records: usize,
+    guarantee: &str,
+) -> Result<Recording, String> {
+    let (until, report) = (played(scenario, run, records)?.now(), run.report(original)?);
+    let remark = report
+        .breaks(guarantee)
+        .map(|_| "The original breaks this guarantee in this run, too.".into());
+    let all = &report.trace.records;
+    let wanted = all.partition_point(|it| it.at <= until).max(length_without_repetitions(all));
+    let length = wanted.min(2 * records + AFTER_PLAN);
+    let mut recording =
+        described(original, &edited(scenario, run, records)?, run, report.trace, length)?;
+    let verdict = if remark.is_some() { "breaks the guarantee too" } else { "keeps the guarantee" };
+    recording.run.about =
+        format!("the original code, with the same requests and faults. It {verdict}");
+    // The lines of the library mean nothing in the editor.
+    for (_, _, place) in &mut recording.run.effects {
+        place.line = 0;
+    }
+    Ok(Recording { remark, ..recording })
+}
+
+/// Finds the reader's layers within this many records of a run.
+fn edited(scenario: &Scenario, run: &Run, records: usize) -> Result<Edited, String> {
+    Ok(Edited::within(&mut *scenario.open(run)?, records))
+}
+
 fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording, String> {
+    let report = run.report(scenario)?;
+    let guarantee = most_telling(&report, guarantee).map_or(guarantee, |(it, _)| it.name);
     let (mut trace, mut violation) =
         Show { run, guarantee, events: None, colour: false }.played(scenario)?;
     let last_cited =
@@ -110,7 +148,13 @@ fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording
         trace.records.truncate(length);
     }
     let style = &scenario.style;
-    let explanation = with_nodes(&style.as_drawn(&in_words(&violation.explanation)), &trace, style);
+    let explanation = abridged(&in_words_for_report(&violation.explanation));
+    let mut explanation = with_nodes(&style.as_drawn(&explanation), &trace, style);
+    if let (Some(words), Some(last)) =
+        (explanation.strip_prefix("a node panics"), trace.records.last())
+    {
+        explanation = format!("at {}, node {} panics{words}", ms(last.at), style.name(last.node));
+    }
     let cause =
         cause::find(scenario, run, &trace, &Broken { guarantee, cited: &cited, is_liveness });
     let remark = if is_liveness {
@@ -119,17 +163,18 @@ fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording
         run.has_late_timers()
             .then(|| "Some nodes are slow in this run, so their timers can be late.".into())
     };
-    let mut run = described(scenario, run, trace, length)?.run;
-    run.main = cause.unwrap_or_default().summarised;
+    let mut run = described(scenario, &edited(scenario, run, length)?, run, trace, length)?.run;
+    run.main = cause.unwrap_or_default().main().to_vec();
     run.main.retain(|&record| record < length);
     run.marked = cited;
     run.is_standstill = is_liveness;
-    Ok(Recording { run, explanation, remark, panic })
+    Ok(Recording { run, explanation, guarantee: guarantee.into(), remark, panic })
 }
 
 /// Describes the events that begin within the first `length` records of a trace.
 fn described(
     scenario: &Scenario,
+    edited: &Edited,
     run: &Run,
     mut trace: Trace<Text>,
     length: usize,
@@ -154,19 +199,24 @@ fn described(
         main: Vec::new(),
         effects: Vec::new(),
     };
-    let events = cause::details(&mut *scenario.open(run)?, length, |record, event| {
+    let events = edited.details(&mut *scenario.open(run)?, length, |record, event| {
         shown
             .printed
             .extend(printing::collected(event).lines().map(|line| (record, line.to_owned())));
     });
     for Details { record, node, state, effects } in events {
-        let named = |text: String| with_names(&text, &shown.names);
-        shown.states.extend(state.map(|state| (record, node.0, named(state))));
+        shown.states.extend(state.map(|state| (record, node.0, state)));
         shown
             .effects
-            .extend(effects.into_iter().map(|(text, line)| (record, named(text), Place { line })));
+            .extend(effects.into_iter().map(|(text, line)| (record, text, Place { line })));
     }
-    Ok(Recording { run: shown, explanation: String::new(), remark: None, panic: None })
+    Ok(Recording {
+        run: shown,
+        explanation: String::new(),
+        guarantee: String::new(),
+        remark: None,
+        panic: None,
+    })
 }
 
 fn played(scenario: &Scenario, run: &Run, records: usize) -> Result<Box<dyn AnyWorld>, String> {

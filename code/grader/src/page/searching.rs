@@ -51,7 +51,7 @@ pub(super) fn verdict(runner: &mut dyn Runner, scenario: &Scenario) -> Result<Ve
         };
         return shown::failed(runner, scenario, (run, &why), &[]);
     }
-    let mut verdict = shown::passed(runner, scenario, &judged);
+    let mut verdict = shown::passed(runner, scenario, &judged, &[]);
     for (method, answer) in Method::ALL.iter().zip(answers.iter().skip(1)) {
         if let Answer::Found(_, count @ 1..) = *answer {
             verdict.tried.push(Tried { count, about: method.about() });

@@ -2,6 +2,7 @@
 
 use super::output::{self, Judged, Outcome, Progress, Step, Verdict};
 use super::recording::{Part, Recording};
+use super::witness::Question;
 use super::{Runner, accident, witness};
 use crate::report::explain::smallest;
 use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
@@ -9,7 +10,12 @@ use crate::verdict::charges::Why;
 use distsys::scenarios::{Guarantee, Run, Scenario};
 
 /// Returns a pass of the guarantees with these names. It has no headline yet.
-pub(super) fn passed(runner: &mut dyn Runner, scenario: &Scenario, judged: &[String]) -> Verdict {
+pub(super) fn passed(
+    runner: &mut dyn Runner,
+    scenario: &Scenario,
+    judged: &[String],
+    steps: &[Step],
+) -> Verdict {
     let mut verdict = Verdict::new(Outcome::Holds, "");
     for guarantee in &scenario.promises {
         let is_the_grader_s = [ANSWERS, LEADS, NO_PANIC].contains(guarantee);
@@ -21,6 +27,11 @@ pub(super) fn passed(runner: &mut dyn Runner, scenario: &Scenario, judged: &[Str
     let recording = witness::record(runner, &run, Part::Whole);
     show(&mut verdict, recording, "a run without faults");
     verdict.allow_replay(runner.index(), &run);
+    if runner.compares() {
+        let says = "Comparing your code with the original …";
+        output::say("progress", &Progress { says, part: 1.0, steps });
+        verdict.same_runs = runner.witness(&Question::Compare).ok().and_then(|it| it.same_runs);
+    }
     verdict
 }
 
@@ -39,14 +50,19 @@ pub(super) fn failed(
                 &format!("A run breaks the guarantee that {}. Shrinking it …", guarantee.says);
             output::say("progress", &Progress { says, part: 1.0, steps });
             let run = smallest(runner, run, name);
-            Ok(broken(runner, &run, guarantee))
+            Ok(broken(runner, scenario, &run, guarantee))
         }
         Why::Died(how) => accident::verdict(runner, run, how),
         Why::Unfit(reason) => Err(reason.clone()),
     }
 }
 
-fn broken(runner: &mut dyn Runner, run: &Run, guarantee: &Guarantee) -> Verdict {
+fn broken(
+    runner: &mut dyn Runner,
+    scenario: &Scenario,
+    run: &Run,
+    guarantee: &Guarantee,
+) -> Verdict {
     let recording = witness::record(runner, run, Part::Breaking(guarantee.name.to_owned()));
     let headline = recording.as_ref().map_or("a run breaks a guarantee", |it| &it.explanation);
     let mut verdict = Verdict::new(Outcome::Broken, headline);
@@ -54,7 +70,9 @@ fn broken(runner: &mut dyn Runner, run: &Run, guarantee: &Guarantee) -> Verdict 
         verdict.outcome = Outcome::Accident;
         verdict.places.extend(recording.as_ref().ok().and_then(|it| it.panic));
     } else {
-        verdict.broken = Some(guarantee.says);
+        let told = recording.as_ref().map_or(guarantee.name, |it| &it.guarantee);
+        verdict.broken =
+            Some(scenario.promises.iter().find(|it| it.name == told).unwrap_or(guarantee).says);
     }
     if *guarantee == SAME_AGAIN {
         let advice = "A `HashMap` or `HashSet` has another order in every run, so use a `BTreeMap` or `BTreeSet`. Take times and random choices from `ctx`.";
@@ -62,7 +80,21 @@ fn broken(runner: &mut dyn Runner, run: &Run, guarantee: &Guarantee) -> Verdict 
     }
     show(&mut verdict, recording, "the smallest failing run that was found");
     verdict.allow_replay(runner.index(), run);
+    if runner.compares() && *guarantee != SAME_AGAIN {
+        show_original(&mut verdict, runner, run, guarantee);
+    }
     verdict
+}
+
+/// Adds the original's part in a failing run. A verdict needs none, so a failure to record it goes unmentioned.
+fn show_original(verdict: &mut Verdict, runner: &mut dyn Runner, run: &Run, guarantee: &Guarantee) {
+    let Some(records) = verdict.run.as_ref().map(|it| it.trace.records.len()) else { return };
+    let question =
+        Question::RecordOriginal { run: run.clone(), records, guarantee: guarantee.name.into() };
+    if let Ok(Recording { run, remark, .. }) = witness::recorded(runner, &question) {
+        verdict.original = Some(run);
+        verdict.remarks.extend(remark);
+    }
 }
 
 /// Adds a run to a verdict, which stands even if the run could not be recorded.

@@ -1,8 +1,10 @@
 //! Plays the run to be shown. The witness reports as it goes, so that its last event is known if it dies.
 
+use super::original::{Original, same_runs};
 use super::recording::{self, Part, Recording};
 use super::{Runner, output, printing};
 use crate::solution::limits;
+use crate::trials::watched::watched;
 use distsys::scenarios::{Run, Scenario};
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +13,14 @@ pub(super) enum Question {
     /// Plays a run that has killed a worker.
     Follow(Run),
     Record(Run, Part),
+    /// Records the original in a run for which the reader's code has this many records.
+    RecordOriginal {
+        run: Run,
+        records: usize,
+        guarantee: String,
+    },
+    /// Compares the reader's code with the original in many runs.
+    Compare,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -19,6 +29,8 @@ enum News {
     Event(usize),
     Printed(String),
     Recorded(Result<Box<Recording>, String>),
+    /// The reader's code has behaved as the original in all of this many runs.
+    Same(usize),
 }
 
 /// The way in which the reader's code has killed a worker or a witness.
@@ -56,12 +68,19 @@ pub(super) struct Ending {
     pub(super) printed: String,
     pub(super) death: Option<Death>,
     recording: Option<Result<Box<Recording>, String>>,
+    pub(super) same_runs: Option<usize>,
 }
 
 impl Ending {
     /// Reads what a witness has said.
     pub(super) fn read(said: &str, death: Option<Death>) -> Self {
-        let mut ending = Ending { records: None, printed: String::new(), death, recording: None };
+        let mut ending = Ending {
+            records: None,
+            printed: String::new(),
+            death,
+            recording: None,
+            same_runs: None,
+        };
         for news in output::heard("news", said).rev() {
             match news {
                 News::Event(records) => {
@@ -70,6 +89,7 @@ impl Ending {
                 }
                 News::Printed(text) => ending.printed += &text,
                 News::Recorded(recording) => ending.recording = Some(recording),
+                News::Same(runs) => ending.same_runs = Some(runs),
             }
         }
         ending
@@ -78,13 +98,28 @@ impl Ending {
 
 /// Has a witness record a part of a run.
 pub(super) fn record(runner: &mut dyn Runner, run: &Run, part: Part) -> Result<Recording, String> {
-    let Ending { recording, death, .. } = runner.witness(&Question::Record(run.clone(), part))?;
+    recorded(runner, &Question::Record(run.clone(), part))
+}
+
+/// Asks a witness a question whose answer is a recording.
+pub(super) fn recorded(runner: &mut dyn Runner, question: &Question) -> Result<Recording, String> {
+    let Ending { recording, death, .. } = runner.witness(question)?;
     let why_not = || death.as_ref().map_or("the witness says nothing", Death::symptom).to_owned();
     Ok(*recording.ok_or_else(why_not)??)
 }
 
 /// Answers a question as the witness. `watch` starts the watchdog, which calls its argument before each event.
-pub(super) fn answer(scenario: &Scenario, question: Question, watch: fn(fn(usize))) {
+pub(super) fn answer(
+    scenario: &Scenario,
+    original: Original,
+    question: Question,
+    watch: fn(fn(usize)),
+) {
+    let original = || original(scenario).map(watched).ok_or("there is no original");
+    let tell = |recording: Result<Recording, String>| {
+        output::say("news", &News::Recorded(recording.map(Box::new)));
+    };
+    limits::allow_in_all(limits::SECONDS_TO_SHRINK);
     match question {
         Question::Follow(run) => {
             limits::allow_in_all(limits::seconds_for(scenario, &run));
@@ -92,10 +127,15 @@ pub(super) fn answer(scenario: &Scenario, question: Question, watch: fn(fn(usize
             watch(tell_event);
             let _ = run.permanently_broken(scenario);
         }
-        Question::Record(run, part) => {
-            limits::allow_in_all(limits::SECONDS_TO_SHRINK);
-            let recording = recording::record(scenario, &run, &part);
-            output::say("news", &News::Recorded(recording.map(Box::new)));
+        Question::Record(run, part) => tell(recording::record(scenario, &run, &part)),
+        Question::RecordOriginal { run, records, guarantee } => {
+            let record = |it| recording::of_original((scenario, &it), &run, records, &guarantee);
+            tell(original().map_err(str::to_owned).and_then(record));
+        }
+        Question::Compare => {
+            if let Ok(Ok(Some(runs))) = original().map(|it| same_runs(scenario, &it)) {
+                output::say("news", &News::Same(runs));
+            }
         }
     }
 }

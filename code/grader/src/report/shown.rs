@@ -3,12 +3,12 @@
 use super::cause;
 use super::focus::{PICTURE, SCREEN, focus};
 use super::text::capitalised;
-use crate::solution::guard::{LEADS, SAME_AGAIN};
+use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::task::{Answer, Cause, Shown};
 use distsys::draw::story::Story;
 use distsys::draw::{Layers, Style, svg, terminal, terminal_lines, transcript};
-use distsys::layer::SECONDS;
-use distsys::scenarios::{Run, Scenario};
+use distsys::layer::MILLIS;
+use distsys::scenarios::{Guarantee, Report, Run, Scenario};
 use distsys::sim::Move;
 use distsys::sim::trace::{Text, Trace, What};
 use distsys::spec::{Kind, Violation};
@@ -80,15 +80,29 @@ impl Show<'_> {
         }
         let Some(events) = self.events else {
             let report = self.run.report(scenario)?;
-            let violation = report.breaks(self.guarantee);
-            // If no node leads although nothing goes wrong, that says more than a violation without events.
-            let simpler =
-                violation.filter(|it| it.records.is_empty()).and(report.breaks(LEADS.name));
-            let violation = simpler.or(violation).cloned();
+            let violation = most_telling(&report, self.guarantee).map(|(_, it)| it.clone());
             return Ok((report.trace, violation));
         };
         Ok((beginning(scenario, self.run, events)?, None))
     }
+}
+
+/// Returns the violation of a guarantee, or another one that says the same more plainly.
+pub fn most_telling<'a>(
+    report: &'a Report,
+    guarantee: &str,
+) -> Option<(&'a Guarantee, &'a Violation)> {
+    let broken = |name: &str| report.violations().find(|(it, _)| it.name == name);
+    let own = broken(guarantee)?;
+    if guarantee == ANSWERS.name {
+        // The service's own guarantee names the message or the operation.
+        let is_of_service =
+            |it: &Guarantee| it.kind == Kind::Liveness && ![ANSWERS, LEADS].contains(it);
+        return report.violations().find(|(it, _)| is_of_service(it)).or(Some(own));
+    }
+    // If no node leads although nothing goes wrong, that says more than a violation without events.
+    let simpler = broken(LEADS.name).filter(|_| own.1.records.is_empty());
+    Some((own.0, simpler.unwrap_or(own).1))
 }
 
 /// Says how long the grader waits for something that never happens in this run.
@@ -102,10 +116,7 @@ pub(crate) fn ending(scenario: &Scenario, run: &Run) -> Result<String, String> {
     if world.pending().is_empty() {
         return Ok("In the end, no packet is in flight and no timer is set.".to_string());
     }
-    let waited = end.saturating_sub(world.planned()) / SECONDS;
-    Ok(format!(
-        "The grader waited for {waited} s of simulated time after the last request or fault{reason}."
-    ))
+    Ok(format!("The grader let the run go on until {} ms{reason}.", end / MILLIS))
 }
 
 /// Returns the trace of the first events of a run.

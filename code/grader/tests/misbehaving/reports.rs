@@ -20,7 +20,7 @@ pub(crate) const TESTS: &[(&str, Test)] = &[
         let expected =
             ["no node reports that it leads", "no packet is in flight and no timer is set"];
         says(again("leaderless", test).arg("--grade"), &expected, 1)
-            && says(again("store that forgets", test).arg("--grade"), &["waited for 40 s"], 1)
+            && says(again("store that forgets", test).arg("--grade"), &["go on until 4"], 1)
     }),
     ("report_is_not_repeated_by_hints", hints),
     ("report_has_all_events_on_request", whole),

@@ -22,7 +22,7 @@ enum Question {
     /// Names the file and the scenario of each placement in the reader's module. It comes first.
     Declare(Vec<(String, String)>),
     /// Lists the tasks of the placements with these indexes. It comes before the next two.
-    Plan(Vec<usize>),
+    Plan { chosen: Vec<usize>, compares: bool },
     /// Has the task with this index played.
     Play(usize),
     /// Judges the answers to the first tasks. The result is `null` if more are needed.
@@ -71,8 +71,8 @@ fn answer(question: Question) -> Result<String, String> {
             places::declare(placements);
             instances::begin(host::say);
         }
-        Question::Plan(chosen) => {
-            let judge = Judge::new(&chosen, places::scenario, host::order)?;
+        Question::Plan { chosen, compares } => {
+            let judge = Judge::new(&chosen, compares, places::scenario, host::order)?;
             let plan = json!({ "ends": judge.ends() });
             JUDGE.set(Some(judge));
             return Ok(plan.to_string());

@@ -13,6 +13,8 @@ const MOST_EVENTS: usize = 1_000;
 /// Of the events of one kind at one node, this many of the first and of the last are listed.
 const ALIKE: usize = 6;
 
+pub(super) const OF_A_SLICE: &str = "The events on which this depends:";
+
 pub(super) struct Choice {
     /// The indexes of the events.
     pub(super) events: BTreeSet<usize>,
@@ -45,7 +47,7 @@ pub(super) fn confirmed_slice(
         {
             return Some(Choice {
                 events,
-                title: "The events on which this depends:",
+                title: OF_A_SLICE,
                 is_slice: true,
                 endless: BTreeSet::new(),
             });

@@ -1,5 +1,6 @@
 //! Calls the handlers of a finished run again, without a network, so that single events can be watched or left out.
 
+use super::state;
 use crate::solution::guard::outside_a_run;
 use distsys::layer::{Choices, Effect, Env, NodeId, Reading, Stable};
 use distsys::scenarios::AnyWorld;
@@ -148,6 +149,12 @@ impl History {
 }
 
 impl Host {
+    /// Returns the state of the layer with this type name as text, or else that of all layers.
+    pub(super) fn state(&self, layer: Option<&str>, is_whole: bool) -> String {
+        let whole = state::without_phantom_types(&format!("{:?}", self.node));
+        if is_whole { whole } else { state::of_layer(&whole, layer) }
+    }
+
     /// Sets and cancels the timers, and writes the first `stores` changes.
     fn carry_out(&mut self, effects: &VecDeque<Effect<Erased>>, mut stores: usize) {
         for effect in effects {

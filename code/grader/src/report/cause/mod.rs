@@ -15,7 +15,7 @@ mod slice;
 mod state;
 mod survey;
 
-pub(crate) use details::{Details, details};
+pub(crate) use details::{Details, Edited};
 pub(crate) use short::cut;
 
 use crate::verdict::task::Cause;
@@ -37,6 +37,13 @@ pub(crate) struct Broken<'a> {
     pub(crate) cited: &'a [usize],
     /// Whether it is that something never happens.
     pub(crate) is_liveness: bool,
+}
+
+impl Cause {
+    /// Returns the records of all events and faults on which the violation depends, or else of the most telling ones.
+    pub(crate) fn main(&self) -> &[usize] {
+        if self.title == choice::OF_A_SLICE { &self.records } else { &self.summarised }
+    }
 }
 
 /// Finds the cause of the violation with which `trace` ends.

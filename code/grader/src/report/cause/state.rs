@@ -40,10 +40,16 @@ pub(super) fn without_phantom_types(mut text: &str) -> String {
     plain + text
 }
 
+/// Returns a type name without its path and its parameters.
+pub(super) fn name_of_type(name: &str) -> &str {
+    let path = name.split_once('<').map_or(name, |(path, _)| path);
+    path.rsplit_once("::").map_or(path, |(_, last)| last)
+}
+
 /// Returns the part of a node's text that describes the layer with this type name, or else the topmost layer.
 pub(super) fn of_layer(node: &str, layer: Option<&str>) -> String {
     let Ok(whole) = Printed::parse(node) else { return node.to_string() };
-    let name = layer.and_then(|layer| layer.split('<').next()?.rsplit("::").next());
+    let name = layer.map(name_of_type);
     let mut top = &whole;
     while top.name() == "Stack"
         && let Some(upper) = top.field("upper")

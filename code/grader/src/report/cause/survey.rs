@@ -1,7 +1,6 @@
 //! Replays a whole run once, to learn which layer is the builder's, which events it notices, and which of them are alike.
 
 use super::history::{Event, History, Host};
-use super::state;
 use crate::solution::IS_FOREIGN;
 use crate::solution::lines::is_own;
 use distsys::layer::{Fact, Layer};
@@ -18,7 +17,9 @@ const STACK: &str = "contract::stack::Stack<";
 pub(super) struct Survey {
     /// The type name of the builder's layer, if it has ever had an effect. Of several, the one nearest to the network.
     pub(super) own: Option<&'static str>,
-    has_several_layers: bool,
+    /// The type names of that layer, and of all others of the builder's that have had an effect.
+    pub(super) edited: BTreeSet<&'static str>,
+    pub(super) has_several_layers: bool,
     /// The type name of the layer that it uses, unless that is the network.
     pub(super) below: Option<&'static str>,
     /// The kind of each event; `None` if the builder's layer does not notice it.
@@ -88,6 +89,7 @@ impl Survey {
         let events = history.events.iter().zip(reactions);
         Survey {
             own,
+            edited: layers.iter().copied().filter(|it| is_own(it)).chain(own).collect(),
             has_several_layers: outermost.is_some(),
             below,
             repetitions,
@@ -104,8 +106,7 @@ impl Survey {
 
     /// Returns the builder's part of a node's state, as text.
     pub(super) fn state(&self, host: &Host) -> String {
-        let whole = state::without_phantom_types(&format!("{:?}", host.node));
-        if self.has_several_layers { whole } else { state::of_layer(&whole, self.own) }
+        host.state(self.own, self.has_several_layers)
     }
 }
 

@@ -23,6 +23,8 @@ const PRINTING: [&str; 5] = [
     "macro_rules! dbg { ($($it:expr),* $(,)?) => { ($(match $it { it => { println!(\"{} = {:?}\", stringify!($it), &it); it } }),*) } }",
 ];
 
+const JUDGE: &str = "::grader::page::judge_beside";
+
 /// Returns the scenario of the `Algorithm` whose `main` the program calls, if it does.
 const OWN_SCENARIO: &str = "::description::scenario_of(|| _ = quick_runs())";
 
@@ -41,21 +43,19 @@ pub(super) struct TakeOver {
 
 impl Judge {
     /// Returns the program that judges `code`, which is the edited and joined program of the file `main`.
-    /// Returns `None` if no scenario is known for it.
-    pub fn program(&self, main: &str, code: &str) -> Option<String> {
+    /// With the `original` program, it also compares the two. Returns `None` if no scenario is known for it.
+    pub fn program(&self, main: &str, code: &str, original: Option<&str>) -> Option<String> {
         if describes_an_algorithm(code) {
-            let judge = format!("::grader::page::judge(&[|| {OWN_SCENARIO}.unwrap()], &[\"own\"])");
-            let body = format!(
-                "if {OWN_SCENARIO}.is_some() {{ {judge} }} else {{ ::std::process::ExitCode::SUCCESS }}"
-            );
-            return with_main(code, &body);
+            return for_algorithm(code, original.filter(|it| describes_an_algorithm(it)));
         }
         let scenarios = self.scenarios(main, code).join(", ");
         let chosen = chosen_scenarios(code).join(", ");
         if scenarios.is_empty() || chosen.is_empty() {
             return None;
         }
-        with_main(code, &format!("::grader::page::judge(&[{scenarios}], &[{chosen}])"))
+        let original =
+            if original.is_some() { "Some(::grader::page::of_the_course)" } else { "None" };
+        with_main(code, &format!("{JUDGE}(&[{scenarios}], &[{chosen}], {original})"))
     }
 
     /// Compiles the crates that such a program needs.
@@ -99,6 +99,20 @@ impl Judge {
         };
         placements(&program).into_iter().filter(|it| it.fits(code)).map(closure).collect()
     }
+}
+
+/// Returns the program that judges an `Algorithm`. The library does not have its original, so that becomes a module.
+fn for_algorithm(code: &str, original: Option<&str>) -> Option<String> {
+    let module = original.and_then(|it| it.rsplit_once("fn main(")).map(|(before, after)| {
+        let code = format!("{before}fn quick_runs({after}").replace("crate::", "crate::unedited::");
+        format!("mod unedited {{ {code}\npub fn scenario() -> Option<::distsys::scenarios::Scenario> {{ {OWN_SCENARIO} }} }}\n")
+    });
+    let original = if module.is_some() { "Some(|_| unedited::scenario())" } else { "None" };
+    let judge = format!("{JUDGE}(&[|| {OWN_SCENARIO}.unwrap()], &[\"own\"], {original})");
+    let body = format!(
+        "if {OWN_SCENARIO}.is_some() {{ {judge} }} else {{ ::std::process::ExitCode::SUCCESS }}"
+    );
+    Some(with_main(code, &body)? + &module.unwrap_or_default())
 }
 
 fn describes_an_algorithm(code: &str) -> bool {

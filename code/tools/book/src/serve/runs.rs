@@ -21,10 +21,12 @@ const MOST: usize = 16;
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Order {
-    /// Runs a joined program. With the name of its `main` file, it is judged thoroughly instead.
+    /// Runs a joined program. With the name of its `main` file, it is judged thoroughly instead, and compared with the
+    /// `original` program if there is one.
     Start {
         code: String,
         main: Option<String>,
+        original: Option<String>,
     },
     News(u64),
     Stop(u64),
@@ -56,9 +58,13 @@ impl Runs {
     /// Answers with the `id` and the `progress` of a run that goes on, or else with its `end` (`src/edit/local.js`).
     pub(super) fn answer(&self, order: Order) -> Value {
         match order {
-            Order::Start { code, main: None } => self.start(code, false),
-            Order::Start { code, main: Some(main) } => {
-                match self.judge.as_ref().and_then(|judge| judge.program(&main, &code)) {
+            Order::Start { code, main: None, .. } => self.start(code, false),
+            Order::Start { code, main: Some(main), original } => {
+                match self
+                    .judge
+                    .as_ref()
+                    .and_then(|judge| judge.program(&main, &code, original.as_deref()))
+                {
                     Some(code) => self.start(code, true),
                     None => json!({ "end": "no-judge", "output": "" }),
                 }

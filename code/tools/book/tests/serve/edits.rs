@@ -233,7 +233,7 @@ fn harnesses() -> (BTreeSet<String>, BTreeSet<String>) {
     let files = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
     files.filter_map(|file| Some(file.strip_suffix(".rs")?.to_owned())).partition(|name| {
         let Edit { main, code } = Edit::of(name, &[]);
-        Judge(project.clone()).program(&main, &code).is_some()
+        Judge(project.clone()).program(&main, &code, None).is_some()
     })
 }
 

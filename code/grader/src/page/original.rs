@@ -1,0 +1,59 @@
+//! Plays the unedited algorithm in the runs of the edited one. The page compares the two recordings.
+
+use distsys::scenarios::{Run, Scenario, scenarios};
+use distsys::search::{Budget, Method, Search};
+use distsys::sim::{Text, Trace};
+
+/// Returns the unedited counterpart of a scenario, if there is one.
+pub type Original = fn(&Scenario) -> Option<Scenario>;
+
+/// The number of events of the search whose runs are compared.
+const EVENTS: u64 = 20_000;
+/// The number of records that are compared for each method of that search, and in one run.
+const RECORDS: usize = 40_000;
+const RECORDS_OF_A_RUN: usize = 2_000;
+
+/// Returns the course's scenario of the same name.
+pub fn of_the_course(edited: &Scenario) -> Option<Scenario> {
+    scenarios().into_iter().find(|it| it.name == edited.name)
+}
+
+/// Plays runs of every method in both scenarios. Returns their number if each has the same trace in both.
+pub(super) fn same_runs(edited: &Scenario, original: &Scenario) -> Result<Option<usize>, String> {
+    let mut count = 0;
+    for method in Method::ALL {
+        let mut left = RECORDS;
+        for run in runs_of(original, method)? {
+            let trace = beginning(edited, &run)?;
+            if trace != beginning(original, &run)? {
+                return Ok(None);
+            }
+            count += 1;
+            left = left.saturating_sub(trace.records.len());
+            if left == 0 {
+                break;
+            }
+        }
+    }
+    Ok(Some(count))
+}
+
+/// Returns the runs that a method plays, the last one first: a search reports a run again with each fault that it adds.
+fn runs_of(scenario: &Scenario, method: Method) -> Result<Vec<Run>, String> {
+    let mut runs = Vec::new();
+    let mut note = |run: &Run| runs.push(run.clone());
+    let mut budget = Budget::USUAL.with_events(EVENTS);
+    budget.seeds /= 10;
+    Search::new(scenario)?.reporting(&mut note).play(method, budget)?;
+    runs.dedup();
+    runs.reverse();
+    Ok(runs)
+}
+
+fn beginning(scenario: &Scenario, run: &Run) -> Result<Trace<Text>, String> {
+    let mut world = scenario.open(run)?;
+    world.limit(RECORDS_OF_A_RUN);
+    // A run that reaches the limit is compared up to there.
+    let _ = run.finish(&mut *world);
+    Ok(world.trace())
+}
