@@ -60,7 +60,8 @@ class LabPicture {
     show({ picture, pending, stages, state }) {
         const whole = Number(/ width="(\d+)"/.exec(picture.svg)?.[1]);
         // A phone has no room for the time column; the events' descriptions include the times.
-        const phone = matchMedia("(max-width: 30rem)").matches;
+        const [isNarrow, isReport] = [matchMedia("(max-width: 30rem)").matches, Boolean(this.box.closest(".lab-report"))];
+        const phone = isNarrow && !isReport;
         const beside = (/** @type {string} */ side) => [...picture.svg.matchAll(/<text class="(?!run-time)\S+ (run-\w+)"[^>]* x="(\d+)"[^>]*>([^<]*)/g)]
             .filter(([, way]) => way === side).map(([, , x, text]) => [Number(x), 10 * text.length]);
         const starts = beside("run-end").map(([x, long]) => x - long);
@@ -85,8 +86,10 @@ class LabPicture {
             if (this.hands.arrive && pending.length === 0 && !labDragged() && !this.box.closest(".lab-covered")) this.invite(drawn);
         };
         // The picture shrinks to fit its box as long as its text stays readable. On a phone, letters are about ten pixels high.
-        const letters = Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
-        drawn.setAttribute("style", `width: min(${width}px, max(100%, ${(phone ? 0.49 : 0.66) * width}px)); --lab-text: ${letters}px`);
+        const letters = isReport ? 13 : Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
+        // A report shows all nodes wherever there is room, and on a phone it scrolls rather than shrink its labels.
+        const least = isReport ? (isNarrow ? 0.85 : 0) : phone ? 0.49 : 0.66;
+        drawn.setAttribute("style", `width: min(${width}px, max(100%, ${least * width}px)); --lab-text: ${letters}px`);
         fill(this.box, this.namesOf(drawn), drawn);
         drawn.append(this.veil);
         this.veiled = -1;

@@ -1,5 +1,6 @@
 //! Splits the `{:?}` of a node's state into its fields.
 
+use distsys::draw::values::Values;
 use distsys::node::NodeId;
 use distsys::sim::printed::{Form, Printed};
 use serde::Serialize;
@@ -13,10 +14,27 @@ pub(crate) struct Field {
     /// The items of a collection, or else the whole value.
     items: Vec<String>,
     close: &'static str,
+    /// The value as the node prints it, for comparisons.
+    printed: String,
 }
 
-/// Returns the fields of a state. A text that cannot be parsed is a single field.
-pub(crate) fn of(state: &str) -> Vec<Field> {
+/// Returns the fields of a state, with their values written for a reader.
+pub(crate) fn of(state: &str, values: &Values) -> Vec<Field> {
+    let mut fields = split(state);
+    for Field { name, items, printed, .. } in &mut fields {
+        *printed = items.join(", ");
+        // The name of its field can tell that a number is a time.
+        let key = format!("{}: ", name.rsplit('.').next().unwrap_or_default());
+        for item in items {
+            let written = values.written(&format!("{key}{item}"));
+            *item = written.split_once(": ").map_or_else(String::new, |(_, it)| it.to_owned());
+        }
+    }
+    fields
+}
+
+/// A text that cannot be parsed is a single field.
+fn split(state: &str) -> Vec<Field> {
     let Ok(parsed) = Printed::parse(state) else { return vec![Field::whole("", state)] };
     match parsed.inside(parsed.name()).filter(|inner| is_struct(inner)) {
         // The variant of a node with several roles may change, so it counts as a field.
@@ -79,12 +97,18 @@ fn has_content(field: &Printed) -> bool {
 
 impl Field {
     fn whole(name: &str, text: &str) -> Self {
-        Field { name: name.to_string(), open: "", items: vec![text.to_string()], close: "" }
+        Field {
+            name: name.to_string(),
+            open: "",
+            items: vec![text.to_string()],
+            close: "",
+            printed: String::new(),
+        }
     }
 
     fn by_node<'a>(name: String, values: impl Iterator<Item = &'a str>) -> Self {
         let items = (0..).zip(values).map(|(node, value)| format!("{}: {value}", NodeId(node)));
-        Field { name, open: "{", items: items.collect(), close: "}" }
+        Field { name, open: "{", items: items.collect(), close: "}", printed: String::new() }
     }
 
     fn of(name: &str, value: &Printed) -> Self {
@@ -101,6 +125,6 @@ impl Field {
         if format!("{open}{}{close}", items.join(", ")) != value.text() {
             return Field::whole(name, value.text());
         }
-        Field { name: name.to_string(), open, items, close }
+        Field { name: name.to_string(), open, items, close, printed: String::new() }
     }
 }

@@ -1,4 +1,4 @@
-//! Turns a run that a judge has recorded into the stage, the diagram and the boards of the labs.
+//! Turns a run that a judge has recorded into the diagram and the boards of the labs.
 //!
 //! The module contains no algorithm and plays nothing, so it can show any code. `src/edit/run-view.js` starts an
 //! instance for each run, opens the run once, and then asks for the pictures of single moments.
@@ -25,8 +25,10 @@ thread_local! {
 enum Question {
     /// Opens the run to which the other questions refer.
     Open(JudgedRun),
-    /// The space-time diagram of a range of records. Its ids begin with `prefix`.
-    Diagram { prefix: String, start: usize, end: usize, everything: bool },
+    /// The space-time diagram of a range of records, if possible within `width` pixels. Its ids begin with `prefix`.
+    Diagram { prefix: String, start: usize, end: usize, everything: bool, width: i32 },
+    /// These values or sentences, with the run's names and with times as durations.
+    Written(Vec<String>),
     /// The board after this many records.
     Board { records: usize },
 }
@@ -39,8 +41,11 @@ fn respond(question: &str) -> String {
 fn answered(question: Question, opened: &mut Option<Run>) -> Result<String, String> {
     match (question, opened) {
         (Question::Open(run), opened) => json(&opened.insert(Run::new(run)).overview()),
-        (Question::Diagram { prefix, start, end, everything }, Some(run)) => {
-            json(&run.diagram(&prefix, start..end, everything))
+        (Question::Diagram { prefix, start, end, everything, width }, Some(run)) => {
+            json(&run.diagram(&prefix, start..end, everything, width))
+        }
+        (Question::Written(texts), Some(run)) => {
+            json(&Vec::from_iter(texts.iter().map(|text| run.values.written(text))))
         }
         (Question::Board { records }, Some(run)) => json(&run.board(records)),
         (_, None) => Err("no run is open".to_string()),

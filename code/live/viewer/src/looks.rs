@@ -35,8 +35,11 @@ pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
         "multi-value-map" | "operation-map" | "state-map" | "sequence" | "text"
         | "transformation" => Style { label: shared_label, ..Style::default() },
         "ntp" => Style { label: clock_label, ..Style::default() },
-        "two-phase-commit" => commit(&["client", "coordinator"], trace),
-        "fault-tolerant-commit" => commit(&["client"], trace),
+        "two-phase-commit" | "fault-tolerant-commit" => commit(trace),
+        // An owner's nodes may store their whole state in each event. The list of events has that.
+        "" | "own" => {
+            Style { show: Show { stores: false, ..Style::default().show }, ..Style::default() }
+        }
         _ => Style::default(),
     };
     Style {
@@ -50,7 +53,7 @@ pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
 }
 
 /// Returns the style of atomic commit. The lessons' labels would read any vote other than `true` as "no".
-fn commit(roles: &[&str], trace: &Trace<Text>) -> Style {
+fn commit(trace: &Trace<Text>) -> Style {
     let is_known = |change: &String| COMMIT_RECORDS.iter().any(|name| mentions(change, name));
     let knows_records = trace.records.iter().all(|record| match &record.what {
         What::Store { changes } => changes.iter().all(is_known),
@@ -60,10 +63,27 @@ fn commit(roles: &[&str], trace: &Trace<Text>) -> Style {
     let general = Style::default();
     Style {
         // Verdicts and states name the nodes by their letters.
-        names: (0..).zip(roles).map(|(node, role)| format!("{} ({role})", NodeId(node))).collect(),
+        names: NodeId::all(trace.nodes).map(|node| with_roles(node, trace)).collect(),
         label: general.label,
         doubt: if knows_records { course.doubt } else { general.doubt },
         ..course
+    }
+}
+
+/// Names a node with the roles that it has in this run of atomic commit. A workload may let any node be a client.
+fn with_roles(node: NodeId, trace: &Trace<Text>) -> String {
+    let has = |is_sign: fn(&What<Text>) -> bool| {
+        trace.records.iter().any(|record| record.node == node && is_sign(&record.what))
+    };
+    let roles = [
+        has(|what| matches!(what, What::Request { .. })).then_some("client"),
+        has(|what| matches!(what, What::Deliver { indication } if mentions(indication, "Decided"))
+            || matches!(what, What::Store { changes } if changes.iter().any(|it| mentions(it, "Asked"))))
+        .then_some("coordinator"),
+    ];
+    match roles.into_iter().flatten().collect::<Vec<_>>().join(", ") {
+        roles if roles.is_empty() => node.to_string(),
+        roles => format!("{node} ({roles})"),
     }
 }
 

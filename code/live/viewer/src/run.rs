@@ -1,14 +1,17 @@
 //! A recorded run, with its sentences and pictures.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 use distsys::draw::story::{Story, Times};
+use distsys::draw::values::{Values, abridged};
 use distsys::draw::{Layers, Show, Style, Text, Trace, transcript};
 use distsys::node::NodeId;
-use distsys::sim::printed::{Side, satisfies};
+use distsys::sim::printed::{Printed, Side, satisfies};
 use distsys::sim::{Record, What};
 use lab::Board;
+use lab::catalogue::boards;
 use lab::stage::{Stage, Trip};
 use lab::view::Picture;
 use serde::{Deserialize, Serialize};
@@ -16,6 +19,25 @@ use serde::{Deserialize, Serialize};
 use crate::buffers::{self, PrintedState};
 use crate::fields::{self, Field};
 use crate::looks;
+
+/// The number of characters at which a label is cut. Long ones are broken into lines.
+const LONGEST_LABEL: usize = 60;
+
+type Label = fn(&str) -> String;
+
+thread_local! {
+    /// The scenario's labels, and the values of the run that is open. A style's `label` can capture nothing.
+    static LABELS: RefCell<Option<(Label, Values)>> = const { RefCell::new(None) };
+}
+
+/// Returns the scenario's label of a value, with the same names and times as its full text has.
+fn written_label(text: &str) -> String {
+    LABELS
+        .with_borrow(|it| {
+            it.as_ref().map(|(label, values)| abridged(&values.written(&label(text))))
+        })
+        .unwrap_or_default()
+}
 
 /// The part of a `JudgedRun` (`tests/browser/verdict.d.ts`) on which the pictures depend.
 #[derive(Deserialize)]
@@ -30,6 +52,9 @@ pub(crate) struct JudgedRun {
     is_standstill: bool,
     #[serde(default)]
     omitted: u64,
+    /// Whether the violation is that the run is not linearizable.
+    #[serde(default)]
+    is_history: bool,
 }
 
 pub(crate) struct Run {
@@ -38,6 +63,9 @@ pub(crate) struct Run {
     style: Style,
     board: Option<Board>,
     stage: Stage,
+    pub(crate) values: Values,
+    /// Whether the board shows the whole run at every moment.
+    is_board_fixed: bool,
     /// Whether nothing more is delivered after the last record.
     is_over: bool,
 }
@@ -55,27 +83,42 @@ pub(crate) struct Overview<'a> {
     times: Vec<String>,
     /// The sentence of each record, without its time.
     sentences: Vec<Option<String>>,
+    /// The request or the packet of each record, without the headers of lower layers.
+    values: Vec<Option<String>>,
     /// The fields of each state.
     fields: Vec<Vec<Field>>,
 }
 
 impl Run {
     pub(crate) fn new(
-        JudgedRun { scenario, names, trace, states, is_standstill, omitted }: JudgedRun,
+        JudgedRun { scenario, names, trace, states, is_standstill, omitted, is_history }: JudgedRun,
     ) -> Self {
         let scenario = scenario.unwrap_or_default();
         let mut style = looks::style(&scenario, &trace);
         if !names.is_empty() {
             style.names = names;
         }
-        let board = looks::board(&scenario, &trace);
+        let board =
+            if is_history { Some(boards::OPERATIONS) } else { looks::board(&scenario, &trace) };
+        let values = Values::of(&trace, states.iter().map(|(_, _, state)| state.as_str()), &style);
+        LABELS.set(Some((style.label, values.clone())));
+        style.label = written_label;
         let mut stage = Stage::of(&trace, &style);
         if board.is_some() {
             buffers::confirm(&mut stage.scenes, &trace, &states);
         } else {
             stage.scenes.iter_mut().for_each(|scene| scene.waits.clear());
         }
-        Run { trace, states, style, board, stage, is_over: is_standstill && omitted == 0 }
+        Run {
+            trace,
+            states,
+            style,
+            board,
+            stage,
+            values,
+            is_board_fixed: is_history,
+            is_over: is_standstill && omitted == 0,
+        }
     }
 
     pub(crate) fn overview(&self) -> Overview<'_> {
@@ -89,21 +132,49 @@ impl Run {
             hidden: self.hidden(),
             sentences: self.sentences(format),
             times,
-            fields: self.states.iter().map(|(_, _, state)| fields::of(state)).collect(),
+            values: self.values_of_records(),
+            fields: self
+                .states
+                .iter()
+                .map(|(_, _, state)| fields::of(state, &self.values))
+                .collect(),
         }
     }
 
-    pub(crate) fn diagram(&self, prefix: &str, records: Range<usize>, everything: bool) -> Picture {
+    pub(crate) fn diagram(
+        &self,
+        prefix: &str,
+        records: Range<usize>,
+        everything: bool,
+        width: i32,
+    ) -> Picture {
         let style = if everything { self.with_all_layers() } else { self.style.clone() };
         let goes_on = !self.is_over || records.end < self.trace.records.len();
         let mut trace = self.trace.clone();
         trace.records.truncate(records.end);
-        Picture::since(records.start, prefix, &trace, Style { goes_on, ..style })
+        Picture::since(
+            records.start,
+            prefix,
+            &trace,
+            Style { goes_on, width: LONGEST_LABEL, ..style },
+            width,
+        )
     }
 
     pub(crate) fn board(&self, records: usize) -> Option<String> {
+        let records = if self.is_board_fixed { usize::MAX } else { records };
         // Raft's second picture has the roles, which the stage shows as well.
         self.board?.after(records, &self.trace, &self.stage.scenes, &self.style).into_iter().next()
+    }
+
+    fn values_of_records(&self) -> Vec<Option<String>> {
+        let story = Story::unfolded(&self.trace, &self.style);
+        let value = |record: &Record<Text>| match &record.what {
+            What::Request { request, .. } => Some(self.values.written(request)),
+            What::Receive { packet, .. } => Some(self.values.written(story.shown(packet))),
+            _ => None,
+        };
+        self.trace.records.iter().map(value).collect()
     }
 
     fn hidden(&self) -> BTreeSet<usize> {
@@ -126,7 +197,7 @@ impl Run {
     fn sentences(&self, format: Times) -> Vec<Option<String>> {
         let mut sentences: Vec<_> =
             self.trace.records.iter().map(|it| self.untold(it, format)).collect();
-        let show = Show { timers: true, stores: true, choices: false, facts: false };
+        let show = Show { timers: true, stores: false, choices: false, facts: false };
         // The top layer's sentences come last, so that they replace those with the headers of all layers.
         for layers in [Layers::All, self.style.layers] {
             for sentence in transcript(&self.trace, &Style { layers, show, ..self.style.clone() }) {
@@ -158,8 +229,19 @@ impl Run {
                     times.rough(due.saturating_sub(record.at))
                 )
             }
+            // A label leaves out the names of fields, without which a stored state says nothing.
+            What::Store { changes } => {
+                let changes = changes.iter().map(|it| self.values.written(without_layers(it)));
+                format!("{node} stores {}", changes.collect::<Vec<_>>().join(", "))
+            }
             What::CancelTimer { timer } => format!("{node} cancels {}", named(timer)),
             _ => return None,
         })
     }
+}
+
+/// Returns a stored change without the wrappers that name its layer.
+fn without_layers(change: &str) -> &str {
+    let inner = Printed::parse(change).ok().and_then(|it| Some(it.layer()?.1.text()));
+    inner.map_or(change, without_layers)
 }

@@ -8,7 +8,8 @@ use distsys::draw::terminal;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::Move;
 use grader::foreign::{
-    StepResult, Stuck, capitalised, carry_out, first_broken, kept, passed, question, result,
+    StepResult, Stuck, capitalised, carry_out, first_broken, kept, most_telling, passed, question,
+    result,
 };
 use grader::{Answer, Explained, Grade, Player, SAME_AGAIN, Shown, Task, Why};
 use serde_json::{Value, json};
@@ -175,6 +176,7 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
     let scenario = project.own();
     let mut report = run.report(&scenario)?;
     let last = shown.wrong_at.and(report.breaks(guarantee)).and_then(|it| it.records.iter().max());
+    let told = most_telling(&report, guarantee).map_or(guarantee, |(it, _)| it.name);
     if let Some(&last) = last {
         report.trace.records.truncate(last as usize + 1);
     }
@@ -199,9 +201,9 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
     Ok(json!({
         "json": serde_json::to_string(run).map_err(|error| error.to_string())?,
         "guarantee": guarantee,
-        "says": scenario.promises.iter().find(|it| it.name == guarantee).map(|it| it.says),
+        "says": scenario.promises.iter().find(|it| it.name == told).map(|it| it.says),
         "shown": shown,
-        "address": stage::show(project, run, first.map_or(0, |it| it.0)),
+        "address": stage::show(project, run, guarantee, first.map_or(0, |it| it.0)),
         "records": first.map_or(0, |it| it.1),
     }))
 }

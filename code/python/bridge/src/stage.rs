@@ -3,25 +3,26 @@
 use crate::projects::Project;
 use distsys::layer::Time;
 use distsys::scenarios::{Run, Scenario};
-use lab::{Board, Chapter, Lab, State};
+use lab::catalogue::boards;
+use lab::{Chapter, Lab, State};
 use std::cell::Cell;
-
-/// The board with Raft's logs. It reads only facts.
-const LOGS: Option<Board> = lab::labs::CONSENSUS.labs[0].board;
 
 thread_local! {
     static SHOWN: Cell<Option<(Project, &'static [Lab])>> = const { Cell::new(None) };
 }
 
-/// Makes a lab with room for this run, and returns the address that opens it at this time.
-pub(crate) fn show(project: Project, run: &Run, now: Time) -> String {
+/// Makes a lab with room for this run and a board that suits the guarantee that it breaks, and returns the address that opens it at this time.
+pub(crate) fn show(project: Project, run: &Run, guarantee: &str, now: Time) -> String {
     let fixed =
         |(name, &value): (&String, &u64)| (&*name.clone().leak(), &*vec![value].leak(), value);
     let lab = Lab {
         name: "python",
         scenario: project.template.scenario,
         parameters: run.parameters.iter().map(fixed).collect::<Vec<_>>().leak(),
-        board: LOGS.filter(|_| project.template.name == "raft"),
+        board: match guarantee {
+            "registers::linearizable" => Some(boards::OPERATIONS),
+            _ => (project.template.name == "raft").then_some(boards::LOGS),
+        },
         endless: true,
         ..Lab::PLAIN
     };

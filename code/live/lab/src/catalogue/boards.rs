@@ -17,6 +17,9 @@ pub(super) const VECTORS: Board =
     Board { draw: |moment| buffers(moment, counts), reads_packets: false };
 /// Raft's logs and roles.
 pub const LOGS: Board = Board { draw: raft, reads_packets: false };
+/// The operations on registers, with the first that is not linearizable.
+#[doc(hidden)]
+pub const OPERATIONS: Board = Board { draw: super::operations::draw, reads_packets: false };
 /// The quorums of the last operation and, for a read, of the write before it.
 pub(super) const QUORUMS: Board = Board { draw: super::overlap::draw, reads_packets: true };
 /// The last transaction of two-phase commit.

@@ -10,6 +10,7 @@ mod explore;
 mod generals;
 mod models;
 mod observe;
+mod operations;
 mod overlap;
 pub(crate) mod puzzle;
 mod replicas;

@@ -73,14 +73,21 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// Draws a trace from the record `first` on. Ids in the picture begin with `prefix`.
-    pub fn since(first: usize, prefix: &str, trace: &Trace<Text>, style: Style) -> Self {
+    /// Draws a trace from the record `first` on, if possible within this many pixels. Ids in the picture begin with `prefix`.
+    pub fn since(
+        first: usize,
+        prefix: &str,
+        trace: &Trace<Text>,
+        style: Style,
+        width: i32,
+    ) -> Self {
         let only = if first == 0 { BTreeSet::new() } else { drawn_since(first, trace).collect() };
-        Picture::of(prefix, trace, &Style { only, width: style.width.min(ROOM), ..style })
+        let style = Style { only, ..style };
+        Picture::of(svg::live_within(prefix, trace, &style, width), trace, &style)
     }
 
-    fn of(prefix: &str, trace: &Trace<Text>, style: &Style) -> Self {
-        let svg::Live { svg, heights, words } = svg::live(prefix, trace, style);
+    fn of(live: svg::Live, trace: &Trace<Text>, style: &Style) -> Self {
+        let svg::Live { svg, heights, words } = live;
         let mut words: Vec<_> = words.into_iter().map(|it| (it.index, it.text)).collect();
         if style.goes_on {
             for (_, text) in &mut words {
@@ -178,7 +185,7 @@ impl State {
             state: self.clone(),
             address: self.address(),
             stages,
-            picture: Picture::of(prefix, &trace, &style),
+            picture: Picture::of(svg::live(prefix, &trace, &style), &trace, &style),
             verdicts,
             pending: played.pending.iter().map(|event| pending(event, &trace, &style)).collect(),
             controls: lab.controls(&scenario, &self.run),
@@ -213,7 +220,7 @@ impl State {
         let mut trace = played.trace.clone();
         (question.hide)(&mut trace);
         let style = Style { goes_on: played.goes_on || !played.over, ..scenario.style.clone() };
-        let picture = Picture::of(prefix, &trace, &style);
+        let picture = Picture::of(svg::live(prefix, &trace, &style), &trace, &style);
         if answer.is_empty() || choices.len() < 2 {
             return Ok(None);
         }
