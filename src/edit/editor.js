@@ -39,7 +39,7 @@ class ProgramEditor {
         this.#name = box.dataset.name ?? "";
         /** @type {ProgramTabs} */
         this.tabs = new ProgramTabs(program, drafts, () => void this.#controls.run());
-        this.#controls = new RunControls(program, this.tabs);
+        this.#controls = new RunControls(program, this.tabs, this.#name);
         const { editor } = this.tabs.current;
         if (program.isExercise) this.#undo.textContent = "Start over";
         this.#controls.bar.append(make("div", { class: "program-tools" }, editor.tools, this.#undo,

@@ -17,7 +17,7 @@
             instance = Object.assign(JudgeInstance.start({ judge, guest, placements }), { onOrder: tell });
             return true;
         },
-        plan: (chosen) => instance.result({ Plan: chosen }),
+        plan: (planned) => instance.result({ Plan: planned }),
         play: (index) => instance.result({ Play: index }),
         judge(/** @type {{ answer: string }[]} */ played) {
             const verdict = instance.result({ Judge: played.map(({ answer }) => answer) });

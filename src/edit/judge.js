@@ -33,6 +33,8 @@ function recordedVerdict(program) {
 }
 
 class ProgramJudge {
+    /** The handler for each kind of record. @type {Record<string, string>} */
+    static HANDLERS = { Start: "on_start", Request: "on_request", Receive: "on_receive", Timeout: "on_timeout", Recover: "on_recovery" };
     static #OUTCOMES = ["holds", "broken", "accident", "invalid", "unjudged", "ran"];
     /** What a program with a thorough judge contains: a definition of the course, or an algorithm's description. */
     static #DEFINED = /\bdefinitions::|\.scenario\(|\bAlgorithm::new\b/;
@@ -43,6 +45,7 @@ class ProgramJudge {
     static #IN_PAGE = "Any edit of the algorithm gets the thorough judge.";
     static #UNEDITED = "The code is unchanged, so this is its recorded result.";
     static #RECORDED = "This verdict was recorded, because the notebook suggests this edit. Any other edit is judged in this page.";
+    static #OWN = "This solution is your own, so there is no original to compare it with.";
     static #FALLBACK = "The thorough judge could not be used, so the quick runs took over.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
 
@@ -89,6 +92,22 @@ class ProgramJudge {
         return this.#files.filter(({ text }, index) => text !== this.#program.files[index].text);
     }
 
+    /** Returns whether the judge compares an edit with the original. For an exercise, that would give the solution away. */
+    #compares() {
+        const { judge, isExercise } = this.#program;
+        return !isExercise && this.#edited().some(({ module }) => !judge || (judge.judged.includes(module) && !judge.unreached.includes(module)));
+    }
+
+    /** Names the handler that does not return, with its line. @param {Verdict} verdict @returns {Verdict} */
+    #withHandler(verdict) {
+        const { what } = /** @type {{ what?: object | string }} */ (verdict.run?.trace.records.at(-1) ?? {});
+        const handler = ProgramJudge.HANDLERS[typeof what === "object" ? Object.keys(what)[0] : String(what)];
+        const file = [...this.#edited(), ...this.#files.slice(1)].find(({ text }) => text.includes(`fn ${handler}(`));
+        if (!file || !/^The (handler never|stack|memory)/.test(verdict.headline)) return verdict;
+        const place = { tab: file.tab, line: file.text.split(`fn ${handler}(`)[0].split("\n").length, message: handler };
+        return { ...verdict, headline: verdict.headline.replace(/^The handler/, `\`${handler}\``), places: [place] };
+    }
+
     /** Returns the verdict of the quick runs if there is no thorough one, or if they can add to it. @param {Verdict | undefined} thorough @param {JudgeWatch} watch @returns {Promise<Verdict>} */
     async #completed(thorough, watch) {
         if (!thorough) return this.#judgeQuickly(watch);
@@ -97,6 +116,9 @@ class ProgramJudge {
             const quick = await this.#judgeQuickly(watch);
             return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, ProgramJudge.#UNFIT) : quick;
         }
+        if (thorough.outcome === "accident") return this.#withHandler(thorough);
+        const isOwn = thorough.outcome === "broken" && this.#program.isExercise && this.#edited().length > 0;
+        if (isOwn) return ProgramJudge.#withRemark(thorough, ProgramJudge.#OWN);
         if (thorough.outcome !== "holds") return thorough;
         const { judged = [], unreached = [] } = this.#program.judge ?? {};
         const unjudged = this.#edited().filter(({ module }) => !judged.includes(module) || unreached.includes(module));
@@ -120,7 +142,8 @@ class ProgramJudge {
     async #judgeLocally(watch) {
         const joined = new JoinedProgram(this.#files, this.#runner.masked, { judge: "local" });
         const files = { main: this.#program.main };
-        const ending = await runLocally({ code: joined.code, files }, watch);
+        const original = this.#compares() ? new JoinedProgram(this.#program.files, this.#runner.masked, { judge: "local" }).code : undefined;
+        const ending = await runLocally({ code: joined.code, files: { ...files, original } }, watch);
         if (ending.end === "no-judge") return undefined;
         const verdict = this.#verdictOf(ending, joined);
         if (verdict.run && verdict.replay) {
@@ -143,7 +166,7 @@ class ProgramJudge {
         const judge = new PageJudge(guest, joined.code);
         const output = await new RecordedEdit(joined.code, chosen).output(guest.recorded);
         if (!output && !ProgramJudge.isInPage(this.#program)) throw new Error("It needs a web server, and this page was opened from a disk.");
-        const verdict = this.#verdictOf(output ? { end: "exited", output } : await judge.run(chosen, watch), joined);
+        const verdict = this.#verdictOf(output ? { end: "exited", output } : await judge.run({ chosen, compares: this.#compares() }, watch), joined);
         const { run, replay } = verdict;
         if (run && replay && ProgramJudge.isInPage(this.#program)) run.live = { lab: "edit", program: "", address: "", start: () => judge.takeOver("edit", replay, this.#program.isExercise) };
         return output ? ProgramJudge.#withRemark(verdict, ProgramJudge.#RECORDED) : verdict;
@@ -238,11 +261,11 @@ class ProgramJudge {
 
     /** Translates the lines of the joined file to the editor's, and drops places in the library. @param {Verdict} verdict @param {JoinedProgram} joined @returns {Verdict} */
     static #inTabs(verdict, joined) {
-        const { headline, remarks, places, guarantees, output, run } = verdict;
+        const { headline, remarks, places, guarantees, output, run, original } = verdict;
         const translated = (/** @type {CodePlace} */ place) => ({ ...place, ...joined.placeOf(place.line) });
         const isInTab = (/** @type {CodePlace} */ place) => joined.placeOf(place.line) !== undefined;
         /** @type {JudgedRun["effects"]} */
-        const effects = run?.effects?.filter(([, , place]) => isInTab(place)).map(([event, text, place]) => [event, text, translated(place)]);
+        const effects = run?.effects?.map(([event, text, place]) => [event, text, place && isInTab(place) ? translated(place) : undefined]);
         return {
             ...verdict,
             headline: joined.explained(headline),
@@ -251,6 +274,8 @@ class ProgramJudge {
             guarantees: guarantees?.map((it) => ({ ...it, why: it.why && joined.explained(it.why) })),
             output: output && joined.explained(output),
             run: run && { ...run, effects },
+            // The original's lines are not those of the editor.
+            original: original && { ...original, effects: original.effects?.map(([event, text]) => [event, text]) },
         };
     }
 }

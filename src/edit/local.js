@@ -2,15 +2,15 @@
 /* exported runLocally */
 
 /**
- * Compiles and runs a joined program. With `files`, the server judges its algorithm thoroughly instead.
- * @param {{ code: string, files?: { main: string } }} program @param {JudgeWatch} watch
+ * Compiles and runs a joined program. With `files`, the server judges its algorithm thoroughly instead, and compares it with any `original`.
+ * @param {{ code: string, files?: { main: string, original?: string } }} program @param {JudgeWatch} watch
  * @returns {Promise<ProgramEnding>}
  */
 async function runLocally({ code, files }, { signal, onProgress }) {
     const ended = new AbortController();
     try {
         // This request is never aborted, because only its answer names the run to stop.
-        let news = await askLocalServer({ start: { code, main: files?.main } });
+        let news = await askLocalServer({ start: { code, ...files } });
         const { id } = news;
         const stop = () => askLocalServer({ stop: id }, { keepalive: true });
         addEventListener("pagehide", () => void stop(), { signal: ended.signal });

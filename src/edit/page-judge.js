@@ -69,9 +69,10 @@ class PageJudge {
 
     /**
      * Judges the code, and returns what `runLocally` would. Throws the reason if this page cannot judge it.
-     * @param {number[]} chosen the indexes of the placements @param {JudgeWatch} watch @returns {Promise<ProgramEnding>}
+     * @param {{ chosen: number[], compares: boolean }} planned the indexes of the placements, and whether to play the original too
+     * @param {JudgeWatch} watch @returns {Promise<ProgramEnding>}
      */
-    async run(chosen, { signal, onProgress }) {
+    async run(planned, { signal, onProgress }) {
         onProgress({ says: "Compiling on the Rust Playground …" });
         /** @type {Promise<never>} */
         const stopped = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
@@ -83,8 +84,8 @@ class PageJudge {
         const judge = async () => {
             const loaded = await load(pool.main);
             // Without any answers, the judge only names its steps.
-            if (loaded.ok) await pool.main.ask("plan", chosen).then(() => pool.main.ask("judge", []));
-            return loaded.ok ? pool.share(load, chosen) : loaded;
+            if (loaded.ok) await pool.main.ask("plan", planned).then(() => pool.main.ask("judge", []));
+            return loaded.ok ? pool.share(load, planned) : loaded;
         };
         try {
             const { ok, error } = await Promise.race([judge(), stopped]);

@@ -1,5 +1,5 @@
-// The events of a reported run as a list. The main events and all faults are shown, and the others unfold on request.
-/* global button, make, VerdictReport */
+// The events of a reported run as a list. Those on its path are shown, and the others unfold on request.
+/* global button, EventPath, make, VerdictReport */
 /* exported EventList */
 
 class EventList {
@@ -22,10 +22,7 @@ class EventList {
         this.#events = events;
         this.#actions = actions;
         const isShort = events.length <= EventList.#SHORT;
-        this.element.append(this.#range(0, events.length, (index) => {
-            const { isMain, isMarked, isFault } = events[index];
-            return Boolean(isShort || isMain || isMarked || isFault);
-        }));
+        this.element.append(this.#range(0, events.length, (index) => isShort || EventPath.has(events[index])));
     }
 
     /** Unfolds and highlights an event. Only the list scrolls, so that the picture stays in view. @param {number} index */
@@ -40,7 +37,7 @@ class EventList {
     }
 
     /** Creates the rows about an event's effects, changes and output. @param {Partial<ReportedEvent>} event @param {(place: CodePlace) => void} goTo */
-    static details({ effects, changes, printed }, goTo) {
+    static details({ effects, changes, printed, repeats }, goTo) {
         const rows = [];
         for (const { text, place } of effects ?? []) {
             rows.push(make("div", { class: "report-row" }, place && VerdictReport.link(place, goTo), place && ": ", text));
@@ -49,6 +46,7 @@ class EventList {
             rows.push(make("div", { class: "report-row" }, name && `${name}: `, before && `${before} → `, make("b", {}, after)));
         }
         if (printed) rows.push(make("div", { class: "report-row report-printed" }, make("span", {}, "prints "), String(printed).trimEnd()));
+        if (repeats) rows.push(make("div", { class: "report-repeats" }, `↻ ${repeats}`));
         return rows;
     }
 
@@ -78,6 +76,7 @@ class EventList {
             button(event.time, choose, { class: "report-time", title: "Show this event" }),
             make("div", {}, make("div", { class: "report-says" }, event.says), ...EventList.details(event, this.#actions.goTo)));
         row.classList.toggle("report-marked", Boolean(event.isMarked));
+        row.classList.toggle("report-different", Boolean(event.isDifferent));
         row.classList.toggle("report-fault", Boolean(event.isFault));
         this.#items[index] = row;
         return row;

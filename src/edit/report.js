@@ -1,6 +1,6 @@
 // The report on a reader's code, in Rust or in Python: progress, the verdict, its run, and what was tried.
 // The code can forge any part of a verdict, so every part is shown as text.
-/* global button, fill, labLoad, make, refill, RunView */
+/* global button, fill, labLoad, make, refill, RunComparison, RunView, SourceEdit */
 /* exported VerdictReport */
 
 class VerdictReport {
@@ -69,11 +69,14 @@ class VerdictReport {
 
     /**
      * @param {Verdict} verdict
-     * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>>} [own] what a language adds to the verdict, and below the picture
+     * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>> & { edit?: ConstructorParameters<typeof SourceEdit> }} [own]
+     *     what a language adds to the verdict and below the picture, and the files before and after an edit
      */
-    show(verdict, { notes = [], details = [] } = {}) {
+    show(verdict, { notes = [], details = [], edit } = {}) {
         const { outcome, headline, broken, remarks, places, guarantees, steps, run } = verdict;
         this.clear(steps ?? []);
+        // A step fails if any guarantee breaks in its runs, so its own aim would distract from the difference.
+        if (verdict.original) this.#steps.querySelector("p")?.remove();
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
         fill(this.#verdict,
@@ -83,7 +86,7 @@ class VerdictReport {
             ...(remarks ?? []).map(VerdictReport.prose),
             ...notes);
         fill(this.#details, ...details, VerdictReport.#output(verdict), VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(verdict));
-        if (run) void this.#draw(run);
+        if (run) void this.#draw(run, verdict, edit);
     }
 
     /** Scrolls as little as is needed to show the verdict. */
@@ -91,17 +94,22 @@ class VerdictReport {
         this.#verdict.scrollIntoView({ block: "nearest" });
     }
 
-    /** @param {JudgedRun} run */
-    async #draw(run) {
+    /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] */
+    async #draw(run, { headline, original }, edit) {
         const canvas = make("div");
         fill(this.#run, canvas);
         try {
-            await labLoad(["../edit/report-events"]);
+            const open = (/** @type {JudgedRun} */ it) => RunView.open(it, { goTo: this.#goTo });
+            const view = await open({ ...run, isHistory: /\bnot linearizable\b/i.test(headline), endsInPanic: /\bnode \w+ panics\b/.test(headline) });
+            const unedited = original && edit && await open({ ...original, isOriginal: true });
+            if (unedited) await labLoad(["source-edit", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
             // The report may be cleared while the scripts load.
             if (!canvas.parentNode) return;
-            const view = await RunView.open(canvas, run, { goTo: this.#goTo });
-            if (canvas.parentNode) this.#view = view;
-            else view.close();
+            this.#view = view;
+            const comparison = unedited && new RunComparison(view, unedited, new SourceEdit(...edit), this.#goTo);
+            if (comparison) this.#verdict.append(comparison.element);
+            fill(canvas, view.element, unedited && unedited.element);
+            view.start(comparison ? comparison.opening : view.violation);
         } catch (error) {
             const why = error instanceof Error ? error.message : "its scripts cannot be loaded";
             canvas.replaceWith(VerdictReport.prose(`The verdict stands, but its run cannot be drawn: ${why.replace(/\.$/, "")}.`));

@@ -1,5 +1,5 @@
 // Groups the records of a judged run into events, describes them, and picks the main ones.
-/* global labList */
+/* global EventPath, labList */
 /* exported RunEvents */
 
 class RunEvents {
@@ -13,8 +13,6 @@ class RunEvents {
     static #UNDONE = { Send: "a send", Deliver: "a delivery", Store: "a write", TornStore: "the end of a write", SetTimer: "setting a timer", CancelTimer: "cancelling a timer" };
     /** The number of events of one sort that a reader takes in at a glance. */
     static #FEW = 10;
-    /** The number of events with a change of state up to which a shrunk run lists all of them. */
-    static #MOST_CHANGES = 30;
     /** The number of an event's effects that are listed. A flood has thousands. */
     static #MOST_EFFECTS = 20;
 
@@ -29,18 +27,20 @@ class RunEvents {
     /** The index of each record's event. @type {number[]} */
     #owners = [];
 
-    /** @param {JudgedRun} run @param {RunOverview} overview @param {RunStates} states */
-    constructor(run, overview, states) {
+    /** @param {JudgedRun} run @param {RunOverview} overview @param {RunStates} states @param {(texts: string[]) => string[]} written */
+    constructor(run, overview, states, written) {
         this.#run = run;
         this.#overview = overview;
         this.#records = run.trace.records.map(RunEvents.#read);
         this.#hidden = new Set(overview.hidden);
         this.#trips = new Map(overview.trips.map((trip) => [trip.id, trip]));
         this.#group();
-        this.#attachFindings();
+        this.#attachFindings(written);
         for (const event of this.all) this.#describe(event, states);
-        this.#countRepeatedLosses();
+        if (run.endsInPanic) for (const event of this.#eventsOf([this.#records.length - 1])) event.says += ", and panics";
         for (const event of [...this.#main(), ...this.#interrupted()]) event.isMain = true;
+        this.#leaveOutMinorFaults();
+        EventPath.condense(this.all, Boolean(run.isStandstill));
         if (run.isStandstill || run.omitted || this.all.length === 0) this.all.push(this.#ending());
     }
 
@@ -50,7 +50,7 @@ class RunEvents {
     }
 
     /** Returns the index of the event that shows the violation, or else of the last one. */
-    opening() {
+    violation() {
         const violation = this.all.findLastIndex(({ isMarked }) => isMarked);
         return violation >= 0 ? violation : Math.max(0, this.all.findLastIndex(({ isRoutine }) => !isRoutine));
     }
@@ -91,15 +91,19 @@ class RunEvents {
         return isSamePartition ? this.#owners[index - 1] : undefined;
     }
 
-    /** Adds what the judge knows beyond the trace. */
-    #attachFindings() {
+    /** Adds what the judge knows beyond the trace. @param {(texts: string[]) => string[]} written */
+    #attachFindings(written) {
         const { marked, printed, effects = [] } = this.#run;
         for (const event of this.#eventsOf(marked)) event.isMarked = true;
         for (const [record, text] of printed) {
             for (const event of this.#eventsOf([record])) event.printed = event.printed ? `${event.printed.trimEnd()}\n${text}` : text;
         }
-        for (const [record, text, place] of effects) {
-            for (const event of this.#eventsOf([record])) (event.lines ??= []).push({ text, place });
+        const texts = written(effects.map(([, text]) => text));
+        for (const [index, [record, printed, place]] of effects.entries()) {
+            for (const event of this.#eventsOf([record])) {
+                (event.lines ??= []).push({ text: texts[index], place });
+                (event.printedEffects ??= []).push(printed);
+            }
         }
     }
 
@@ -109,7 +113,10 @@ class RunEvents {
         const { kind, node, details } = this.#records[first];
         const reachesLayer = Boolean(event.lines || event.printed) || event.records.some((record) => !this.#hidden.has(record));
         event.says = this.#sentence(event);
-        event.value = details.request ?? details.packet;
+        event.kind = kind;
+        event.value = this.#overview.values[first] ?? undefined;
+        event.input = [kind, node, event.at, details.id ?? details.timer].join();
+        Object.assign(event, this.#outage(event));
         event.node = RunEvents.#OF_NETWORK.has(kind) ? undefined : node;
         event.changes = states.changes(first, node);
         event.isFault = !RunEvents.#HANDLED.has(kind);
@@ -158,24 +165,25 @@ class RunEvents {
         return groups.map(({ parts }) => labList(parts));
     }
 
-    /** A crash or a cut loses every heartbeat. Such losses would bury the main events, so the first one on each link counts the others. */
-    #countRepeatedLosses() {
-        /** The losses on each link, between two other faults. @type {Map<string, RunEvent[]>} */
-        const series = new Map();
-        let otherFaults = 0;
-        for (const event of this.all.filter(({ isFault }) => isFault)) {
-            const { details } = this.#records[event.records[0]];
-            const trip = this.#trips.get(details.id);
-            if (!trip) otherFaults += 1;
-            if (!trip || !["Down", "Cut"].includes(details.why)) continue;
-            const key = [otherFaults, trip.from, trip.to].join();
-            if (!series.has(key)) series.set(key, []);
-            series.get(key)?.push(event);
-        }
-        for (const [first, ...later] of series.values()) {
-            if (later.length < 2) continue;
-            first.says += `, as are ${later.length} more on this link until ${later.at(-1)?.time}`;
-            for (const event of later) event.isFault = false;
+    /** Returns the links or the node that an event blocks or heals, or at which it loses a packet. @param {RunEvent} event */
+    #outage({ records }) {
+        const { kind, node, details } = this.#records[records[0]];
+        const links = () => records.map((record) => this.#records[record]).map((it) => `${it.node}>${it.details.to}`);
+        const trip = this.#trips.get(details.id);
+        if (kind === "Cut") return { blocks: links() };
+        if (kind === "Heal") return { heals: links() };
+        if (kind === "Crash") return { blocks: [`${node}`] };
+        if (!trip || !["Cut", "Down"].includes(details.why)) return {};
+        return { lostAt: details.why === "Cut" ? `${trip.from}>${trip.to}` : `${trip.to}` };
+    }
+
+    /** If shrinking has left many lost and duplicated packets, only those of the main events stay on the path. */
+    #leaveOutMinorFaults() {
+        const faults = this.all.filter(({ kind, lostAt }) => (kind === "Lose" || kind === "Duplicate") && !lostAt);
+        if (faults.length <= RunEvents.#FEW || !this.#run.main?.length) return;
+        for (const fault of faults) {
+            const sender = this.#causeOf(fault);
+            fault.isFault = Boolean(sender && (sender.isMain || sender.isMarked) && !fault.isHidden);
         }
     }
 
@@ -191,15 +199,11 @@ class RunEvents {
     #main() {
         const { main, marked, isStandstill } = this.#run;
         const notable = this.all.filter((event) => !event.isRoutine && !this.#has(event, "Start"));
-        if (notable.length <= RunEvents.#FEW) return notable;
+        // A run that passes leads to nothing in particular.
+        if (notable.length <= RunEvents.#FEW || (marked.length === 0 && !isStandstill)) return notable;
         const ofApplication = notable.filter((event) => this.#has(event, "Request") || this.#has(event, "Deliver"));
         const context = ofApplication.length <= RunEvents.#FEW ? ofApplication : [];
-        if (main?.length) {
-            // A judge that names main events has shrunk the run, so each change of state is likely to matter.
-            const changing = notable.filter(({ changes }) => changes?.length);
-            return [...this.#eventsOf(main), ...context, ...(changing.length <= RunEvents.#MOST_CHANGES ? changing : [])];
-        }
-        if (marked.length === 0 && !isStandstill) return ofApplication.slice(0, RunEvents.#FEW);
+        if (main?.length) return [...this.#eventsOf(main).filter((event) => notable.includes(event)), ...context];
         const causes = this.#eventsOf(marked).flatMap((event) => this.#causeOf(event) ?? []);
         return [...causes, ...context, ...this.#elections(), ...(isStandstill ? this.#lastProgress(notable) : [])];
     }

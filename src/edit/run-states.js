@@ -1,5 +1,5 @@
 // The fields of the nodes in a judged run, and how each event changes them.
-/* global fill, make */
+/* global fill, make, VerdictReport */
 /* exported RunStates */
 
 class RunStates {
@@ -10,6 +10,8 @@ class RunStates {
     #names;
     /** The states of each node, in order. @type {{ record: number, fields: StateField[] }[][]} */
     #histories;
+    /** The fields that are the same at all nodes and at all times. @type {StateField[]} */
+    #constants;
 
     /** @param {JudgedRun} run @param {RunOverview} overview */
     constructor({ states }, { names, fields }) {
@@ -19,12 +21,16 @@ class RunStates {
         for (const [index, [record, node]] of states.entries()) {
             this.#histories[node]?.push({ record, fields: fields[index].filter(({ name }) => !types.has(name)) });
         }
+        const all = this.#histories.flat().map((state) => state.fields);
+        this.#constants = all[0]?.filter(({ name, printed }) => all.every((others) => others.find((it) => it.name === name)?.printed === printed)) ?? [];
+        const values = this.#constants.map((field) => RunStates.#row(field, false));
+        this.constants = values.length > 0 && VerdictReport.fold(`Fields that never change: ${this.#constants.map(({ name }) => name).join(", ")}`, make("div", {}, ...values));
     }
 
     /** Returns the fields that an event has changed. @param {number} record its first record @param {number} node */
     changes(record, node) {
-        const before = this.#fieldsBefore(record, node);
-        const after = this.#fieldsBefore(record + 1, node);
+        const before = this.fieldsBefore(record, node);
+        const after = this.fieldsBefore(record + 1, node);
         if (!before || !after || before === after) return [];
         return after.flatMap((field) => {
             const old = before.find(({ name }) => name === field.name);
@@ -33,20 +39,25 @@ class RunStates {
         });
     }
 
-    /** Shows the fields of all nodes after an event. @param {RunEvent} event @param {Scene[]} scenes */
+    /** Shows the fields of all nodes after an event. @param {RunEvent} event @param {Scene[]} scenes those of the whole run */
     show(event, scenes) {
-        fill(this.element, ...scenes.map(({ node, is }) => {
-            const fields = this.#fieldsBefore(event.end, node);
+        fill(this.element, ...this.#names.map((_, node) => {
+            const is = scenes.findLast((it) => it.node === node && it.record < event.end)?.is ?? "up";
+            const fields = this.fieldsBefore(event.end, node)?.filter(({ name }) => !this.#constants.some((it) => it.name === name));
             if (!fields) return undefined;
             const changed = node === event.node ? event.changes ?? [] : [];
-            const rows = fields.map((field) => make("div", { class: "report-row" },
-                make("span", {}, field.name && `${field.name}: `),
-                changed.some(({ name }) => name === field.name) ? make("mark", {}, RunStates.#text(field)) : RunStates.#text(field)));
+            const rows = fields.map((field) => RunStates.#row(field, changed.some(({ name }) => name === field.name)));
             const status = { up: "", paused: " is paused", down: " is down. Before its crash:" }[is];
             return make("div", { "data-node": is }, make("p", {}, make("b", {}, this.#names[node]), status), ...rows);
         }));
         const card = this.element.querySelector(":scope > :has(mark)");
         if (card instanceof HTMLElement) this.element.scrollTop = card.offsetTop;
+    }
+
+    /** @param {StateField} field @param {boolean} isChanged */
+    static #row(field, isChanged) {
+        const text = RunStates.#text(field);
+        return make("div", { class: "report-row" }, make("span", {}, field.name && `${field.name}: `), isChanged ? make("mark", {}, text) : text);
     }
 
     /** Returns the fields that only name the type of a nested struct. Unlike a variant, it is the same in all states. @param {StateField[][]} states */
@@ -58,7 +69,7 @@ class RunStates {
     }
 
     /** @param {number} record @param {number} node */
-    #fieldsBefore(record, node) {
+    fieldsBefore(record, node) {
         return this.#histories[node].findLast((state) => state.record < record)?.fields;
     }
 

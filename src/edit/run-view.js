@@ -1,68 +1,87 @@
 // Shows the run of a verdict, event by event, with the pictures of the labs. It asks no program, so it also works on a published site.
-/* global button, fill, make, labEngine, labFiles, labLoad, EventList, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates */
+/* global button, fill, make, labEngine, labFiles, labLoad, EventList, EventPath, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates */
 /* exported RunView */
 
 class RunView {
-    static #FILES = ["lab.css", "diagram.css", "picture", "lettering", "stage",
-        "../edit/run-view.css", "../edit/report-events", "../edit/run-events", "../edit/run-pictures", "../edit/run-states"];
+    static #FILES = ["lab.css", "diagram.css", "picture", "../edit/run-view.css",
+        ...["report-path", "report-events", "run-events", "run-pictures", "run-states"].map((name) => `../edit/${name}`)];
     /** The number of latest events whose output is unfolded at first. */
     static #PRINTS_SHOWN = 10;
     /** The number of views so far, which makes the ids in their pictures unique. */
     static #count = 0;
 
     /**
-     * Draws a run into an element of the page.
-     * @param {HTMLElement} element @param {JudgedRun} run @param {{ goTo: (place: CodePlace) => void }} actions
+     * Reads a run. Once its `element` is in the page, `start` draws it.
+     * @param {JudgedRun} run @param {{ goTo: (place: CodePlace) => void }} actions
      */
-    static async open(element, run, { goTo }) {
+    static async open(run, { goTo }) {
         // Pictures measure their labels, so they need the fonts.
         const fonts = [400, 600].map((weight) => document.fonts.load(`${weight} 1em "Open Sans"`).catch(() => {}));
         await Promise.all([labLoad([...labFiles().chapter, ...RunView.#FILES]), ...fonts]);
         const { module } = await labEngine("viewer");
         // An instance holds one run.
-        return new RunView(element, run, new LabEngine(module), goTo);
+        return new RunView(run, new LabEngine(module), goTo);
     }
 
     #id = `judged-run-${RunView.#count++}`;
-    #host;
+    element = make("div");
+    #run;
+    #viewer;
+    #scenes;
     #goTo;
-    #events;
-    #states;
     #pictures;
+    /** @type {EventList | undefined} */
     #list;
     #index = 0;
-    #root = make("div", { class: "lab run lab-live run-view", role: "group", "aria-label": "The run" });
+    #root = make("div", { class: "lab run lab-live lab-report run-view", role: "group", "aria-label": "The run" });
     #caption = make("div", { class: "run-view-caption", "aria-live": "polite" });
     #pager = new LabPager(this.#root, (by) => this.#show(this.#neighbour(by) ?? this.#index));
     /** @type {HTMLInputElement} */
     #slider = make("input", { type: "range", min: "0", "aria-label": "Event", input: () => this.#show(this.#slider.valueAsNumber) });
     #everything = make("input", { type: "checkbox", change: () => this.#show(this.#index) });
+    #isEveryEvent = make("input", { type: "checkbox", change: () => this.#relist() });
     /** The lab in which the reader has taken over. @type {Lab | undefined} */
     #lab;
 
-    /** @param {HTMLElement} element @param {JudgedRun} run @param {LabEngine} viewer @param {(place: CodePlace) => void} goTo */
-    constructor(element, run, viewer, goTo) {
+    /** @param {JudgedRun} run @param {LabEngine} viewer @param {(place: CodePlace) => void} goTo */
+    constructor(run, viewer, goTo) {
         /** @type {RunOverview} */
         const overview = viewer.ask({ Open: run });
-        this.#host = element;
+        this.#run = run;
+        this.#viewer = viewer;
         this.#goTo = goTo;
-        this.#states = new RunStates(run, overview);
-        const events = new RunEvents(run, overview, this.#states);
-        this.#events = events.all;
+        this.#scenes = overview.stage.scenes;
+        this.states = new RunStates(run, overview);
+        const events = new RunEvents(run, overview, this.states, (texts) => this.written(texts));
+        this.events = events.all;
+        /** The index of the event that shows the violation, or else of the last one. */
+        this.violation = events.violation();
         this.#pictures = new RunPictures(viewer, overview, { id: this.#id, marked: run.marked, choose: (record) => this.#show(events.indexOf(record)) });
-        this.#list = this.#listOf(events.all);
         this.#slider.max = String(events.all.length - 1);
-        fill(this.#root, this.#pictures.element, this.#bar(run), this.#caption, this.#states.element, this.#output(), this.#listHead(run), this.#list.element);
         RunView.#keepKeys(this.#root);
-        fill(element, this.#root);
-        this.#show(events.opening());
-        // The caption already has the violation, and the list tells how the run got there.
+    }
+
+    /** Rewrites values as this run shows them. @param {string[]} texts @returns {string[]} */
+    written(texts) {
+        return this.#viewer.ask({ Written: texts });
+    }
+
+    /** Draws the run at an event. @param {number} index */
+    start(index) {
+        this.#list = this.#listOf(this.events);
+        const head = make("p", {}, make("b", {}, this.#run.about ? "This run: " : "The events"), this.#run.about);
+        const { isOriginal } = this.#run;
+        fill(this.#root, isOriginal && head, this.#bar(this.#run), this.#pictures.element, this.#caption,
+            this.states.element, this.states.constants, this.#output(), !isOriginal && head, this.#list.element);
+        fill(this.element, this.#root);
+        this.#show(index);
+        // The caption already has this event, and the list tells how the run got there.
         this.#list.element.scrollTop = 0;
     }
 
     close() {
         this.#lab?.time.pause();
-        fill(this.#host);
+        fill(this.element);
     }
 
     /** Keeps mdBook from turning the page with the arrow keys. @param {HTMLElement} element */
@@ -72,60 +91,55 @@ class RunView {
 
     /** @param {JudgedRun} run */
     #bar({ live }) {
-        const layers = make("label", { title: "Packets and timers of lower layers, and packets from a node to itself" }, this.#everything, " Show everything");
-        return make("div", { class: "lab-bar" }, this.#pager.element, this.#slider, this.#events.some(({ isHidden }) => isHidden) && layers,
+        const layers = make("label", { title: "Packets and timers of lower layers, and packets from a node to itself" }, this.#everything, " Lower layers");
+        const every = make("label", { title: "Also the events that do not lead to the violation" }, this.#isEveryEvent, " Every event");
+        const hasOthers = this.events.some((event) => !EventPath.has(event));
+        return make("div", { class: "lab-bar" }, this.#pager.element, this.#slider, hasOthers && every, this.events.some(({ isHidden }) => isHidden) && layers,
             live && button("Take over", () => this.#takeOver(live), { title: "Drop packets and crash nodes yourself" }));
     }
 
     /** @param {ReportedEvent[]} events */
     #listOf(events) {
-        return new EventList(events, { goTo: this.#goTo, onSelect: (index) => this.#reveal(index) });
+        return new EventList(events, { goTo: this.#goTo, onSelect: (index) => this.reveal(index) });
     }
 
-    /** @param {JudgedRun} run */
-    #listHead({ about }) {
-        /** @type {HTMLInputElement} */
-        const all = make("input", { type: "checkbox", change: () => this.#listAll(all.checked) });
-        const hasGaps = this.#list.element.querySelector(".report-gap") !== null;
-        return make("div", { class: "lab-head" }, make("p", {}, make("b", {}, about ? "This run: " : "The events"), about), hasGaps && make("label", {}, all, " List all"));
-    }
-
-    /** Lists all events, or only the main ones. @param {boolean} all */
-    #listAll(all) {
-        const old = this.#list.element;
-        this.#list = this.#listOf(all ? this.#events.map((event) => ({ ...event, isMain: true })) : this.#events);
-        old.replaceWith(this.#list.element);
-        this.#list.select(this.#index);
+    /** Lists all events, or only those on the path. */
+    #relist() {
+        const list = this.#listOf(this.#isEveryEvent.checked ? this.events.map((event) => ({ ...event, isMain: true })) : this.events);
+        this.#list?.element.replaceWith(list.element);
+        this.#list = list;
+        this.#show(this.#index);
     }
 
     /** Lists everything that the code has printed. */
     #output() {
-        const indexes = [...this.#events.keys()].filter((index) => this.#events[index].printed);
+        const indexes = [...this.events.keys()].filter((index) => this.events[index].printed);
         if (indexes.length === 0) return undefined;
         const rows = indexes.map((index, row) => {
-            const { time, says, printed } = this.#events[index];
+            const { time, says, printed } = this.events[index];
             return { time, says, printed, isMain: row >= indexes.length - RunView.#PRINTS_SHOWN };
         });
-        const list = new EventList(rows, { goTo: this.#goTo, onSelect: (row) => this.#reveal(indexes[row]) });
+        const list = new EventList(rows, { goTo: this.#goTo, onSelect: (row) => this.reveal(indexes[row]) });
         return make("details", { class: "run-view-output", open: true }, make("summary", {}, make("b", {}, "Printed output")), list.element);
     }
 
     /** Returns the event to which Back or Next leads, if any. @param {number} by */
     #neighbour(by) {
-        let index = this.#index + by;
-        while (this.#events[index]?.isRoutine && !this.#everything.checked) index += by;
-        return this.#events[index] ? index : undefined;
+        if (!this.#isEveryEvent.checked) return EventPath.next(this.events, this.#index, by);
+        return this.events[this.#index + by] ? this.#index + by : undefined;
     }
 
-    /** Shows an event that was chosen in a list, from where the pictures may be out of sight. @param {number} index */
-    #reveal(index) {
+    /** Shows an event that was chosen elsewhere, from where the pictures may be out of sight. @param {number} index */
+    reveal(index) {
+        if (!this.#list) this.start(index);
+        if (!this.#root.isConnected) this.#handBack();
         this.#show(index);
-        this.#pictures.element.scrollIntoView({ block: "nearest" });
+        for (const part of [this.#caption, this.#pictures.element]) part.scrollIntoView({ block: "nearest", behavior: "instant" });
     }
 
     /** @param {number} index */
     #show(index) {
-        const event = this.#events[index];
+        const event = this.events[index];
         const says = `${event.time}: ${event.says}`;
         this.#index = index;
         this.#slider.value = String(index);
@@ -135,9 +149,9 @@ class RunView {
         fill(this.#caption, make("p", { class: "lab-says" }, make("span", { "data-tone": tone }, says)),
             event.value && make("div", { class: "report-row run-view-value" }, event.value),
             ...EventList.details({ ...event, effects: event.lines ?? event.effects }, this.#goTo));
-        const scenes = this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
-        this.#states.show(event, scenes);
-        this.#list.select(index);
+        this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
+        this.states.show(event, this.#scenes);
+        this.#list?.select(index);
     }
 
     /** Replaces the view by a lab whose nodes run the reader's code. @param {NonNullable<JudgedRun["live"]>} live */
@@ -149,7 +163,7 @@ class RunView {
         const progress = make("p", {}, "Compiling your code for the lab …");
         const begin = performance.now();
         const clock = setInterval(() => fill(progress, `Compiling your code for the lab … ${Math.round((performance.now() - begin) / 1000)} s`), 1000);
-        fill(this.#host, back, progress, box);
+        fill(this.element, back, progress, box);
         back.focus();
         try {
             await labLoad([...labFiles().lab, ...labFiles().program]);
@@ -168,7 +182,7 @@ class RunView {
 
     #handBack() {
         this.close();
-        this.#host.append(this.#root);
+        this.element.append(this.#root);
         this.#show(this.#index);
         this.#pager.buttons[0].focus();
     }

@@ -1,5 +1,5 @@
 // Run and Stop: has a program judged, and shows the verdict.
-/* global button, fill, judgeProgram, make, path_to_root, recordedVerdict, VerdictReport */
+/* global button, fill, judgeProgram, make, path_to_root, recordedVerdict, RunInterruption, VerdictReport */
 /* exported RunControls */
 
 class RunControls {
@@ -14,7 +14,7 @@ class RunControls {
     /** The verdict of the last run, and the files that it is about. @type {{ verdict: Verdict, files: ProgramFile[] } | undefined} */
     #judged;
     #showsRecording = false;
-    /** Whether the page was reloaded during the last run, as it is whenever a file is saved under a server. */
+    /** Whether the page was reloaded during the last run. */
     #wasInterrupted;
     #runButton = button("Run", () => void this.run(), { class: "program-run", title: "Ctrl+Enter" });
     #stopButton = button("Stop", () => this.stop(), { class: "program-stop", hidden: true });
@@ -22,15 +22,13 @@ class RunControls {
     bar = make("div", { class: "program-bar" }, this.#runButton, this.#stopButton, this.status);
     output = make("div", { class: "program-output" });
 
-    /** @param {EditableProgram} program @param {ProgramTabs} tabs */
-    constructor(program, tabs) {
+    /** @param {EditableProgram} program @param {ProgramTabs} tabs @param {string} name that of the editor in this page */
+    constructor(program, tabs, name) {
         this.#program = program;
         this.#tabs = tabs;
         this.#report = new VerdictReport({ goTo: (place) => tabs.goTo(place) });
         this.output.append(this.#report.element);
-        this.#wasInterrupted = this.#noteRunning(false);
-        // By the time of `pagehide`, the browser has cancelled the run's requests, and so ended it.
-        addEventListener("beforeunload", () => void (this.#running && this.#noteRunning(true)));
+        this.#wasInterrupted = RunInterruption.watch(name, () => Boolean(this.#running));
     }
 
     async run() {
@@ -50,7 +48,9 @@ class RunControls {
         // A newer run has taken this one's place.
         if (this.#running !== running) return;
         this.#judged = { verdict, files };
-        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [] });
+        /** @type {ConstructorParameters<typeof SourceEdit>} */
+        const edit = [this.#program.files, files, /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.masked];
+        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [], edit });
         this.#setRunning(undefined);
         this.update();
         if (this.#isStale()) return;
@@ -68,20 +68,6 @@ class RunControls {
         if (document.activeElement === this.#stopButton) this.#runButton.focus();
         this.#stopButton.hidden = !running;
         this.output.ariaBusy = String(Boolean(running));
-    }
-
-    /** Notes for the next page load whether a run is going on, and returns the earlier note. @param {boolean} isRunning */
-    #noteRunning(isRunning) {
-        const key = `distsys-running ${location.pathname} ${this.#program.main}`;
-        try {
-            const wasRunning = sessionStorage.getItem(key) !== null;
-            if (isRunning) sessionStorage.setItem(key, "");
-            else sessionStorage.removeItem(key);
-            return wasRunning;
-        } catch {
-            // The browser's storage is switched off.
-            return false;
-        }
     }
 
     /** Links to the ways that need no Playground, unless the program has run on this machine. */
@@ -115,7 +101,7 @@ class RunControls {
         if (!recorded) this.#report.clear();
         else if (!this.#showsRecording) this.#report.show(recorded);
         this.#showsRecording = Boolean(recorded);
-        if (this.#wasInterrupted) return this.#say("The page was reloaded, which stopped the last run. Run it again.");
+        if (this.#wasInterrupted) return this.#say(`${RunInterruption.SAYS} Run it again.`);
         this.#say(recorded ? "Below is the recorded result of the original." : "");
     }
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
 import { join } from "node:path";
+import { DIFFERENCES } from "./differences.mjs";
 import { opened, press, retype } from "./editor-hands.mjs";
 import { judged, openForJudging, programsIn, usePlayground } from "./judged-edits.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
@@ -58,6 +59,7 @@ async function accidents({ page, programs }, cases) {
         assert.match(`${verdict.outcome} ${verdict.judge}: ${verdict.headline}`, new RegExp(`^accident thorough: .*${expected}`));
         assert.match(verdict.run.printed.at(-1)[1], /^number \d/);
         if (expected.includes("panics")) assert.deepEqual(verdict.places, [{ line: lineOf(program, "while let"), tab: "fifo.rs" }]);
+        if (expected.includes("never returns")) assert.equal(verdict.places[0].line, lineOf(program, "fn on_receive"));
     }
 }
 
@@ -136,7 +138,7 @@ const TESTS = {
     "unchanged code and README's edit need no network, and the recording is what the judge says": recordedVerdicts,
     "from a disk, a recorded edit has its verdict, and others have the quick runs": fromDisk,
     "a program is sent once, and one at a time": fewRequests,
-    "an overflow and an endless loop have their event and their prints": (it) => accidents(it, [["let _ = 1 - number;", "panics: attempt to subtract"], ["while number == 2 {}", "never returns when B receives"]]),
+    "an overflow and an endless loop have their event and their prints": (it) => accidents(it, [["let _ = 1 - number;", "panics: attempt to subtract"], ["while number == 2 {}", "`on_receive` never returns when B receives `?\\(\"bravo"]]),
     "further accidents have their event": (it) => accidents(it, [
         ["fn deeper(n: u64) -> u64 { deeper(n + 1) + 1 } deeper(0);", "stack overflows"],
         ["let mut all = Vec::new(); loop { all.push(vec![0_u8; 1 << 24]); }", "memory runs out"],
@@ -149,6 +151,7 @@ const TESTS = {
     "an edited harness gets its own runs after a pass": editedHarness,
     "a run can be taken over": takeOver,
     "at most eight programs warn": fewWarnings,
+    ...DIFFERENCES,
 };
 
 export async function testPageJudge({ browser, folder, playground, test, url }) {

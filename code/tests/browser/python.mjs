@@ -74,7 +74,7 @@ export async function testPython(tools) {
         assert.equal(await steps(page), "fnnnn");
         await grade(page, FIFO.replace("while (", "print('<b>', number)\n        if ("));
         await page.getByText("B: <b> 2").waitFor();
-        assert.match(await page.locator(".python-nodes").innerText(), /buffer: {\('A', 2\): 'bravo'}\s+It waits for a packet/);
+        assert.match(await page.locator(".python-nodes").innerText(), /buffer: {\('A', 2\): 'bravo'}\s+Your code waits for a packet/);
         const lines = page.locator(".python-lines");
         await lines.getByText(/^deliver\('A', 'alfa'\)/).waitFor();
         await press(page, "Previous event");

@@ -29,6 +29,20 @@ interface ReportedEvent {
     /** Whether it shows the violation. */
     isMarked?: boolean;
     isFault?: boolean;
+    /** Whether the edit and the original handle it differently. */
+    isDifferent?: boolean;
+    /** Whether it concerns only lower layers, or only repeats what another row says. */
+    isRoutine?: boolean;
+    /** The kind of its first record, such as `Receive`. */
+    kind?: string;
+    /** The node that handles it. */
+    node?: number;
+    /** The links or the node that a fault blocks or heals, and the one at which a packet is lost. Any names will do. */
+    blocks?: string[];
+    heals?: string[];
+    lostAt?: string;
+    /** Says how often the round of a cycle comes that ends with this event. */
+    repeats?: string;
     effects?: { text: string; place?: CodePlace }[];
     changes?: { name: string; before?: string; after: string }[];
     printed?: string;

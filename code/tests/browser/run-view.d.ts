@@ -10,6 +10,8 @@ interface RunOverview {
     hidden: number[];
     times: string[];
     sentences: (string | null)[];
+    /** The request or the packet of each record, without the headers of lower layers. */
+    values: (string | null)[];
     /** The fields of each of the run's `states`. */
     fields: StateField[][];
 }
@@ -20,6 +22,8 @@ interface StateField {
     open: string;
     items: string[];
     close: string;
+    /** The value as the node prints it, for comparisons. */
+    printed: string;
 }
 
 /** A record of a trace. `kind` and `details` are the variant of its `What` and that variant's fields. */
@@ -38,14 +42,14 @@ interface RunEvent extends ReportedEvent {
     /** The number of records that have happened once it is over. */
     end: number;
     at: number;
-    /** The node that handles it. */
-    node?: number;
+    /** Is the same for two events if the same happens to the same node at the same time, whatever a packet contains. */
+    input?: string;
+    /** The effects of the reader's layer as it prints them, for comparisons. */
+    printedEffects?: string[];
     /** The `{:?}` of its request or packet, of which the sentence has only a label. */
     value?: string;
     /** The effects in full, with their lines. The list has only their shorter sentences. */
     lines?: ReportedEvent["effects"];
     /** Whether only the picture of all layers shows it. */
     isHidden?: boolean;
-    /** Whether it concerns only lower layers, so that Back and Next may skip it. */
-    isRoutine?: boolean;
 }

@@ -58,7 +58,9 @@ async function show(page, run) {
     await page.evaluate(`(async () => {
         await labLoad(["dom", "../edit/report.css", "../edit/report", "../edit/run-view"]);
         const host = document.querySelector("main").appendChild(make("div", { class: "report" }));
-        await RunView.open(host, ${JSON.stringify(run)}, { goTo: (place) => (host.dataset.line = place.line) });
+        const view = await RunView.open(${JSON.stringify(run)}, { goTo: (place) => (host.dataset.line = place.line) });
+        host.append(view.element);
+        view.start(view.violation);
     })()`);
     return page.locator("main > .report").nth(await page.locator("main > .report").count() - 1);
 }
@@ -79,7 +81,7 @@ async function stepping(page) {
     assert.equal(await view.getAttribute("data-line"), "7");
     await page.keyboard.press("ArrowLeft");
     assert.match(await caption(view), /B receives "bravo, 2"[^]*<b>early<\/b>/, "the acknowledgement is skipped");
-    await view.getByLabel("Show everything").check();
+    await view.getByLabel("Every event").check();
     await press(view, "Next");
     assert.match(await caption(view), /A receives "Ack 2"/);
     await view.getByRole("slider").fill("0");
@@ -115,14 +117,70 @@ async function faultsInLongRun(page) {
         records.push(record(10 * ordinal + 1, B, { Lose: { id: `A>B#${ordinal}`, why: "Down" } }, timeout + 1));
     }
     const view = await show(page, run);
-    assert.match((await view.locator(".report-fault").allInnerTexts()).join(), /is lost[^]*B crashes[^]*as are 1000 more/);
-    assert.match(await view.locator(".stage").textContent() ?? "", /crashed/);
+    assert.match((await view.locator(".report-fault").allInnerTexts()).join(), /is lost[^]*B crashes, and so 1001 packets are lost\s*$/);
+    assert.match(await view.locator(".report-events").last().innerText(), /This event comes 1001 times in a row/);
+    assert.ok(await view.locator(".report-event").count() < 12, "one round stands for the cycle");
+    assert.match(await view.locator(".run-view-states").innerText(), /B is down/);
     assert.ok(await view.locator("*").count() < records.length, "only a part of the run is drawn");
     await view.locator(".report-fault button").first().click();
-    assert.equal(await view.locator(".stage-lost").count(), 1, "the lost packet of a lower layer is drawn");
-    assert.ok(await view.locator(".lab-diagram .lab-chosen").count() > 0);
-    await view.getByLabel("List all").check();
+    assert.ok(await view.locator(".lab-diagram .lab-chosen").count() > 0, "the lost packet of a lower layer is drawn");
+    await view.getByLabel("Every event").check();
     assert.equal(await view.locator(".report-gap").count(), 0);
+}
+
+/** @param {Page} page */
+async function cuts(page) {
+    const run = stuckRun();
+    const { records } = run.trace;
+    records.push(record(10, A, { Cut: { to: B } }), record(10, B, { Cut: { to: A } }));
+    for (let ordinal = 3; ordinal < 40; ordinal += 1) {
+        records.push(record(10 + ordinal, A, { Send: { id: `A>B#${ordinal}`, packet: "Ping" } }, 2));
+        records.push(record(10 + ordinal, B, { Lose: { id: `A>B#${ordinal}`, why: "Cut" } }, records.length - 1));
+    }
+    records.push(record(80, A, { Heal: { to: B } }), record(80, B, { Heal: { to: A } }));
+    const view = await show(page, run);
+    assert.deepEqual(await view.locator(".report-fault .report-says").allInnerTexts(), ["the links A → B and B → A are cut until 80 ms, and so 37 packets are lost"]);
+}
+
+/** @param {Page} page */
+async function language(page) {
+    const run = { ...stuckRun(), scenario: "own", names: ["P", "Q"] };
+    run.states = run.states.map(([event, node, state]) => [event, node, String(state).replace(/ }$/, `, patience: 200000000, last: ${86_400e9 + Number(event) * 1.25e6} }`)]);
+    const view = await show(page, run);
+    await press(view, "Back");
+    assert.match(await caption(view), /Q receives "alfa, 1" from P\s+\("alfa", 1\)\s[^]*last: 7.5 ms → 11.25 ms/);
+    assert.doesNotMatch(await view.locator(".run-view-states").innerText(), /patience|\b[AB]\b/);
+    await view.getByText("Fields that never change: patience").click();
+    await view.getByText("patience: 200 ms").waitFor();
+    const roles = await show(page, storedRun("two-phase-commit", (json) => json.replaceAll('"node":0', '"node":9').replaceAll('"node":2', '"node":0').replaceAll('"node":9', '"node":2')));
+    assert.deepEqual((await roles.locator(".lab-names .run-name").allTextContents()).slice(0, 3).map((name) => name.includes("client")), [false, false, true]);
+}
+
+/** @param {Page} page */
+async function operations(page) {
+    const op = (/** @type {number} */ client) => `op: OpId { client: ${client}, number: 0 }`;
+    const records = [record(0, A, "Start"), record(0, B, "Start")];
+    for (const [client, node, call, result] of /** @type {const} */ ([[1, A, "Set('x', 1)", "Done"], [2, B, "Get('x')", "Got(None)"]])) {
+        records.push(record(client, node, { Request: { ordinal: client, request: `Invoke { ${op(client)}, call: ${call} }` } }));
+        records.push(record(client, node, { Deliver: { indication: `Return { ${op(client)}, result: ${result} }` } }, records.length - 1));
+    }
+    const view = await show(page, { scenario: "abd", trace: { version: 1, nodes: 2, records }, states: [], printed: [], marked: [5], isHistory: true });
+    await view.getByRole("slider").fill("0");
+    assert.match(await view.locator(".lab-board").textContent() ?? "", /set x 1[^]*get x → nothing/);
+}
+
+/** @param {Page} page */
+async function fitting(page) {
+    for (const [width, scenario] of /** @type {const} */ ([[1280, "raft"], [1280, "two-phase-commit"], [390, "raft"], [390, "abd"]])) {
+        await page.setViewportSize({ width, height: 900 });
+        const { hidden, letters, times } = await (await show(page, storedRun(scenario))).locator(".lab-diagram .run-box").evaluate((box) => {
+            const svg = /** @type {SVGSVGElement} */ (box.lastElementChild);
+            const size = (/** @type {Element} */ text) => parseFloat(getComputedStyle(text).fontSize) * svg.clientWidth / svg.viewBox.baseVal.width;
+            const times = [...svg.querySelectorAll(".run-time")].filter((it) => it.getBoundingClientRect().width > 0).length;
+            return { hidden: box.scrollWidth - box.clientWidth, letters: Math.min(...[...svg.querySelectorAll("text.run-packet")].map(size)), times };
+        });
+        assert.ok(letters >= 11 && times > 0 && (width < 1000 || hidden === 0), `${scenario} at ${width}: ${letters} px, ${times} times, ${hidden} px hidden`);
+    }
 }
 
 /** The course's own engine stands in for the reader's program. @param {Page} page */
@@ -149,7 +207,7 @@ function allScenarios(viewer) {
         const { sentences } = viewer.ask({ Open: run });
         const { records } = run.trace;
         for (const [index, { what }] of records.entries()) assert.ok(sentences[index] || what.Facts || what.Choose, `${run.scenario}: ${index}`);
-        assert.match(viewer.ask({ Diagram: { prefix: "run", start: 0, end: records.length, everything: false } }).svg, /<svg/);
+        assert.match(viewer.ask({ Diagram: { prefix: "run", start: 0, end: records.length, everything: false, width: 400 } }).svg, /<svg/);
         viewer.ask({ Board: { records: records.length } });
     }
     assert.match(viewer.ask({ Open: storedRun("raft") }).sentences.join(), /"forward a1"/);
@@ -197,6 +255,10 @@ export async function testRunView({ browser, folder, test }) {
         "Back and Next show each event's effects, changes and output": stepping,
         "each view has its own board, and a discarded message is in no buffer": buffers,
         "a long run hides no crash and no loss": faultsInLongRun,
+        "a cut is one row": cuts,
+        "values have the lesson's names and durations, roles are true, and constants are folded": language,
+        "a history that is not linearizable has its bars from the start": operations,
+        "every node is visible on a laptop, and the labels can be read on a phone": fitting,
         "taking over leaves the address as it is": takingOver,
     })) {
         await test(`published run view: ${name}`, async () => {

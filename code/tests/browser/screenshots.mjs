@@ -35,7 +35,7 @@ await solution.locator(".algorithm .hljs-keyword", { hasText: "while" }).dblclic
 await solution.locator(".cm-focused").waitFor();
 await page.keyboard.type("if");
 await solution.locator(".program-run").click();
-const picture = solution.locator(".report[data-outcome=broken] .run-view-states");
+const picture = solution.locator(".report[data-outcome=broken] .run-view-pictures:visible");
 await picture.waitFor({ timeout: 600_000 });
 await solution.locator(".program-panel").evaluate((panel) => panel.scrollIntoView({ behavior: "instant" }));
 const [panel, line, end] = await Promise.all([solution.locator(".program-panel"), solution.locator(".cm-line", { hasText: "fn on_receive" }), picture].map((it) => it.boundingBox()));

@@ -30,6 +30,8 @@ interface Verdict {
     output?: string;
     /** The run that fails, or else one that passes. */
     run?: JudgedRun;
+    /** The same run with the unedited algorithm, if the judge was asked to compare. */
+    original?: JudgedRun;
     /** If the reader can take `run` over: the index of its scenario, and its description as JSON. The page makes `run.live` of it. */
     replay?: [scenario: number, run: string];
 }
@@ -74,10 +76,14 @@ interface JudgedRun {
     marked: number[];
     /** Whether the violation is that something never happens, so that it shows at the end of the run. */
     isStandstill?: boolean;
-    /** The events and faults on which the violation depends most, if the judge knows them. */
+    /** The page sets these: whether the violation is that the run is not linearizable, or a panic, and whether this is the original's run. */
+    isHistory?: boolean;
+    endsInPanic?: boolean;
+    isOriginal?: boolean;
+    /** The events and faults on which the violation depends, if the judge knows them. */
     main?: number[];
     /** The effects that the reader's layer asked for in an event, if the judge knows their lines. */
-    effects?: [event: number, text: string, place: CodePlace][];
+    effects?: [event: number, text: string, place?: CodePlace][];
     /** The `data-lab` and `data-program` of a lab with these nodes, and this run's address in it. Without a server, `start` returns its engine. */
     live?: { lab: string; program: string; address: string; start?: () => Promise<PageLabEngine> };
 }

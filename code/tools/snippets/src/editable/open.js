@@ -4,7 +4,7 @@
 
 document.addEventListener("DOMContentLoaded", () => {
     const STYLES = ["code.css", "editor.css", "report.css"];
-    const EDITOR = ["libraries", "links", "code", "drafts", "tabs", "runner", "editor", "listing", "slot"];
+    const EDITOR = ["libraries", "links", "code", "drafts", "tabs", "interruption", "runner", "editor", "listing", "slot"];
     const JUDGE = ["program", "diagnostics", "playground", "local", "judge", "report", "run-view"];
     const site = new URL(path_to_root || ".", location.href).pathname;
 
@@ -80,6 +80,16 @@ document.addEventListener("DOMContentLoaded", () => {
         }
     }
 
+    /** Opens the editor whose run was going on before a reload, which then says so (src/edit/interruption.js). */
+    function reopenInterrupted() {
+        try {
+            const box = [...boxes.keys()].find(({ dataset }) => sessionStorage.getItem(`distsys-running ${location.pathname} ${dataset.name}`) !== null);
+            if (box) void withSlot(box, (slot) => slot.openAndFocus());
+        } catch {
+            // The browser's storage is switched off.
+        }
+    }
+
     /** Labels the buttons, and has the listings of edited files show their drafts. @param {Event} [event] */
     function showDrafts(event) {
         for (const [box, listings] of boxes) {
@@ -135,6 +145,7 @@ document.addEventListener("DOMContentLoaded", () => {
     nameBoxes();
     showDrafts();
     followAddress();
+    reopenInterrupted();
     for (const change of ["storage", "pageshow", "notebook-draft"]) addEventListener(change, showDrafts);
     addEventListener("hashchange", followAddress);
 });
