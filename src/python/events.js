@@ -1,5 +1,5 @@
 // The events of the reported run, and the lines that each of them runs.
-/* global button, EventList, fill, make, VerdictReport */
+/* global button, EventList, EventPath, fill, make, VerdictReport */
 /* exported PythonEvents */
 
 /**
@@ -12,6 +12,7 @@
 class PythonEvents {
     #title = make("b");
     #lines = make("div", { class: "python-lines" });
+    #isEveryEvent = make("input", { type: "checkbox" });
     #index = 0;
     #events;
     #page;
@@ -28,9 +29,9 @@ class PythonEvents {
         this.#list = new EventList(events, { goTo: page.goTo, onSelect: (index) => this.#choose(index) });
         this.#slider = make("input", { type: "range", min: "0", max: String(events.length - 1), "aria-label": "Event" });
         this.#slider.oninput = () => this.#choose(this.#slider.valueAsNumber);
-        const back = button("Previous event", () => this.#choose(this.#index - 1));
-        const next = button("Next event", () => this.#choose(this.#index + 1));
-        const stepper = make("div", { class: "python-stepper" }, back, next, this.#slider);
+        const back = button("Previous event", () => this.#step(-1));
+        const next = button("Next event", () => this.#step(1));
+        const stepper = make("div", { class: "python-stepper" }, back, next, this.#slider, make("label", {}, this.#isEveryEvent, " Every event"));
         this.element = make("div", { class: "python-events" }, stepper, this.#list.element, this.#title, this.#lines);
     }
 
@@ -38,6 +39,12 @@ class PythonEvents {
     start() {
         const marked = this.#events.findIndex(({ isMarked }) => isMarked);
         void this.#show(Math.max(0, marked));
+    }
+
+    /** @param {number} by */
+    #step(by) {
+        const isEvery = this.#isEveryEvent.checked || !this.#events.some(({ isMarked }) => isMarked);
+        this.#choose(isEvery ? this.#index + by : (EventPath.next(this.#events, this.#index, by) ?? this.#index));
     }
 
     /** Shows an event here and in the lab. @param {number} index */

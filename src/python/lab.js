@@ -65,7 +65,7 @@ class PythonLab extends Lab {
     static async start(place, engine, address) {
         const { trouble } = await engine.askBeside({ Open: { lab: "python", address, prefix: "lab-run" } });
         if (trouble) throw new Error(trouble);
-        const root = make("div", { class: "lab run", id: "lab", "data-lab": "python", "data-program": "" });
+        const root = make("div", { class: "lab run lab-report", id: "lab", "data-lab": "python", "data-program": "" });
         fill(place, root);
         return new PythonLab(root, /** @type {any} */ (engine), address);
     }

@@ -5,7 +5,7 @@
     const box = document.querySelector(".python-project");
     if (!(box instanceof HTMLElement) || location.pathname.endsWith("/print.html")) return;
     const own = ["python.css", "../edit/code.css", "../edit/libraries", "../edit/links", "../edit/code", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
-    const report = ["../edit/report.css", "../edit/report", "../edit/report-events"];
+    const report = ["../edit/report.css", "../edit/interruption", "../edit/report", "../edit/report-path", "../edit/report-events"];
     try {
         await labLoad(["dom", ...report, ...own.map((name) => `../python/${name}`)]);
     } catch {

@@ -1,5 +1,5 @@
 // A project's page: the editor, the buttons, and the steps that turn green.
-/* global button, fill, make, notebookProgress, pythonDownload, PythonEditor, PythonResult, PythonSandbox */
+/* global button, fill, make, notebookProgress, pythonDownload, PythonEditor, PythonResult, PythonSandbox, RunInterruption */
 /* exported PythonProject */
 
 class PythonProject {
@@ -19,6 +19,7 @@ class PythonProject {
         this.status = make("span", { class: "python-status" });
         this.editor.tools.append(button("Download", () => void this.download(), { title: "A folder in which a terminal grades this draft" }));
         fill(box, this.editor.element, make("div", { class: "python-actions" }, this.grader, this.stopper, this.whole, this.status), this.report.element);
+        if (RunInterruption.watch(this.name, () => Boolean(this.grader.ariaDisabled))) fill(this.status, `${RunInterruption.SAYS} Grade it again.`);
         /** The code that the report is about. @type {string | undefined} */
         this.graded = undefined;
         const compare = () => this.status.classList.toggle("python-stale", this.graded !== this.editor.text());

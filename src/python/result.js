@@ -1,10 +1,10 @@
 // Puts the grader's result into the report, with the parts that only Python has: traced lines and hints.
-/* global button, make, PythonEvents, VerdictReport */
+/* global button, EventPath, make, PythonEvents, VerdictReport */
 /* exported PythonResult */
 
 /**
  * @typedef {{ name: string, isDown: boolean, fields: [string, string][], timers: string[] }} PythonNode
- * @typedef {{ events: PythonEvent[], nodes: PythonNode[], isStandstill: boolean }} PythonTimeline as `timeline` of `grader.py` returns it
+ * @typedef {{ events: PythonEvent[], nodes: PythonNode[], constants: [string, string][], isStandstill: boolean }} PythonTimeline as `timeline` of `grader.py` returns it
  *
  * `Report` in `report.py`, to which frame.js adds the timeline.
  * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached", number[]> & Record<"node" | "step" | "records", number>
@@ -37,6 +37,7 @@ class PythonResult {
         this.#source = code.split("\n");
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
         if (code === this.#editor.text()) this.#editor.mark(lines.slice(0, 1));
+        if (timeline) EventPath.condense(timeline.events, timeline.isStandstill);
         const events = timeline?.events.length ? new PythonEvents(timeline.events, { sandbox: this.#sandbox, goTo: this.#goTo, quote: this.#quote }) : undefined;
         this.report.show({ ...this.#verdict(result), steps }, { notes: this.#notes(result), details: this.#details(result, events) });
         events?.start();
@@ -85,14 +86,16 @@ class PythonResult {
     }
 
     /** @param {PythonTimeline} timeline */
-    static #nodes({ nodes, isStandstill }) {
+    static #nodes({ nodes, constants, isStandstill }) {
         const rows = nodes.map(({ name, isDown, fields, timers }) => {
             const state = make("div", { class: "report-row" }, fields.map(([field, value]) => `${field}: ${value}`).join("; "));
-            const awaited = timers.length > 0 ? `It waits for a packet or a timer: ${timers.join(", ")}.` : "It waits for a packet, and has set no timer.";
+            const awaited = timers.length > 0 ? `Your code waits for a packet or a timer: ${timers.join(", ")}.` : "Your code waits for a packet, and has set no timer.";
             const about = isDown ? make("div", {}, "is down.") : make("div", {}, state, isStandstill && make("small", {}, awaited));
             return make("li", {}, make("b", {}, name), " ", about);
         });
-        return make("ul", { class: "report-pairs python-nodes" }, ...rows);
+        const values = constants.map(([field, value]) => make("div", { class: "report-row" }, `${field}: ${value}`));
+        const folded = values.length > 0 && VerdictReport.fold(`Fields that never change: ${constants.map(([field]) => field).join(", ")}`, make("div", {}, ...values));
+        return make("div", {}, make("ul", { class: "report-pairs python-nodes" }, ...rows), folded);
     }
 
     /** Creates the button for a hint. @param {number} index @returns {HTMLButtonElement} */
@@ -101,11 +104,12 @@ class PythonResult {
         const title = `Hint ${index + 1} of ${PythonResult.#HINTS}`;
         const isLast = index + 1 === PythonResult.#HINTS;
         const asker = button(title, async () => {
-            asker.disabled = true;
+            const waiting = make("p", {}, "Working out the hint … ", button("Stop", () => this.#sandbox.stop()));
+            asker.replaceWith(waiting);
             const { ok, error } = await this.#sandbox.ask("hint", { ...this.failure, index }).catch((failure) => ({ error: failure.message }));
             const text = ok?.text ?? error ?? "The run went differently this time, so there is no hint.";
             const hint = fold(title, isLast ? listing(text) : prose(text), true);
-            asker.replaceWith(hint, ...(isLast ? [] : [this.#hinter(index + 1)]));
+            waiting.replaceWith(hint, ...(isLast ? [] : [this.#hinter(index + 1)]));
             hint.querySelector("summary")?.focus();
         });
         return asker;

@@ -57,6 +57,8 @@ class Timeline:
         self.fields: dict[str, dict[str, str]] = {}
         self.timers: dict[str, set[str]] = {}
         self.down: set[str] = set()
+        #: The values that each attribute has had, at any node.
+        self.values: dict[str, set[str]] = {}
         #: The records of the packets that have arrived.
         self.arrived: set[int] = set()
         #: The precision of the journal's times, in decimal places of a millisecond.
@@ -64,16 +66,20 @@ class Timeline:
         self._merge(journal)
 
     def nodes(self) -> list[dict[str, Any]]:
-        """Returns the attributes and the timers that each node has in the end."""
+        """Returns the attributes that change, and the timers, as each node has them in the end."""
         return [
             {
                 "name": name,
                 "isDown": name in self.down,
-                "fields": [[field, _cut(value)] for field, value in fields.items()],
+                "fields": [[field, _cut(value)] for field, value in fields.items() if len(self.values[field]) > 1],
                 "timers": sorted(self.timers[name]),
             }
             for name, fields in self.fields.items()
         ]
+
+    def constants(self) -> list[list[str]]:
+        """Returns the attributes that are the same at all nodes and at all times."""
+        return [[field, _cut(min(values))] for field, values in self.values.items() if len(values) == 1]
 
     def _merge(self, journal: list[Entry]) -> None:
         start = 0
@@ -112,12 +118,16 @@ class Timeline:
         name = entry.call.me
         before = self.fields.get(name, {})
         self.fields[name] = _fields(entry.after) if entry.after else before
+        for field, value in self.fields[name].items():
+            self.values.setdefault(field, set()).add(value)
         self.down.discard(name)
         self._follow_timers(entry)
         self.events.append(
             {
                 "time": entry.time,
                 "says": self._call_in_words(entry, record),
+                "kind": entry.call.event.capitalize(),
+                "node": NAMES.index(name),
                 "isMain": entry.is_listed or record in self.main or not entry.after,
                 "isMarked": entry.is_marked,
                 "isFault": entry.call.event == "recovery",
@@ -183,19 +193,33 @@ class Timeline:
             if record.kind in ("Cut", "Heal") and (previous.kind, previous.at) == (record.kind, record.at):
                 self.events[-1]["says"] += f", {_link(record)}"
                 self.events[-1]["moment"] = self._moment(index)
+                self.events[-1]["blocks" if record.kind == "Cut" else "heals"].append(_link(record))
                 continue
             self.events.append(
                 {
                     "time": self._time(record.at),
                     "says": self._fault_in_words(record),
-                    "isFault": not self._is_mere_consequence(record),
+                    "kind": record.kind,
+                    "isFault": True,
                     "moment": self._moment(index),
+                    **self._outage(record),
                 }
             )
 
-    def _is_mere_consequence(self, record: Record) -> bool:
-        """Returns whether a packet of a minor event is lost to a cut or a crash. Such losses would bury the fault itself."""
-        return record.fields.get("why") in _LOSSES and self.records[self._sending(record)].cause not in self.main
+    def _outage(self, record: Record) -> Event:
+        """Returns the link or the node that a fault blocks or heals, or at which it loses a packet."""
+        match record.kind, record.fields.get("why"):
+            case "Cut", _:
+                return {"blocks": [_link(record)]}
+            case "Heal", _:
+                return {"heals": [_link(record)]}
+            case "Crash", _:
+                return {"blocks": [record.node]}
+            case "Lose", "Cut":
+                return {"lostAt": " → ".join(_ends(record))}
+            case "Lose", "Down":
+                return {"lostAt": _ends(record)[1]}
+        return {}
 
     def _fault_in_words(self, record: Record) -> str:
         node = record.node
@@ -224,10 +248,8 @@ class Timeline:
 
     def _packet(self, record: Record) -> str:
         sending = self.records[self._sending(record)]
-        # The third packet from A to B has the id `A>B#3`.
-        receiver = sending.fields["id"].partition(">")[2].partition("#")[0]
         packet = _cut(sending.fields["packet"].strip('"'))
-        return f"The packet {packet} from {sending.node} to {receiver}"
+        return f"The packet {packet} from {sending.node} to {_ends(sending)[1]}"
 
     def _moment(self, index: int) -> dict[str, int]:
         """Returns where the lab stands after a record and its effects."""
@@ -245,6 +267,12 @@ class Timeline:
 
 def _link(record: Record) -> str:
     return f"{record.node} → {NAMES[record.fields['to']]}"
+
+
+def _ends(record: Record) -> tuple[str, str]:
+    """Returns the sender and the receiver of a record's packet. The third packet from A to B has the id `A>B#3`."""
+    sender, _, rest = record.fields["id"].partition(">")
+    return sender, rest.partition("#")[0]
 
 
 def _fields(snapshot: bytes) -> dict[str, str]:
