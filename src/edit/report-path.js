@@ -75,7 +75,7 @@ class EventPath {
         const end = isEndless ? stretch.length : stretch.findLastIndex((event) => !isNew(event)) + 1;
         const cycle = stretch.slice(stretch.slice(0, end).findLastIndex(isNew) + 1, end);
         // A round lasts until the same timer expires at the same node again.
-        const timeouts = Map.groupBy(cycle.filter(({ kind }) => kind === "Timeout"), (event) => `${event.node} ${shapes.get(event)}`);
+        const timeouts = Map.groupBy(cycle.filter(({ kind }) => kind === "Timeout"), ({ node, says }) => `${node} ${says.replace(/\d+/g, "")}`);
         const beginnings = [...timeouts.values()].find(({ length }) => length >= EventPath.#ROUNDS);
         if (!beginnings) return;
         const [first, second] = beginnings.map((event) => cycle.indexOf(event));

@@ -22,6 +22,7 @@ class SourceEdit {
     hunks;
     isRewritten;
     #functions;
+    #source;
     #oldWords;
     #newWords;
 
@@ -30,6 +31,7 @@ class SourceEdit {
         const wordsOf = (/** @type {ProgramFile[]} */ files) => SourceEdit.words(files.map(({ text }) => masked(text)).join("\n"));
         this.#oldWords = wordsOf(before);
         this.#newWords = wordsOf(after);
+        this.#source = after.map(({ text }) => masked(text)).join("\n");
         this.#functions = after.flatMap(({ tab, text }) => SourceEdit.#functionsIn(tab, masked(text).split("\n")));
         this.hunks = after.flatMap((file, index) => this.#hunksOf(before[index].text, file));
         const edited = before.filter(({ text }, index) => text !== after[index].text);
@@ -75,11 +77,16 @@ class SourceEdit {
         return candidates.toSorted((a, b) => score(b) - score(a));
     }
 
-    /** Returns whether a hunk only has names that are new to its function in the place of some that are gone. @param {SourceHunk} hunk */
+    /** Returns whether a hunk only has newly declared names in the place of some that are gone from its function. @param {SourceHunk} hunk */
     #isRenaming({ removed, added, inside }) {
         const [old, now] = [removed, added].map((lines) => lines.map((line) => line.replace(/\/\/.*/, "")).join(" ").match(/\w+|\S/g) ?? []);
         const remaining = SourceEdit.words(inside?.lines.join("\n") ?? "");
-        return old.length === now.length && old.every((token, index) => token === now[index] || (this.hasNewName(now[index]) && !remaining.has(token)));
+        return old.length === now.length && old.every((token, index) => token === now[index] || (this.#isDeclared(now[index]) && !remaining.has(token)));
+    }
+
+    /** Returns whether the edit declares a name. `if` for `while`, or `min` for `max`, is new too, but no renaming. @param {string} name */
+    #isDeclared(name) {
+        return this.hasNewName(name) && new RegExp(`\\b(let|mut|fn|const|struct|enum|type) ${name}\\b|^\\s*(pub )?${name}(:[^:]|,$)`, "m").test(this.#source);
     }
 
     /**

@@ -139,7 +139,7 @@ fn short_label(text: &str) -> String {
 }
 
 fn sentence(value: &Printed) -> Option<String> {
-    let at = value.find_field("at").and_then(stamp);
+    let at = value.find_field("at").and_then(stamp).map(|at| format!("t = {at}"));
     let set = |name: &str| value.find_field(name).map_or(String::new(), values);
     let has = |name: &str| value.find(name).is_some();
     Some(match at {
@@ -154,10 +154,10 @@ fn sentence(value: &Printed) -> Option<String> {
         _ if has("Lock") => format!("lock {}", locked(value.find("Lock")?)),
         _ if has("Prepare") => "prepare".to_string(),
         _ if has("End") => match value.find("End")?.part(1)?.inside("Some") {
-            Some(at) => format!("commit at {}", stamp(at)?),
+            Some(at) => format!("commit at t = {}", stamp(at)?),
             None => "abort".to_string(),
         },
-        _ if has("Pass") => format!("move past {}", stamp(value.find("Pass")?.part(0)?)?),
+        _ if has("Pass") => format!("move past t = {}", stamp(value.find("Pass")?.part(0)?)?),
         _ if value.name() == "Own" => "own message".to_string(),
         // The answers of time servers have no label.
         _ => match value.find("Answer")?.parts().last()? {
@@ -177,12 +177,12 @@ fn locked(command: &Printed) -> String {
     keys.join(", ")
 }
 
-/// Converts a timestamp to a time of the run, with at most two decimals.
+/// Converts a timestamp to milliseconds of the run, with at most two decimals.
 fn stamp(at: &Printed) -> Option<String> {
     let hundredths = (at.number::<i64>()? - EPOCH as i64 + 5_000).div_euclid(10_000);
     let sign = if hundredths < 0 { "−" } else { "" };
     let rounded = format!("{sign}{}.{:02}", hundredths.abs() / 100, hundredths.abs() % 100);
-    Some(format!("{} ms", rounded.trim_end_matches('0').trim_end_matches('.')))
+    Some(rounded.trim_end_matches('0').trim_end_matches('.').to_string())
 }
 
 /// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, y = none`.

@@ -29,7 +29,9 @@ pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
         "abd" | "abd-multi-writer" | "compare-and-swap" | "local-copy" | "quorum"
         | "read-repair" => scenarios::registers::style(),
         "anti-entropy" | "anti-entropy-multi-value" => scenarios::stores::style(&[]),
-        "commit-wait" | "small-spanner" => scenarios::transactions::style(),
+        "commit-wait" | "small-spanner" => {
+            Style { label: with_units, ..scenarios::transactions::style() }
+        }
         "true-time" => scenarios::true_time::style(),
         "lamport-clock" | "lamport-clock-on-disk" | "vector-clock" => scenarios::logical::style(),
         "multi-value-map" | "operation-map" | "state-map" | "sequence" | "text"
@@ -50,6 +52,14 @@ pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
         goes_on: true,
         ..style
     }
+}
+
+/// Returns the lessons' label of a transaction. They write a timestamp as `t = 9.88`, and a report as any other time.
+fn with_units(text: &str) -> String {
+    let label = (scenarios::transactions::style().label)(text);
+    let Some((before, time)) = label.split_once("t = ") else { return label };
+    let (time, after) = time.split_at(time.find([',', '?']).unwrap_or(time.len()));
+    format!("{before}{time} ms{after}")
 }
 
 /// Returns the style of atomic commit. The lessons' labels would read any vote other than `true` as "no".
