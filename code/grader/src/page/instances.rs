@@ -98,7 +98,7 @@ impl Order {
                 Job::Witness(question) => {
                     witness::answer(scenario, of_the_course, question, |on_event| {
                         watchdog::arm(Some(on_event), || die(&Death::Flood));
-                    })
+                    });
                 }
             }
             Ok(())
