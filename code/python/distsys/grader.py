@@ -128,7 +128,12 @@ class Grader:
             raise Refused(reply["error"])
         records = [Record.of(record) for record, _ in reply["ok"] if record["at"] <= end]
         timeline = Timeline(self.session.handlers.node, self.journal, records, set(shown["cause"]["summarised"]))
-        return {"events": timeline.events, "nodes": timeline.nodes(), "constants": timeline.constants(), "isStandstill": is_standstill}
+        return {
+            "events": timeline.events,
+            "nodes": timeline.nodes(),
+            "constants": timeline.constants(),
+            "isStandstill": is_standstill,
+        }
 
     def lines(self, index: int) -> dict[str, Any]:
         """Lists the lines of one of the report's `events`."""

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const SCRIPTS = ["report.css", "program", "diagnostics", "playground", "judge", "report", "report-events"].map((name) => `../edit/${name}`);
+const SCRIPTS = ["report.css", "program", "diagnostics", "playground", "judge", "report", "report-path", "report-events"].map((name) => `../edit/${name}`);
 const RUNNING = "     Running `target/debug/playground`\n";
 const HOLDS = { outcome: "holds", judge: "quick", headline: "It holds." };
 const BROKEN = { outcome: "broken", judge: "quick", headline: "It breaks." };

@@ -210,8 +210,8 @@ function allScenarios(viewer) {
         assert.match(viewer.ask({ Diagram: { prefix: "run", start: 0, end: records.length, everything: false, width: 400 } }).svg, /<svg/);
         viewer.ask({ Board: { records: records.length } });
     }
-    assert.match(viewer.ask({ Open: storedRun("raft") }).sentences.join(), /"vote in term 1\?/);
-    assert.match(viewer.ask({ Open: storedRun("raft", renamed) }).sentences.join(), /my vote request/);
+    assert.match(viewer.ask({ Open: storedRun("abd") }).sentences.join(), /set x to \d/);
+    assert.match(viewer.ask({ Open: storedRun("abd", renamed) }).sentences.join(), /my set/);
 }
 
 /** @param {any} viewer */
