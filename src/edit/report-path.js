@@ -51,11 +51,16 @@ class EventPath {
     static #stretches(events) {
         /** @type {ReportedEvent[][]} */
         const stretches = [[]];
-        for (const event of events.filter(({ isRoutine }) => !isRoutine)) {
+        for (const event of events.filter((it) => !it.isRoutine && !EventPath.#isIdle(it))) {
             if (event.kind === "Timeout" || event.kind === "Receive") stretches[stretches.length - 1].push(event);
             else if (event.kind !== "Lose" && event.kind !== "Duplicate") stretches.push([]);
         }
         return stretches.filter((it) => it.length > 0);
+    }
+
+    /** Returns whether a timer only sets itself again, as a follower's for heartbeats does. Its rounds are no cycle. @param {ReportedEvent} event */
+    static #isIdle({ kind, changes = [], effects = [] }) {
+        return kind === "Timeout" && changes.length === 0 && effects.every(({ text }) => /sets .*timer|^set_timer/.test(text));
     }
 
     /** Events have the same shape if they differ only in their numbers and nodes. @param {ReportedEvent} event */
@@ -83,7 +88,7 @@ class EventPath {
         if (round.length > EventPath.#LONGEST_ROUND || (!isEndless && later.filter(EventPath.has).length <= 2 * round.length)) return;
         for (const event of later) event.isMain = false;
         for (const event of round) event.isMain = true;
-        const events = round.length === 1 ? "This event comes" : `These ${round.length} events, from ${round[0].time} on, come`;
+        const events = round.length === 1 ? "This event comes" : `A round like these ${round.length} events, from ${round[0].time} on, comes`;
         const until = isEndless ? "and no end is in sight" : `until ${cycle.at(-1)?.time}`;
         round[round.length - 1].repeats = `${events} ${beginnings.length} times in a row, ${until}.`;
     }

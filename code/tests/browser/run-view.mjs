@@ -109,9 +109,15 @@ async function faultsInLongRun(page) {
     const run = stuckRun();
     const { records } = run.trace;
     records[8] = record(7, A, { Lose: { id: "B>A#1", why: "Network" } }, 7);
+    // This timer expires first and most often, but it does nothing.
+    const IDLE = [2, 1];
     records.push(record(10, B, { Crash: { after_effects: null } }));
     for (let ordinal = 3; ordinal <= 1003; ordinal += 1) {
-        const timeout = records.length;
+        const timeout = records.length + 2 * IDLE.length;
+        for (const ms of IDLE) {
+            records.push(record(10 * ordinal - ms, A, { Timeout: { timer: "Idle", ordinal: 2 * ordinal - ms } }));
+            records.push(record(10 * ordinal - ms, A, { SetTimer: { timer: "Idle", ordinal: 2 * ordinal - ms + 1, due: 10 * ordinal * MILLISECOND } }, records.length - 1));
+        }
         records.push(record(10 * ordinal, A, { Timeout: { timer: "Tick", ordinal } }));
         records.push(record(10 * ordinal, A, { Send: { id: `A>B#${ordinal}`, packet: `Data { number: ${ordinal}, msg: Ping }` } }, timeout));
         records.push(record(10 * ordinal + 1, B, { Lose: { id: `A>B#${ordinal}`, why: "Down" } }, timeout + 1));
