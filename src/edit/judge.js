@@ -123,7 +123,7 @@ class ProgramJudge {
         const { judged = [], unreached = [] } = this.#program.judge ?? {};
         const unjudged = this.#edited().filter(({ module }) => !judged.includes(module) || unreached.includes(module));
         if (this.#program.judge && unjudged.length === 0) return thorough;
-        const unused = unjudged.filter(({ module }) => unreached.includes(module)).map(({ tab }) => `These runs do not use \`${tab}\`, so that file got only a quick check.`);
+        const unused = unjudged.filter(({ module }) => unreached.includes(module)).map(({ tab }) => `These runs do not use \`${tab}\`, so they have not tested your edit of it. That file got only a quick check.`);
         return this.#withOwnRuns({ ...thorough, remarks: [...unused, ...(thorough.remarks ?? [])] }, watch);
     }
 

@@ -106,7 +106,7 @@ class VerdictReport {
             // The report may be cleared while the scripts load.
             if (!canvas.parentNode) return;
             this.#view = view;
-            const comparison = unedited && new RunComparison(view, unedited, new SourceEdit(...edit), this.#goTo);
+            const comparison = unedited && new RunComparison(view, unedited, new SourceEdit(...edit), { headline, goTo: this.#goTo });
             if (comparison) this.#verdict.append(comparison.element);
             fill(canvas, view.element, unedited && unedited.element);
             view.start(comparison ? comparison.opening : view.violation);

@@ -15,8 +15,8 @@ class RunComparison {
     #first;
     #switch = button("Show the original's run", () => this.#showOriginal(this.#original.element.hidden));
 
-    /** @param {RunView} view @param {RunView} original @param {SourceEdit} edit @param {(place: CodePlace) => void} goTo */
-    constructor(view, original, edit, goTo) {
+    /** @param {RunView} view @param {RunView} original @param {SourceEdit} edit @param {{ headline: string, goTo: (place: CodePlace) => void }} report */
+    constructor(view, original, edit, { headline, goTo }) {
         this.#view = view;
         this.#original = original;
         this.#goTo = goTo;
@@ -25,13 +25,19 @@ class RunComparison {
         const { all, everywhere } = differences;
         this.#first = everywhere ? undefined : all[0];
         const parts = this.#first ? [...this.#located(all, edit), this.#faultsAround(this.#first.event)] : this.#unlocated(differences, edit);
-        const toViolation = this.#first && button("Go to the violation", () => this.#reveal(view, view.violation));
+        const toViolation = this.#first && button("Go to the violation", () => this.#reveal(view, RunComparison.#named(view, headline)));
         fill(this.element, ...parts, make("p", { class: "report-ways" }, toViolation, this.#switch));
     }
 
     /** The index of the event at which the edit's run opens. */
     get opening() {
         return this.#first ? this.#view.events.indexOf(this.#first.event) : this.#view.violation;
+    }
+
+    /** Returns the index of the violation, or of the event whose time begins the headline. @param {RunView} view @param {string} headline */
+    static #named({ events, violation }, headline) {
+        const named = events.findLastIndex(({ isMarked, time }) => isMarked && headline.startsWith(`At ${time}`));
+        return named >= 0 ? named : violation;
     }
 
     /** @param {boolean} isShown */

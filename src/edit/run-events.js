@@ -242,11 +242,11 @@ class RunEvents {
         const { at, time } = this.all.at(-1) ?? { at: 0, time: "0 ms" };
         const says = omitted
             ? `the run goes on with at least ${omitted.toLocaleString("en")} more events and effects, which are left out`
-            : `the run ends with ${this.#pending()}`;
+            : this.#pending();
         return { records: [], end: this.#records.length, at, time, says, isMain: true, isMarked: isStandstill };
     }
 
-    /** Describes the packets and timers that remain at the end. */
+    /** Describes the end of the run, with the packets and timers that remain. */
     #pending() {
         const { names, trips } = this.#overview;
         const timers = names.map(() => new Set());
@@ -258,6 +258,8 @@ class RunEvents {
         const waiting = names.filter((_, node) => timers[node].size > 0);
         const flying = trips.filter(({ ends }) => ends === null).length;
         const packets = `${flying || "no"} ${flying > 1 ? "packets" : "packet"} in flight`;
-        return `${packets} and ${waiting.length > 0 ? `a timer running at ${labList(waiting)}` : "no timer running"}`;
+        // A judge lets a run go on for longer than it records, unless nothing can happen any more.
+        const subject = flying + waiting.length > 0 ? "the recorded part of the run" : "the run";
+        return `${subject} ends with ${packets} and ${waiting.length > 0 ? `a timer running at ${labList(waiting)}` : "no timer running"}`;
     }
 }

@@ -110,7 +110,7 @@ async function twoJudges(page) {
     const thoroughPass = ending({ ...HOLDS, judge: "thorough" });
     for (const [thorough, quick, expected, judged] of /** @type {[object, object, RegExp, object?][]} */ ([
         [thoroughPass, ending(HOLDS), /^holds thorough $/],
-        [thoroughPass, ending(HOLDS), /^holds thorough .*`node.rs`.*only a quick check/, { judged: ["::node"], unreached: ["::node"] }],
+        [thoroughPass, ending(HOLDS), /^holds thorough .*`node.rs`.*not tested your edit.*only a quick check/, { judged: ["::node"], unreached: ["::node"] }],
         [thoroughPass, ending(BROKEN), /^broken quick/],
         [thoroughPass, { end: "unjudged", output: line(HOLDS) }, /^holds thorough .*own runs have no verdict/],
         [thoroughPass, ending({ ...HOLDS, remarks: ["There was room for fewer runs."] }), /^holds thorough .*fewer runs/],

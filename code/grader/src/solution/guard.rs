@@ -47,14 +47,24 @@ pub(crate) fn is_about_the_code(guarantee: &str) -> bool {
     [NO_PANIC.name, SAME_AGAIN.name].contains(&guarantee)
 }
 
-/// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and [`LEADS`].
-pub(crate) fn guarded(scenario: Scenario) -> Scenario {
-    scenario.with_worlds(&[NO_PANIC, ANSWERS, LEADS], |open| {
-        limits::begin_run();
-        let world = caught(open)
-            .map_err(|words| format!("a node panics as soon as it starts: {words}"))??;
-        Ok(Box::new(Watched { world, panicked: None, limit: usize::MAX, checkpoint: LONG }))
-    })
+/// Catches the panics of a scenario's nodes, and adds the guarantees [`NO_PANIC`], [`ANSWERS`] and [`LEADS`]. The last
+/// always holds unless the algorithm `elects` a leader.
+pub(crate) fn guarded(scenario: Scenario, elects: bool) -> Scenario {
+    let added = [NO_PANIC, ANSWERS, LEADS];
+    if elects {
+        scenario.with_worlds(&added, |open| watch(open, true))
+    } else {
+        scenario.with_worlds(&added, |open| watch(open, false))
+    }
+}
+
+type Opened = Result<Box<dyn AnyWorld>, String>;
+
+fn watch(open: impl FnOnce() -> Opened, elects: bool) -> Opened {
+    limits::begin_run();
+    let world =
+        caught(open).map_err(|words| format!("a node panics as soon as it starts: {words}"))??;
+    Ok(Box::new(Watched { world, elects, panicked: None, limit: usize::MAX, checkpoint: LONG }))
 }
 
 thread_local! {
@@ -96,6 +106,7 @@ const LONG: usize = 12_000;
 
 struct Watched {
     world: Box<dyn AnyWorld>,
+    elects: bool,
     panicked: Option<String>,
     /// The greatest number of records, and the number at which safety is next checked.
     limit: usize,
@@ -267,7 +278,7 @@ impl AnyWorld for Watched {
             return silence(&*self.world, over);
         }
         if guarantee == LEADS.name {
-            return leaderless(&*self.world, over);
+            return leaderless(&*self.world, over && self.elects);
         }
         self.world.breaks(guarantee, over)
     }
