@@ -87,7 +87,7 @@ pub mod terminal;
 pub mod transcript;
 #[cfg(feature = "pages")]
 pub mod tree;
-#[cfg(feature = "pages")]
+#[cfg(feature = "runs")]
 #[doc(hidden)]
 pub mod values;
 #[cfg(feature = "pages")]
