@@ -219,6 +219,8 @@ fn with_premise(
         "fair_loss_link::fair_loss" => {
             // These attempts stand for infinitely many, which no cut could outlast.
             allowed.cuts = false;
+            // A drawn workload would replace them.
+            run.parameters.remove(drawn::SEED);
             return run.with("words", 1).with("messages", AGAIN_AND_AGAIN as u64);
         }
         "quorums::repaired" => {
@@ -293,6 +295,8 @@ fn obliges(world: &mut dyn AnyWorld, property: &str) -> bool {
 fn fulfils(trace: &Trace<Erased>, record: &Record<Erased>, property: &str) -> bool {
     let cause = || record.cause.map(|cause| &trace.records[cause as usize].what);
     match (&record.what, property) {
+        // This is an upper bound, so a text keeps it thanks to the requests that inserted its characters.
+        (what, "text::only_inserted") => matches!(what, What::Request { .. }),
         // The broadcaster's own delivery is what obliges it to send.
         (What::Deliver { .. }, "gossip::relay") => matches!(cause(), Some(What::Receive { .. })),
         (What::Deliver { indication }, REMEMBERED) => {
