@@ -15,6 +15,8 @@ MILLISECOND = 1_000_000
 #: The greatest length of a value or of an event's output.
 LONGEST = 2_000
 
+#: The searches give a node this lag, in nanoseconds, only so that they may delay its timers.
+_NOMINAL_LAG = 1
 #: The kinds of records in which a handler can be called.
 _EVENTS = ("Start", "Request", "Receive", "Timeout", "Recover")
 _FAULTS = ("Crash", "Lose", "Duplicate", "Cut", "Heal", "Pause", "Resume", "Slow", "Clock")
@@ -187,7 +189,7 @@ class Timeline:
     def _add_faults(self, start: int, end: int) -> None:
         for index in range(start, end):
             record = self.records[index]
-            if record.kind not in _FAULTS:
+            if record.kind not in _FAULTS or self._ends_nominal_lag(index):
                 continue
             if record.kind == "Crash":
                 self.down.add(record.node)
@@ -208,6 +210,14 @@ class Timeline:
                     **self._outage(record),
                 }
             )
+
+    def _ends_nominal_lag(self, index: int) -> bool:
+        """Returns whether this record ends such a lag. That changes nothing, because the node's timers can still be late."""
+        record = self.records[index]
+        if record.kind != "Slow" or record.fields["lag"]:
+            return False
+        lags = (it.fields["lag"] for it in reversed(self.records[:index]) if (it.kind, it.node) == ("Slow", record.node))
+        return next(lags, None) == _NOMINAL_LAG
 
     def _outage(self, record: Record) -> Event:
         """Returns the link or the node that a fault blocks or heals, or at which it loses a packet."""
@@ -243,6 +253,8 @@ class Timeline:
                 return f"{node} pauses"
             case "Resume":
                 return f"{node} resumes"
+            case "Slow" if record.fields["lag"] == _NOMINAL_LAG:
+                return f"{node} is slow in this run, so its timers can be late"
             case "Slow" if lag := record.fields["lag"]:
                 return f"{node} slows down by {self._time(lag)}"
             case "Slow":

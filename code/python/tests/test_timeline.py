@@ -34,6 +34,15 @@ class Timeline(InFolder):
     def test_nodes_above_another_layer(self):
         self.check("fifo-link", {**FAULTS, "recovery": False})
 
+    def test_a_lag_that_only_permits_late_timers_is_not_shown_as_zero(self):
+        source = (PYTHON / "projects/abd/solution.py").read_text(encoding="utf-8")
+        lags = [[0, 1], [1, 5_000_000], [0, 0], [1, 0]]
+        run = {"version": 4, "subject": "abd", "script": {"faults": [[1_000_000, {"Slow": it}] for it in lags]}}
+        status, output = self.python("-c", REPLAY, typed=json.dumps(["abd", source, [run]]))
+        self.assertEqual(status, 0, output[-2000:])
+        said = [it["says"] for it in json.loads(output)[2]["events"] if it["kind"] == "Slow"]
+        self.assertEqual(said, ["A is slow in this run, so its timers can be late", "B slows down by 5 ms", "B is no longer slow"])
+
     def check(self, project, faults):
         source = (PYTHON / f"projects/{project}/solution.py").read_text(encoding="utf-8")
         runs = [{"version": 2, "subject": project, "seed": seed, "faults": faults} for seed in range(8)]
