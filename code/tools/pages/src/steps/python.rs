@@ -63,6 +63,12 @@ pub fn pyodide_path() -> String {
 const INVITATION: &str = "**Run your design.** Write your answer to (c) [in Python](craft.md#python), and press *Run*. You get a pass, \
     or a short run that breaks a guarantee. A pass is not the argument, which an exam also wants.";
 
+/// Loads the editor's scripts in order. mdBook copies it into print.html, where a path relative to the page would be wrong.
+const LOADER: &str = "<script>addEventListener('DOMContentLoaded', () => { \
+    for (const file of ['lab/scripts.js', 'python/load.js']) \
+    document.head.append(Object.assign(document.createElement('script'), { async: false, src: path_to_root + file })); \
+    });</script>";
+
 /// Puts the editor into the page of a project, with the requirements, or into that of a practice problem.
 pub(super) fn edits(page: &Document, cache: &Cache<'_>) -> Result<Edits> {
     let (mut edits, code) = (Edits::default(), cache.project().code());
@@ -98,7 +104,7 @@ fn editor(starter: &Starter) -> String {
     let flawed = starter.flawed.as_ref().map(|it| format!(" data-flawed=\"{}\"", literal(it)));
     format!(
         "<div class=\"python-project\" data-project=\"{}\"{}><pre class=\"python-starter\">{}</pre><ol class=\"python-steps\">{}</ol></div>\n\
-         <script src=\"../lab/scripts.js\" defer></script><script src=\"../python/load.js\" defer></script>",
+         {LOADER}",
         starter.template.name,
         flawed.unwrap_or_default(),
         literal(&starter.code),
