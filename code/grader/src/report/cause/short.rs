@@ -41,7 +41,19 @@ pub(super) fn shortened(text: &str, most: usize) -> String {
         let list = cut(list, width(list).saturating_sub(excess).max(12));
         text.replace_range(from + 1..to, &list);
     }
-    cut(&text, most)
+    cut_keeping_arrow(&text, most)
+}
+
+/// Like [`cut`], but a change keeps its arrow, without which its two values would read as one.
+fn cut_keeping_arrow(text: &str, most: usize) -> String {
+    const ARROW: &str = " → ";
+    let (short, half) = (cut(text, most), most.saturating_sub(width(ARROW)) / 2);
+    match text.split_once(ARROW) {
+        Some((old, new)) if !short.contains('→') && half >= width(" … ") => {
+            [cut(old, half), cut(new, half)].join(ARROW)
+        }
+        _ => short,
+    }
 }
 
 /// Turns `[Entry { term: 1, msg: Some("a") }]` into `[{1, ("a")}]`. The outer `levels` of brackets keep their names.
@@ -142,6 +154,15 @@ pub(super) fn few(mut rows: Vec<String>, most: usize, name: &str) -> Vec<String>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_shortened_change_keeps_its_arrow() {
+        let change = "v: {'north': 0, 'south': 0, 'west': 0} → {'north': 0, 'south': 1, 'west': 0}";
+        for most in 9..80 {
+            let short = shortened(change, most);
+            assert!(short.contains('→') && width(&short) <= most, "{most}: {short}");
+        }
+    }
 
     #[test]
     fn nested_values_lose_their_names_before_anything_else_is_lost() {
