@@ -1,11 +1,13 @@
 //! Problem 3: drones agree on which of them flies.
 
 use crate::given::Given;
-use crate::problem::Problem;
+use crate::problem::{Problem, Traced};
 use crate::runs::{self, Drawing, SCENE, hunt};
+use crate::trouble::Trouble;
 use distsys::harness::{Events, Workload};
 use distsys::layer::{Links, MILLIS, Model, NodeId, Nodes, Time, Timing};
 use distsys::scenarios::{Definition, Parameter, Parameters, Run, Scenario};
+use distsys::sim::What;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -60,6 +62,18 @@ pub fn termination(events: &Events<Volunteer, Decide>) -> Result<(), String> {
         Some((node, _)) => Err(format!("{node} volunteers, and never decides")),
         None => Ok(()),
     }
+}
+
+/// Returns whether the run gives a volunteer the time to reach the term of the others.
+///
+/// It may climb one term with each timeout, after all n - 1 others have driven the term up during an outage. So the trouble
+/// and the requests must lie in the first n-th of the run, unless nothing more can happen.
+fn has_time_to_catch_up(trace: &Traced<Volunteer, Decide>) -> bool {
+    let trouble = Trouble::of(trace, BOUND);
+    let from = trouble.end / Time::from(trace.nodes);
+    let is_asked_later =
+        trace.records.iter().any(|it| it.at > from && matches!(it.what, What::Request { .. }));
+    trouble.is_still || trouble.is_calm(from, trouble.end) && !is_asked_later
 }
 
 const PARAMETERS: &[Parameter] = &[runs::nodes(3, 5), runs::one_of(SCENE, "the volunteers", 4)];
@@ -128,7 +142,10 @@ pub fn problem() -> Problem<Volunteer, Decide> {
             |trace| {
                 let events = Events::of(trace);
                 let has_majority = 2 * events.correct_nodes().len() > events.nodes().len();
-                if has_majority { termination(&events) } else { Ok(()) }
+                match termination(&events) {
+Err(why) if has_majority && has_time_to_catch_up(trace) => Err(why),
+_ => Ok(()),
+}
             },
         )
 }

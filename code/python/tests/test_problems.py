@@ -1,5 +1,6 @@
 """The designs of the practice problems get the verdicts that their pages and mark schemes give them."""
 
+import json
 import re
 
 from mark_schemes import DESIGNS
@@ -81,6 +82,15 @@ class Problems(InFolder):
     @only_in_full
     def test_the_other_designs_of_the_mark_schemes(self):
         self.check_designs(lambda name: name not in SAMPLED_DESIGNS)
+
+    def test_a_volunteer_gets_the_time_to_catch_up_with_the_terms_of_a_long_outage(self):
+        second = 10**9
+        faults = [[0, {"Cut": [[1], [0, 2]]}], [100 * second, {"Heal": [[1], [2]]}], [110 * second, {"Heal": [[1], [0]]}]]
+        script = {"faults": faults, "timers": {"?0": 111 * second}}
+        run = {"version": 4, "subject": "drones", "parameters": {"scene": 1}, "script": script}
+        (self.folder / "run.json").write_text(json.dumps(run), encoding="utf-8")
+        status, output = self.main(source("drones", "solution"), "--replay", "run.json")
+        self.assertEqual(status, 0, output[-2000:])
 
     def test_a_wrong_use_of_the_service_is_explained(self):
         for problem, old, new, says in [
