@@ -76,6 +76,15 @@ grade(Site)
 CLOSE, CLOSES = '("Close", self.price)', "amount == self.price"
 
 # Problem 3
+ACCEPTS_AT_ONCE = (
+    'self.phase == ("Candidate", t):',
+    'self.phase == ("Candidate", t) and t == self.term:',
+    '("Leader", t), set()\n                    for drone in self.nodes:',
+    """("Leader", t), {self.me}
+                    self.accepted = (t, self.latest[1] or self.me)
+                    self.store("accepted", self.accepted)
+                    for drone in sorted(set(self.nodes) - {self.me}):""",
+)
 RAFTS_RULE = (
     '("Elect", self.term)',
     '("Elect", self.term, self.accepted)',
@@ -379,6 +388,7 @@ DESIGNS = {
             '                    if message == ("Ask", id, batch):\n'
             '                        self.count(id, sender, self.r, "Clear")',
         ),
+        "takes a late reply for an acknowledgement": ("no_going_back", 'case ("Stored", id), (', "case (_, id), ("),
         "counts sites": ("termination", "sum(self.votes[site] for site in replied)", "len(replied)"),
         "keeps the list in memory": ("no_missed_recall|no_going_back", 'self.store("list", self.list)', "pass"),
         "never resends": ("termination", "self.set_timer(id, 100)", "pass"),
@@ -430,6 +440,31 @@ DESIGNS = {
             "self.accepted = (self.term, theirs[1])",
         ),
         "accepts without entering the term": ("agreement", "t >= self.term:\n                self.enter(t)", "t >= self.term:"),
+        "the leader accepts at once": (None, *ACCEPTS_AT_ONCE),
+        "accepts at once, and the others without entering the term": (
+            "agreement",
+            *ACCEPTS_AT_ONCE,
+            "t >= self.term:\n                self.enter(t)",
+            "t >= self.term:",
+        ),
+        "keeps the term of a proposal in memory": (
+            "agreement",
+            *ACCEPTS_AT_ONCE,
+            "t >= self.term:\n                self.enter(t)",
+            "t >= self.term:\n                self.term = t",
+        ),
+        "keeps the old term of a repeated proposal": (
+            "agreement",
+            *ACCEPTS_AT_ONCE,
+            "self.accepted = (t, drone)",
+            "self.accepted = self.accepted if self.accepted[1] == drone else (t, drone)",
+        ),
+        "counts an acknowledgement of an older term": (
+            "agreement",
+            *ACCEPTS_AT_ONCE,
+            'drone if self.phase == ("Leader", t):',
+            'drone if self.phase == ("Leader", self.term) and drone == self.accepted[1]:',
+        ),
         "always proposes itself": ("agreement", "self.latest[1] or self.me", "self.me"),
         "adopts any proposal": ("agreement", "last if last[0] > self.latest[0] else", "last if last[1] else"),
         "overlooks its own proposal": ("agreement", "{self.me}, self.accepted", "{self.me}, (0, None)"),

@@ -1,57 +1,89 @@
 //! Scripts for problem 3, which lead the drones through several terms.
 
+use super::waves::{self, Packets};
 use crate::trials::{Director, Halt, Situation, Steered};
-use distsys::layer::{MICROS, NodeId};
+use distsys::layer::NodeId;
 use distsys::sim::PacketId;
 use templates::Runs;
 
+/// Among three drones, a leader that accepts its own proposal at once hides most of these mistakes, so five take part.
+const LATE_PROPOSAL: Situation = Situation {
+    name: "a drone accepts a proposal without having voted, and then gets an older one",
+    unless: "if a leader is not elected in one round trip",
+    class: Runs::Cut,
+    runs: 10,
+    parameters: &[("scene", 2), ("nodes", 5)],
+    script: |director| older_proposal_comes_late(director, |_, _| {}),
+};
+
 /// Mistakes in consensus that take three or four terms to show, which no search reaches in a student's time.
 pub(super) const TERMS: &[Situation] = &[
+    LATE_PROPOSAL,
     Situation {
-        name: "a drone accepts a proposal without having voted, and then gets an older one",
-        unless: "if a leader is not elected in one round trip",
-        class: Runs::Cut,
-        runs: 6,
-        parameters: &[("scene", 2)],
-        script: older_proposal_comes_late,
+        name: "a drone restarts between accepting a proposal and getting an older one",
+        class: Runs::Crashes,
+        script: |director| older_proposal_comes_late(director, |it, drone| it.restart(drone)),
+        ..LATE_PROPOSAL
+    },
+    Situation {
+        name: "a leader repeats its proposal after a rival's term, and gets acknowledgements from both of its terms",
+        script: proposal_is_repeated,
+        ..LATE_PROPOSAL
     },
     Situation {
         name: "a candidate hears of an old proposal while a newer one is on its way to a majority",
-        unless: "if a leader is not elected in one round trip",
-        class: Runs::Cut,
         runs: 6,
         parameters: &[("scene", 2)],
         script: old_proposal_is_passed_on,
+        ..LATE_PROPOSAL
     },
 ];
 
-fn older_proposal_comes_late(director: &mut Director) -> Steered {
-    let (mut it, [a, b, c]) = Campaigns::begin(director)?;
-    let old = it.win(a, b)?;
-    let new = it.win(b, a)?;
-    it.conclude(&new, &[b, c])?;
-    it.deliver(&old, &[c])?;
+/// `meanwhile` happens to the drone between the two proposals.
+fn older_proposal_comes_late(
+    director: &mut Director,
+    meanwhile: fn(&mut Director, NodeId),
+) -> Steered {
+    let (mut it, [a, b, c, d, e]) = Campaigns::begin(director)?;
+    let old = it.win(a, &[b, c])?;
+    let new = it.win(b, &[c, d])?;
+    it.conclude(&new, &[b, c, e])?;
+    meanwhile(it.director, e);
+    it.deliver(&old, &[e])?;
     it.director.reached();
-    let last = it.win(a, c)?;
-    it.conclude(&last, &[a, c])
+    let last = it.win(d, &[a, e])?;
+    it.conclude(&last, &[a, d, e])
+}
+
+fn proposal_is_repeated(director: &mut Director) -> Steered {
+    let (mut it, [a, b, c, d, e]) = Campaigns::begin(director)?;
+    let first = it.win(a, &[b, c])?;
+    let late_acknowledgements = it.deliver(&first, &[a, b])?;
+    let rival = it.win(e, &[c, d])?;
+    it.deliver(&rival, &[e])?;
+    let repeated = it.win(a, &[b, c])?;
+    // Either `b` must note the new term of a proposal that it has already, or its old acknowledgement must not count.
+    let reached: &[_] = if it.director.seed().is_multiple_of(2) { &[a, b, c] } else { &[a, c] };
+    it.deliver(&late_acknowledgements, &[a])?;
+    it.conclude(&repeated, reached)?;
+    it.director.reached();
+    let last = it.win(e, &[b, d])?;
+    it.conclude(&last, &[b, d, e])
 }
 
 fn old_proposal_is_passed_on(director: &mut Director) -> Steered {
     let (mut it, [a, b, c]) = Campaigns::begin(director)?;
-    let old = it.win(b, a)?;
+    let old = it.win(b, &[a])?;
     it.deliver(&old, &[b])?;
-    let new = it.win(c, a)?;
-    it.stand(a, b)?;
+    let new = it.win(c, &[a])?;
+    it.stand(a, &[b])?;
     it.conclude(&new, &[b, c])?;
     it.director.reached();
-    let last = it.win(a, b)?;
+    let last = it.win(a, &[b])?;
     it.conclude(&last, &[a, b])
 }
 
-/// Packets that are held back.
-type Packets = Vec<PacketId>;
-
-/// Elections among three drones, in which no packet arrives and no timer expires until the script says so.
+/// Elections in which the script chooses the candidates and their voters.
 struct Campaigns<'d, 'a> {
     director: &'d mut Director<'a>,
     volunteers: Vec<NodeId>,
@@ -62,47 +94,37 @@ impl<'d, 'a> Campaigns<'d, 'a> {
     const TRIES: usize = 4;
 
     /// Starts the drones, and returns them in the order that the seed selects.
-    fn begin(director: &'d mut Director<'a>) -> Steered<(Self, [NodeId; 3])> {
-        let mut drones = [0, 1, 2].map(NodeId);
-        drones.rotate_left(director.seed() as usize % 3);
+    fn begin<const N: usize>(director: &'d mut Director<'a>) -> Steered<(Self, [NodeId; N])> {
+        let mut drones = std::array::from_fn(|index| NodeId(index as u32));
+        drones.rotate_left(director.seed() as usize % N);
         if director.seed().is_multiple_of(2) {
             drones.reverse();
         }
-        director.slow_down();
-        let mut campaigns = Campaigns { director, volunteers: Vec::new() };
-        campaigns.reactions()?;
-        Ok((campaigns, drones))
+        waves::begin(director)?;
+        Ok((Campaigns { director, volunteers: Vec::new() }, drones))
     }
 
-    /// Returns the packets that the last decisions have caused.
-    fn reactions(&mut self) -> Steered<Packets> {
-        self.director.wait(MICROS)?;
-        Ok(self.director.freeze())
-    }
-
-    /// Lets those of the packets arrive that are for these drones, and returns what they send.
     fn deliver(&mut self, packets: &[PacketId], to: &[NodeId]) -> Steered<Packets> {
-        self.director.release(|it| packets.contains(&it) && to.contains(&it.to), 1);
-        self.reactions()
+        waves::deliver(self.director, packets, to)
     }
 
-    /// Lets a drone stand once and hear from one other. Returns what it sends then.
-    fn stand(&mut self, candidate: NodeId, voter: NodeId) -> Steered<Packets> {
+    /// Lets a drone stand once and hear from these others. Returns what it sends then.
+    fn stand(&mut self, candidate: NodeId, voters: &[NodeId]) -> Steered<Packets> {
         if !self.volunteers.contains(&candidate) {
             self.volunteers.push(candidate);
             self.director.ask(candidate, 1)?;
         }
         self.director.thaw(candidate);
         self.director.until(|it| !it.in_flight().is_empty())?;
-        let requests = self.reactions()?;
-        let votes = self.deliver(&requests, &[candidate, voter])?;
+        let requests = waves::reactions(self.director)?;
+        let votes = self.deliver(&requests, &[&[candidate], voters].concat())?;
         self.deliver(&votes, &[candidate])
     }
 
-    /// Lets a drone stand until a vote makes it send something, which is taken for its proposal.
-    fn win(&mut self, candidate: NodeId, voter: NodeId) -> Steered<Packets> {
+    /// Lets a drone stand until the votes make it send something, which is taken for its proposal.
+    fn win(&mut self, candidate: NodeId, voters: &[NodeId]) -> Steered<Packets> {
         for _ in 0..Self::TRIES {
-            let proposal = self.stand(candidate, voter)?;
+            let proposal = self.stand(candidate, voters)?;
             if !proposal.is_empty() {
                 return Ok(proposal);
             }
@@ -110,10 +132,10 @@ impl<'d, 'a> Campaigns<'d, 'a> {
         Err(Halt::Waited)
     }
 
-    /// Lets a proposal reach a majority, and their acknowledgements its leader.
-    fn conclude(&mut self, proposal: &[PacketId], majority: &[NodeId]) -> Steered {
+    /// Lets a proposal reach these drones, and their acknowledgements its leader.
+    fn conclude(&mut self, proposal: &[PacketId], drones: &[NodeId]) -> Steered {
         let leader = proposal.first().ok_or(Halt::Waited)?.from;
-        let acknowledgements = self.deliver(proposal, majority)?;
+        let acknowledgements = self.deliver(proposal, drones)?;
         self.deliver(&acknowledgements, &[leader]).map(drop)
     }
 }

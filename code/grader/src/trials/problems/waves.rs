@@ -1,0 +1,32 @@
+//! Steps for scripts in which no packet arrives and no timer expires until the script says so.
+
+use crate::trials::{Director, Steered};
+use distsys::layer::{MICROS, NodeId};
+use distsys::sim::PacketId;
+
+/// Packets that are held back.
+pub(super) type Packets = Vec<PacketId>;
+
+/// Starts the nodes, and holds back their first packets and timers.
+pub(super) fn begin(director: &mut Director) -> Steered {
+    director.slow_down();
+    reactions(director).map(drop)
+}
+
+/// Returns the packets that the last decisions have caused.
+pub(super) fn reactions(director: &mut Director) -> Steered<Packets> {
+    director.wait(MICROS)?;
+    Ok(director.freeze())
+}
+
+/// Lets those of the packets arrive that are for these nodes, in the given order, and returns what the nodes send.
+pub(super) fn deliver(
+    director: &mut Director,
+    packets: &[PacketId],
+    to: &[NodeId],
+) -> Steered<Packets> {
+    for packet in packets.iter().filter(|it| to.contains(&it.to)) {
+        director.release(|it| it == *packet, 1);
+    }
+    reactions(director)
+}
