@@ -162,8 +162,9 @@ fn refuses_rightly(trace: &Traced<Ask, Answer>, counts: impl Fn(Time, Time) -> b
         }
         if left >= i64::from(it.needs()) {
             let (office, needs) = (name(it.office), it.needs());
-            let explanation =
-                format!("the {office} refuses a request for {needs} of its {left} tickets");
+            let explanation = format!(
+                "the {office} refuses a request that needs {needs} of its tickets, although it should have {left} left"
+            );
             return broken_at(record, explanation);
         }
     }
