@@ -198,7 +198,7 @@ fn totals_converge(trace: &Traced<Ask, Answer>) -> Verdict {
     Ok(())
 }
 
-const PARAMETERS: &[Parameter] = &[runs::nodes(3, 3), runs::one_of(SCENE, "the requests", 3)];
+const PARAMETERS: &[Parameter] = &[runs::nodes(3, 3), runs::one_of(SCENE, "the requests", 4)];
 
 /// Adds a count at each office long after these requests, and then customers for every seat.
 fn with_ending(mut requests: Workload<Ask>) -> Workload<Ask> {
@@ -220,6 +220,10 @@ fn workload(parameters: &Parameters) -> Workload<Ask> {
     match parameters.get(SCENE) {
         0 => customers(MILLIS, SHARE + 1),
         1 => with_ending(vec![sell(1, pier), give(100, station, 1, pier)]),
+        // The offices sell out in turn, so the last sale is news although no ticket is left.
+        3 => with_ending(
+            (0..3 * SHARE).map(|it| sell(1 + 1_200 * u64::from(it), NodeId(it / SHARE))).collect(),
+        ),
         // Tickets are passed on, and come back.
         _ => with_ending(vec![
             give(1, pier, 2, station),
@@ -247,7 +251,7 @@ fn drawn(nodes: u32, seed: u64) -> Workload<Ask> {
 fn hunts(scenario: &Scenario) -> Vec<Run> {
     let lossy = "loss=20% duplicate=20% reorder=20% stale-duplicate=20%";
     let cut = "duplicate=20% stale-duplicate=20% partitions=2 until=7s";
-    [1, 2]
+    [1, 2, 3]
         .into_iter()
         .flat_map(|it| [lossy, cut].map(|faults| hunt(scenario, it, faults)))
         .collect()
@@ -270,7 +274,7 @@ pub fn problem() -> Problem<Ask, Answer> {
         .allowing(|it| *it = it.without_crashes());
     let model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
-    let scenes = |scenario: &_| runs::scenes(scenario, 0..3);
+    let scenes = |scenario: &_| runs::scenes(scenario, 0..4);
     Problem { definition, model, parameters: PARAMETERS, workload, scenes, hunts, given }
         .safety("never_oversells", "the theatre never oversells", never_oversells)
         .guarantee(

@@ -389,6 +389,13 @@ DESIGNS = {
             '                        self.count(id, sender, self.r, "Clear")',
         ),
         "takes a late reply for an acknowledgement": ("no_going_back", 'case ("Stored", id), (', "case (_, id), ("),
+        "takes a recovered batch for finished": (
+            "no_going_back",
+            'stored.get("list", set())',
+            'stored.get("list", set())\n        self.finished = set(self.list)',
+            'self.begin(id, ("Ask", id, batch))',
+            'self.answer("Recalled", id) if batch in getattr(self, "finished", ()) else self.begin(id, ("Ask", id, batch))',
+        ),
         "counts sites": ("termination", "sum(self.votes[site] for site in replied)", "len(replied)"),
         "keeps the list in memory": ("no_missed_recall|no_going_back", 'self.store("list", self.list)', "pass"),
         "never resends": ("termination", "self.set_timer(id, 100)", "pass"),
@@ -465,6 +472,16 @@ DESIGNS = {
             'drone if self.phase == ("Leader", t):',
             'drone if self.phase == ("Leader", self.term) and drone == self.accepted[1]:',
         ),
+        "keeps the acknowledgements of an older term": (
+            "agreement",
+            '("Leader", t), set()',
+            '("Leader", t), vars(self).setdefault("acknowledged", set())',
+        ),
+        "recovers its proposal with the current term": (
+            "agreement",
+            'stored.get("accepted", (0, None))',
+            '(self.term, stored["accepted"][1]) if "accepted" in stored else (0, None)',
+        ),
         "always proposes itself": ("agreement", "self.latest[1] or self.me", "self.me"),
         "adopts any proposal": ("agreement", "last if last[0] > self.latest[0] else", "last if last[1] else"),
         "overlooks its own proposal": ("agreement", "{self.me}, self.accepted", "{self.me}, (0, None)"),
@@ -491,6 +508,12 @@ DESIGNS = {
             *ANNOUNCES,
             '"Open")\n        self.on_timeout("doubt")',
             '"Open")\n        if self.state == "InDoubt":\n            self.on_timeout("doubt")',
+        ),
+        "does not resume announcing a commit": (
+            "termination",
+            *ANNOUNCES,
+            '"Open")\n        self.on_timeout("doubt")',
+            '"Open")\n        if self.state != "Committed":\n            self.on_timeout("doubt")',
         ),
         "lets the asker abort, and may still vote yes": (
             "agreement",
@@ -528,6 +551,11 @@ DESIGNS = {
             "self.send(office, (self.sold, self.left))",
             "zip((self.sold, self.given)",
             "zip((self.sold, self.left)",
+        ),
+        "falls silent when all is sold": (
+            "totals",
+            "if office != self.me:",
+            "if office != self.me and sum(self.sold.values()) < 3 * self.share:",
         ),
         "sends its state only once": (
             "gifts|totals",

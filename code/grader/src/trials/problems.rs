@@ -1,6 +1,7 @@
 //! The runs for the practice problems. Their definitions have nearly all of them.
 
 mod drones;
+mod flat_swap;
 mod recalls;
 mod waves;
 
@@ -12,6 +13,7 @@ use templates::Template;
 pub(super) fn trials(template: &str) -> Option<Trials> {
     let situations = match template {
         "drones" => drones::TERMS,
+        "flat-swap" => flat_swap::WITHOUT_BROKER,
         "recalls" => recalls::UNFINISHED,
         _ => &[],
     };

@@ -20,13 +20,14 @@ const LATE_PROPOSAL: Situation = Situation {
 pub(super) const TERMS: &[Situation] = &[
     LATE_PROPOSAL,
     Situation {
-        name: "a drone restarts between accepting a proposal and getting an older one",
+        name: "drones with proposals of different terms restart before they report them",
         class: Runs::Crashes,
         script: |director| older_proposal_comes_late(director, |it, drone| it.restart(drone)),
         ..LATE_PROPOSAL
     },
     Situation {
         name: "a leader repeats its proposal after a rival's term, and gets acknowledgements from both of its terms",
+        runs: 15,
         script: proposal_is_repeated,
         ..LATE_PROPOSAL
     },
@@ -39,17 +40,21 @@ pub(super) const TERMS: &[Situation] = &[
     },
 ];
 
-/// `meanwhile` happens to the drone between the two proposals.
+/// `meanwhile` happens to each of the last two voters, once it has entered a later term.
 fn older_proposal_comes_late(
     director: &mut Director,
     meanwhile: fn(&mut Director, NodeId),
 ) -> Steered {
     let (mut it, [a, b, c, d, e]) = Campaigns::begin(director)?;
     let old = it.win(a, &[b, c])?;
+    it.deliver(&old, &[a])?;
     let new = it.win(b, &[c, d])?;
     it.conclude(&new, &[b, c, e])?;
     meanwhile(it.director, e);
     it.deliver(&old, &[e])?;
+    it.stand(d, &[a])?;
+    meanwhile(it.director, a);
+    waves::reactions(it.director)?;
     it.director.reached();
     let last = it.win(d, &[a, e])?;
     it.conclude(&last, &[a, d, e])
@@ -58,13 +63,23 @@ fn older_proposal_comes_late(
 fn proposal_is_repeated(director: &mut Director) -> Steered {
     let (mut it, [a, b, c, d, e]) = Campaigns::begin(director)?;
     let first = it.win(a, &[b, c])?;
-    let late_acknowledgements = it.deliver(&first, &[a, b])?;
+    let acknowledgements = it.deliver(&first, &[a, b])?;
+    // Either `b` must note the new term of a proposal that it has already, or its old acknowledgement must not count,
+    // whether that arrives late or in time.
+    let (reached, is_late): (&[_], _) = match it.director.seed() % 3 {
+        0 => (&[a, b, c], true),
+        1 => (&[a, c], true),
+        _ => (&[a, c], false),
+    };
+    if !is_late {
+        it.deliver(&acknowledgements, &[a])?;
+    }
     let rival = it.win(e, &[c, d])?;
     it.deliver(&rival, &[e])?;
     let repeated = it.win(a, &[b, c])?;
-    // Either `b` must note the new term of a proposal that it has already, or its old acknowledgement must not count.
-    let reached: &[_] = if it.director.seed().is_multiple_of(2) { &[a, b, c] } else { &[a, c] };
-    it.deliver(&late_acknowledgements, &[a])?;
+    if is_late {
+        it.deliver(&acknowledgements, &[a])?;
+    }
     it.conclude(&repeated, reached)?;
     it.director.reached();
     let last = it.win(e, &[b, d])?;

@@ -6,22 +6,32 @@ use distsys::layer::NodeId;
 use distsys::random::{Purpose, below, draws};
 use templates::Runs;
 
-/// In random runs, resending soon spreads a recall, which hides a write-back that has finished too early.
-pub(super) const UNFINISHED: &[Situation] = &[Situation {
+const IN_A_MINORITY: Situation = Situation {
     name: "a recall and its write-backs reach only a minority, and the replies to checks come in any order",
     unless: "",
     class: Runs::Cut,
     runs: 24,
     parameters: &[("scene", 1)],
-    script: only_a_minority_is_written,
-}];
+    script: |director| only_a_minority_is_written(director, &[]),
+};
+
+/// In random runs, resending soon spreads a recall, which hides a write-back that has finished too early.
+pub(super) const UNFINISHED: &[Situation] = &[
+    IN_A_MINORITY,
+    Situation {
+        name: "a recall reaches only a minority, and all sites restart between checks",
+        class: Runs::Crashes,
+        script: |director| only_a_minority_is_written(director, &director.nodes()),
+        ..IN_A_MINORITY
+    },
+];
 
 /// The site at which this scene has its recall.
 const NORTH: NodeId = NodeId(1);
 /// The number of checks in a run.
 const CHECKS: usize = 6;
 
-fn only_a_minority_is_written(director: &mut Director) -> Steered {
+fn only_a_minority_is_written(director: &mut Director, restarting: &[NodeId]) -> Steered {
     let (sites, mut draws) = (director.nodes(), draws(director.seed(), Purpose::Workload, 0, 0));
     // Each site but the hub has one vote, so these have one or two of the five.
     let minority = [NORTH, sites[1 + director.seed() as usize % 3]];
@@ -30,6 +40,9 @@ fn only_a_minority_is_written(director: &mut Director) -> Steered {
     let recall = reactions(director)?;
     deliver(director, &recall, &minority)?;
     for _ in 0..CHECKS {
+        director.restart_each(restarting);
+        // Whatever a site resends on recovery stays in flight.
+        reactions(director)?;
         director.ask_for(|_, _| true)?;
         let queries = reactions(director)?;
         let mut replies = deliver(director, &queries, &sites)?;
