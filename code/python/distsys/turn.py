@@ -65,7 +65,11 @@ class Turn:
             lines = (f"line {it.f_lineno}" for it in own_frames(sys._getframe()))
             call = f"{method}({', '.join(map(show, arguments)):.230})"
             self.origins.append(
-                {"line": next(lines, "after the handler" if self.setting else "another file"), "caller": next(lines, None), "call": call}
+                {
+                    "line": next(lines, "after the handler" if self.setting else "another file"),
+                    "caller": next(lines, None),
+                    "call": call,
+                }
             )
             self.asked.append(Effect(method, show(arguments[0]), call, current_line()))
 

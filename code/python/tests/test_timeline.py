@@ -41,7 +41,9 @@ class Timeline(InFolder):
         status, output = self.python("-c", REPLAY, typed=json.dumps(["abd", source, [run]]))
         self.assertEqual(status, 0, output[-2000:])
         said = [it["says"] for it in json.loads(output)[2]["events"] if it["kind"] == "Slow"]
-        self.assertEqual(said, ["A is slow in this run, so its timers can be late", "B slows down by 5 ms", "B is no longer slow"])
+        self.assertEqual(
+            said, ["A is slow in this run, so its timers can be late", "B slows down by 5 ms", "B is no longer slow"]
+        )
 
     def check(self, project, faults):
         source = (PYTHON / f"projects/{project}/solution.py").read_text(encoding="utf-8")
