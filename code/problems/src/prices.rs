@@ -173,8 +173,9 @@ fn hunts(scenario: &Scenario) -> Vec<Run> {
     // The till's lease runs out by itself, because it cannot be asked to give it up.
     let unreachable = (900 * MILLIS, Fault::Cut(vec![SERVER], vec![NodeId(1)]));
     let healed = (11 * SECONDS, Fault::Heal(vec![SERVER], vec![NodeId(1)]));
-    let restart =
-        vec![(100 * MILLIS, Fault::Crash(SERVER)), (200 * MILLIS, Fault::Recover(SERVER))];
+    let restart = |down, up| vec![(down, Fault::Crash(SERVER)), (up, Fault::Recover(SERVER))];
+    // Just after the first grant, so the wait on recovery must allow for the drift too.
+    let quick_restart = restart(1_250 * MICROS, 1_300 * MICROS);
     let tills_crash = [1, 2].map(|till| (SECONDS, Fault::Crash(NodeId(till))));
     let lossy = "loss=20% late-duplicate=30% stale-duplicate=20% reorder=20% clock-drift=200ppm";
     let crashing = "late-duplicate=30% partitions=1 pauses=1 crashes=2 recovery until=2s";
@@ -183,7 +184,8 @@ fn hunts(scenario: &Scenario) -> Vec<Run> {
         late(17),
         scripted(4, "delay=100us", drifts.to_vec()),
         scripted(4, "delay=100us", [drifts.to_vec(), vec![unreachable, healed]].concat()),
-        scripted(1, "none", restart),
+        scripted(4, "delay=100us", [drifts.to_vec(), quick_restart].concat()),
+        scripted(1, "none", restart(100 * MILLIS, 200 * MILLIS)),
         scripted(6, "none", tills_crash.to_vec()),
         hunt(scenario, 3, "none"),
         hunt(scenario, 4, "delay=200ms"),

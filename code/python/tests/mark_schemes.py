@@ -1,5 +1,12 @@
 """The designs that the mark schemes of the practice problems accept or penalise, as edits of each problem's solution."""
 
+
+def swapped(first, second):
+    """Returns the edit that swaps two lines in a case of `on_receive`."""
+    gap = "\n" + " " * 16
+    return first + gap + second, second + gap + first
+
+
 # Problem 1
 COUNTS_ALL_REPLIES = (
     'case ("Listed", id), (("Ask", _, batch), _):\n                self.begin(id, ("Store", id, batch))\n'
@@ -396,6 +403,12 @@ DESIGNS = {
             'self.begin(id, ("Ask", id, batch))',
             'self.answer("Recalled", id) if batch in getattr(self, "finished", ()) else self.begin(id, ("Ask", id, batch))',
         ),
+        "acknowledges before it stores": (
+            "no_missed_recall|no_going_back",
+            *swapped('self.store("list", self.list)', 'self.send(sender, ("Stored", id))'),
+            "self.set_timer(id, 100)",
+            "self.set_timer(id, 200)",
+        ),
         "counts sites": ("termination", "sum(self.votes[site] for site in replied)", "len(replied)"),
         "keeps the list in memory": ("no_missed_recall|no_going_back", 'self.store("list", self.list)', "pass"),
         "never resends": ("termination", "self.set_timer(id, 100)", "pass"),
@@ -481,6 +494,11 @@ DESIGNS = {
             "agreement",
             'stored.get("accepted", (0, None))',
             '(self.term, stored["accepted"][1]) if "accepted" in stored else (0, None)',
+        ),
+        "votes before it stores": ("agreement", *swapped("self.enter(t)", 'self.send(sender, ("Vote", t, self.accepted))')),
+        "acknowledges before it stores": (
+            "agreement",
+            *swapped('self.store("accepted", self.accepted)', 'self.send(sender, ("Accepted", t, drone))'),
         ),
         "always proposes itself": ("agreement", "self.latest[1] or self.me", "self.me"),
         "adopts any proposal": ("agreement", "last if last[0] > self.latest[0] else", "last if last[1] else"),
@@ -568,6 +586,11 @@ DESIGNS = {
         ),
     },
     "prices": {
+        "ignores the drift on recovery": (
+            "linearizability",
+            "self.first_price)\n        self.hold()",
+            'self.first_price)\n        self.hold()\n        self.set_timer("Expired", self.lease)',
+        ),
         "the approximate wait": (None, WAIT, "self.lease * (1 + 2 * self.rho)"),
         "stores the expiry": (
             None,

@@ -22,7 +22,7 @@ pub(super) const TERMS: &[Situation] = &[
     Situation {
         name: "drones with proposals of different terms restart before they report them",
         class: Runs::Crashes,
-        script: |director| older_proposal_comes_late(director, |it, drone| it.restart(drone)),
+        script: |director| older_proposal_comes_late(director, Director::restart),
         ..LATE_PROPOSAL
     },
     Situation {
@@ -41,9 +41,9 @@ pub(super) const TERMS: &[Situation] = &[
 ];
 
 /// `meanwhile` happens to each of the last two voters, once it has entered a later term.
-fn older_proposal_comes_late(
-    director: &mut Director,
-    meanwhile: fn(&mut Director, NodeId),
+fn older_proposal_comes_late<'a>(
+    director: &mut Director<'a>,
+    meanwhile: fn(&mut Director<'a>, NodeId),
 ) -> Steered {
     let (mut it, [a, b, c, d, e]) = Campaigns::begin(director)?;
     let old = it.win(a, &[b, c])?;

@@ -1,4 +1,4 @@
-//! A script for problem 1, which keeps a recall unfinished while the sites check its batch.
+//! Scripts for problem 1, which keep a recall from spreading while the sites check its batch.
 
 use super::waves::{self, deliver, reactions};
 use crate::trials::{Director, Situation, Steered};
@@ -15,7 +15,7 @@ const IN_A_MINORITY: Situation = Situation {
     script: |director| only_a_minority_is_written(director, &[]),
 };
 
-/// In random runs, resending soon spreads a recall, which hides a write-back that has finished too early.
+/// In random runs, resending soon spreads a recall, which hides a write that has finished too early.
 pub(super) const UNFINISHED: &[Situation] = &[
     IN_A_MINORITY,
     Situation {
@@ -24,10 +24,20 @@ pub(super) const UNFINISHED: &[Situation] = &[
         script: |director| only_a_minority_is_written(director, &director.nodes()),
         ..IN_A_MINORITY
     },
+    Situation {
+        name: "the only site that two quorums share crashes while it handles a recall",
+        unless: "if a recall does not go to the hub at once",
+        class: Runs::Crashes,
+        runs: waves::CRASH_POINTS,
+        parameters: &[("scene", 0)],
+        script: shared_site_crashes,
+    },
 ];
 
-/// The site at which this scene has its recall.
+const HUB: NodeId = NodeId(0);
+/// The site at which both scenes have their recall.
 const NORTH: NodeId = NodeId(1);
+const WEST: NodeId = NodeId(3);
 /// The number of checks in a run.
 const CHECKS: usize = 6;
 
@@ -53,4 +63,18 @@ fn only_a_minority_is_written(director: &mut Director, restarting: &[NodeId]) ->
     }
     director.reached();
     Ok(())
+}
+
+fn shared_site_crashes(director: &mut Director) -> Steered {
+    waves::begin(director)?;
+    director.ask(NORTH, 1)?;
+    let recall = reactions(director)?;
+    let mut acknowledgements = deliver(director, &recall, &[NORTH])?;
+    acknowledgements.extend(waves::deliver_and_crash(director, &recall, HUB)?);
+    deliver(director, &acknowledgements, &[NORTH])?;
+    director.reached();
+    director.ask(WEST, 1)?;
+    let queries = reactions(director)?;
+    let replies = deliver(director, &queries, &[HUB, WEST])?;
+    deliver(director, &replies, &[WEST]).map(drop)
 }
