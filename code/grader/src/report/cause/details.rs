@@ -4,8 +4,9 @@ use super::effect::Effect;
 use super::history::History;
 use super::state::name_of_type;
 use super::survey::Survey;
+use crate::solution::lines::is_own;
 use distsys::layer::NodeId;
-use distsys::lines::noted;
+use distsys::lines::{Noted, noted};
 use distsys::scenarios::AnyWorld;
 use std::collections::BTreeSet;
 
@@ -15,7 +16,7 @@ pub(crate) struct Details {
     pub(crate) node: NodeId,
     /// The state after the event, unless it is the same as before.
     pub(crate) state: Option<String>,
-    /// The effects in words, each with its line.
+    /// The effects in words, each with its line, or with 0 if that is in the library.
     pub(crate) effects: Vec<(String, u32)>,
 }
 
@@ -65,11 +66,16 @@ impl Edited {
             let ((), notes) = noted(|| around(event.record, &mut repeat));
             let now = hosts[index].state(self.shown, self.has_several_layers);
             let own = notes.iter().filter(|note| self.includes(note.layer, &now));
-            let effects = own.map(|note| (Effect::in_full(note), note.line.number)).collect();
+            let effects = own.map(|note| (Effect::in_full(note), line_in_editor(note))).collect();
             let state = (now != states[index]).then(|| now.clone());
             states[index] = now;
             all.push(Details { record: event.record, node: event.node, state, effects });
         }
         all
     }
+}
+
+/// A reader may edit only a type that a layer of the library holds, such as a register. That layer's lines are not in the editor.
+fn line_in_editor(note: &Noted) -> u32 {
+    if is_own(note.layer) { note.line.number } else { 0 }
 }
