@@ -154,8 +154,25 @@ fn entry(
         parts.push(start..other.start);
         start = other.end;
     }
-    parts.push(start..statement.map_or(item.end, |it| it.end).max(start));
+    parts.push(start..statement.as_ref().map_or(item.end, |it| it.end).max(start));
+    parts.extend(statement.and_then(|it| entry_of_variable(tokens, it, item.end)));
     parts
+}
+
+/// If a statement binds a variable, such as a definition that gets its nodes later, returns the entry of a list before `end`
+/// that first uses it.
+fn entry_of_variable(
+    tokens: &[Token<'_>],
+    statement: Range<usize>,
+    end: usize,
+) -> Option<Range<usize>> {
+    let variable = match &tokens[statement.clone()] {
+        [keyword, variable, equals, ..] if keyword.is("let") && equals.is("=") => variable.text,
+        _ => return None,
+    };
+    let used = (statement.end..end).find(|at| tokens[*at].is(variable))?;
+    let list = (statement.end..used).find(|at| tokens[*at].is("[") && tokens[*at].close > used)?;
+    pieces(tokens, list, ",").into_iter().find(|it| it.contains(&used))
 }
 
 /// Splits the inside of a bracket at a mark.
