@@ -10,7 +10,8 @@ pub(super) fn is_true(explanation: &str, trace: &Trace<Text>) -> bool {
         .step_by(2)
         .filter(|it| !explanation.contains(&format!("should give {it:?}")));
     let occurs = |value| trace.records.iter().any(|it| format!("{:?}", it.what).contains(value));
-    quoted.all(occurs)
+    // A long explanation has lost its middle, so the text on each side of that gap must occur.
+    quoted.all(|value| value.split(" … ").all(occurs))
         && explanation.split("node ").skip(1).all(|it| is_true_of_node(it, explanation, trace))
 }
 
