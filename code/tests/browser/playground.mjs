@@ -19,6 +19,8 @@ export const SECONDS_FOR_PROGRAM = MOST_SECONDS - SECONDS_OF_OVERHEAD;
 export const MOST_OUTPUT = 640 * 1024;
 const SECONDS_BETWEEN_LOOKS = 0.02;
 const MOST_MEMORY = 512 * 1024 * 1024;
+/** Linux's flag of a new process that has yet to start its program. It reports its parent's memory, which must not count twice. */
+const FORKED_WITHOUT_EXEC = 0x40;
 
 const MANIFEST = `[package]
 name = "playground"
@@ -165,7 +167,8 @@ function family(root) {
             const text = readFileSync(`/proc/${name}/stat`, "utf8");
             const fields = text.slice(text.lastIndexOf(")") + 2).split(" ").map(Number);
             const ticks = fields.slice(11, 15).reduce((sum, part) => sum + part);
-            all.set(Number(name), { parent: fields[1] ?? 0, seconds: ticks / 100, memory: (fields[21] ?? 0) * 4096 });
+            const pages = (fields[6] ?? 0) & FORKED_WITHOUT_EXEC ? 0 : (fields[21] ?? 0);
+            all.set(Number(name), { parent: fields[1] ?? 0, seconds: ticks / 100, memory: pages * 4096 });
         } catch {
             // It has ended meanwhile.
         }
