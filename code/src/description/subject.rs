@@ -96,6 +96,31 @@ impl Subject {
         budget: Budget,
         guarantee: Option<&str>,
     ) -> Result<Searched, String> {
+        self.search_then(run, budget, guarantee, |run, method| self.explained(run, method))
+    }
+
+    /// Searches for a run that is expected to break this guarantee. No test shows such a run, so it is neither shrunk nor drawn.
+    pub(crate) fn search_for_flaw(
+        &self,
+        budget: Budget,
+        guarantee: &str,
+    ) -> Result<Searched, String> {
+        self.search_then(&self.usual, budget, Some(guarantee), |run, method| {
+            let report = self.judged(&run)?;
+            if report.broken().is_some() {
+                return Ok(Found { run, report, text: String::new() });
+            }
+            self.explained(run, method)
+        })
+    }
+
+    fn search_then(
+        &self,
+        run: &Run,
+        budget: Budget,
+        guarantee: Option<&str>,
+        describe: impl Fn(Run, Method) -> Result<Found, String>,
+    ) -> Result<Searched, String> {
         let scenario = (self.scenario)();
         let mut search = Search::around(&scenario, run, self.has_deadline);
         if guarantee.is_some() {
@@ -104,7 +129,7 @@ impl Subject {
         let mut found = None;
         for method in Method::ALL {
             if let Some(run) = search.play(method, budget)? {
-                found = Some(self.explained(run, method)?);
+                found = Some(describe(run, method)?);
                 break;
             }
         }
@@ -112,15 +137,21 @@ impl Subject {
         Ok(Searched { found, undecided: search.undecided, is_undecided, tried: search.tried })
     }
 
-    fn explained(&self, run: Run, method: Method) -> Result<Found, String> {
+    /// Returns the report on a run, with the verdicts that count for it.
+    fn judged(&self, run: &Run) -> Result<Report, String> {
         let scenario = (self.scenario)();
-        let mut report = report(&scenario, &run)?;
+        let mut report = report(&scenario, run)?;
         let circumstances = run.circumstances(&scenario)?;
         report.verdicts.retain(|(it, _)| scenario.unmet_premise(it.name, circumstances).is_none());
         // A drawn run that was to keep to a menu was judged by safety alone.
         if circumstances.is_drawn && report.violations().any(|(it, _)| it.kind == Kind::Safety) {
             report.verdicts.retain(|(it, _)| it.kind == Kind::Safety);
         }
+        Ok(report)
+    }
+
+    fn explained(&self, run: Run, method: Method) -> Result<Found, String> {
+        let report = self.judged(&run)?;
         let seed = run.seed;
         let found = self.shrunk(run, report);
         let text = match method {

@@ -85,7 +85,10 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Returns the run that a test finds, and what to say if there is none.
     fn search(self, guarantee: Option<&str>) -> Result<(Searched, String), String> {
         let (subject, budget) = (self.subject()?, subject::usual_budget()?);
-        let searched = subject.search(&subject.usual, budget, guarantee)?;
+        let searched = match guarantee {
+            Some(guarantee) => subject.search_for_flaw(budget, guarantee)?,
+            None => subject.search(&subject.usual, budget, None)?,
+        };
         let tried = searched.in_vain(&subject, budget, "the environment variable DISTSYS_EVENTS=");
         Ok((searched, tried))
     }
