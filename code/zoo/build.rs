@@ -81,6 +81,10 @@ impl Zoo {
                 return Ok(());
             }
         };
+        // Only now, because the tests of an edited algorithm ask every mutant whether it still fits.
+        if cfg!(feature = "only_named") && !NAMED.contains(&mutant.name) {
+            return Ok(());
+        }
         let is_shared = self.shared.add(original, mutant.module, (number, place.clone(), new))?;
         if !is_shared || NAMED.contains(&mutant.name) {
             self.modules += &original.with(mutant.module, place, new).write(&self.out, &apart)?;

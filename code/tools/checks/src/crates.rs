@@ -12,6 +12,7 @@ use front::{examples, names};
 use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
+use snippets::own_crate;
 use snippets::passes::{Key, Passes};
 
 use crate::edits::Edits;
@@ -126,6 +127,8 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
         edits.announce();
         cargo.args(edits.topics.iter().map(|topic| format!("--test={topic}")));
         cargo.args((!edits.scenarios.is_empty()).then_some("--test=graded"));
+    } else if tests == Tests::OfReaders {
+        cargo.args(own_crate::small_zoo(project));
     }
     if matches!(tests, Tests::OfReaders | Tests::All) {
         cargo.args(examples::own(project).iter().map(|name| format!("--example={name}")));

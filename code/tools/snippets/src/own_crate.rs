@@ -20,6 +20,27 @@ const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];
 /// What the compiler's warnings quote about a test inside a function, and about a mistyped `cfg(test)`.
 const NEVER_RUN: [&str; 2] = ["#[warn(unnameable_test_items)]", "#[cfg(tests)]"];
 
+/// Returns Cargo's option that leaves most mutants out of the zoo, unless the owner's code may need the whole of it.
+///
+/// The option makes a second build of the zoo. An owner's examples get the whole one from `{{#run}}` anyway, so with them it
+/// would only cost time.
+pub fn small_zoo(project: &Project) -> Option<&'static str> {
+    let folder = project.root().join(owner::FOLDER);
+    let manifest = fs::read_to_string(folder.join("Cargo.toml")).ok()?;
+    let has_examples = !examples::own(project).is_empty()
+        || examples::all(project).iter().any(|(_, file)| file.starts_with(&folder));
+    let mut files = Vec::new();
+    shell::list_files(&folder, &mut files);
+    // `notebook` has the functions that play a mutant by its name.
+    let may_play_mutants = files.iter().any(|(file, ..)| {
+        let text = fs::read_to_string(file).unwrap_or_default();
+        text.contains("zoo") || text.contains("notebook::")
+    });
+    // Cargo accepts the option only for a dependency, and an owner may have removed this one.
+    let is_shared = manifest.lines().any(|line| line.starts_with("shared_build"));
+    (is_shared && !has_examples && !may_play_mutants).then_some("--features=shared_build/small_zoo")
+}
+
 /// Returns the key under which a pass of all its tests is remembered.
 pub fn key(passes: &Passes) -> Key {
     passes.key(&Test { page: owner::FOLDER, text: owner::CRATE, files: Vec::new() })
@@ -49,6 +70,7 @@ fn test_afresh(project: &Project) -> Result<Outcome> {
     for targets in TARGETS {
         let mut cargo = project.cargo("test");
         cargo.args(["-p", owner::CRATE, "--no-fail-fast", "--color=never"]).args(targets);
+        cargo.args(small_zoo(project));
         let Ended { has_passed, said, .. } = tests_in_time(&mut cargo, &folder)?;
         count(&said, &mut outcome);
         if !has_passed {
@@ -92,6 +114,17 @@ fn complaints(said: &str) -> Vec<&str> {
 mod tests {
     use super::*;
     use notes::fixture::Fixture;
+
+    #[test]
+    fn the_zoo_is_whole_as_soon_as_the_owner_s_code_may_play_a_mutant() {
+        let manifest = ("code/my_code/Cargo.toml", "[dev-dependencies]\nshared_build = {}\n");
+        let is_small = |file| small_zoo(Fixture::new(&[manifest, file]).project()).is_some();
+        assert!(is_small(("code/my_code/src/lib.rs", "use distsys::link;")));
+        assert!(!is_small(("code/my_code/tests/a.rs", "use notebook::broken;")));
+        assert!(!is_small(("code/my_code/examples/ring.rs", "")));
+        assert!(!is_small(("code/examples/ring.rs", "")));
+        assert!(!is_small(("code/my_code/Cargo.toml", "[package]")));
+    }
 
     #[test]
     fn a_false_test_fails_with_its_place_wherever_cargo_finds_it() {
