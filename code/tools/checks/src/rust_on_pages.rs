@@ -1,17 +1,13 @@
 //! The checks that `cargo book test` shares with `mdbook test`: the Rust on the pages, and the owner's code.
 
-use std::cell::Cell;
-
 use anyhow::Result;
 use front::owner;
 use front::project::Project;
-use notes::document::Document;
 use notes::page::Page;
 use pages::steps::{buttons, runs};
-use snippets::editable::{self, Editor, Program};
+use snippets::editable::{self, Recorded};
 use snippets::externs::Externs;
 use snippets::passes::Passes;
-use snippets::run_buttons::Buttons;
 use snippets::{Outcome, own_crate};
 
 use crate::{CheckResult, Summary, marked_and_plain, modules};
@@ -58,7 +54,9 @@ impl Tester<'_> {
         let mut outcome = self.snippets(pages)?;
         let whole: Vec<_> = pages.iter().map(|page| page.with_includes(self.project)).collect();
         outcome.problems.extend(own_crate::uncompiled(self.project, &whole, self.crates)?);
-        outcome.add(self.programs(&whole)?);
+        // Also with DISTSYS_FRESH, because the house rules run each recorded program again.
+        let recorded = Recorded::Counts;
+        outcome.add(editable::test(self.project, &whole, self.crates, self.passes, recorded)?);
         outcome.add(runs::check(self.project, pages, self.passes));
         Ok(if_any(outcome))
     }
@@ -70,28 +68,6 @@ impl Tester<'_> {
         let marked: Vec<_> =
             marked.into_iter().map(|it| it.in_edition(edition.as_deref())).collect();
         snippets::run(self.project, &marked, self.crates, self.passes)
-    }
-
-    /// Tests the programs of `{{#edit}}`. One with a recording has passed with exactly this code, and the house rules run it again.
-    fn programs(&self, pages: &[Document]) -> Result<Outcome> {
-        let Self { project, crates, passes } = *self;
-        let buttons = Buttons::new(project);
-        let unchanged = Cell::new(0);
-        let is_wanted = |page: &Document, editor: &Editor| {
-            let is_recorded =
-                |program: Program| buttons.is_recorded(page.name(), &program.joined());
-            let is_unchanged = editor.program(project, false, &|_| ()).is_ok_and(is_recorded);
-            unchanged.update(|count| count + usize::from(is_unchanged));
-            !is_unchanged
-        };
-        let outcome = editable::test(project, pages, crates, passes, &is_wanted)?;
-        if unchanged.get() > 0 {
-            println!(
-                "note: {} programs to edit are left to --house-rules, because their code is as it was recorded",
-                unchanged.get()
-            );
-        }
-        Ok(outcome)
     }
 }
 

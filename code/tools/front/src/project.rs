@@ -99,6 +99,15 @@ impl Project {
     }
 }
 
+/// Returns whether a tool has filled this folder, as with a virtual environment, installed packages or a cache.
+pub fn is_folder_of_a_tool(folder: &Path) -> bool {
+    const NAMES: [&str; 3] = ["__pycache__", "node_modules", "site-packages"];
+    // Cargo marks its build folders with the first, and Python and conda mark their environments with the others.
+    const MARKS: [&str; 3] = ["CACHEDIR.TAG", "pyvenv.cfg", "conda-meta"];
+    NAMES.iter().any(|name| folder.ends_with(name))
+        || MARKS.iter().any(|mark| folder.join(mark).exists())
+}
+
 /// Removes `.` and `..` from a path, without looking at the file system.
 pub fn clean(path: &Path) -> PathBuf {
     let mut cleaned = PathBuf::new();

@@ -17,7 +17,7 @@ use notes::document::{Directive, Document};
 
 pub use files::{File, Program};
 pub use listings::{ShownLines, mark_listings};
-pub use test::{keys, test};
+pub use test::{Recorded, keys, test};
 pub use widget::{PageJudge, Widget, widget};
 
 /// The name of the directive.

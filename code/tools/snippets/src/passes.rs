@@ -16,7 +16,8 @@ use front::course::is_of_the_course;
 use front::owner;
 use front::project::Project;
 
-use surroundings::{Surroundings, hash, hash_of_file, is_course_code, reaches_outside};
+pub(crate) use surroundings::MODULE_PATH;
+use surroundings::{Change, Surroundings, hash, hash_of_file, is_course_code, reaches_outside};
 
 /// The environment variable that makes every test run again.
 pub const FRESH: &str = "DISTSYS_FRESH";
@@ -39,12 +40,16 @@ pub struct Test<'a> {
 
 /// The identity of a test with all its inputs. The default is that of a test which is never remembered.
 #[derive(Clone, Debug, Default)]
-pub struct Key(Option<PathBuf>);
+pub struct Key {
+    file: Option<PathBuf>,
+    /// Whether the test may depend on the owner's files.
+    is_owner_s: bool,
+}
 
 impl Key {
     /// Returns the number of tests that have passed under this key, if a pass is remembered.
     pub fn remembered(&self) -> Option<usize> {
-        fs::read_to_string(self.0.as_ref()?).ok()?.parse().ok()
+        fs::read_to_string(self.file.as_ref()?).ok()?.parse().ok()
     }
 }
 
@@ -52,10 +57,15 @@ impl Key {
 #[derive(Default)]
 pub struct Passes(Option<(Project, Surroundings)>);
 
+/// Returns whether [`FRESH`] is set.
+pub fn is_fresh_run() -> bool {
+    env::var_os(FRESH).is_some_and(|value| !value.is_empty() && value != "0")
+}
+
 impl Passes {
     /// Forgets all passes if [`FRESH`] is set. Merely ignoring them would let an old pass outlive a new failure.
     pub fn forget_if_asked(project: &Project) -> Result<()> {
-        if env::var_os(FRESH).is_none_or(|value| value.is_empty() || value == "0") {
+        if !is_fresh_run() {
             return Ok(());
         }
         let folder = project.target().join(FOLDER);
@@ -72,7 +82,18 @@ impl Passes {
     }
 
     /// Returns the key of a test. One that may read what no key covers, such as any file on the disk, is never remembered.
-    pub fn key(&self, Test { page, text, files }: &Test<'_>) -> Key {
+    pub fn key(&self, test: &Test<'_>) -> Key {
+        // A module with a `#[path]` may be a file anywhere.
+        self.key_unless(test, |code| reaches_outside(code) || code.contains(MODULE_PATH))
+    }
+
+    /// Like [`key`](Self::key), for a test that has all its modules among its files.
+    pub(crate) fn key_with_modules(&self, test: &Test<'_>) -> Key {
+        self.key_unless(test, reaches_outside)
+    }
+
+    fn key_unless(&self, test: &Test<'_>, may_read_anything: fn(&str) -> bool) -> Key {
+        let Test { page, text, files } = test;
         let Some((project, surroundings)) = &self.0 else { return Key::default() };
         let read = |file: &&str| shell::read_text(project.root().join(file)).unwrap_or_default();
         let mut code: Vec<_> = files.iter().map(read).collect();
@@ -80,9 +101,7 @@ impl Passes {
         let uses_own_code = code.iter().any(|it| it.contains(owner::CRATE))
             || !files.iter().all(|file| is_course_code(file));
         let is_elsewhere = |file: &&str| Path::new(file).has_root() || file.starts_with("../");
-        // The modules of a program to edit are among its files, but those of a snippet are not.
-        if text.contains("#[path")
-            || code.iter().any(|it| reaches_outside(it))
+        if code.iter().any(|code| may_read_anything(code))
             || files.iter().any(is_elsewhere)
             || uses_own_code && surroundings.own_code_reaches_outside
         {
@@ -90,7 +109,7 @@ impl Passes {
         }
         let is_owner_s = uses_own_code || !is_of_the_course(page);
         let own_files = if is_owner_s { &surroundings.own } else { "" };
-        self.named(&hash(&(page, files, code, own_files)))
+        Key { is_owner_s, ..self.named(&hash(&(page, files, code, own_files))) }
     }
 
     /// Returns the key of a compiled program of the course's tests. It must read no files but the course's code.
@@ -101,13 +120,20 @@ impl Passes {
     /// Remembers passes, each with its number of tests.
     pub fn note(&self, passes: impl IntoIterator<Item = (Key, usize)>) {
         let Some((project, surroundings)) = &self.0 else { return };
-        let files = passes.into_iter().filter_map(|(key, count)| Some((key.0?, count)));
-        let files: Vec<_> = files.collect();
-        // If a file was saved meanwhile, the tests may have seen other code than their keys describe.
-        if files.is_empty() || surroundings.has_changed(project) {
+        let mut passes: Vec<_> = passes.into_iter().collect();
+        passes.retain(|(key, _)| key.file.is_some());
+        if passes.is_empty() {
             return;
         }
-        for (file, count) in files {
+        // If a file was saved meanwhile, the tests may have seen other code than their keys describe.
+        match surroundings.change(project) {
+            Change::None => {}
+            // An owner's program may write a file in every run, which must not cost the course its passes.
+            Change::Own => passes.retain(|(key, _)| !key.is_owner_s),
+            Change::Course => return,
+        }
+        for (key, count) in passes {
+            let Some(file) = key.file else { continue };
             // A test whose pass cannot be stored runs again.
             let _ = fs::create_dir_all(file.with_file_name(""))
                 .and_then(|()| fs::write(file, count.to_string()));
@@ -117,7 +143,8 @@ impl Passes {
 
     fn named(&self, name: &str) -> Key {
         let Some((project, surroundings)) = &self.0 else { return Key::default() };
-        Key(Some(project.target().join(FOLDER).join(&surroundings.course).join(name)))
+        let file = project.target().join(FOLDER).join(&surroundings.course).join(name);
+        Key { file: Some(file), is_owner_s: false }
     }
 }
 

@@ -25,7 +25,8 @@ use notes::include::{Verdict, warn};
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::{Value, json};
-use snippets::passes::{FRESH, Key, Passes};
+use snippets::editable::Recorded;
+use snippets::passes::{FRESH, Key, Passes, is_fresh_run};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
 use crate::index::public::doubts;
@@ -226,8 +227,8 @@ impl Job {
         let ours = whole.iter().flat_map(|it| for_jobs(it, &self.crates, self.edition.as_deref()));
         let mut failures =
             snippets::run(project, &ours.collect::<Vec<_>>(), &self.crates, &passes)?.problems;
-        failures
-            .extend(editable::test(project, &whole, &self.crates, &passes, &|_, _| true)?.problems);
+        let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };
+        failures.extend(editable::test(project, &whole, &self.crates, &passes, recorded)?.problems);
         failures.extend(own_crate::uncompiled(project, &whole, &self.crates)?);
         let messages = |(page, whole): (&Page, &Document)| {
             let mut mistakes = mistakes(project, page, whole);

@@ -5,6 +5,7 @@ use front::project::Project;
 use super::beside;
 use super::tidy::{tidy, without_unused_serde};
 use crate::bundle::tokens::{Token, tokens};
+use crate::passes::MODULE_PATH;
 
 /// The greatest number of files in a program. It also ends the reading of modules that include each other.
 const MOST_FILES: usize = 30;
@@ -68,6 +69,15 @@ impl Program {
     /// Returns the program as one file, as `src/edit/program.js` does.
     pub fn joined(&self) -> String {
         self.with_modules(&self.files[0])
+    }
+
+    /// Returns whether each `#[path]` has led to one of its files. One inside braces has not.
+    pub(super) fn has_all_modules(&self) -> bool {
+        self.files.iter().all(|File { source, .. }| {
+            let tokens = tokens(source).unwrap_or_default();
+            let followed = declarations(source, &tokens).into_iter().filter_map(|it| it.path);
+            followed.count() == source.matches(MODULE_PATH).count()
+        })
     }
 
     fn with_modules(&self, file: &File) -> String {

@@ -14,34 +14,47 @@ use super::{Editor, Placed, Program, editors};
 use crate::Outcome;
 use crate::deadline::output_in_time;
 use crate::passes::{Key, Passes, Test};
+use crate::run_buttons::Buttons;
 
-/// Runs the program of each directive that is `wanted`, and compiles its starters. `crates` are the compiler's arguments
-/// that name the crates.
+/// What becomes of a program of the course that has been recorded with exactly the code that it has now.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Recorded {
+    /// The recording counts as a remembered pass.
+    Counts,
+    /// The program is run all the same.
+    RunsAgain,
+}
+
+/// Runs the program of each directive, and compiles its starters. `crates` are the compiler's arguments that name the crates.
 pub fn test(
     project: &Project,
     pages: &[Document],
     crates: &[String],
     passes: &Passes,
-    wanted: &dyn Fn(&Document, &Editor) -> bool,
+    recorded: Recorded,
 ) -> Result<Outcome> {
     let folder = project.target().join("programs").join(process::id().to_string());
     fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     let mut tester = Tester { project, folder: &folder, crates, results: BTreeMap::new() };
+    let buttons = Buttons::new(project);
     let mut outcome = Outcome::default();
     let mut passed = Vec::new();
     for page in pages {
         for Placed { bytes, editor } in editors(page) {
-            if editor.as_ref().is_ok_and(|editor| !wanted(page, editor)) {
-                continue;
-            }
             let key = key(project, page, editor.as_ref().ok(), passes);
             if let Some(count) = key.remembered() {
                 outcome.remembered += count;
                 continue;
             }
-            match editor.and_then(|editor| tester.test(&editor)) {
+            let has_passed = recorded == Recorded::Counts
+                && editor.as_ref().is_ok_and(|editor| is_recorded(project, page, editor, &buttons));
+            match editor.and_then(|editor| tester.test(&editor, has_passed)) {
                 Ok(()) => {
-                    outcome.passed += 1;
+                    if has_passed {
+                        outcome.remembered += 1;
+                    } else {
+                        outcome.passed += 1;
+                    }
                     passed.push((key, 1));
                 }
                 Err(what) => {
@@ -61,6 +74,12 @@ pub fn test(
     Ok(outcome)
 }
 
+/// Returns whether the program has a recording. That of its starter would say nothing about the algorithm.
+fn is_recorded(project: &Project, page: &Document, editor: &Editor, buttons: &Buttons<'_>) -> bool {
+    let program = Program::read(project, &editor.main, None, &|_| ());
+    program.is_ok_and(|program| buttons.is_recorded(page.name(), &program.joined()))
+}
+
 /// Returns the keys under which the passes of a page's programs are remembered.
 pub fn keys(project: &Project, page: &Document, passes: &Passes) -> Vec<Key> {
     editors(page).iter().map(|it| key(project, page, it.editor.as_ref().ok(), passes)).collect()
@@ -73,7 +92,8 @@ fn key(project: &Project, page: &Document, editor: Option<&Editor>, passes: &Pas
     };
     let files = program.files.iter().map(|file| &file.path);
     let files = files.chain(&editor.starter).chain(&editor.bare_starter).map(String::as_str);
-    passes.key(&Test { page: page.name(), text: &format!("{editor:?}"), files: files.collect() })
+    let test = Test { page: page.name(), text: &format!("{editor:?}"), files: files.collect() };
+    if program.has_all_modules() { passes.key_with_modules(&test) } else { passes.key(&test) }
 }
 
 struct Tester<'a> {
@@ -85,12 +105,15 @@ struct Tester<'a> {
 }
 
 impl Tester<'_> {
-    fn test(&mut self, editor: &Editor) -> Result<(), String> {
+    /// Runs the program, unless it `has_passed` already, and compiles its starters.
+    fn test(&mut self, editor: &Editor, has_passed: bool) -> Result<(), String> {
         editor.program(self.project, false, &|_| ())?;
-        if !self.results.contains_key(&editor.main) {
-            self.results.insert(editor.main.clone(), self.run(&editor.main));
+        if !has_passed {
+            if !self.results.contains_key(&editor.main) {
+                self.results.insert(editor.main.clone(), self.run(&editor.main));
+            }
+            self.results[&editor.main].clone()?;
         }
-        self.results[&editor.main].clone()?;
         for (starter, is_bare) in [(&editor.starter, false), (&editor.bare_starter, true)] {
             let Some(starter) = starter else { continue };
             let (program, file) =

@@ -11,7 +11,7 @@ use std::{env, fs};
 
 use anyhow::{Context as _, Result};
 use front::owner;
-use front::project::Project;
+use front::project::{Project, is_folder_of_a_tool};
 use walkdir::{DirEntry, WalkDir};
 use xxhash_rust::xxh64::Xxh64;
 
@@ -34,9 +34,6 @@ const SETTINGS: [&str; 9] = [
 const WRITTEN: [&str; 4] =
     ["book", "code/projects.txt", "code/tools/book/theme/head.hbs", "src/bundles"];
 
-/// The folders that other tools write, wherever they are.
-const OF_OTHER_TOOLS: [&str; 2] = ["__pycache__", "node_modules"];
-
 /// The names by which code reaches the disk, the environment, the network or another program. A false alarm only costs time.
 const OUTSIDE: [&str; 11] = [
     "Command",
@@ -51,6 +48,17 @@ const OUTSIDE: [&str; 11] = [
     "include_str",
     "option_env",
 ];
+
+/// The start of the attribute that names a module's file.
+pub(crate) const MODULE_PATH: &str = "#[path";
+
+/// The part of the notebook in which a file has been saved, added or removed.
+pub(super) enum Change {
+    None,
+    /// Only among the owner's files.
+    Own,
+    Course,
+}
 
 /// Two hashes, so that an edit of the owner's files does not repeat the course's tests.
 pub(super) struct Surroundings {
@@ -76,7 +84,7 @@ impl Surroundings {
                 course.push((name, hash_of_file(path)));
             } else {
                 own_code_reaches_outside |= name.ends_with(".rs")
-                    && fs::read_to_string(path).is_ok_and(|code| reaches_outside(&code));
+                    && fs::read_to_string(path).is_ok_and(|code| reaches_outside(&code) || code.contains(MODULE_PATH));
                 own.push((name, hash_of_file(path)));
             }
         }
@@ -91,9 +99,17 @@ impl Surroundings {
         Ok(Self { course, own: hash(&own), own_code_reaches_outside, files })
     }
 
-    /// Returns whether a file has been saved, added or removed since they were read.
-    pub(super) fn has_changed(&self, project: &Project) -> bool {
-        files(project) != self.files
+    /// Returns what has changed since the files were read.
+    pub(super) fn change(&self, project: &Project) -> Change {
+        let now = files(project);
+        let is_course_s = |(path, ..): &&shell::File| is_course_code(&project.name_of(path));
+        if now == self.files {
+            Change::None
+        } else if now.iter().filter(is_course_s).eq(self.files.iter().filter(is_course_s)) {
+            Change::Own
+        } else {
+            Change::Course
+        }
     }
 }
 
@@ -112,8 +128,7 @@ pub(super) fn reaches_outside(code: &str) -> bool {
         let path = if name == "Command" { "::new" } else { "::" };
         [path, "!", "as "].iter().any(|sign| after.starts_with(sign))
     };
-    // A module may be a file anywhere.
-    code.contains("#[path") || OUTSIDE.iter().any(|name| code.match_indices(name).any(is_used))
+    OUTSIDE.iter().any(|name| code.match_indices(name).any(is_used))
 }
 
 fn has_dependency_elsewhere(project: &Project) -> Result<bool> {
@@ -132,8 +147,7 @@ fn files(project: &Project) -> Vec<shell::File> {
     let counts = |entry: &DirEntry| {
         let name = entry.file_name().to_string_lossy();
         let is_left_out = if entry.file_type().is_dir() {
-            // Cargo marks each of its build folders with this file.
-            OF_OTHER_TOOLS.contains(&&*name) || entry.path().join("CACHEDIR.TAG").exists()
+            is_folder_of_a_tool(entry.path())
         } else {
             name.trim_end_matches('~').ends_with(".md") && entry.path().starts_with(&src)
         };

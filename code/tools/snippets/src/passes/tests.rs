@@ -90,3 +90,30 @@ fn a_false_test_in_a_file_that_two_snippets_include_fails_without_the_first_one_
         assert_eq!(crate::run(project, &snippets, &[], &passes).unwrap().problems.len(), 1);
     }
 }
+
+#[test]
+fn an_owner_s_file_that_is_written_during_the_tests_costs_only_the_owner_s_passes() {
+    let fixture = Fixture::new(&[]);
+    let passes = Passes::open(fixture.project(), &[]).unwrap();
+    let keys =
+        [OF_THE_COURSE, OWN].map(|page| passes.key(&Test { page, text: "f()", files: Vec::new() }));
+    write(fixture.project(), "src/log.txt", "written by a program");
+    passes.note(keys.clone().map(|key| (key, 1)));
+    assert_eq!(keys.map(|key| key.remembered()), [Some(1), None]);
+}
+
+#[test]
+fn a_program_to_edit_is_remembered_unless_it_has_a_module_that_the_editor_does_not_follow() {
+    let is_remembered = |main: &str| {
+        let files = [(OWN, "{{#edit main.rs}}\n"), ("src/main.rs", main), ("src/b.rs", "")];
+        let fixture = Fixture::new(&files);
+        let project = fixture.project();
+        let passes = Passes::open(project, &[]).unwrap();
+        let page = fixture.pages()[0].with_includes(project);
+        let key = crate::editable::keys(project, &page, &passes).remove(0);
+        passes.note([(key.clone(), 1)]);
+        key.remembered().is_some()
+    };
+    assert!(is_remembered("#[path = \"b.rs\"] mod a;"));
+    assert!(!is_remembered("mod inner { #[path = \"/b.rs\"] mod a; }"));
+}
