@@ -21,7 +21,7 @@ impl std::error::Error for Reported {}
 
 /// Calls `run` with the command that this program was started with, and prints its error.
 ///
-/// The command `preprocess` is handled here, because a program that starts mdBook names itself as the preprocessor.
+/// The command `preprocess` is handled here, because a program that starts mdBook may name itself as the preprocessor.
 pub fn main(run: impl FnOnce(&str, Parser) -> Result<()>) -> ExitCode {
     shell::end_when_output_closes();
     let mut arguments = std::env::args_os().skip(1);

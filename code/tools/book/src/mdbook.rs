@@ -122,19 +122,27 @@ fn cannot_start(program: &Path) -> String {
 
 /// Returns the command that builds the notebook in `destination`.
 pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<Command> {
-    let tool = env::current_exe().context("cannot find the program that is running")?;
     let mut mdbook = Command::new(program);
     mdbook.arg("build").arg(project.root()).arg("--dest-dir").arg(destination);
     keep_only_html(project, &mut mdbook)?;
     mdbook.envs(book_toml::settings(project)?.for_mdbook());
-    // This tool is the preprocessor, too: the one that book.toml names would have to be compiled first.
-    mdbook.env(variable("command"), format!("{} preprocess", quoted(&tool)));
+    mdbook.env(variable("command"), preprocessor()?);
     // A build without the preprocessor would publish private pages, comments and hidden solutions.
     mdbook.env(variable("optional"), "false").env(variable("renderers"), r#"["html"]"#);
     mdbook.env(variable(REMOVES_FILES), "true").env(variable(PREVIEW), "false");
     // The package `paper` finds the pages in print.html by these breaks, and then removes them.
     mdbook.env("MDBOOK_OUTPUT__HTML__PRINT__PAGE_BREAK", "true");
     Ok(mdbook)
+}
+
+/// Returns the preprocessor's command. The one in book.toml goes through Cargo, and would wait while the library compiles.
+fn preprocessor() -> Result<String> {
+    if let Some(program) = env::var_os(front::programs::PREPROCESSOR) {
+        return Ok(quoted(program.as_ref()));
+    }
+    // A tool that was not started by `cargo book` is its own preprocessor.
+    let tool = env::current_exe().context("cannot find the program that is running")?;
+    Ok(format!("{} preprocess", quoted(&tool)))
 }
 
 /// Switches off all outputs but the site. With several outputs, mdBook would put the site into a subfolder.

@@ -64,11 +64,12 @@ pub(crate) fn run(command: &str, arguments: &[OsString]) -> Result<(), String> {
     become_program(program)
 }
 
-/// The tools have their own, small builds of two crates. The first page should not wait until these are optimised.
-const UNOPTIMISED: [&str; 2] = [
-    "--config=profile.dev.package.figures.opt-level=0",
-    "--config=profile.dev.package.histories.opt-level=0",
-];
+/// The environment variable that tells a tool where the compiled preprocessor is. Its name is unlike those of the
+/// settings, which are part of a remembered pass's key.
+pub const PREPROCESSOR: &str = "BOOK_PREPROCESSOR";
+
+/// The commands that build pages.
+const BUILDING: [&str; 6] = ["serve", "solution", "build", "pdf", "doc", "test"];
 
 /// Returns the arguments of `cargo build` for `program`, one of those that work on the pages.
 ///
@@ -77,7 +78,7 @@ const UNOPTIMISED: [&str; 2] = [
 pub fn tool_arguments(program: &str) -> Vec<&str> {
     let packages = ["book", "checks", "maintenance", "page_numbers", "pages", "paper", "renderer"];
     let selection = packages.into_iter().flat_map(|package| ["-p", package]);
-    selection.chain(["--bin", program]).chain(UNOPTIMISED).collect()
+    selection.chain(["--bin", program]).collect()
 }
 
 /// Compiles the program `name`, one of those that work on the pages, and replaces this process by it.
@@ -85,6 +86,10 @@ pub(crate) fn tool(name: &str, command: &str, arguments: &[OsString]) -> Result<
     let project = Project::find()?;
     let tool = compile(&project, &tool_arguments(name), &[])?;
     let mut program = Command::new(tool);
+    if BUILDING.contains(&command) {
+        // The preprocessor keeps its results under its own name, so with one program, all commands and mdBook share them.
+        program.env(PREPROCESSOR, compile(&project, &tool_arguments("pages"), &[])?);
+    }
     program.arg(command).args(arguments);
     become_program(program)
 }
