@@ -69,7 +69,7 @@ fn the_test_of_a_page_names_each_mistake_with_its_line() {
         &[Document::new("src/a.md", &page)],
         &[],
         &crate::passes::Passes::default(),
-        &|_, _| true,
+        Recorded::RunsAgain,
     )
     .unwrap();
     assert_eq!((outcome.passed, outcome.problems.len()), (1, cases.len()));

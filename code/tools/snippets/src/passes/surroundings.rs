@@ -84,7 +84,8 @@ impl Surroundings {
                 course.push((name, hash_of_file(path)));
             } else {
                 own_code_reaches_outside |= name.ends_with(".rs")
-                    && fs::read_to_string(path).is_ok_and(|code| reaches_outside(&code) || code.contains(MODULE_PATH));
+                    && fs::read_to_string(path)
+                        .is_ok_and(|code| reaches_outside(&code) || code.contains(MODULE_PATH));
                 own.push((name, hash_of_file(path)));
             }
         }

@@ -105,7 +105,7 @@ fn an_owner_s_file_that_is_written_during_the_tests_costs_only_the_owner_s_passe
 #[test]
 fn a_program_to_edit_is_remembered_unless_it_has_a_module_that_the_editor_does_not_follow() {
     let is_remembered = |main: &str| {
-        let files = [(OWN, "{{#edit main.rs}}\n"), ("src/main.rs", main), ("src/b.rs", "")];
+        let files = [(OWN, "{{#edit ../code/a.rs}}\n"), ("code/a.rs", main), ("code/b.rs", "")];
         let fixture = Fixture::new(&files);
         let project = fixture.project();
         let passes = Passes::open(project, &[]).unwrap();
