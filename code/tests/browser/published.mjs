@@ -16,6 +16,7 @@ import { testReports } from "./reports.mjs";
 import { testReviewFromDisk } from "./review.mjs";
 import { testRunView } from "./run-view.mjs";
 import { testSearch } from "./search.mjs";
+import { testStockPython } from "./stock-python.mjs";
 
 /** Of these pages, the first snippet is run where not all are. */
 const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft", "my-code"];
@@ -36,6 +37,7 @@ export async function testPublishedPython({ root, browser, test }) {
     builtSite ??= build(root);
     const above = await serveFiles(dirname(builtSite));
     await testPython({ browser, test, url: `${above.url}${basename(builtSite)}/` });
+    await testStockPython({ root, browser, test, site: builtSite });
     above.stop();
 }
 

@@ -28,7 +28,7 @@ async function type(page, code) {
     }, code);
 }
 
-async function grade(page, code, button = "Grade") {
+export async function grade(page, code, button = "Grade") {
     if (code) await type(page, code);
     await press(page, button);
     return page.locator(".report-verdict:not(:empty)").innerText({ timeout: 400_000 });

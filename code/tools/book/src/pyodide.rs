@@ -1,50 +1,21 @@
 //! Gets the pinned version of Pyodide, which is too large for git, when it is first needed.
 
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
-use std::{env, fs, thread};
+use std::{fs, thread};
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use front::project::Project;
-use pages::steps::python::{PYODIDE, PYODIDE_FILES, pyodide_path};
-use sha2::{Digest as _, Sha256};
-
-/// The environment variable that chooses a [`Source`].
-const VARIABLE: &str = "DISTSYS_PYODIDE";
+use pages::output::pyodide::{
+    PYODIDE, PYODIDE_FILES, Source, VARIABLE, check_file, check_folder, download_folder,
+    public_mirror, pyodide_path, setting,
+};
 
 /// The pauses before the second and the third attempt at a download.
 const PAUSES: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(4)];
-
-/// Where Pyodide comes from.
-enum Source {
-    /// npm, or else its public mirror.
-    Npm,
-    /// The address of a folder on a web server.
-    Mirror(String),
-    Folder(PathBuf),
-    /// The owner publishes without Pyodide.
-    Nowhere,
-}
-
-impl Source {
-    fn of(setting: &OsStr) -> Self {
-        match setting.to_str() {
-            Some("" | "required") => Self::Npm,
-            Some("none") => Self::Nowhere,
-            Some(address) if address.starts_with("http://") || address.starts_with("https://") => {
-                Self::Mirror(address.trim_end_matches('/').to_owned())
-            }
-            _ => Self::Folder(setting.into()),
-        }
-    }
-}
-
-fn setting() -> OsString {
-    env::var_os(VARIABLE).unwrap_or_default()
-}
 
 /// Returns a folder whose files have the right hashes. The error says what to do.
 pub(crate) fn folder(project: &Project) -> Result<PathBuf> {
@@ -76,17 +47,15 @@ fn add(project: &Project, setting: &OsStr, site: &Path) -> Result<()> {
 fn get(project: &Project, source: Source) -> Result<PathBuf> {
     static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
     let _turn = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
-    // npm's archive has its files in a folder of this name.
-    let cache = project.target().join(format!("tools/pyodide-{PYODIDE}/package"));
+    let cache = download_folder(project);
     let found = match source {
         Source::Nowhere => bail!("Python is not graded in the page, because {VARIABLE} is `none`."),
         Source::Folder(folder) => checked(folder),
         _ if checked(cache.clone()).is_ok() => Ok(cache),
         Source::Mirror(address) => download(&cache, &PAUSES, || by_curl(&address, &cache)),
         Source::Npm => download(&cache, &PAUSES, || {
-            let mirror = format!("https://cdn.jsdelivr.net/npm/pyodide@{PYODIDE}");
             by_npm(&cache).or_else(|first| {
-                by_curl(&mirror, &cache).map_err(|second| anyhow!("{first:#}; {second:#}"))
+                by_curl(&public_mirror(), &cache).map_err(|second| anyhow!("{first:#}; {second:#}"))
             })
         }),
     };
@@ -128,14 +97,14 @@ fn by_curl(address: &str, folder: &Path) -> Result<PathBuf> {
 
 /// Downloads a file, unless an earlier attempt has.
 fn fetch(address: &str, folder: &Path, name: &str, hash: &str) -> Result<()> {
-    if check(&folder.join(name), hash).is_ok() {
+    if check_file(&folder.join(name), hash).is_ok() {
         return Ok(());
     }
     // `--speed-time` ends a download that has stalled.
     let options = ["-fsSL", "--connect-timeout", "15", "--speed-time", "30", "-o", name];
     let address = format!("{address}/{name}");
     run(folder, "curl", &[&options[..], &[&address]].concat()).with_context(|| address.clone())?;
-    check(&folder.join(name), hash).map_err(|_| anyhow!("{address} has the wrong hash"))
+    check_file(&folder.join(name), hash).map_err(|_| anyhow!("{address} has the wrong hash"))
 }
 
 fn run(folder: &Path, program: &str, arguments: &[&str]) -> Result<()> {
@@ -151,18 +120,7 @@ fn run(folder: &Path, program: &str, arguments: &[&str]) -> Result<()> {
 }
 
 fn checked(folder: PathBuf) -> Result<PathBuf> {
-    PYODIDE_FILES.iter().try_for_each(|(name, _, hash)| check(&folder.join(name), hash))?;
-    Ok(folder)
-}
-
-fn check(file: &Path, hash: &str) -> Result<()> {
-    let bytes = fs::read(file).with_context(|| file.display().to_string())?;
-    ensure!(
-        format!("{:x}", Sha256::digest(bytes)) == hash,
-        "{} has the wrong hash",
-        file.display()
-    );
-    Ok(())
+    check_folder(&folder).map(|()| folder)
 }
 
 #[cfg(test)]
@@ -171,6 +129,7 @@ mod tests {
     use std::net::TcpListener;
 
     use notes::fixture::Fixture;
+    use sha2::{Digest as _, Sha256};
 
     use super::*;
 

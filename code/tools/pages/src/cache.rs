@@ -6,6 +6,7 @@
 
 mod inputs;
 mod kept;
+mod lock;
 #[cfg(test)]
 mod tests;
 
@@ -19,6 +20,7 @@ use xxhash_rust::xxh64::Xxh64;
 
 pub(crate) use inputs::{Input, Inputs};
 pub(crate) use kept::{Kept, kept};
+pub(crate) use lock::{Lock, has_ended};
 
 /// The folder of all results, below that of all build results. Deleting it does no harm.
 pub(crate) const FOLDER: &str = "pages";
@@ -64,6 +66,11 @@ impl<'a> Cache<'a> {
         self.inputs.asked.borrow_mut().extend(inputs);
     }
 
+    /// Says that the result which is being made must not be used again.
+    pub(crate) fn keep_nothing(&self) {
+        self.inputs.asked.borrow_mut().insert(Input::Failure);
+    }
+
     /// Says that the result depends on what is now in a folder, apart from these files or folders.
     pub(crate) fn depend_on_all_but(&self, folder: &str, others: &BTreeSet<String>) {
         let inside = format!("{folder}/");
@@ -104,7 +111,7 @@ impl<'a> Cache<'a> {
         self.inputs.asked.take();
         let result = make();
         if result.is_err() {
-            self.inputs.asked.borrow_mut().insert(Input::Failure);
+            self.keep_nothing();
         }
         if let (Ok(result), Some(mut text)) = (&result, self.heading(key)) {
             result.write(&mut text);
@@ -135,7 +142,7 @@ impl<'a> Cache<'a> {
     }
 }
 
-fn hash(parts: &[&str]) -> String {
+pub(crate) fn hash(parts: &[&str]) -> String {
     let mut hasher = Xxh64::new(0);
     for part in parts {
         hasher.update(&part.len().to_le_bytes());

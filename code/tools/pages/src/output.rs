@@ -11,6 +11,7 @@ mod notice;
 pub mod preprocess;
 mod previews;
 mod prose;
+pub mod pyodide;
 pub mod refusals;
 pub mod settings;
 pub mod theme;

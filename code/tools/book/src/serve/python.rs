@@ -3,7 +3,7 @@
 use std::fs;
 
 use loopback::{Answer, answer, set, text};
-use pages::steps::python::{PYODIDE_FILES, pyodide_path};
+use pages::output::pyodide::{PYODIDE_FILES, pyodide_path};
 
 use crate::command::project;
 use crate::pyodide;

@@ -22,7 +22,9 @@ use snippets::passes::Passes;
 
 use super::chapters::StandIns;
 use super::settings::Settings;
-use super::{beside, cards, chapters, dead_links, notice, previews, prose, refusals, theme};
+use super::{
+    beside, cards, chapters, dead_links, notice, previews, prose, pyodide, refusals, theme,
+};
 use crate::index::outline::{self, Outline};
 use crate::index::public::Publication;
 use crate::paths::published;
@@ -206,7 +208,10 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
         partial::leave_out_the_rest(book, config)?;
     }
     add_modules(project, &mut files)?;
-    beside::wait_for_turn(project, &settings, is_served(config))?;
+    let is_stock = keys[refusals::REMOVES_FILES] != true;
+    let source = is_stock.then(|| pyodide::Source::of(&pyodide::setting()));
+    pyodide::add(outline.cache(), source.as_ref(), &mut files)?;
+    beside::wait_for_turn(project, &settings, source.as_ref(), is_served(config))?;
     let head = previews::beyond_the_course(&rendered)
         + &previews::template(&rendered, settings.address.as_deref());
     include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);

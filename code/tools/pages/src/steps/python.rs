@@ -13,33 +13,6 @@ use super::Files;
 use crate::cache::Cache;
 use crate::read::dialects::literal;
 
-/// The version of Pyodide.
-pub const PYODIDE: &str = "314.0.8";
-/// The files of its npm package that a page needs, each with its size and its SHA-256.
-pub const PYODIDE_FILES: [(&str, usize, &str); 5] = [
-    ("pyodide.mjs", 17_758, "1bb8cc14f9405aaa7cd4e00c12edd0a8539de9cc026618d6ee5a9663f367dc70"),
-    (
-        "pyodide.asm.mjs",
-        1_250_259,
-        "22514b8be6980e28a02c8b1d6387ce8dfe666fc4edf8d547cff5dce29ff4d972",
-    ),
-    (
-        "pyodide.asm.wasm",
-        9_597_892,
-        "e14d49ceca9b4a0e274ea918f3a898de2d3880b6e5573a6cfe1a2267ecc70329",
-    ),
-    (
-        "python_stdlib.zip",
-        2_545_550,
-        "2bd3394a145bfbbe5bbc9d9d6ab9136abbb986c6fef6c142b3a2962227aa5c28",
-    ),
-    (
-        "pyodide-lock.json",
-        119_077,
-        "5dc2fc119108bc148c7457dc86e7675b5c87e1cafd420b9c34c1eaef7b36c010",
-    ),
-];
-
 /// The files from which `starters` makes a project.
 const INPUTS: [&str; 7] = [
     "code/python/problems",
@@ -53,11 +26,6 @@ const INPUTS: [&str; 7] = [
 
 /// The grader's file in `src/bundles`. Some servers would unpack a file that ends in `.gz`.
 const GRADER: &str = "python/grader.bin";
-
-/// Returns the path of Pyodide's files in a site.
-pub fn pyodide_path() -> String {
-    format!("python/pyodide-{PYODIDE}")
-}
 
 /// What the page of a practice problem says above its editor.
 const INVITATION: &str = "**Run your design.** Write your answer to (c) [in Python](craft.md#python), and press *Run*. You get a pass, \
@@ -112,9 +80,14 @@ fn editor(starter: &Starter) -> String {
     )
 }
 
+/// Returns whether these files belong to a page with an editor for Python.
+pub(crate) fn has_editor(files: &Files) -> bool {
+    files.keys().any(|name| name.starts_with("python/"))
+}
+
 /// Adds the compiled grader to the files of the pages, if one of them needs it.
 pub(crate) fn add_module(project: &Project, files: &mut Files) -> Result<()> {
-    if files.keys().any(|name| name.starts_with("python/")) {
+    if has_editor(files) {
         files.insert(
             GRADER.into(),
             fs::read(project.code().join("python").join(MODULE)).context(MODULE)?,
@@ -123,7 +96,7 @@ pub(crate) fn add_module(project: &Project, files: &mut Files) -> Result<()> {
     Ok(())
 }
 
-/// Returns a project's files other than `main.py`, and the addresses and sizes of what the page must load.
+/// Returns a project's files other than `main.py`, and the address and size of the grader.
 fn manifest(project: &Project, starter: &Starter) -> Result<String> {
     let module = fs::metadata(project.code().join("python").join(MODULE)).context(MODULE)?;
     let files = common_files(&project.code())?
@@ -132,7 +105,6 @@ fn manifest(project: &Project, starter: &Starter) -> Result<String> {
     let manifest = json!({
         "files": files.map(|(path, text)| (path, json!(text))).collect::<Map<_, _>>(),
         "module": [format!("bundles/{GRADER}"), module.len()],
-        "pyodide": PYODIDE_FILES.map(|(name, size, _)| (format!("{}/{name}", pyodide_path()), size)),
     });
     Ok(manifest.to_string())
 }

@@ -11,7 +11,8 @@ use std::{fs, io, process, thread};
 use anyhow::{Context as _, Result};
 use front::project::Project;
 
-use crate::cache;
+use crate::cache::{self, has_ended};
+use crate::output::pyodide::Source;
 use crate::output::settings::Settings;
 
 /// The seconds for which the claim of a server lasts, or that of a process whose end cannot be seen.
@@ -20,10 +21,19 @@ const SHORT: u64 = 10;
 const LONG: u64 = 120;
 
 /// Claims the files for these `settings`, as soon as no other build has a claim for others.
-pub(crate) fn wait_for_turn(project: &Project, settings: &Settings, is_served: bool) -> Result<()> {
+pub(crate) fn wait_for_turn(
+    project: &Project,
+    settings: &Settings,
+    pyodide: Option<&Source>,
+    is_served: bool,
+) -> Result<()> {
     let folder = project.target().join(cache::FOLDER).join("claims");
-    let settings =
-        format!("{} {:?} {:?}", settings.hides_solutions, settings.address, project.left_out());
+    let settings = format!(
+        "{} {:?} {:?} {pyodide:?}",
+        settings.hides_solutions,
+        settings.address,
+        project.left_out()
+    );
     claim(&folder, &settings, is_served).with_context(|| folder.display().to_string())
 }
 
@@ -60,12 +70,6 @@ fn is_in_the_way(claim: &Path, settings: &str) -> bool {
     }
     let (seconds, theirs) = text.split_once(' ').unwrap_or_default();
     theirs != settings && age < seconds.parse().unwrap_or(SHORT)
-}
-
-/// Returns whether a process is known to have ended. Only Unix tells.
-fn has_ended(process: u32) -> bool {
-    let probe = || process::Command::new("sh").args(["-c", &format!("kill -0 {process}")]).output();
-    cfg!(unix) && probe().is_ok_and(|probe| !probe.status.success())
 }
 
 /// Returns the process of mdBook. `cargo run` and `cargo book` have replaced themselves by this program.
