@@ -1,5 +1,5 @@
 // Gets the verdict on a program: from the thorough judge, under `cargo book serve` or in this page, and else from its own quick runs.
-/* global JoinedProgram, labLoad, PageJudge, RecordedEdit, runLocally, runOnPlayground, RustDiagnostics */
+/* global isLibraryAsRecorded, JoinedProgram, labLoad, PageJudge, RecordedEdit, runLocally, runOnPlayground, RustDiagnostics */
 /* exported judgeProgram, ProgramJudge, recordedVerdict */
 
 /** @typedef {{ signal: AbortSignal, onProgress: (progress: VerdictProgress) => void }} JudgeWatch */
@@ -44,7 +44,7 @@ class ProgramJudge {
     static #THOROUGH = "For the thorough verdict, run it under `cargo book serve`.";
     static #IN_PAGE = "Any edit of the algorithm gets the thorough judge.";
     static #UNEDITED = "The code is unchanged, so this is its recorded result.";
-    static #RECORDED = "This verdict was recorded, because the notebook suggests this edit. Any other edit is judged in this page.";
+    static #RECORDED = "This verdict was recorded, because the notebook suggests this edit.";
     static #OWN = "This solution is your own, so there is no original to compare it with.";
     static #FALLBACK = "The thorough judge could not be used, so the quick runs took over.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
@@ -142,10 +142,13 @@ class ProgramJudge {
     async #judgeLocally(watch) {
         const joined = new JoinedProgram(this.#files, this.#runner.masked, { judge: "local" });
         const files = { main: this.#program.main };
-        const original = this.#compares() ? new JoinedProgram(this.#program.files, this.#runner.masked, { judge: "local" }).code : undefined;
-        const ending = await runLocally({ code: joined.code, files: { ...files, original } }, watch);
-        if (ending.end === "no-judge") return undefined;
-        const verdict = this.#verdictOf(ending, joined);
+        let verdict = await this.#recordedLocally();
+        if (!verdict) {
+            const original = this.#compares() ? new JoinedProgram(this.#program.files, this.#runner.masked, { judge: "local" }).code : undefined;
+            const ending = await runLocally({ code: joined.code, files: { ...files, original } }, watch);
+            if (ending.end === "no-judge") return undefined;
+            verdict = this.#verdictOf(ending, joined);
+        }
         if (verdict.run && verdict.replay) {
             const program = JSON.stringify({ ...files, code: joined.code, replay: verdict.replay });
             verdict.run.live = { lab: `edit-${crypto.randomUUID()}`, program, address: "" };
@@ -155,13 +158,31 @@ class ProgramJudge {
         return joined.code.includes("Algorithm::new") ? undefined : { ...verdict, outcome: "unjudged", headline: "The judge ended without a verdict." };
     }
 
-    /** Does the same on a published site. Throws the reason if the judge cannot be used. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
+    /** Returns the recorded verdict on a suggested edit, so that a reader need not wait until the server has compiled the library. */
+    async #recordedLocally() {
+        const guest = this.#program.judge?.guest;
+        if (!guest?.recorded.length) return undefined;
+        await labLoad(["../edit/compiler", "../edit/recorded"]);
+        const joined = this.#joinedForPage(guest);
+        const output = await new RecordedEdit(joined.code, this.#chosenPlacements(guest)).output(guest.recorded);
+        // The recording knows nothing of an owner's edits, such as one of a lower layer.
+        if (!output || !(await isLibraryAsRecorded())) return undefined;
+        const verdict = this.#verdictOf({ end: "exited", output }, joined);
+        return ProgramJudge.#withRemark(verdict, `${ProgramJudge.#RECORDED} Any other edit is judged on this machine.`);
+    }
+
+    /** @param {PageGuest} guest */
+    #joinedForPage({ root }) {
+        return new JoinedProgram([{ tab: "", module: "", text: root }, ...this.#files.slice(1)], this.#runner.masked, { judge: "page" });
+    }
+
+    /** Returns the thorough verdict on a published site. Throws the reason if the judge cannot be used. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
     async #judgeInPage(watch) {
         const guest = this.#program.judge?.guest;
         const chosen = guest ? this.#chosenPlacements(guest) : [];
         if (!guest || chosen.length === 0) return undefined;
         await labLoad(["pool", "compiler", "judge-instance", "page-judge", "recorded"].map((name) => `../edit/${name}`));
-        const joined = new JoinedProgram([{ tab: "", module: "", text: guest.root }, ...this.#files.slice(1)], this.#runner.masked, { judge: "page" });
+        const joined = this.#joinedForPage(guest);
         if (joined.unbalanced) return undefined;
         const judge = new PageJudge(guest, joined.code);
         const output = await new RecordedEdit(joined.code, chosen).output(guest.recorded);
@@ -169,7 +190,7 @@ class ProgramJudge {
         const verdict = this.#verdictOf(output ? { end: "exited", output } : await judge.run({ chosen, compares: this.#compares() }, watch), joined);
         const { run, replay } = verdict;
         if (run && replay && ProgramJudge.isInPage(this.#program)) run.live = { lab: "edit", program: "", address: "", start: () => judge.takeOver("edit", replay, this.#program.isExercise) };
-        return output ? ProgramJudge.#withRemark(verdict, ProgramJudge.#RECORDED) : verdict;
+        return output ? ProgramJudge.#withRemark(verdict, `${ProgramJudge.#RECORDED} Any other edit is judged in this page.`) : verdict;
     }
 
     /** Returns the indexes of the placements to judge. With a constant `BOUNDARY`, a harness lets the reader choose a variant. @param {PageGuest} guest */

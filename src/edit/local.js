@@ -1,5 +1,5 @@
 // Runs an edited program under `cargo book serve` (code/tools/book/src/serve/runs.rs).
-/* exported runLocally */
+/* exported isLibraryAsRecorded, runLocally */
 
 /**
  * Compiles and runs a joined program. With `files`, the server judges its algorithm thoroughly instead, and compares it with any `original`.
@@ -27,9 +27,15 @@ async function runLocally({ code, files }, { signal, onProgress }) {
     }
 }
 
+/** Returns whether the library on disk is still the one with which the verdicts were recorded. */
+async function isLibraryAsRecorded() {
+    const answer = await askLocalServer({ library: {} }).catch(() => undefined);
+    return answer?.isAsRecorded === true;
+}
+
 /**
  * @param {object} order @param {RequestInit} [options]
- * @returns {Promise<Partial<ProgramEnding> & { id?: number, progress?: VerdictProgress }>}
+ * @returns {Promise<Partial<ProgramEnding> & { id?: number, progress?: VerdictProgress, isAsRecorded?: boolean }>}
  */
 async function askLocalServer(order, options) {
     const { token = "" } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;

@@ -53,6 +53,16 @@ impl Server {
             .map_err(|error| format!("{command:?}: {error}"))
     }
 
+    /// Returns what the server spends while `visit` uses its address.
+    pub(crate) fn cost_of(
+        &self,
+        visit: impl FnOnce(&str) -> Result<(), String>,
+    ) -> Result<Cost, String> {
+        let (start, spent) = (Instant::now(), below(self.child.id())?);
+        visit(&format!("http://127.0.0.1:{}/", self.port))?;
+        Ok(Cost { wall: start.elapsed().as_secs_f64(), cpu: below(self.child.id())? - spent })
+    }
+
     /// Waits until the server has finished what the last edit started, as it has when a writer saves the next one.
     pub(crate) fn rest(&self) -> Result<(), String> {
         loop {

@@ -72,6 +72,31 @@ export async function testEditing({ visit, test, where }) {
     });
 }
 
+/** Tests that `cargo book serve` compiles nothing for README's edit, unless the library has been edited. */
+export async function testServedRecording({ open, test }) {
+    await test("served: README's edit gets its recorded verdict only while the library is as it was recorded", async () => {
+        const { page } = await open(FIFO);
+        let [starts, isEdited] = [0, false];
+        await page.route("**/edit.json", (route) => {
+            const order = route.request().postDataJSON();
+            starts += Number("start" in order);
+            return isEdited && "library" in order ? route.fulfill({ json: { isAsRecorded: false } }) : route.continue();
+        });
+        const box = page.locator("details.solution").first();
+        await box.locator("> summary").click();
+        await box.locator(".algorithm .hljs-keyword", { hasText: "while" }).dblclick();
+        await box.locator(".report[data-outcome=holds]").waitFor();
+        await page.keyboard.type("if");
+        assert.deepEqual([await run(box), starts], ["broken", 0]);
+        const headline = await box.locator(".report-headline").innerText();
+        await press(box, "Take over");
+        await box.locator(".lab:not(.run-view) svg").first().waitFor({ timeout: 330_000 });
+        isEdited = true;
+        assert.deepEqual([await run(box), starts], ["broken", 1]);
+        assert.equal(await box.locator(".report-headline").innerText(), headline);
+    });
+}
+
 /** Starts `mdbook serve`, and waits for its build. @param {string} root @param {string} folder */
 async function serveWithMdbook(root, folder) {
     const free = createServer().listen(0, "127.0.0.1");

@@ -17,7 +17,7 @@ import { launch } from "./chromium.mjs";
 import { installClock, navigationsAfter } from "./clock.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
-import { testEditing } from "./editing.mjs";
+import { testEditing, testServedRecording } from "./editing.mjs";
 import { testEditor } from "./editor.mjs";
 import { testExplorers } from "./explorers.mjs";
 import { testFigures } from "./figures.mjs";
@@ -409,6 +409,7 @@ const AREAS = {
         await testServedPython({ ...tools, url: server.url });
         await testRunning();
         await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
+        await testServedRecording(tools);
         await testServedRuns(tools);
         server.stop();
         if (usesBuiltSite) await testPublished(tools);

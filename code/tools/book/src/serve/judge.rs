@@ -9,6 +9,7 @@ use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Error, Result};
 use front::project::Project;
+use pages::index::originals;
 use pages::index::placements::{Placement, defined_in, placements};
 use serde::Deserialize;
 use snippets::editable::Program;
@@ -56,6 +57,11 @@ impl Judge {
         let original =
             if original.is_some() { "Some(::grader::page::of_the_course)" } else { "None" };
         with_main(code, &format!("{JUDGE}(&[{scenarios}], &[{chosen}], {original})"))
+    }
+
+    /// Returns whether the library is the one with which the course's verdicts were recorded.
+    pub(super) fn is_as_recorded(&self) -> bool {
+        originals::edited(&self.0).is_empty()
     }
 
     /// Compiles the crates that such a program needs.

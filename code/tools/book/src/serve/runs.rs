@@ -30,6 +30,8 @@ pub(super) enum Order {
     },
     News(u64),
     Stop(u64),
+    /// Asks whether the library is still the one with which the course's verdicts were recorded.
+    Library {},
 }
 
 #[derive(Default)]
@@ -58,6 +60,9 @@ impl Runs {
     /// Answers with the `id` and the `progress` of a run that goes on, or else with its `end` (`src/edit/local.js`).
     pub(super) fn answer(&self, order: Order) -> Value {
         match order {
+            Order::Library {} => {
+                json!({ "isAsRecorded": self.judge.as_ref().is_some_and(Judge::is_as_recorded) })
+            }
             Order::Start { code, main: None, .. } => self.start(code, false),
             Order::Start { code, main: Some(main), original } => {
                 match self
@@ -112,4 +117,23 @@ impl Runs {
 
 fn stopped() -> Value {
     json!(Reply::failure(&anyhow::anyhow!("Stopped.")))
+}
+
+#[cfg(test)]
+mod tests {
+    use notes::fixture::Fixture;
+    use pages::index::originals;
+
+    use super::*;
+
+    #[test]
+    fn an_edit_of_any_layer_ends_the_recorded_verdicts() {
+        let layer = "code/src/algorithms/link/retransmit.rs";
+        let fixture = Fixture::new(&[(layer, "fn f() {}"), (originals::FILE, "")]);
+        let judge = Judge(fixture.project().clone());
+        originals::bless(fixture.project()).unwrap();
+        assert!(judge.is_as_recorded());
+        std::fs::write(fixture.project().root().join(layer), "fn g() {}").unwrap();
+        assert!(!judge.is_as_recorded());
+    }
 }
