@@ -68,7 +68,7 @@ fn refuse_failed_runs(site: &Path) -> Result<()> {
             file.extension().is_some_and(|it| it == "html") && !file.ends_with("print.html");
         if is_page && fs::read_to_string(&file).is_ok_and(|html| html.contains(FAILED_RUN)) {
             let page = file.strip_prefix(site)?.display();
-            bail!("a {{{{#run}}}} of {page} cannot be drawn, as the warning above explains");
+            bail!("a {{{{#run}}}} of {page} has failed, as the warning above explains");
         }
     }
     Ok(())
@@ -202,7 +202,7 @@ mod tests {
             refuse_failed_runs(Fixture::new(&[("site/a.html", html)]).project().root())
         };
         assert!(site("<p>A picture</p>").is_ok());
-        assert!(site(FAILED_RUN).unwrap_err().to_string().contains("a.html cannot be drawn"));
+        assert!(site(FAILED_RUN).unwrap_err().to_string().contains("a.html has failed"));
     }
 
     #[test]

@@ -137,3 +137,29 @@ fn a_forgotten_language_or_mod_or_closing_mark_gets_advice() {
         assert!(!passes && said.contains(advice), "{said}");
     }
 }
+
+#[test]
+#[ignore = "needs mdBook and Python"]
+fn an_owner_s_python_is_tested_with_its_page_until_it_has_passed() {
+    let root = notebook("python");
+    fs::write(root.join("src/mine.md"), "# Mine\n\n{{#run ex24/main.py 2}}\n").unwrap();
+    fs::create_dir(root.join("src/ex24")).unwrap();
+    let main = "import sys, vectors\nassert vectors.MOST == int(sys.argv[1]), 'not the most'\n";
+    fs::write(root.join("src/ex24/main.py"), main).unwrap();
+    let with_most = |most: u8, variables: &[(&str, &str)]| {
+        fs::write(root.join("src/ex24/vectors.py"), format!("MOST = {most}")).unwrap();
+        test_with(&root, &["--chapter", "Mine"], variables).unwrap()
+    };
+    let (passes, said) = with_most(2, &[]);
+    assert!(passes && !said.contains("remembered"), "{said}");
+    let (passes, said) = with_most(2, &[]);
+    assert!(passes && said.contains("note: 1 of the notebook's tests"), "{said}");
+    let (passes, said) = with_most(2, &[("PYTHON", "no-such-python")]);
+    assert!(
+        !passes && said.contains("src/mine.md:3: src/ex24/main.py: Python 3 is needed"),
+        "{said}"
+    );
+    let (passes, said) = with_most(3, &[]);
+    let cause = "src/mine.md:3: src/ex24/main.py fails: AssertionError: not the most";
+    assert!(!passes && said.contains(cause) && said.contains("Traceback"), "{said}");
+}

@@ -10,6 +10,7 @@ use crate::examples;
 use crate::list;
 use crate::owner;
 use crate::project::Project;
+use crate::script::{Python, Script};
 use crate::seed::seed;
 
 /// Exit status with which the program of an exercise asks for features that were not compiled.
@@ -29,13 +30,19 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
     let number: u32 = number
         .parse()
         .map_err(|_| format!("an exercise has a number from 1 to {last}, not \"{number}\""))?;
-    let exercise = exercises.find(number).ok_or_else(|| {
-        format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")
-    })?;
-    let options = with_seed(options, seed(project)?.as_deref());
+    let exercise = exercises.find(number);
     let programs = examples::all(project).into_iter().map(|(name, _)| name);
     let programs: Vec<_> =
         programs.filter(|name| examples::exercise_of(name) == Some(number)).collect();
+    if programs.is_empty()
+        && let Some(script) = Script::of_exercise(project, &exercises, number)?
+    {
+        return in_python(project, script, options);
+    }
+    let exercise = exercise.ok_or_else(|| {
+        format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")
+    })?;
+    let options = with_seed(options, seed(project)?.as_deref());
     if programs.iter().any(|name| examples::is_of_the_course(name)) {
         return of_the_course(project, number, &options);
     }
@@ -46,11 +53,24 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
             process::exit(print(program)?)
         }
         [] => Err(format!(
-            "exercise {number} (src/{}:{}) has no program; to give it one, write code/my_code/examples/ex{number}_NAME.rs",
+            "exercise {number} (src/{}:{}) has no program; to give it one, write code/my_code/examples/ex{number}_NAME.rs, or ex{number}/main.py beside its page",
             exercise.page, exercise.line
         )),
         all => Err(format!("exercise {number} has several programs: {}", all.join(", "))),
     }
+}
+
+/// Runs an owner's exercise in Python. Any `options` replace the arguments that its page gives it.
+fn in_python(project: &Project, mut script: Script, options: &[OsString]) -> Result<(), String> {
+    let python =
+        Python::find().map_err(|why| format!("{}: {why}", project.name_of(&script.file)))?;
+    if !options.is_empty() {
+        script.arguments.clear();
+    }
+    let mut program = python.command(&script);
+    // Only the course's programs are known to take a teacher's seed.
+    program.args(with_seed(options, None));
+    process::exit(print(program)?)
 }
 
 /// Runs one of the course's exercises. Unlike `cargo run --example`, this compiles only the exercise's own topic.

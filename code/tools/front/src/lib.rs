@@ -15,6 +15,7 @@ pub mod project;
 // Only this file, because every command would wait for a dependency on `templates`.
 #[path = "../../../grader/templates/src/python.rs"]
 pub mod python;
+pub mod script;
 mod seed;
 
 use std::ffi::OsString;

@@ -9,6 +9,7 @@ pub mod outline;
 pub mod placements;
 pub mod public;
 pub(crate) mod questions;
+pub(crate) mod scripts;
 pub mod sources;
 pub(crate) mod withheld;
 pub mod zoo;

@@ -27,10 +27,13 @@ const MOST_OUTPUT: u64 = 64 << 20;
 const KEPT: usize = 1 << 20;
 
 /// A program that has ended, or has been stopped.
-pub(crate) struct Ended {
-    pub(crate) has_passed: bool,
+pub struct Ended {
+    /// Whether it has ended with the status 0.
+    pub has_passed: bool,
     /// Why it was stopped, and both its outputs.
-    pub(crate) said: String,
+    pub said: String,
+    /// Whether it has exceeded a limit.
+    pub was_stopped: bool,
     /// The name of the test that has taken too long.
     pub(crate) hanging: Option<String>,
 }
@@ -52,12 +55,17 @@ pub fn too_long(what: &str) -> Result<String> {
     ))
 }
 
-/// Runs a program without input.
+/// Runs a program without input, and keeps the start of its output.
 pub(crate) fn output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
-    let limit = limit()?;
-    let mut ended = watched(program, folder, |_, spent| (spent > limit).then(|| "it".to_owned()))?;
+    let mut ended = whole_output_in_time(program, folder)?;
     ended.said = ended.said.chars().take(KEPT).collect();
     Ok(ended)
+}
+
+/// Runs a program without input. Its output passes through a file in `folder`.
+pub fn whole_output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
+    let limit = limit()?;
+    watched(program, folder, |_, spent| (spent > limit).then(|| "it".to_owned()))
 }
 
 /// Runs a command that runs Rust's test harness. Each test has its own time, and compiling them does not count.
@@ -113,13 +121,14 @@ fn watched(
             stopped = hanging.as_deref().map(too_long).transpose()?;
         }
     }
-    if stopped.is_some() {
+    let was_stopped = stopped.is_some();
+    if was_stopped {
         descendants::kill(child.id());
         child.kill()?;
     }
     let has_passed = child.wait()?.success();
     let said = stopped.map(|why| why + "\n").unwrap_or_default() + &output()?;
-    Ok(Ended { has_passed, said, hanging })
+    Ok(Ended { has_passed, said, was_stopped, hanging })
 }
 
 #[cfg(test)]

@@ -129,7 +129,7 @@ fn run_in(
     let mut problems = Vec::new();
     loop {
         let left: Vec<_> = indices.iter().map(|&index| snippets[index].clone()).collect();
-        let Ended { has_passed, said: report, hanging } = rustdoc(dir, &left, crates)?;
+        let Ended { has_passed, said: report, hanging, .. } = rustdoc(dir, &left, crates)?;
         if let Some(number) = hanging.as_deref().and_then(number_in) {
             let Snippet { page, line, .. } = &snippets[indices.remove(number)];
             problems.push(Problem::at(page, *line, too_long("this snippet")?));

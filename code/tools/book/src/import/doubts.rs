@@ -49,7 +49,7 @@ fn is_telling(label: &str) -> bool {
 
 /// Returns whether such a word names a folder of the page, or stands in its name in capitals. Notion keeps the pages
 /// below a page in a folder of the same name, so that folder counts too.
-fn has_telling_path(folder: &Path, page: &str) -> bool {
+pub(super) fn has_telling_path(folder: &Path, page: &str) -> bool {
     let own_folder = page.strip_suffix(".md").filter(|it| folder.join(it).is_dir());
     let folders = own_folder.unwrap_or(page).rsplit('/').skip(usize::from(own_folder.is_none()));
     let capitals = page.split(|c: char| !c.is_alphabetic()).filter(|it| *it == it.to_uppercase());

@@ -503,3 +503,29 @@ fn an_import_fails_if_a_listed_page_has_moved_to_a_place_that_is_held_back() {
     let error = run(project, &from, false).unwrap_err().to_string();
     assert!(error.contains("Private/Mock exam.md would still be published"), "{error}");
 }
+
+#[test]
+fn exercises_in_python_come_along_unless_their_pages_are_private() {
+    let brought = [
+        ("log/README.md", "{{#run tools/plot.py in.csv}}\n"),
+        ("log/tools/plot.py", ""),
+        ("log/tools/in.csv", ""),
+        ("log/ex24/README.md", "# Clocks\n"),
+        ("log/ex24/main.py", "import vectors"),
+        ("log/ex24/vectors.py", ""),
+        ("log/ex25/main.py", ""),
+        ("log/ex26/README.md", "---\npublish: false\n---\n"),
+    ];
+    let left = [
+        ("log/ex24/marks.txt", ""),
+        ("log/ex24/venv/pyvenv.cfg", ""),
+        ("log/ex24/venv/lib/pip/main.py", ""),
+        ("log/ex26/main.py", ""),
+        ("log/Private/ex27/main.py", ""),
+    ];
+    let fixture = notebook(&[&brought[..], &left].concat());
+    import(&fixture, "log");
+    let is_copied = |(name, _): &(&str, &str)| fixture.project().src().join(name).exists();
+    assert_eq!(brought.iter().find(|file| !is_copied(file)), None);
+    assert_eq!(left.iter().find(|file| is_copied(file)), None);
+}

@@ -21,7 +21,7 @@ pub fn outside_code(text: &str) -> Vec<(usize, &str)> {
 }
 
 /// Returns the lines outside fenced code and comments, with their numbers.
-pub(super) fn prose(text: &str) -> Vec<(usize, &str)> {
+pub(crate) fn prose(text: &str) -> Vec<(usize, &str)> {
     let shown = classified(text).into_iter().filter(|(.., is_raw)| !is_raw);
     shown.map(|(number, line, _)| (number, line)).collect()
 }

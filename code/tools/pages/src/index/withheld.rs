@@ -129,6 +129,9 @@ impl Withheld {
                 self.secret.linked.extend(files.map(|file| file.path).chain(editor.starter));
             }
         }
+        for run in page.directives("run").iter().filter(|run| parts.is_secret(run.bytes.start)) {
+            self.secret.linked.extend(super::scripts::files(&vault.cache, page, run));
+        }
     }
 
     fn add_line(&mut self, page: &Document, line: &Line, is_secret: bool, in_comment: bool) {

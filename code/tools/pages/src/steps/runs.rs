@@ -1,8 +1,10 @@
 //! `{{#run NAME --seed 3}}` on a page: the picture of a run of an example or a scenario, as its code stands on disk.
+//! With the path of an owner's Python, it is that program's output.
 
 pub mod dates;
 pub mod program;
 pub mod recorded;
+mod script;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -19,8 +21,8 @@ use snippets::Outcome;
 use snippets::passes::{Key, Passes, Test};
 
 use crate::cache::{Cache, kept};
-use crate::index::originals;
 use crate::index::sources::{self, derive};
+use crate::index::{originals, scripts};
 use program::Drawn;
 use recorded::{Recordings, Unchanged};
 
@@ -66,15 +68,21 @@ impl<'a> Runs<'a> {
             self.has_new_dates.get_or_init(|| dates::renew(project));
             program::draw(project, id, run)
         };
-        replaced(page, |id, run| cache.get(id, &[page.name(), run], || draw(id, run)))
+        replaced(cache, page, |id, run| cache.get(id, &[page.name(), run], || draw(id, run)))
     }
 }
 
 /// Returns a problem for each `{{#run}}` on a page that names no example and no scenario. Compiles nothing.
 pub(crate) fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
-    let problem = |Directive { bytes, words }| {
-        let error = program::check_name(project, &words.and_then(named).ok()?).err()?;
-        Some(page.problem(bytes.start, &error.to_string()))
+    let problem = |directive: Directive| {
+        let error = match scripts::named_by(project, page, &directive) {
+            Some(script) => script.err()?,
+            None => {
+                let run = directive.words.and_then(named).ok()?;
+                program::check_name(project, &run).err()?.to_string()
+            }
+        };
+        Some(page.problem(directive.bytes.start, &error))
     };
     page.directives("run").into_iter().filter_map(problem).collect()
 }
@@ -90,7 +98,7 @@ pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
             outcome.remembered += count;
             continue;
         }
-        let page = super::with_seed(&page.document(), 1);
+        let page = super::with_seed(&page.with_includes(project), 1);
         let problems = runs.edits(&page).problems(&page);
         let passed = page.directives("run").len() - problems.len();
         passes.note(problems.is_empty().then_some((key, passed)));
@@ -102,22 +110,49 @@ pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
 
 /// Returns the key under which a pass of all runs on a page is remembered, if the page has any.
 pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key> {
-    let runs: Vec<_> = page.document().directives("run").into_iter().map(|it| it.words).collect();
-    let examples = runs.iter().flatten().filter_map(|run| program::example_in(project, run));
-    let examples: Vec<_> = examples.map(|(_, file)| project.name_of(&file)).collect();
+    let whole = page.with_includes(project);
+    let (mut text, mut examples) = (String::new(), Vec::new());
+    for directive in whole.directives("run") {
+        text += &format!("{:?}\n", directive.words);
+        match scripts::named_by(project, &whole, &directive) {
+            Some(Ok(script)) => {
+                // Hashed, because a key's text is searched for Rust that reads files.
+                text += &sha256(script::identity(project, &page.name, &script), 16);
+            }
+            Some(Err(_)) => return Some(Key::default()),
+            None => {
+                let example =
+                    directive.words.ok().and_then(|run| program::example_in(project, &run));
+                examples.extend(example.map(|(_, file)| project.name_of(&file)));
+            }
+        }
+    }
     let files = examples.iter().map(String::as_str).collect();
-    (!runs.is_empty())
-        .then(|| passes.key(&Test { page: &page.name, text: &format!("{runs:?}"), files }))
+    (!text.is_empty()).then(|| passes.key(&Test { page: &page.name, text: &text, files }))
 }
 
 /// Like [`Runs::edits`], with the function that draws a picture from its id and the words of its directive.
-fn replaced(page: &Document, mut draw: impl FnMut(&str, &str) -> Result<Drawn>) -> Edits {
+fn replaced(
+    cache: &Cache<'_>,
+    page: &Document,
+    mut draw: impl FnMut(&str, &str) -> Result<Drawn>,
+) -> Edits {
     let (mut edits, mut ids) = (Edits::default(), BTreeSet::new());
-    for Directive { bytes, words } in page.directives("run") {
-        let html = words.and_then(named).map_err(Error::msg).and_then(|run| {
-            let id = id_of(page.below_src(), &run, &mut ids);
-            draw(&id, &run).map(|drawn| picture(&id, &run, &drawn))
-        });
+    for directive in page.directives("run") {
+        let script = scripts::named_by(cache.project(), page, &directive);
+        let Directive { bytes, words } = directive;
+        let html = match script {
+            Some(Ok(script)) => script::html(cache, page.name(), &script),
+            Some(Err(mistake)) => {
+                // The missing file may be there at the next save.
+                cache.keep_nothing();
+                Err(Error::msg(mistake))
+            }
+            None => words.and_then(named).map_err(Error::msg).and_then(|run| {
+                let id = id_of(page.below_src(), &run, &mut ids);
+                draw(&id, &run).map(|drawn| picture(&id, &run, &drawn))
+            }),
+        };
         let html = html.unwrap_or_else(|error| {
             let what = format!("{error:#}");
             edits.warn(bytes.start, &what);
@@ -132,7 +167,7 @@ fn replaced(page: &Document, mut draw: impl FnMut(&str, &str) -> Result<Drawn>) 
 }
 
 fn named(words: String) -> Result<String, String> {
-    let advice = "name an example or a scenario, as in {{#run fifo-link --seed 3}}";
+    let advice = "name an example or a scenario, as in {{#run fifo-link --seed 3}}, or a file such as main.py";
     if words.is_empty() { Err(advice.into()) } else { Ok(words) }
 }
 
@@ -186,7 +221,8 @@ mod tests {
             }
         };
         let page = fixture.pages()[0].with_includes(fixture.project());
-        let (edits, mut html) = (replaced(&page, draw), String::new());
+        let (edits, mut html) =
+            (replaced(&Cache::none(fixture.project()), &page, draw), String::new());
         pulldown_cmark::html::push_html(&mut html, parser(page.edited(&edits).text()));
         (html, edits.problems(&page))
     }

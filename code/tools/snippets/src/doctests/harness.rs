@@ -133,7 +133,7 @@ impl Harness<'_> {
         let compiled = rustc.output().context("cannot start rustc")?;
         if !compiled.status.success() {
             let said = String::from_utf8_lossy(&compiled.stderr).into_owned();
-            return Ok(Err(Ended { has_passed: false, said, hanging: None }));
+            return Ok(Err(Ended { has_passed: false, said, was_stopped: false, hanging: None }));
         }
         tests_in_time(Command::new(&program).current_dir(self.dir), self.dir).map(Ok)
     }

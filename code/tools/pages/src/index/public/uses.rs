@@ -9,6 +9,7 @@ use std::path::Path;
 use anyhow::Result;
 use front::course::markdown::decoded;
 use front::project::Project;
+use front::script::is_python;
 use notes::dialects::visible;
 use notes::document::Document;
 use notes::html::{self, Token};
@@ -16,6 +17,7 @@ use notes::page::Page;
 use snippets::editable::{Program, editors};
 
 use crate::cache::kept;
+use crate::index::scripts;
 use crate::paths::beside;
 use crate::read::{Vault, dialects};
 
@@ -93,6 +95,7 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
         let shown = visible(&page.with_includes(project));
         files.extend(linked(&vault, &shown));
         files.extend(programs(&vault, &shown));
+        files.extend(files_of_scripts(&vault, &shown));
         files.extend(shown.includes().into_iter().flat_map(|it| it.read.clone()));
     }
     Ok(files)
@@ -149,9 +152,16 @@ pub(crate) fn file_at(from: &str, address: &str) -> String {
     }
 }
 
-/// Returns the files of a page's programs to edit.
+/// Returns the Python that a page runs, with its data.
+fn files_of_scripts(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
+    page.directives("run").iter().flat_map(|run| scripts::files(&vault.cache, page, run)).collect()
+}
+
+/// Returns the files of a page's programs to edit, and the Python that it runs.
 fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
-    let mut files = BTreeSet::new();
+    let mut files = files_of_scripts(vault, page);
+    // Readers see nothing of a script's data, so these get no further than other files that no page uses.
+    files.retain(|file| is_python(file));
     for editor in editors(page).into_iter().filter_map(|it| it.editor.ok()) {
         let opened = |file: &str| vault.cache.depend_on(&[file]);
         let program = Program::read(vault.cache.project(), &editor.main, None, &opened);

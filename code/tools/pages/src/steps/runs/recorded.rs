@@ -18,6 +18,7 @@ use serde_json::{Map, Value, json};
 use snippets::bundle::tokens::without_comments;
 
 use super::program::{self, Drawn};
+use crate::cache::Cache;
 use crate::index::sources::{Key, SourceMap};
 use crate::index::{code_hash, originals};
 
@@ -120,7 +121,9 @@ pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
             Ok(drawn)
         };
         let page = page.document();
-        if let Some(problem) = super::replaced(&page, record).problems(&page).first() {
+        if let Some(problem) =
+            super::replaced(&Cache::none(project), &page, record).problems(&page).first()
+        {
             bail!("{problem}");
         }
     }
@@ -141,7 +144,7 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
             recordings.find(id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
         };
         let page = page.document();
-        problems.extend(super::replaced(&page, look_up).problems(&page));
+        problems.extend(super::replaced(&Cache::none(project), &page, look_up).problems(&page));
     }
     (passed, problems)
 }

@@ -1,0 +1,64 @@
+//! Finds the owner's Python.
+
+use std::env;
+use std::path::{self, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::OnceLock;
+
+use super::Script;
+
+/// The environment variable that names an interpreter, as it does for `cargo book grade`.
+const VARIABLE: &str = "PYTHON";
+
+/// The names under which Linux, macOS and Windows install Python.
+const NAMES: [&str; 3] = ["python3", "python", "py"];
+
+/// Prints the interpreter's own path and its version. Python 2 and the placeholder of the Microsoft Store fail.
+const PROBE: &str =
+    "import sys; sys.stdout.buffer.write((sys.executable + '\\n' + sys.version).encode())";
+
+/// An interpreter that starts.
+#[derive(Clone, Debug)]
+pub struct Python {
+    /// Its whole path, which stays right in another folder.
+    pub program: PathBuf,
+    /// Its version, with the details of its build.
+    pub version: String,
+}
+
+impl Python {
+    /// Returns the interpreter that `PYTHON` names, or else the first on the PATH. The error says what to do.
+    pub fn find() -> Result<&'static Self, String> {
+        static FOUND: OnceLock<Option<Python>> = OnceLock::new();
+        let chosen = env::var_os(VARIABLE).filter(|name| !name.is_empty()).map(PathBuf::from);
+        let found = FOUND.get_or_init(|| match &chosen {
+            Some(program) => Self::probe(program.clone()),
+            None => NAMES.iter().find_map(|name| Self::probe(name.into())),
+        });
+        found.as_ref().ok_or_else(|| match chosen {
+            Some(program) => format!(
+                "Python 3 is needed, but {}, which the variable {VARIABLE} names, does not start it",
+                program.display()
+            ),
+            None => format!(
+                "Python 3 is needed, but neither `python3` nor `python` starts it: install it, or set the variable {VARIABLE} to its path"
+            ),
+        })
+    }
+
+    fn probe(program: PathBuf) -> Option<Self> {
+        let mut command = Command::new(program);
+        let output = command.args(["-c", PROBE]).stdin(Stdio::null()).output().ok()?;
+        let said = String::from_utf8(output.stdout).ok().filter(|_| output.status.success())?;
+        let (program, version) = said.split_once('\n')?;
+        Some(Self { program: path::absolute(program).ok()?, version: version.to_owned() })
+    }
+
+    /// Returns the command that runs a script in its folder.
+    pub fn command(&self, script: &Script) -> Command {
+        let mut command = Command::new(&self.program);
+        // Without `-B`, Python would write a folder `__pycache__` among the pages.
+        command.arg("-B").arg(&script.file).args(&script.arguments).current_dir(script.folder());
+        command
+    }
+}
