@@ -3,6 +3,7 @@
 mod copy;
 mod doubts;
 mod opting_in;
+mod python;
 mod record;
 mod selection;
 mod settings;

@@ -34,10 +34,14 @@ pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), 
     let programs = examples::all(project).into_iter().map(|(name, _)| name);
     let programs: Vec<_> =
         programs.filter(|name| examples::exercise_of(name) == Some(number)).collect();
-    if programs.is_empty()
-        && let Some(script) = Script::of_exercise(project, &exercises, number)?
-    {
-        return in_python(project, script, options);
+    match Script::of_exercise(project, &exercises, number) {
+        Ok(Some(script)) if programs.is_empty() => return in_python(project, script, options),
+        Err(error) if programs.is_empty() => return Err(error),
+        Ok(Some(script)) => eprintln!(
+            "note: exercise {number} has a program in Rust, which comes first. To run yours, type `python3 main.py` in {}.",
+            project.name_of(script.folder())
+        ),
+        _ => {}
     }
     let exercise = exercise.ok_or_else(|| {
         format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")

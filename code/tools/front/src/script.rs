@@ -10,10 +10,14 @@ use std::path::{Path, PathBuf};
 
 use crate::names;
 use crate::project::{Project, clean};
+pub use files::is_named;
 pub use interpreter::Python;
 
 /// The file with which the program in a folder begins.
 pub const MAIN: &str = "main.py";
+
+/// The words with which a shell redirects or joins commands.
+const OF_A_SHELL: [&str; 6] = ["<", ">", ">>", "|", "&&", "2>&1"];
 
 /// A file to run, with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +47,14 @@ impl Script {
         if !file.is_file() {
             let name = project.name_of(&file);
             return Some(Err(format!("there is no file {name}: the path is relative to the page")));
+        }
+        // Taken for an argument, such a sign would give a wrong output without any message.
+        if let Some(sign) = arguments.split_whitespace().find(|word| OF_A_SHELL.contains(word))
+            && !arguments.contains(['"', '\''])
+        {
+            return Some(Err(format!(
+                "no shell runs this line, so `{sign}` does not work: let the program open the file, or put the sign in quotes"
+            )));
         }
         let arguments = split(arguments).ok_or("a quotation mark is not closed".to_owned());
         Some(arguments.map(|arguments| Self { file, arguments }))

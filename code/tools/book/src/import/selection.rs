@@ -6,11 +6,10 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result};
 use front::course::listed_pages;
-use front::project::{Project, is_folder_of_a_tool};
-use front::script::{MAIN, Script};
+use front::project::Project;
 use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in};
 
-use super::{doubts, files_below, is_markdown, key, named};
+use super::{files_below, is_markdown, key, named, python};
 
 /// Returns the files to copy from the folder `from` to `src/name`, as paths below that folder.
 pub(super) fn files(
@@ -54,9 +53,10 @@ pub(super) fn files(
     }
     let mut used = attachments(&trial, &shown)?;
     used.extend(wanted);
-    for file in exercises(&trial, name, &all, &shown) {
-        let below = file.strip_prefix(trial.src().join(name))?;
-        used.extend(names.reason(&key(below))?.is_none().then(|| trial.name_of(&file)));
+    for file in python::files(&trial, name, &all, &shown)? {
+        used.extend(
+            names.reason(&key(file))?.is_none().then(|| format!("src/{name}/{}", key(file))),
+        );
     }
     let is_needed = |file: &PathBuf| {
         let copy = format!("src/{name}/{}", key(file));
@@ -82,31 +82,6 @@ pub(super) fn files(
     }
     report.extend(not_copied(&others, &mut names)?);
     Ok(needed)
-}
-
-/// Returns the files of each `main.py` that belongs to public pages, whether or not one of them runs it yet.
-fn exercises(trial: &Project, name: &str, all: &[PathBuf], shown: &[String]) -> Vec<PathBuf> {
-    let root = trial.src().join(name);
-    let pages_in = |folder: &Path| -> Vec<bool> {
-        let pages =
-            all.iter().filter(|file| file.parent() == Some(folder) && is_markdown(&key(file)));
-        pages.map(|page| shown.contains(&format!("{name}/{}", key(page)))).collect()
-    };
-    let is_public = |main: &&PathBuf| {
-        let folders = || main.ancestors().skip(1);
-        if folders().any(|folder| is_folder_of_a_tool(&root.join(folder))) {
-            return false;
-        }
-        let own = pages_in(main.parent().unwrap_or(main));
-        // A folder without a page goes with the nearest pages above it, unless any of those is private.
-        let nearest = folders().map(pages_in).find(|pages| !pages.is_empty());
-        own.contains(&true)
-            || nearest.is_none_or(|pages| !pages.contains(&false))
-                && !doubts::has_telling_path(&root, &key(main))
-    };
-    let mains = all.iter().filter(|file| file.ends_with(MAIN)).filter(is_public);
-    let scripts = mains.filter_map(|main| Script::in_folder(root.join(main).parent()?));
-    scripts.flat_map(|script| script.files()).collect()
 }
 
 /// Returns the lines that name the files that stay behind, apart from an editor's own dot-files.

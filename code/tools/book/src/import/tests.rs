@@ -513,11 +513,14 @@ fn exercises_in_python_come_along_unless_their_pages_are_private() {
         ("log/ex24/README.md", "# Clocks\n"),
         ("log/ex24/main.py", "import vectors"),
         ("log/ex24/vectors.py", ""),
-        ("log/ex25/main.py", ""),
+        ("log/ex24/found-by-listing.txt", ""),
+        ("log/ex25/main.py", "sys.path.append('../lib'); import net; open('../data/a.json')"),
+        ("log/lib/net.py", ""),
+        ("log/data/a.json", ""),
         ("log/ex26/README.md", "---\npublish: false\n---\n"),
     ];
     let left = [
-        ("log/ex24/marks.txt", ""),
+        ("log/data/marks.txt", ""),
         ("log/ex24/venv/pyvenv.cfg", ""),
         ("log/ex24/venv/lib/pip/main.py", ""),
         ("log/ex26/main.py", ""),

@@ -46,6 +46,11 @@ fn a_path_is_read_as_people_type_it_and_a_scenario_keeps_its_name() {
         ("raft/", "src/n/raft/main.py []"),
         ("ex3/", "there is no file src/n/ex3/main.py: the path is relative to the page"),
         ("mian.py", "there is no file src/n/mian.py: the path is relative to the page"),
+        ("main.py '<' 1", r#"src/n/main.py ["<", "1"]"#),
+        (
+            "main.py < in.txt",
+            "no shell runs this line, so `<` does not work: let the program open the file, or put the sign in quotes",
+        ),
         ("main.py 'a", "a quotation mark is not closed"),
     ] {
         assert_eq!(named(words).as_deref(), Some(expected), "{words}");

@@ -25,7 +25,7 @@ use super::outline::Outline;
 pub use files::Files;
 pub use names::Names;
 use selected::unselected;
-pub use uses::{attachments, text_in};
+pub use uses::{attachments, scripts_of, text_in};
 
 /// Why a page or another file is not published.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -77,7 +77,7 @@ pub(super) fn check_stock_build(
     }
     if !files.is_empty() {
         eprintln!(
-            "warning: this site has private files: {}. {ADVICE}",
+            "warning: this site has unneeded or private files: {}. {ADVICE}",
             left_out::brief(files.keys())
         );
     }

@@ -9,7 +9,7 @@ use std::path::Path;
 use anyhow::Result;
 use front::course::markdown::decoded;
 use front::project::Project;
-use front::script::is_python;
+use front::script::{Script, is_python};
 use notes::dialects::visible;
 use notes::document::Document;
 use notes::html::{self, Token};
@@ -95,7 +95,6 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
         let shown = visible(&page.with_includes(project));
         files.extend(linked(&vault, &shown));
         files.extend(programs(&vault, &shown));
-        files.extend(files_of_scripts(&vault, &shown));
         files.extend(shown.includes().into_iter().flat_map(|it| it.read.clone()));
     }
     Ok(files)
@@ -152,14 +151,23 @@ pub(crate) fn file_at(from: &str, address: &str) -> String {
     }
 }
 
-/// Returns the Python that a page runs, with its data.
-fn files_of_scripts(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
-    page.directives("run").iter().flat_map(|run| scripts::files(&vault.cache, page, run)).collect()
+/// Returns the Python that these pages below `src/` run, apart from that of their comments.
+pub fn scripts_of(project: &Project, pages: &[String]) -> Result<Vec<Script>> {
+    let mut found = Vec::new();
+    for page in pages {
+        let shown =
+            visible(&Page::read(project, &project.src().join(page))?.with_includes(project));
+        let runs = shown.directives("run");
+        found.extend(runs.iter().filter_map(|run| scripts::named_by(project, &shown, run)?.ok()));
+    }
+    Ok(found)
 }
 
 /// Returns the files of a page's programs to edit, and the Python that it runs.
 fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
-    let mut files = files_of_scripts(vault, page);
+    let runs = page.directives("run");
+    let mut files: BTreeSet<_> =
+        runs.iter().flat_map(|run| scripts::files(&vault.cache, page, run)).collect();
     // Readers see nothing of a script's data, so these get no further than other files that no page uses.
     files.retain(|file| is_python(file));
     for editor in editors(page).into_iter().filter_map(|it| it.editor.ok()) {

@@ -116,6 +116,9 @@ fn shown(Ended { has_passed, said, was_stopped, .. }: &Ended, script: &Script) -
         let has_traceback = lines.iter().any(|line| line.starts_with("  File \""));
         text.push(match lines.last() {
             Some(_) if *was_stopped => lines.remove(0).to_owned(),
+            Some(exception) if exception.starts_with("EOFError: EOF when reading a line") => {
+                "EOFError: a page gives it no input, so pass the values as arguments".to_owned()
+            }
             Some(exception) if has_traceback => tidy(exception),
             _ => "its exit status is not 0".to_owned(),
         });

@@ -20,9 +20,6 @@ use crate::cache;
 /// The size in bytes above which a file's date stands for its content.
 const LARGEST: u64 = 4 << 20;
 
-/// The ways in which Python names the folder above its own.
-const UPWARDS: [&str; 4] = ["\"..", "'..", "sys.path", ".parent.parent"];
-
 /// The state of each file that a script may read.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Inputs(BTreeMap<String, String>);
@@ -30,10 +27,7 @@ pub(super) struct Inputs(BTreeMap<String, String>);
 impl Inputs {
     /// Reads the script's folder, or the one above it if the script seems to use that. An edit of the `page` does not count.
     pub(super) fn read(project: &Project, page: &str, script: &Script) -> Self {
-        let texts = script.files().into_iter().filter(|file| is_python(file)).flat_map(fs::read);
-        let code: String = texts.map(|text| String::from_utf8_lossy(&text).into_owned()).collect();
-        let looks_up = UPWARDS.iter().any(|sign| code.contains(sign))
-            || script.arguments.iter().any(|argument| argument.contains(".."));
+        let looks_up = script.looks_upwards();
         // Outside the pages, the folder above may be a whole home.
         let above =
             script.folder().parent().filter(|above| looks_up && above.starts_with(project.src()));

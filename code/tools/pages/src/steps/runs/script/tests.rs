@@ -90,7 +90,11 @@ fn a_script_has_limits() {
     let error = Exercise::new("while True: print('x' * 100_000)").built("main.py");
     assert!(error.starts_with("src/ex/main.py fails: it was stopped after printing 64 MB"));
     assert!(error.len() < 100_000);
-    assert!(Exercise::new("input()").built("main.py").contains("fails: EOFError"));
+    assert!(
+        Exercise::new("input()")
+            .built("main.py")
+            .contains("fails: EOFError: a page gives it no input")
+    );
     if cfg!(target_os = "linux") {
         assert!(Exercise::new("bytes(3 << 30)").built("main.py").contains("fails: MemoryError"));
     }
