@@ -1,5 +1,6 @@
 // Tests of the tabs for pseudocode and Rust, and of the mark for what is beyond the course.
 import assert from "node:assert/strict";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -47,7 +48,7 @@ export async function testAlgorithms({ open, test, barriers }) {
     });
 
     for (const theme of ["light", "navy"]) {
-        await test(`pseudocode is legible on a phone, and material beyond the course is marked (${theme})`, async () => {
+        await test(sweep(`pseudocode is legible on a phone, and material beyond the course is marked (${theme})`, theme === "navy"), async () => {
             const { page } = await open("reading", { theme, width: 390 });
             assert.deepEqual(await barriers(page, ".algorithm"), []);
             assert.ok(await page.locator("code.pseudocode").evaluate((it) => it.scrollWidth <= it.clientWidth), "long lines wrap");

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { editorIn } from "./snippets.mjs";
+import { sweep } from "./sweeps.mjs";
 
 const LESSON = "ch02-models/2.4-fifo-links";
 const THEMES = ["light", "rust", "coal", "navy", "ayu"];
@@ -48,7 +49,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     });
 
     await each([{ width: 1280, height: 800 }, { width: 390, height: 844 }], (size) =>
-        test(`the front page begins with the course and three offers, and folds the editions (${size.width} pixels)`, async () => {
+        test(sweep(`the front page begins with the course and three offers, and folds the editions (${size.width} pixels)`, size.width === 390), async () => {
             const { page } = await open("index", size);
             assert.match(await page.locator(".lede").innerText(), /unofficial.*Kleppmann.*Cambridge.*Read.*Play.*Write your own.*Python or Rust/s);
             assert.ok(await page.locator(".lede").evaluate((it) => it.getBoundingClientRect().bottom < innerHeight));
@@ -69,7 +70,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     });
 
     await each([{ width: 1280, height: 800 }, { width: 390, height: 844 }], (size) =>
-        test(`the front page shows the course within its first two screens, and a bug in Raft later (${size.width} pixels)`, async () => {
+        test(sweep(`the front page shows the course within its first two screens, and a bug in Raft later (${size.width} pixels)`, size.width === 390), async () => {
             const { page } = await open("index", { width: size.width });
             await page.setViewportSize(size);
             /** @param {string} id */
@@ -97,7 +98,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     });
 
     await each(THEMES, (theme) =>
-        test(`all can read the front page and the manual, whose words have the colours of the pictures (${theme})`, async () => {
+        test(sweep(`all can read the front page and the manual, whose words have the colours of the pictures (${theme})`, theme === "navy"), async () => {
             const { page } = await open("introduction", { theme, width: theme === "navy" ? 390 : 1280 });
             const unfold = () => page.locator("details").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
             await unfold();
@@ -123,7 +124,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     });
 
     await each([1280, 390], (width) =>
-        test(`Run shows without being pointed at, covers no code, and a recorded output says so first (${width} pixels)`, async () => {
+        test(sweep(`Run shows without being pointed at, covers no code, and a recorded output says so first (${width} pixels)`, width === 390), async () => {
             const { page } = await open(LESSON, { width });
             const program = ".playground:has(code.editable)";
             await editorIn(page.locator(program));

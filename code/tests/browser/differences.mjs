@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { opened, press, retype } from "./editor-hands.mjs";
 import { edited, judged } from "./judged-edits.mjs";
+import { sweep } from "./sweeps.mjs";
 
 const README = ["fifo.rs", "while let", "if let"];
 const NEVER_RESTORES = ["heartbeat.rs", "ctx.indicate(Suspicion::Restore(from));", ""];
@@ -71,8 +72,8 @@ async function untested({ page, programs }, code, expected) {
 export const DIFFERENCES = {
     "a report opens at the first difference, and leads to the violation and to the original's run": firstDifference,
     "harmless changes do not hide the first difference": harmlessChanges,
-    "renamed packets and other timeouts differ everywhere, and nothing is guessed": everywhere,
+    [sweep("renamed packets and other timeouts differ everywhere, and nothing is guessed")]: everywhere,
     "a solution of one's own is compared with nothing": ownSolution,
     "a pass says that an edit which no run reaches was not tested": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^holds: No run behaved differently .* of \d{3,} /),
-    "a pass does not say so if some runs differ": (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: That is no proof/),
+    [sweep("a pass does not say so if some runs differ")]: (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: That is no proof/),
 };

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { codeOf, inView, opened, press, retype } from "./editor-hands.mjs";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Locator} Locator */
 /** @typedef {import("playwright-core").Page} Page */
@@ -23,7 +24,7 @@ async function run(box) {
 
 /** @param {{ visit: (path: string) => Promise<Page>, test: Test, where: string }} tools `where` names the way in which pages are served */
 export async function testEditing({ visit, test, where }) {
-    await test(`${where}: editing exercise 4 in README's three steps shows the message that stays in the buffer`, async () => {
+    await test(sweep(`${where}: editing exercise 4 in README's three steps shows the message that stays in the buffer`, where !== "published by mdbook serve"), async () => {
         const page = await visit(FIFO);
         await page.setViewportSize({ width: 1280, height: 800 });
         const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
@@ -46,7 +47,7 @@ export async function testEditing({ visit, test, where }) {
         await page.close();
     });
 
-    await test(`${where}: editing a file of Raft gives errors with the editor's lines`, async () => {
+    await test(sweep(`${where}: editing a file of Raft gives errors with the editor's lines`, where === "served"), async () => {
         const page = await visit("ch06-consensus/6.2-five-bugs");
         const box = await opened(page.locator(".editable-program").first());
         const line = await retype(box, "self.commit_length", "self.commit_lenght");
@@ -63,7 +64,7 @@ export async function testEditing({ visit, test, where }) {
         await page.close();
     });
 
-    await test(`${where}: editing a starter into another design passes`, async () => {
+    await test(sweep(`${where}: editing a starter into another design passes`, where === "published"), async () => {
         const page = await visit(FIFO);
         const box = await opened(page.locator(".editable-program").first());
         await retype(box, await codeOf(box), DESIGN);

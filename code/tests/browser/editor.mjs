@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { runInNewContext } from "node:vm";
 import { codeOf, inView, opened, press, retype, stateOf } from "./editor-hands.mjs";
+import { sweep } from "./sweeps.mjs";
 
 /**
  * @typedef {import("playwright-core").Page} Page
@@ -72,7 +73,7 @@ async function testListings({ open, test }) {
 
     const lessons = readdirSync(SRC, { recursive: true, encoding: "utf8" }).filter((path) => /^ch.*\.md$/.test(path) && source(path).includes("{{#edit"));
     for (const lesson of lessons) {
-        await test(`editor: every listing opens at its own lines (${lesson})`, async () => {
+        await test(sweep(`editor: every listing opens at its own lines (${lesson})`, lesson.includes("6.2-five-bugs")), async () => {
             const { page, troubles } = await open(lesson.replace(/\.md$/, ""));
             await page.evaluate(() => {
                 document.querySelectorAll("details:not(.why *, .run *)").forEach((it) => it.setAttribute("open", ""));
@@ -251,7 +252,7 @@ async function testTools({ open, test, barriers }) {
     });
 
     for (const theme of ["light", "rust", "coal", "navy", "ayu"]) {
-        await test(`editor: all can use Find, Changes and Download on a phone (${theme})`, async () => {
+        await test(sweep(`editor: all can use Find, Changes and Download on a phone (${theme})`, theme === "navy"), async () => {
             const { page, troubles } = await open(FIFO, { theme, width: 390 });
             const box = await solution(page);
             await page.keyboard.type("if");

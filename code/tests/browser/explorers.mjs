@@ -1,6 +1,7 @@
 // The labs without a simulated run: the four explorers and the puzzle about linearizability.
 // @ts-check
 import assert from "node:assert/strict";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Locator} Box */
 /** @typedef {(path: string) => Promise<{ page: import("playwright-core").Page, troubles: string[] }>} Open */
@@ -135,7 +136,7 @@ export async function testExplorers({ open, test, each }) {
         return { box, troubles };
     };
     await each(Object.keys(LABS).flatMap((name) => SCREENS.map((screen) => ({ name, screen }))), ({ name, screen }) =>
-        test(`${name}: picture and sentence answer the reader, on one screen of ${screen.width} pixels`, async () => {
+        test(sweep(`${name}: picture and sentence answer the reader, on one screen of ${screen.width} pixels`, ["quorums", "linearizable"].includes(name) && screen.width === 390), async () => {
             const { box, troubles } = await visit(name, screen, "reduce");
             assert.equal(await button(box, "Pause").count(), 0);
             await LABS[name][1](box);

@@ -2,6 +2,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {(path: string, how?: { width?: number }) => Promise<{ page: Page }>} Open */
@@ -62,7 +63,7 @@ async function inspect(legible) {
 
 /** Runs the tests of the figures. @param {{ open: Open, test: Test, each: Each }} tools */
 export async function testFigures({ open, test, each }) {
-    await test("no figure of a lesson scrolls, has tiny letters or hides its marked event", async () => {
+    await test(sweep("no figure of a lesson scrolls, has tiny letters or hides its marked event"), async () => {
         /** @type {string[]} */
         const faults = [];
         let pictures = 0;

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { SCREENS } from "./layout.mjs";
+import { sweep } from "./sweeps.mjs";
 import * as cases from "./topics/cases.mjs";
 import * as clocks from "./topics/clocks.mjs";
 import * as messages from "./topics/messages.mjs";
@@ -24,7 +25,7 @@ function noteOpenings() {
 
 export async function testFirstClicks({ open, test, each }) {
     await each(Object.entries(FIRST_CLICKS), ([name, [path]]) =>
-        test(`${name}: the lab does not open empty`, async () => {
+        test(sweep(`${name}: the lab does not open empty`, name === "causal-broadcast"), async () => {
             const { page } = await open(path, SCREENS[0]);
             await page.addInitScript(noteOpenings);
             await page.reload();
@@ -33,7 +34,7 @@ export async function testFirstClicks({ open, test, each }) {
         }));
 
     await each(Object.entries(FIRST_CLICKS), ([name, [path, ...attempts]]) =>
-        test(`${name}: the three things that a visitor tries first`, async () => {
+        test(sweep(`${name}: the three things that a visitor tries first`, name === "raft"), async () => {
             assert.equal(attempts.length, 3);
             for (const [number, attempt] of attempts.entries()) {
                 const { page, troubles } = await open(path, SCREENS[0]);

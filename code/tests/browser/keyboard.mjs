@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { navigationsAfter } from "./clock.mjs";
 import { editorIn } from "./snippets.mjs";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -63,7 +64,7 @@ async function tabThrough(page, parts) {
  * @param {<T>(all: Iterable<T>, body: (one: T) => Promise<unknown>) => Promise<void>} tools.each
  */
 export async function testKeyboard({ open, test, each }) {
-    await each(Object.entries(PAGES), ([path, parts]) => test(`keyboard: Tab leads through ${path} from top to bottom`, async () => {
+    await each(Object.entries(PAGES), ([path, parts]) => test(sweep(`keyboard: Tab leads through ${path} from top to bottom`, path.includes("5.2-quorums")), async () => {
         await tabThrough((await open(path, { reducedMotion: "reduce" })).page, parts);
     }));
     await test("keyboard: the arrows lead from the course to Review and the glossary, and then to the manuals", async () => {

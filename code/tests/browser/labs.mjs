@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { drawn, skip, skipUntil } from "./clock.mjs";
 import { FIRST_CLICKS } from "./first-clicks.mjs";
+import { sweep } from "./sweeps.mjs";
 import { Visitor } from "./visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -210,7 +211,7 @@ export async function testLabs({ open, test, each, barriers }) {
     };
 
     await each(LABS, ({ path, name }) =>
-        test(`${name}: all abilities, one after the other`, async () => {
+        test(sweep(`${name}: all abilities, one after the other`, name === "fifo-link"), async () => {
             const { box, troubles } = await lab(path, name);
             for (const [ability, body] of Object.entries(ABILITIES)) await test(`${name}: ${ability}`, () => body(box));
             assert.deepEqual(troubles, []);
@@ -218,7 +219,7 @@ export async function testLabs({ open, test, each, barriers }) {
     );
 
     await each([LABS[0], LABS[1], { path: COMMIT, name: "two-phase-commit" }], ({ path, name }) =>
-        test(`${name}: break it: a counterexample for a mutant is found and made small`, async () => {
+        test(sweep(`${name}: break it: a counterexample for a mutant is found and made small`, name === "two-phase-commit"), async () => {
             const { box } = await lab(path, name, { reducedMotion: "reduce" });
             await new Visitor(box).enter("Break it");
             await click(box, "Search for another counterexample");
@@ -230,7 +231,7 @@ export async function testLabs({ open, test, each, barriers }) {
     );
 
     await each(PAGES, (path) =>
-        test(`${path}: everybody can use its labs, in light and dark, at 390 pixels and without motion`, async () => {
+        test(sweep(`${path}: everybody can use its labs, in light and dark, at 390 pixels and without motion`, path.includes("6.2-raft")), async () => {
             const { page, troubles } = await open(path, { width: 390 });
             const labs = await page.locator(".lab[data-chapter]").all();
             for (const box of labs) {
@@ -274,7 +275,7 @@ export async function testLabs({ open, test, each, barriers }) {
             await page.mouse.up();
             assert.notEqual(await picture(box), before);
         },
-        "the words that invite to drag an arrow cover no label": async () => {
+        [sweep("the words that invite to drag an arrow cover no label")]: async () => {
             let seen = 0;
             for (const [path, name] of [[LINKS, "fifo-link"], [RAFT, "raft"]]) {
                 const { box } = await lab(path, name);
@@ -314,7 +315,7 @@ export async function testLabs({ open, test, each, barriers }) {
     };
     const oddAddresses = { "cut short": "fifo-link:eyJ4", "escaped markup": "fifo-link:%3Cimg%3E", "unknown lab": "nobody:", markup: "<b>", long: "fifo-link:" + "A".repeat(60_000) };
     for (const [kind, odd] of Object.entries(oddAddresses)) {
-        special[`an odd address gives a message and the usual lab (${kind})`] = async () => {
+        special[sweep(`an odd address gives a message and the usual lab (${kind})`, kind === "cut short")] = async () => {
             const { page } = await open("glossary");
             await page.goto(`${new URL(`${LINKS}.html`, page.url())}#lab=${odd}`);
             const box = page.locator(".lab-live").first();
@@ -324,7 +325,7 @@ export async function testLabs({ open, test, each, barriers }) {
         };
     }
     for (const name of ["text", "transformation"]) {
-        special[`a thousand characters typed into two editors of a shared ${name}, together and apart, are all there`] = async () => {
+        special[sweep(`a thousand characters typed into two editors of a shared ${name}, together and apart, are all there`)] = async () => {
             const { box } = await lab(TEXTS, name);
             const [a, b] = [box.getByLabel("Text at A"), box.getByLabel("Text at B")];
             const words = "it was the best of times, it was the worst. ";
@@ -481,7 +482,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await theirs.act("Packet alfa", "Drop");
         await theirs.solves(/B receives bravo/);
     };
-    special["Raft runs on and on, and its page does not grow"] = async () => {
+    special[sweep("Raft runs on and on, and its page does not grow")] = async () => {
         const { box } = await lab(RAFT, "raft");
         const visitor = new Visitor(box);
         const sizes = [];

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { ask } from "./search.mjs";
+import { sweep } from "./sweeps.mjs";
 
 /** Each site has the lines of SUMMARY.md that it drops, and its keys of `[output.html]`. */
 const SITES = {
@@ -83,7 +84,7 @@ async function turnAllPages(page, site) {
 
 export async function testOwnSite({ root, browser, test }) {
     for (const [name, changes] of Object.entries(SITES)) {
-        await test(`an owner's site ${name} builds and turns its pages`, async () => {
+        await test(sweep(`an owner's site ${name} builds and turns its pages`, name === "with folded chapters"), async () => {
             const [copy, page] = [mkdtempSync(join(tmpdir(), "own-site-")), await browser.newPage()];
             try {
                 const site = build(root, copy, changes);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { DIFFERENCES } from "./differences.mjs";
 import { opened, press, retype } from "./editor-hands.mjs";
 import { judged, openForJudging, programsIn, usePlayground } from "./judged-edits.mjs";
+import { sweep } from "./sweeps.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
 
 const README = [["fifo.rs", "while let", "if let"]];
@@ -139,7 +140,7 @@ const TESTS = {
     "from a disk, a recorded edit has its verdict, and others have the quick runs": fromDisk,
     "a program is sent once, and one at a time": fewRequests,
     "an overflow and an endless loop have their event and their prints": (it) => accidents(it, [["let _ = 1 - number;", "panics: attempt to subtract"], ["while number == 2 {}", "`on_receive` never returns when B receives `?\\(\"bravo"]]),
-    "further accidents have their event": (it) => accidents(it, [
+    [sweep("further accidents have their event")]: (it) => accidents(it, [
         ["fn deeper(n: u64) -> u64 { deeper(n + 1) + 1 } deeper(0);", "stack overflows"],
         ["let mut all = Vec::new(); loop { all.push(vec![0_u8; 1 << 24]); }", "memory runs out"],
         ["ctx.send(from, (self.buffer[&(from, number)].clone(), 0)); ctx.send(from, (self.buffer[&(from, number)].clone(), 0));", "never come to rest"],
@@ -148,7 +149,7 @@ const TESTS = {
     "without the judge's module the quick runs find the mistake, and the next Run tries again": withoutModule,
     "the reader's module gets no other function than those that it is lent": confined,
     "each step shows as it passes, and Stop keeps them and ends the workers": stepsAndStop,
-    "an edited harness gets its own runs after a pass": editedHarness,
+    [sweep("an edited harness gets its own runs after a pass")]: editedHarness,
     "a run can be taken over": takeOver,
     "at most eight programs warn": fewWarnings,
     ...DIFFERENCES,

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { checkCuts } from "./cuts.mjs";
 import * as layout from "./layout.mjs";
 import { CHECKS, FIRST_CLICKS, ORACLES } from "./first-clicks.mjs";
+import { sweep } from "./sweeps.mjs";
 import { Visitor } from "./visitor.mjs";
 
 /** Returns the object behind a lab, so that the test moves the cursor and the wall clock does not. */
@@ -109,7 +110,7 @@ async function wander(lab, oracle, seed) {
 
 export async function testPlaying({ open, test, each }) {
     const all = Object.keys(ORACLES).flatMap((name) => layout.SCREENS.map((screen) => [name, screen]));
-    await each(all, ([name, screen]) => test(`${name}: legible and true to its trace at every moment, at ${screen.width} pixels`, async () => {
+    await each(all, ([name, screen]) => test(sweep(`${name}: legible and true to its trace at every moment, at ${screen.width} pixels`, name === "fifo-link" && screen.width === 390), async () => {
         const { page, troubles } = await open(FIRST_CLICKS[name][0], { ...screen, reducedMotion: "reduce" });
         const visitor = await Visitor.arrive(page, name);
         await visitor.canRead();
@@ -122,7 +123,7 @@ export async function testPlaying({ open, test, each }) {
         for (let round = 1; round <= Number(process.env.ROUNDS ?? 3); round += 1) await wander(lab, ORACLES[name], round * screen.width * 7919);
         assert.deepEqual(troubles, []);
     }));
-    await each(Object.keys(ORACLES), (name) => test(`${name}: no packet crosses a drawn cut`, async () => {
+    await each(Object.keys(ORACLES), (name) => test(sweep(`${name}: no packet crosses a drawn cut`, name === "causal-broadcast"), async () => {
         const { page } = await open(FIRST_CLICKS[name][0], { reducedMotion: "reduce" });
         await checkCuts(await driver(await Visitor.arrive(page, name)));
     }));

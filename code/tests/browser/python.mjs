@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { installClock, skipUntil } from "./clock.mjs";
+import { sweep } from "./sweeps.mjs";
 
 const solution = (name) => readFileSync(new URL(`../../python/projects/${name}/solution.py`, import.meta.url), "utf8");
 const FIFO = solution("fifo-link");
@@ -116,7 +117,7 @@ export async function testPython(tools) {
         assert.ok((await drafts(page)).includes("# my own design"));
     }, "practice/4-atomic-commit");
 
-    await test("a design over a broadcast shows its new state, and not only the old one", async (page, lab) => {
+    await test(sweep("a design over a broadcast shows its new state, and not only the old one"), async (page, lab) => {
         await press(page, "Open the design of (b)");
         assert.match(await grade(page, "", "Run"), /both accepted and refused/);
         await lab.locator(".lab-line-new", { hasText: "price: 10" }).waitFor();
@@ -137,7 +138,7 @@ export async function testPython(tools) {
         { project: "fifo-link", mistake: ["while (", "logging.info('mistaken')\n        if ("], signs: "pfnnn" },
         { project: "abd", mistake: ['self.store("replica", self.replica)', "logging.info('mistaken')"], signs: "pppfn", fault: "B crashes" },
     ]) {
-        await test(`any number of cores finds the same run, which is tried first the next time (${project})`, async (page) => {
+        await test(sweep(`any number of cores finds the same run, which is tried first the next time (${project})`, project === "fifo-link"), async (page) => {
             const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution(project).replace(...mistake)}`;
             const verdicts = [];
             const events = () => page.locator(".report-events").innerText();
@@ -169,7 +170,7 @@ export async function testPython(tools) {
         assert.match(await grade(page), /has not started.*Download/);
     });
 
-    await test("further mistakes of beginners get their line", (page) => checkMistakes(page, [
+    await test(sweep("further mistakes of beginners get their line"), (page) => checkMistakes(page, [
         ["[][0]", "IndexError"], ["self.on_request(to, msg)", "calls itself"], ["input()", "EOFError"], ["while True: print(msg)", "prints more than"],
         ["import time; time.sleep(99)", "time is simulated"], ["Fifo.sent = 1", "class attribute"],
     ]));

@@ -2,6 +2,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("./labs.mjs").Open} Open */
@@ -289,7 +290,7 @@ export async function testReview({ open, test, each, barriers }) {
     });
 
     await each(FRESH, ([id, path, solve]) =>
-        test(`review: ${id} knows the answer to a new run`, async () => {
+        test(sweep(`review: ${id} knows the answer to a new run`, id === "fresh-lamport"), async () => {
             const { page, troubles } = await open("review");
             const box = page.locator(".review-box");
             const choices = box.getByRole("group", { name: "Answers" }).getByRole("button");
@@ -337,7 +338,7 @@ export async function testReview({ open, test, each, barriers }) {
     );
 
     await each(["fresh-fifo-delivered", "fresh-lamport", "fresh-vectors", "fresh-vector-timestamp", "fresh-dependencies"], (id) =>
-        test(`review: ${id} circles the event that it asks about, and its answer is for that event`, async () => {
+        test(sweep(`review: ${id} circles the event that it asks about, and its answer is for that event`, id === "fresh-lamport"), async () => {
             const { page } = await open("review");
             await page.locator(".review-chapters").waitFor();
             const tasks = await page.evaluate(circled, id);
@@ -468,7 +469,7 @@ export async function testReview({ open, test, each, barriers }) {
     await testKeeping({ open, test });
 
     await each(["light", "navy"], (theme) =>
-        test(`review: all can read it, and it fits a phone (${theme})`, async () => {
+        test(sweep(`review: all can read it, and it fits a phone (${theme})`, theme === "navy"), async () => {
             const { page } = await open(LESSON, { theme, width: 390 });
             await page.getByLabel("I have read this section").check();
             await visit(page, "review");

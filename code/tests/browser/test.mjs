@@ -35,7 +35,7 @@ import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
 import { testServedRuns } from "./served-runs.mjs";
 import { editorIn, testSnippets } from "./snippets.mjs";
-import { isInPart } from "./sweeps.mjs";
+import { isInPart, sweep } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
 import { testTypography } from "./typography.mjs";
@@ -195,7 +195,7 @@ async function barriers(page, part) {
 /** Tests reading a lesson, and the ways that lead to it and from it. */
 async function testReading() {
     await each(THEMES, (theme) =>
-        test(`${PAGE} opens without errors, and all can read it (${theme})`, async () => {
+        test(sweep(`${PAGE} opens without errors, and all can read it (${theme})`, theme === "light"), async () => {
             const { page, troubles } = await open(PAGE, { theme });
             assert.ok(await page.locator(`html.${theme} main h1`).first().isVisible());
             assert.deepEqual(troubles, []);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { navigationsAfter } from "./clock.mjs";
 import { readFileSync } from "node:fs";
+import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -107,7 +108,7 @@ function misplaced(figure) {
  */
 export async function testTimestamps({ open, test, barriers }) {
     for (const number of [10, 12]) {
-        await test(`timestamps: exercise ${number} is solved with the keyboard alone`, async () => {
+        await test(sweep(`timestamps: exercise ${number} is solved with the keyboard alone`, number === 10), async () => {
             const { page, troubles } = await open(LESSON);
             const student = new Student(page, number);
             const address = page.url();
@@ -131,7 +132,7 @@ export async function testTimestamps({ open, test, barriers }) {
             assert.deepEqual(troubles, []);
         });
 
-        await test(`timestamps: exercise ${number} explains each mistake without giving the answer`, async () => {
+        await test(sweep(`timestamps: exercise ${number} explains each mistake without giving the answer`, number === 12), async () => {
             const student = new Student((await open(LESSON)).page, number);
             await student.fill();
             for (const [event, typed, why] of MISTAKES[number]) {
@@ -167,7 +168,7 @@ export async function testTimestamps({ open, test, barriers }) {
     });
 
     for (const [theme, width] of /** @type {const} */ ([["light", 1280], ["navy", 390]])) {
-        await test(`timestamps: the fields are at their events, cover nothing, and are not printed (${theme}, ${width} pixels)`, async () => {
+        await test(sweep(`timestamps: the fields are at their events, cover nothing, and are not printed (${theme}, ${width} pixels)`, theme === "navy"), async () => {
             const { page } = await open(LESSON, { theme, width });
             for (const number of [10, 12]) {
                 const student = new Student(page, number);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { lessons } from "./figures.mjs";
 import { editorIn } from "./snippets.mjs";
+import { sweep } from "./sweeps.mjs";
 
 // Each of the following functions runs in the browser, and returns the faults that it finds.
 
@@ -70,7 +71,7 @@ export async function testTypography({ open, test, each }) {
 
     // A summary is set to fit on one screen.
     await each(lessons().filter((path) => /^ch.*\/\d/.test(path)), (path) =>
-        test(`${path} has short lines, large labels, whole questions and whole code`, async () => {
+        test(sweep(`${path} has short lines, large labels, whole questions and whole code`, path.endsWith("6.2-raft")), async () => {
             const { page } = await open(path, { width: 1280 });
             await page.locator("details:not(.run *, .why *)").evaluateAll((all) => all.forEach((one) => one.setAttribute("open", "")));
             await page.evaluate(() => document.fonts.ready);
