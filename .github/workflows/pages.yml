@@ -11,7 +11,8 @@ permissions:
 
 concurrency:
   group: pages
-  cancel-in-progress: true
+  # A deployment that has begun must finish. GitHub still drops the pushes that wait in between.
+  cancel-in-progress: false
 
 jobs:
   check:

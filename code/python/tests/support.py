@@ -13,6 +13,8 @@ FIFO = (PYTHON / "projects/fifo-link/solution.py").read_text(encoding="utf-8")
 IS_FULL = "DISTSYS_FULL" in os.environ
 #: Marks the remainder of a sweep, whose sample another test runs at every change.
 only_in_full = unittest.skipUnless(IS_FULL, "it needs DISTSYS_FULL=1")
+#: Marks searches that repeat those of the grader's tests in Rust, so that once a week is enough.
+only_weekly = unittest.skipUnless("DISTSYS_THOROUGH" in os.environ, "it needs DISTSYS_THOROUGH=1")
 
 
 def edited(source, *edits):

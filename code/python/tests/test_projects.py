@@ -4,7 +4,7 @@ import ast
 import json
 import re
 
-from support import PYTHON, InFolder, edited, only_in_full
+from support import PYTHON, InFolder, edited, only_in_full, only_weekly
 
 #: A test of the Rust grader writes this file.
 GOLDEN = (PYTHON / "../tests/golden/grader-zoo.txt").read_text(encoding="utf-8")
@@ -170,7 +170,7 @@ class Projects(InFolder):
     def test_sampled_mistakes_fail_at_the_same_step_as_in_rust(self):
         self.check_mistakes(SAMPLED_MISTAKES)
 
-    @only_in_full
+    @only_weekly
     def test_the_other_mistakes_fail_at_the_same_step_as_in_rust(self):
         self.check_mistakes(PROJECT_OF.keys() - SAMPLED_MISTAKES)
 

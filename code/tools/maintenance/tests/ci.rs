@@ -48,16 +48,18 @@ fn checks_in(output: &str) -> Vec<&str> {
 
 #[test]
 #[ignore = "needs git"]
-fn all_runs_every_check_once_and_the_stamps_come_first() {
+fn the_tiers_run_every_check_once_and_the_stamps_come_first() {
     let repository = repository("");
     let defined = shell(&repository, "source .ci/checks; compgen -A function check_").1;
     let defined = defined.lines().map(|name| &name["check_".len()..]);
-    let [usual, all] =
-        ["", "all"].map(|tier| shell(&repository, &format!("CI=true .ci/run {tier}")).1);
+    let [usual, all, builds] =
+        ["", "all", "builds"].map(|tier| shell(&repository, &format!("CI=true .ci/run {tier}")).1);
     let (usual, mut all) = (checks_in(&usual), checks_in(&all));
     assert_eq!((usual[0], all[0]), ("stamps", "modules"));
     assert!(usual.iter().all(|name| all.contains(name)) && !usual.contains(&"modules"));
     all.extend(["rest", "browser", "sweeps", "release", "budget", "record_verdicts", "playground"]);
+    all.extend(["grader_seeds", "python_mistakes"]);
+    all.extend(checks_in(&builds).into_iter().filter(|name| *name != "leftovers"));
     all.sort_unstable();
     assert_eq!(all, Vec::from_iter(defined.collect::<std::collections::BTreeSet<_>>()));
     assert_eq!(checks_in(&shell(&repository, ".ci/run python-lints").1), ["python_lints"]);
@@ -156,4 +158,26 @@ fn all_resumes_with_the_checks_that_have_not_passed_on_these_files() {
         assert_eq!(ran.collect::<Vec<_>>().join(" "), expected, "{change}\n{said}");
         assert!(!passes && !said.contains("too late"), "{said}");
     }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_browser_area_runs_again_only_for_its_inputs_but_always_in_ci() {
+    let repository = repository("");
+    shell(&repository, ".ci/run");
+    for (file, expected) in [
+        ("code/benches/a.rs", ""),
+        ("code/tests/link/main.rs", ""),
+        ("src/manual/a.md", "pages"),
+        ("code/src/algorithms/a.rs", "labs pages"),
+        ("src/python/a.js", "python pages"),
+        ("code/tests/golden/a.html", "labs python pages"),
+        ("code/tools/pages/src/a.rs", "labs python pages"),
+        ("unclaimed", "labs python pages"),
+    ] {
+        let said = shell(&repository, &format!("mkdir -p $(dirname {file}); touch {file}; .ci/run")).1;
+        let areas = checks_in(&said).into_iter().filter_map(|name| name.strip_prefix("browser_"));
+        assert_eq!(areas.collect::<Vec<_>>().join(" "), expected, "{file}");
+    }
+    assert_eq!(shell(&repository, "CI=true .ci/run").1.matches("ran browser_").count(), 3);
 }

@@ -17,6 +17,9 @@ static SITE: LazyLock<Site> = LazyLock::new(|| {
     Site::start_judging(limits, Arc::new(|| Ok(Vec::new())), Some(Judge(Project::find().unwrap())))
 });
 
+/// The part of its work that a judge has done after its first step, at the latest.
+const FIRST_STEP: f64 = 0.25;
+
 const BUFFERS: &str = "self.buffer.insert(";
 
 /// A program as the page has joined it.
@@ -76,6 +79,20 @@ impl Edit {
         );
         assert!(verdict["run"].is_object(), "{}: {}", self.main, verdict["remarks"]);
         verdict
+    }
+
+    /// Stops the judge after its first step or search. `topic-tests` and the grader's tests play the others on the same code.
+    fn expect_first_runs_to_pass(&self) {
+        let mut news = self.start();
+        while news["end"].is_null() {
+            if news["progress"]["part"].as_f64().is_some_and(|part| part >= FIRST_STEP) {
+                order(&json!({ "stop": news["id"] }));
+                return;
+            }
+            news = order(&json!({ "news": news["id"] }));
+        }
+        let output = news["output"].as_str().unwrap_or_default();
+        assert!(output.contains(r#""outcome":"holds""#), "{}: {news}", self.main);
     }
 
     fn line(&self, place: &Value) -> &str {
@@ -265,10 +282,12 @@ fn every_harness_with_a_scenario_has_a_thorough_judge() {
 
 #[test]
 #[ignore = "needs --thorough"]
-fn every_unedited_algorithm_passes_and_can_be_taken_over() {
-    for name in harnesses().0 {
-        let edit = Edit::of(&name, &[]);
-        taken_over(&edit, &edit.expect("holds", ""));
+fn the_judge_starts_on_every_unedited_algorithm_which_can_be_taken_over() {
+    for program in programs_with_a_judge() {
+        let edit = Edit::of_file(program.files[0].path.clone(), None, &[]);
+        edit.expect_first_runs_to_pass();
+        let run = json!({ "version": 4, "subject": placements(&program)[0].place.scenario });
+        taken_over(&edit, &json!({ "replay": [0, run.to_string()] }));
     }
 }
 

@@ -7,6 +7,7 @@ mod server;
 mod sources;
 mod tutorial;
 
+use std::path::Path;
 use std::{env, fs};
 
 use copy::{Copy, TURN, files, target};
@@ -16,6 +17,9 @@ use notes::stock::shuffled;
 use tutorial::Reader;
 
 const FIFO: &str = "code/src/algorithms/link/fifo.rs";
+
+/// The topics whose edits are tested. Those of the others are only compiled, because `topic-tests` and `swarm` play the same runs.
+const TESTED: [&str; 2] = ["clock", "link"];
 
 /// Adds notes that break the house rules before a heading of each lesson, and to a summary.
 fn annotate(copy: &Copy, seed: u64) {
@@ -38,13 +42,14 @@ fn annotate(copy: &Copy, seed: u64) {
     copy.edit("src/ch05-replication/summary.md", |text| text + &"\nQuorums overlap.\n".repeat(99));
 }
 
-/// Adds statements and comments to the algorithms, and renames private methods, which the zoo's patches may call.
-fn refactor(copy: &Copy, seed: u64) {
+/// Adds statements to the algorithms of the topics that are `wanted`, and renames private methods, which the zoo's patches may call.
+fn refactor(copy: &Copy, seed: u64, wanted: impl Fn(&str) -> bool) {
     let project = copy.0.project();
     let mut draws = (seed * 100_000..).map(|seed| shuffled(&["yes", ""], 1, seed) == "yes");
     let files = sources_below(&project.code().join("src/algorithms")).unwrap();
     let all: String = files.iter().map(|file| fs::read_to_string(file).unwrap()).collect();
-    for file in files {
+    let topic = |file: &Path| project.name_of(file).split('/').nth(3).unwrap().to_owned();
+    for file in files.into_iter().filter(|file| wanted(&topic(file))) {
         copy.edit(&project.name_of(&file), |old| {
             let mut new = String::new();
             for line in old.lines() {
@@ -69,6 +74,11 @@ fn refactor(copy: &Copy, seed: u64) {
             new
         });
     }
+}
+
+/// Makes harmless edits in the topics that are [`TESTED`].
+fn refactor_tested_topics(copy: &Copy, seed: u64) {
+    refactor(copy, seed, |topic| TESTED.contains(&topic));
     copy.edit("code/src/algorithms/clock/lamport.rs", |text| text + "const _MINE: u8 = 0;\n");
     copy.edit(FIFO, |text| {
         text.replace("last_sent", "counter") + &"// A long comment.\n".repeat(350)
@@ -138,7 +148,7 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
     let _turn = TURN.lock();
     let (copy, seed) = (Copy::new(), env::var("DISTSYS_EDITS").map_or(1, |it| it.parse().unwrap()));
     annotate(&copy, seed);
-    refactor(&copy, seed);
+    refactor_tested_topics(&copy, seed);
     extend(&copy);
     // The tutorial shares this copy, and its last step is the only build of the site.
     let (mut reader, mut steps) = (Reader::new(&copy), tutorial::steps());
@@ -147,6 +157,9 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
     let before = files(copy.0.project());
     let said = ["test", "bless --own", "exercise 4"].map(|command| copy.book(command, 0)).concat()
         + &reader.publish(&build);
+    for check in ["tests of your crate", "tests of your modules"] {
+        assert!(said.lines().any(|line| line.starts_with("ok") && line.contains(check)), "{said}");
+    }
     assert!(said.contains("skipped ex11") && !said.contains("cargo book bless"), "{said}");
     assert!(
         said.contains("src/mine.md:5: on a published page") && !said.contains("src/mine.md:2"),
@@ -167,8 +180,14 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
             text.replace("n / 2 + 1", "n / 2")
         });
     }
-    let said = copy.book("test", 1);
+    refactor(&copy, seed, |topic| !TESTED.contains(&topic));
+    let said = copy.book("test link", 1);
+    assert!(said.contains("FAILED  tests:") && said.contains("reliable_link::delivery"), "{said}");
+    let topics = front::names::topics(copy.0.project()).known.into_iter();
+    let targets: String = topics.map(|topic| format!(" --test={topic}")).collect();
+    let test = "test --manifest-path code/Cargo.toml";
+    copy.type_in(&format!("{test} --no-run --test=designs --test=solved{targets}"), 0);
+    let said = copy.type_in(&format!("{test} --no-fail-fast --lib -p distsys -p my_code"), 101);
     assert!(said.contains("panicked at src/voting/mod.rs:"), "{said}");
     assert!(said.contains("panicked at my_code/src/voting/mod.rs:"), "{said}");
-    assert!(said.contains("FAILED  tests:") && said.contains("reliable_link::delivery"), "{said}");
 }
