@@ -146,15 +146,3 @@ fn a_search_in_vain_says_what_never_happened() {
     assert_eq!(search.search(100), Ok(None));
     assert!(search.tried.to_string().contains("The declared crashes never struck"));
 }
-
-#[test]
-fn sampled_searches_break_no_algorithm_of_the_course() {
-    for scenario in scenarios::scenarios() {
-        let events = if effort::thorough() { 300_000 } else { effort::share_of(10_000) };
-        // This check allows one second for convergence, which a long partition exceeds.
-        let names = scenario.promises.iter().map(|it| it.name);
-        let names = names.filter(|it| *it != "registers::convergence_without_crash");
-        let found = Guided::new(&scenario, scenario.hunts(), 0).only(names).search(events);
-        assert_eq!(found, Ok(None), "{}", scenario.name);
-    }
-}

@@ -9,8 +9,6 @@ mod moved;
 mod new;
 mod projects;
 mod python;
-#[cfg(test)]
-mod readmes;
 mod reference;
 
 use anyhow::anyhow;

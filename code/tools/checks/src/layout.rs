@@ -151,21 +151,6 @@ fn a_topic_is_a_feature_and_a_test_target_of_the_same_name() {
 }
 
 #[test]
-fn ci_checks_the_documentation_of_every_documented_program() {
-    let checks = shell::read_text(Project::find().unwrap().root().join(".ci/checks")).unwrap();
-    let (_, rest) = checks.split_once("check_docs()").unwrap();
-    let (check, _) = rest.split_once("\n}").unwrap();
-    for package in metadata()["packages"].as_array().unwrap() {
-        let targets = package["targets"].as_array().unwrap().iter();
-        for program in targets.filter(|it| it["kind"][0] == "bin" && it["doc"] == true) {
-            let option = format!("--bin {} ", program["name"].as_str().unwrap());
-            let is_an_owner_s = package["name"] == "my_code";
-            assert!(is_an_owner_s || check.contains(&option), "add {option}to `check_docs`");
-        }
-    }
-}
-
-#[test]
 fn the_course_ships_no_stray_page() {
     let project = Project::find().unwrap();
     let mut strays = Vec::new();

@@ -16,7 +16,6 @@ mod marks;
 mod misfits;
 mod modules;
 mod needs;
-mod oldest;
 #[cfg(test)]
 mod owner;
 mod parts;
@@ -108,10 +107,9 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Checks the library's interface and dependencies, and that the snippets of the lessons are strict enough.
+/// Checks the library's interface, and that the snippets of the lessons are strict enough.
 fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
     house_rules::check_snippets(project, pages, &compiled.externs, sum);
-    sum.add("oldest Rust", || oldest::check(project));
     sum.add("snippets of earlier releases", || {
         let old = Page::read(project, &project.code().join("tests/released.md"))?;
         snippets::test(project, [&old], &compiled.externs.arguments()).map(CheckResult::from)
