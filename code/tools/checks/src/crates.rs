@@ -9,10 +9,10 @@ use std::time::Instant;
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::Project;
 use front::{examples, names};
+use pages::index::small_zoo;
 use rayon::prelude::*;
 use serde_json::Value;
 use snippets::externs::{Externs, artifacts};
-use snippets::own_crate;
 use snippets::passes::{Key, Passes};
 
 use crate::edits::Edits;
@@ -128,7 +128,7 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
         cargo.args(edits.topics.iter().map(|topic| format!("--test={topic}")));
         cargo.args((!edits.scenarios.is_empty()).then_some("--test=graded"));
     } else if tests == Tests::OfReaders {
-        cargo.args(own_crate::small_zoo(project));
+        cargo.args(small_zoo::option(project));
     }
     if matches!(tests, Tests::OfReaders | Tests::All) {
         cargo.args(examples::own(project).iter().map(|name| format!("--example={name}")));

@@ -20,15 +20,15 @@ pub(crate) fn have_tests(project: &Project) -> bool {
 }
 
 /// Runs the unit tests of each crate in `code/src` that has any, the examples in the documentation of `distsys`, and
-/// the owner's integration tests.
-pub(crate) fn test(project: &Project, externs: &Externs) -> Result<Report> {
+/// the owner's integration tests. `features` is a further option for Cargo.
+pub(crate) fn test(project: &Project, externs: &Externs, features: Option<&str>) -> Result<Report> {
     let mut report = Report::default();
     for (package, target) in with_tests(project)? {
         let mut cargo = project.cargo("test");
         cargo.args(["-p", &package, target]).env_remove("RUST_BACKTRACE");
         // This package has no tests. With it, the other crates are those that have been compiled already.
         if project.code().join("tools/shared_build").is_dir() {
-            cargo.args(["-p", "shared_build"]);
+            cargo.args(["-p", "shared_build"]).args(features);
         }
         let output = cargo.stdin(Stdio::null()).stderr(Stdio::inherit()).output();
         report.add(Report::of(&output.context("cannot start cargo")?));
@@ -99,7 +99,7 @@ mod tests {
             ("code/src/algorithms/Cargo.toml", &(package("algorithms") + "path = 'lib.rs'")),
             ("code/src/algorithms/lib.rs", "#[test] fn deep() { panic!() }"),
         ]);
-        let report = test(fixture.project(), &Externs::default()).unwrap();
+        let report = test(fixture.project(), &Externs::default(), None).unwrap();
         assert_eq!((report.passed, report.problems.len()), (vec!["mine::right".into()], 4));
     }
 }

@@ -4,6 +4,7 @@ use anyhow::Result;
 use front::owner;
 use front::project::Project;
 use notes::page::Page;
+use pages::index::small_zoo;
 use pages::steps::{buttons, runs};
 use snippets::editable::{self, Recorded};
 use snippets::externs::Externs;
@@ -31,9 +32,10 @@ pub(crate) fn check(project: &Project, sum: &mut Summary) -> Result<Passes> {
     let (own, of_the_course) =
         pages.split_at(pages.partition_point(|it| owner::has_page(&it.name)));
     sum.add("Rust on your pages", || tester.test(own));
-    sum.add("tests of your crate", || own_crate::test(project, &passes).map(if_any));
+    let features = small_zoo::option(project);
+    sum.add("tests of your crate", || own_crate::test(project, &passes, features).map(if_any));
     if modules::have_tests(project) {
-        sum.add("tests of your modules", || modules::test(project, &externs).map(if_any));
+        sum.add("tests of your modules", || modules::test(project, &externs, features).map(if_any));
     }
     sum.add("Rust on the course's pages", || tester.test(of_the_course));
     sum.add("Run buttons of a published copy", || {

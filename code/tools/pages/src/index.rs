@@ -10,6 +10,7 @@ pub mod placements;
 pub mod public;
 pub(crate) mod questions;
 pub(crate) mod scripts;
+pub mod small_zoo;
 pub mod sources;
 pub(crate) mod withheld;
 pub mod zoo;

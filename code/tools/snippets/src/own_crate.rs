@@ -20,39 +20,19 @@ const TARGETS: [&[&str]; 2] = [&["--lib", "--tests", "--examples"], &["--doc"]];
 /// What the compiler's warnings quote about a test inside a function, and about a mistyped `cfg(test)`.
 const NEVER_RUN: [&str; 2] = ["#[warn(unnameable_test_items)]", "#[cfg(tests)]"];
 
-/// Returns Cargo's option that leaves most mutants out of the zoo, unless the owner's code may need the whole of it.
-///
-/// The option makes a second build of the zoo. An owner's examples get the whole one from `{{#run}}` anyway, so with them it
-/// would only cost time.
-pub fn small_zoo(project: &Project) -> Option<&'static str> {
-    let folder = project.root().join(owner::FOLDER);
-    let manifest = fs::read_to_string(folder.join("Cargo.toml")).ok()?;
-    let has_examples = !examples::own(project).is_empty()
-        || examples::all(project).iter().any(|(_, file)| file.starts_with(&folder));
-    let mut files = Vec::new();
-    shell::list_files(&folder, &mut files);
-    // `notebook` has the functions that play a mutant by its name.
-    let may_play_mutants = files.iter().any(|(file, ..)| {
-        let text = fs::read_to_string(file).unwrap_or_default();
-        text.contains("zoo") || text.contains("notebook::")
-    });
-    // Cargo accepts the option only for a dependency, and an owner may have removed this one.
-    let is_shared = manifest.lines().any(|line| line.starts_with("shared_build"));
-    (is_shared && !has_examples && !may_play_mutants).then_some("--features=shared_build/small_zoo")
-}
-
 /// Returns the key under which a pass of all its tests is remembered.
 pub fn key(passes: &Passes) -> Key {
     passes.key(&Test { page: owner::FOLDER, text: owner::CRATE, files: Vec::new() })
 }
 
 /// Runs all tests of the crate, including those of its examples and its documentation, unless they have passed before.
-pub fn test(project: &Project, passes: &Passes) -> Result<Outcome> {
+/// `features` is a further option for Cargo.
+pub fn test(project: &Project, passes: &Passes, features: Option<&str>) -> Result<Outcome> {
     let key = key(passes);
     if let Some(remembered) = key.remembered() {
         return Ok(Outcome { remembered, ..Outcome::default() });
     }
-    let outcome = test_afresh(project)?;
+    let outcome = test_afresh(project, features)?;
     // An ignored test is named in every run, which a remembered pass could not do.
     if outcome.problems.is_empty() && outcome.skipped.is_empty() {
         passes.note([(key, outcome.passed)]);
@@ -60,7 +40,7 @@ pub fn test(project: &Project, passes: &Passes) -> Result<Outcome> {
     Ok(outcome)
 }
 
-fn test_afresh(project: &Project) -> Result<Outcome> {
+fn test_afresh(project: &Project, features: Option<&str>) -> Result<Outcome> {
     for (name, _) in examples::all(project) {
         examples::check_unique(project, &name).map_err(Error::msg)?;
     }
@@ -70,7 +50,7 @@ fn test_afresh(project: &Project) -> Result<Outcome> {
     for targets in TARGETS {
         let mut cargo = project.cargo("test");
         cargo.args(["-p", owner::CRATE, "--no-fail-fast", "--color=never"]).args(targets);
-        cargo.args(small_zoo(project));
+        cargo.args(features);
         let Ended { has_passed, said, .. } = tests_in_time(&mut cargo, &folder)?;
         count(&said, &mut outcome);
         if !has_passed {
@@ -116,17 +96,6 @@ mod tests {
     use notes::fixture::Fixture;
 
     #[test]
-    fn the_zoo_is_whole_as_soon_as_the_owner_s_code_may_play_a_mutant() {
-        let manifest = ("code/my_code/Cargo.toml", "[dev-dependencies]\nshared_build = {}\n");
-        let is_small = |file| small_zoo(Fixture::new(&[manifest, file]).project()).is_some();
-        assert!(is_small(("code/my_code/src/lib.rs", "use distsys::link;")));
-        assert!(!is_small(("code/my_code/tests/a.rs", "use notebook::broken;")));
-        assert!(!is_small(("code/my_code/examples/ring.rs", "")));
-        assert!(!is_small(("code/examples/ring.rs", "")));
-        assert!(!is_small(("code/my_code/Cargo.toml", "[package]")));
-    }
-
-    #[test]
     fn a_false_test_fails_with_its_place_wherever_cargo_finds_it() {
         let files = [
             ("code/Cargo.toml", "[workspace]\nmembers = ['my_code']\nresolver = '3'"),
@@ -141,19 +110,19 @@ mod tests {
         ];
         let fixture = Fixture::new(&files);
         let project = fixture.project();
-        let Outcome { passed, problems, skipped, .. } = test_afresh(project).unwrap();
+        let Outcome { passed, problems, skipped, .. } = test_afresh(project, None).unwrap();
         assert_eq!((passed, problems, skipped.len()), (4, Vec::new(), 1));
         for ((file, text), wrong) in files[2..].iter().zip(["false", "missing", "false", "false"]) {
             fs::write(project.root().join(file), text.replace("true", wrong)).unwrap();
-            let said = test_afresh(project).unwrap().problems[0].what.replace('\\', "/");
+            let said = test_afresh(project, None).unwrap().problems[0].what.replace('\\', "/");
             assert!(said.contains(&file["code/".len()..]), "{said}");
             fs::write(project.root().join(file), text).unwrap();
         }
         for code in ["fn f() { #[test] fn it() {} }", "#[cfg(tests)] mod tests {}"] {
             fs::write(project.code().join("my_code/tests/b.rs"), code).unwrap();
-            assert!(test_afresh(project).unwrap().problems[0].what.contains("never run"), "{code}");
+            assert!(test_afresh(project, None).unwrap().problems[0].what.contains("never run"), "{code}");
         }
         fs::write(project.code().join("examples/c.rs"), "").unwrap();
-        assert!(test_afresh(project).unwrap_err().to_string().contains("rename"));
+        assert!(test_afresh(project, None).unwrap_err().to_string().contains("rename"));
     }
 }

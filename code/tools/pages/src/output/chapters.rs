@@ -30,6 +30,7 @@ use snippets::passes::{FRESH, Key, Passes, is_fresh_run};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
 use crate::index::public::doubts;
+use crate::index::small_zoo;
 use crate::steps::diagrams;
 use crate::steps::runs;
 
@@ -205,7 +206,8 @@ impl Job {
         }
         let mut messages = results[page].clone();
         if self.has_own_crate && !results.contains_key(owner::FOLDER) {
-            let outcome = own_crate::test(project, &Passes::open(project, &self.crates)?)?;
+            let passes = Passes::open(project, &self.crates)?;
+            let outcome = own_crate::test(project, &passes, small_zoo::option(project))?;
             let failures: Vec<_> = outcome.problems.iter().map(Problem::to_string).collect();
             messages.extend(failures.clone());
             results.insert(owner::FOLDER.into(), failures);
