@@ -126,7 +126,7 @@ fn eager<M: Value>(n: u32) -> impl Node<Implements = ReliableBroadcast<M>> {
 /// Builds Raft with a no-op. Without it, a message that is in the log when the leader changes is delivered only after
 /// another message is broadcast, which may never happen.
 fn raft<M: Value>(n: u32) -> impl Node<Implements = FifoTotalOrderBroadcast<M>> {
-    let options = Options { no_op: Some(None), ..Options::default() };
+    let options = Options { no_op: Some(None), ..Options::for_a_service() };
     HideNoOps(PhantomData).over(Raft::new(n).with(options))
 }
 

@@ -8,7 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The number of entries in a pipelined request to a follower that may not accept it.
 const PROBE: u64 = 8;
 
-/// The options of a node. [`Options::default`] sets none, which gives the behaviour of the lecture notes.
+/// The options of a node. To change one for a service, start from [`Options::for_a_service`], as in
+/// `Options { no_op: Some(None), ..Options::for_a_service() }`.
+///
+/// [`Options::default`] sets none, which gives the behaviour of the lecture notes. Under load, that can flood the network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Options<M> {
     /// The number of requests with entries that may be in flight to a follower. Further messages
