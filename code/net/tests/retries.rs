@@ -46,7 +46,9 @@ fn a_named_operation_takes_effect_once_at_whichever_node_it_is_asked_for() {
     for node in [B, A, B, C] {
         assert!(at(node, r#""f":"append","value":["x","e"]"#).contains(r#""ok""#));
     }
-    assert_eq!(machines.get().pair().unwrap().1, &Datum::Text("aaceeee".into()));
+    let later = at(C, &append(101, "f"));
+    assert!(later.contains(r#""ok""#), "they have made a numbered one too old: {later}");
+    assert_eq!(machines.get().pair().unwrap().1, &Datum::Text("aaceeeef".into()));
 }
 
 #[test]

@@ -88,6 +88,39 @@ fn two_operations_of_one_client_at_a_time_both_get_their_results() {
 }
 
 #[test]
+fn operations_without_a_session_are_all_carried_out_in_any_order_and_survive_a_restart() {
+    let mut world = World::new(1, vec![ExactlyOnce::<Sum>::new().over(Raft::new(3)); 3]);
+    // The numbers are far apart, fall, and are the same at all nodes.
+    for (node, number) in [A, B, C].into_iter().flat_map(|node| [(node, 9_000), (node, 5)]) {
+        let op = OpId { client: distsys::replication::exactly_once::NO_SESSION, number };
+        world.request_at(3 * SECONDS, node, Invoke { op, call: 1 });
+    }
+    world.fault_at(5 * SECONDS, Fault::Crash(B));
+    world.fault_at(6 * SECONDS, Fault::Recover(B));
+    world.run_until(9 * SECONDS).unwrap();
+    assert_eq!([A, B, C].map(|node| world.node(node).unwrap().upper.object().0), [6; 3]);
+    assert_eq!([A, B, C].map(|node| world.trace().indications(node).len()), [2; 3]);
+}
+
+#[test]
+fn the_prelude_s_raft_does_not_flood_under_load_with_duplicates() {
+    use distsys::sim::{Network, Rate};
+    let network = Network { duplication: Rate::percent(3), ..Network::reliable() };
+    let nodes = vec![distsys::prelude::raft_broadcast::<u32>(3); 3];
+    let mut world = World::new(1, nodes).untraced().with_network(network);
+    for msg in 0..1_000 {
+        let time = 3 * SECONDS + u64::from(msg) * MILLIS;
+        world.request_at(time, NodeId(msg % 3), distsys::service::Broadcast { msg });
+    }
+    let mut events = 0;
+    while world.now() < 6 * SECONDS && world.step().unwrap() {
+        events += 1;
+        assert!(events < 10_000, "ten events for each message are a flood");
+    }
+    assert_eq!(world.delivered(), 3_000);
+}
+
+#[test]
 fn an_operation_that_is_too_old_or_takes_another_s_name_is_refused_with_the_reason() {
     let mut world = World::new(1, vec![ExactlyOnce::<Sum>::new().over(Raft::new(3)); 3]);
     let refused = [add(0, 1), add(REMEMBERED, 5)];

@@ -5,6 +5,7 @@ use super::key_value::{self, MOST_ASKED, asked, line, refusal};
 use super::{names, words};
 use crate::server::ClientProtocol;
 use crate::wire::{Real, Wire};
+use algorithms::replication::exactly_once::NO_SESSION;
 use contract::layer::*;
 use contract::service::{Invoke, OpId, Refusal, Return};
 use histories::formats::{Datum, Event, Kind};
@@ -94,7 +95,12 @@ where
         let event = asked(question)?;
         let call = (self.notation.call)(&event).map_err(|reason| refusal(&event, &reason))?;
         let name = names::name_in(question).map_err(|reason| refusal(&event, &reason))?;
-        let op = name.unwrap_or(OpId { client: event.process, number });
+        if N::RECOGNISES_RETRIES && name.is_some_and(|name| name.client == NO_SESSION) {
+            return Err(refusal(&event, &format!("a \"process\" is less than {NO_SESSION}")));
+        }
+        // Our number is the time of day. In the client's session, it would make all its own numbers too old.
+        let client = if N::RECOGNISES_RETRIES { NO_SESSION } else { event.process };
+        let op = name.unwrap_or(OpId { client, number });
         let request = Invoke { op, call };
         if let Some(why) = node.refusal(&request) {
             return Err(names::refused(event, op, why));

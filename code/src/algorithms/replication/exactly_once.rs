@@ -12,6 +12,7 @@
 //! **How it works**: as a [replicated object](super::object), whose state also has each client's latest
 //! operations with their results. A retry, at any replica, gets that result and changes nothing. An operation that is older
 //! than these, or that reuses the number of another, has no effect and no result: [`Layer::refusal`] says why.
+//! An operation of the client [`NO_SESSION`] is always carried out.
 //!
 //! **Source**: notes, section 5.1; Ongaro's dissertation (2014), section 6.3.
 //!
@@ -23,6 +24,10 @@ use std::collections::BTreeMap;
 
 /// An operation is remembered until one of the same client has taken effect whose number is higher by this much.
 pub const REMEMBERED: u64 = 16;
+
+/// The client of the operations that are never retried. Each is carried out whenever it is delivered, and none is
+/// remembered, so their numbers need only differ from each other at the node that is asked.
+pub const NO_SESSION: u32 = u32::MAX;
 
 /// A replica of an object with the sessions of its clients. All of it is on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -67,6 +72,9 @@ impl<O: Object> Stable for ExactlyOnce<O> {
 
     fn apply(&mut self, (op, call): Self::Change) {
         let result = self.object.call(&call);
+        if op.client == NO_SESSION {
+            return;
+        }
         self.done.insert(op, (call, result));
         let forgotten: Vec<_> = self.session(op.client).filter(|it| self.is_too_old(*it)).collect();
         for op in forgotten {
@@ -95,6 +103,14 @@ impl<O: Object> Layer for ExactlyOnce<O> {
         ctx: &mut Context<Self>,
     ) {
         let Some((op, call)) = msg else { return };
+        if op.client == NO_SESSION {
+            let result = self.object.call(&call);
+            ctx.store((op, call));
+            if from == ctx.me {
+                ctx.indicate(Return { op, result });
+            }
+            return;
+        }
         if !self.done.contains_key(&op) && !self.is_too_old(op) {
             self.apply((op, call.clone()));
             ctx.store((op, call.clone()));
