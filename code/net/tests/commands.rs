@@ -81,3 +81,16 @@ fn only_a_write_to_a_map_is_answered_with_ok() {
     assert_eq!(Commands::Map.in_short("take", &outcome), "3");
     assert_eq!(Commands::Own(String::new()).in_short("put", &outcome), "3");
 }
+
+#[test]
+fn the_help_of_two_phase_commit_offers_only_what_its_nodes_take() {
+    let mut algorithms = net::cluster::algorithms::algorithms();
+    algorithms.retain(|algorithm| algorithm.name == "two-phase-commit");
+    let help = net::cluster::options::help(&algorithms);
+    assert!(help.contains("txn x 1 y 2, get x"), "{help}");
+    assert!(
+        ["put ", "cas ", "--model", "--soak"].iter().all(|word| !help.contains(word)),
+        "{help}"
+    );
+    assert_eq!(algorithms[0].commands.parse("txn x 1"), Commands::Map.parse("txn x 1"));
+}

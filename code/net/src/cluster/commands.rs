@@ -18,7 +18,20 @@ pub enum Commands {
     Own(String),
 }
 
+/// The list of the commands of two-phase commit.
+const TRANSACTIONS: &str = "txn x 1 y 2, get x";
+
 impl Commands {
+    /// Returns the commands of two-phase commit. They have no variant of their own, because that would break a builder's `match`.
+    pub(super) fn of_transactions() -> Self {
+        Commands::Own(TRANSACTIONS.into())
+    }
+
+    /// Returns whether operations are written as those of a map.
+    fn has_keys(&self) -> bool {
+        *self == Commands::Map || *self == Commands::of_transactions()
+    }
+
     /// Parses a line of words or of JSON, and returns the operation's name and value.
     pub fn parse(&self, line: &str) -> Result<(String, Datum), String> {
         let words: Vec<_> = line.split_whitespace().collect();
@@ -26,6 +39,9 @@ impl Commands {
             (_, []) => Err("the command is empty".to_string()),
             (_, [first, ..]) if first.starts_with('{') => asked(line).map(|it| (it.f, it.value)),
             (Commands::Map, [name, values @ ..]) => on_map(name, values),
+            (_, [name, values @ ..]) if self.has_keys() => {
+                on_map(name, values).map_err(|_| format!("write {self}"))
+            }
             (Commands::Own(_), _) => own(line),
         }
     }
@@ -35,7 +51,7 @@ impl Commands {
         let text = value.name().map_or_else(|| value.to_string(), str::to_string);
         match (kind, value.pair()) {
             (Kind::Ok, Some((_, value))) if f == "get" || f == "read" => value.to_string(),
-            (Kind::Ok, _) if *self == Commands::Map && WRITES.contains(&f) => "ok".to_string(),
+            (Kind::Ok, _) if self.has_keys() && WRITES.contains(&f) => "ok".to_string(),
             (Kind::Ok | Kind::Invoke, _) => text,
             (Kind::Fail, _) if f == "txn" && value.list().is_some() => {
                 "not done: it has aborted".to_string()
