@@ -2,7 +2,7 @@
 
 use crate::listener::{In, Inside};
 use crate::log::say;
-use crate::wire::{GREETING, Hello, encode, put_frame, read_greeting};
+use crate::wire::{Caller, Hello, greet, read_caller};
 use std::io;
 use std::net::{SocketAddr, UdpSocket};
 
@@ -30,7 +30,8 @@ impl Datagrams {
             let mut bytes = [0; 1 << 16];
             while let Ok((length, who)) = receive(&incoming, &mut bytes) {
                 match read(&bytes[..length], &ours) {
-                    Ok(frame) => {
+                    Ok(None) => {}
+                    Ok(Some(frame)) => {
                         if inside.put(frame).is_err() {
                             return;
                         }
@@ -39,8 +40,8 @@ impl Datagrams {
                 }
             }
         });
-        let mut begin = GREETING.to_vec();
-        put_frame(&mut begin, &encode(hello)?);
+        let mut begin = Vec::new();
+        greet(&mut begin, hello).map_err(|error| error.to_string())?;
         Ok(Datagrams { socket, hello: begin })
     }
 
@@ -70,10 +71,14 @@ pub fn receive(socket: &UdpSocket, bytes: &mut [u8]) -> io::Result<(usize, Socke
     }
 }
 
-/// Parses a datagram, which must come from a node of the cluster `ours`.
-fn read(mut bytes: &[u8], ours: &str) -> Result<In, String> {
-    match read_greeting(&mut bytes).map_err(|error| error.to_string())? {
-        Hello::Node { node, cluster, .. } if cluster == ours => Ok(In::Frame(node, bytes.to_vec())),
-        _ => Err("is of no node of this cluster".to_string()),
+/// Parses a datagram, which must come from a node of the cluster `ours`. One of another version is dropped without a word,
+/// because the connection to that node gives the warning once.
+fn read(mut bytes: &[u8], ours: &str) -> Result<Option<In>, String> {
+    match read_caller(&mut bytes).map_err(|error| error.to_string())? {
+        Caller::Known(Hello::Node { node, cluster, .. }) if cluster == ours => {
+            Ok(Some(In::Frame(node, bytes.to_vec())))
+        }
+        Caller::Known(_) => Err("is of no node of this cluster".to_string()),
+        Caller::EarlierNode | Caller::Later(_) => Ok(None),
     }
 }

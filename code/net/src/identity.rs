@@ -4,13 +4,17 @@
 //! empty entries instead, and get their names at the next start.
 
 use crate::disk::Found;
-use crate::wire::{decode, encode};
+use crate::wire::encode;
 use contract::layer::NodeId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The first byte of a start's entry. No entry with changes has it, because those begin with their number.
 const START: u8 = 0;
+
+/// The version of the store's entries, which follows each start. It must rise whenever an entry changes its form or its
+/// meaning. The starts of version 1 have no such byte.
+const FORMAT: u8 = 2;
 
 /// One start of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,7 +30,15 @@ pub(crate) struct Start {
 
 impl Start {
     pub(crate) fn entry(&self) -> Result<Vec<u8>, String> {
-        encode(&(START, self))
+        encode(&(START, self, FORMAT))
+    }
+
+    /// Reads an entry, without its first byte.
+    fn read(bytes: &[u8]) -> Result<Self, String> {
+        match postcard::take_from_bytes(bytes) {
+            Ok((start, [] | [FORMAT])) => Ok(start),
+            _ => Err("a newer version of this program has written to it. There is no way back, so start the node with that version".into()),
+        }
     }
 
     /// Fails unless the node that starts now is the one that made an `earlier` start.
@@ -75,10 +87,7 @@ impl Lineage {
         let mut lineage = Lineage::default();
         for (entry, end) in found.with_ends() {
             if entry.first() == Some(&START) {
-                lineage.add(
-                    decode(&entry[1..])
-                        .map_err(|error| format!("the record of a start {error}"))?,
-                );
+                lineage.add(Start::read(&entry[1..])?);
             }
             lineage.mark.length = end;
         }

@@ -7,7 +7,7 @@
 //! - [`host`] is the node with its timers, in the simulator's model of time;
 //! - [`disk`] is its stable storage; [`peer`], [`listener`] and [`datagrams`] are its links;
 //! - `store`, `identity`, `watermark` and `roll_call` make sure that a node runs only on its own, complete store;
-//! - [`wire`] defines the encoding of values;
+//! - [`wire`] defines the encoding of values, and `versions` keeps nodes with different encodings apart;
 //! - [`journal`] records the events as a simulator's trace does; [`recorded`] merges the journals
 //!   of all nodes into one run, and [`replay`] repeats that run in the simulator.
 //!
@@ -31,11 +31,14 @@ pub mod journal;
 pub mod listener;
 pub mod log;
 pub mod maelstrom;
+#[cfg(test)]
+mod packet_tests;
 pub mod peer;
 pub mod recorded;
 pub mod replay;
 mod roll_call;
 pub mod server;
 mod store;
+mod versions;
 mod watermark;
 pub mod wire;

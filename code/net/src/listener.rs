@@ -3,10 +3,11 @@
 use crate::clock::Clock;
 use crate::log::say;
 use crate::wire::{
-    Hello, MOST_BETWEEN_NODES, MOST_OF_CLIENT, put_frame, read_frame, read_greeting,
+    Caller, Hello, MOST_BETWEEN_NODES, MOST_OF_CLIENT, NODE_GREETING, other_version, put_frame,
+    read_caller, read_frame,
 };
 use contract::layer::Time;
-use std::io::{self, BufReader, Read, Write as _};
+use std::io::{self, BufRead as _, BufReader, Read, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -17,7 +18,7 @@ use std::time::Duration;
 /// Maximum number of open connections.
 const MOST_OPEN: usize = 256;
 /// Time that a new connection has to send its greeting.
-const TIME_TO_GREET: Duration = Duration::from_secs(2);
+pub(crate) const TIME_TO_GREET: Duration = Duration::from_secs(2);
 /// Time that a client waits for an answer, before it is told that the outcome is unknown.
 const TIME_TO_ANSWER: Duration = Duration::from_secs(5);
 
@@ -136,16 +137,25 @@ impl Listener {
     }
 
     /// Reads from a connection until the other end closes it or sends invalid data.
-    fn listen(&self, stream: &TcpStream) -> io::Result<()> {
+    fn listen(&self, mut stream: &TcpStream) -> io::Result<()> {
         stream.set_nodelay(true)?;
         stream.set_read_timeout(Some(TIME_TO_GREET))?;
         let mut reader = BufReader::with_capacity(64 << 10, stream);
-        let hello = read_greeting(&mut reader)?;
+        // By saying nothing, another node asks for our version.
+        if !reader.fill_buf().is_ok_and(|bytes| !bytes.is_empty()) {
+            return stream.write_all(&NODE_GREETING);
+        }
+        let caller = read_caller(&mut reader)?;
         stream.set_read_timeout(None)?;
-        match hello {
-            Hello::Client => self.serve(reader, stream),
-            Hello::Node { node, incarnation, cluster } => {
+        match caller {
+            // If it were sent away, it would come back and log each attempt. Our own connection to it gives the warning.
+            Caller::EarlierNode => io::copy(&mut reader, &mut io::sink()).map(drop),
+            Caller::Later(version) => Err(other_version(version)),
+            Caller::Known(Hello::Client) => self.serve(reader, stream),
+            Caller::Known(Hello::Node { node, incarnation, cluster }) => {
                 self.check(node, incarnation, &cluster, stream)?;
+                // If this fails, so does the next read.
+                let _ = stream.write_all(&NODE_GREETING);
                 let ending = self.pass_on(node, reader);
                 self.forget(node, incarnation);
                 ending

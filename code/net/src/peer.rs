@@ -1,9 +1,11 @@
 //! Connection to another node. Frames that it cannot take are lost, as on any fair-loss link.
 
 use crate::log::say;
-use crate::wire::{Hello, greet};
+use crate::versions::OtherVersion;
+use crate::wire::{Hello, NODE_VERSION, greet, read_version};
 use std::io::{self, Read as _, Write as _};
 use std::net::{Shutdown, SocketAddr, TcpStream};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
@@ -17,7 +19,11 @@ const PAUSES: [Duration; 2] = [Duration::from_millis(20), Duration::from_millis(
 
 /// Frames that wait to be sent to one node.
 #[derive(Clone, Debug, Default)]
-pub struct Peer(Arc<(Mutex<Vec<u8>>, Condvar)>);
+pub struct Peer {
+    waiting: Arc<(Mutex<Vec<u8>>, Condvar)>,
+    /// Whether the node has answered the greeting of the open connection.
+    has_answered: Arc<AtomicBool>,
+}
 
 impl Peer {
     /// Starts a thread that sends frames to this address, and connects again when the connection
@@ -31,7 +37,7 @@ impl Peer {
 
     /// Sends these frames, or loses them if too many bytes wait.
     pub fn send(&self, frames: &[u8]) {
-        let (waiting, news) = &*self.0;
+        let (waiting, news) = &*self.waiting;
         let mut waiting = waiting.lock().unwrap_or_else(PoisonError::into_inner);
         if waiting.len() + frames.len() <= MOST_WAITING {
             waiting.extend(frames);
@@ -39,26 +45,35 @@ impl Peer {
         }
     }
 
+    /// Returns whether the node is known to speak our version.
+    pub(crate) fn has_answered(&self) -> bool {
+        self.has_answered.load(Relaxed)
+    }
+
     /// Waits until there are frames, and takes all of them.
     fn take(&self) -> Vec<u8> {
-        let (waiting, news) = &*self.0;
+        let (waiting, news) = &*self.waiting;
         let waiting = waiting.lock().unwrap_or_else(PoisonError::into_inner);
         let waiting = news.wait_while(waiting, |waiting| waiting.is_empty());
         std::mem::take(&mut waiting.unwrap_or_else(PoisonError::into_inner))
     }
 
     fn carry(&self, address: SocketAddr, hello: &Hello) {
-        let mut stream = None;
+        let mut connection: Option<Connection> = None;
+        let mut version = OtherVersion::default();
         let mut pause = PAUSES[0];
         let mut not_before = Instant::now();
         loop {
             let frames = self.take();
-            stream.take_if(|(_, watcher): &mut Connection| watcher.is_finished());
-            if stream.is_none() {
+            if let Some(ended) = connection.take_if(|open| open.watcher.is_finished()) {
+                version.is_in_doubt = !ended.close() && *hello != Hello::Client;
+            }
+            if connection.is_none() {
                 // The other node may have started since the last attempt, so these frames wait for the next.
                 std::thread::sleep(not_before.saturating_duration_since(Instant::now()));
-                match connect(address, hello) {
-                    Ok(new) => (stream, pause) = (Some(new), PAUSES[0]),
+                let connect = || TcpStream::connect_timeout(&address, PATIENCE);
+                match version.check(address, connect).and_then(|()| self.open(connect()?, hello)) {
+                    Ok(new) => (connection, pause) = (Some(new), PAUSES[0]),
                     Err(_) => {
                         not_before = Instant::now() + pause;
                         pause = (2 * pause).min(PAUSES[1]);
@@ -66,32 +81,49 @@ impl Peer {
                 }
             }
             // Without a connection, the frames are lost.
-            if let Some(mut open) = stream.as_ref().map(|(open, _)| &**open)
-                && let Err(error) = open.write_all(&frames)
-            {
+            let written = connection.as_ref().map(|open| (&*open.stream).write_all(&frames));
+            if let Some(Err(error)) = written {
                 say(format_args!("the connection to {address} broke: {error}"));
-                let _ = open.shutdown(Shutdown::Both);
-                stream = None;
+                let was_answered = connection.take().is_some_and(Connection::close);
+                version.is_in_doubt = !was_answered && *hello != Hello::Client;
             }
         }
     }
+
+    /// Greets the other node. Frames follow at once, because a node of another version reads none of them.
+    fn open(&self, mut stream: TcpStream, hello: &Hello) -> io::Result<Connection> {
+        stream.set_nodelay(true)?;
+        stream.set_write_timeout(Some(PATIENCE))?;
+        greet(&mut stream, hello)?;
+        let stream = Arc::new(stream);
+        let (watched, has_answered) = (Arc::clone(&stream), Arc::clone(&self.has_answered));
+        // After its answer, the other end sends nothing, so the read returns when it shuts down. Writes alone
+        // may not notice that: under Wine, they succeed as long as a process that inherited its socket runs.
+        let watcher = std::thread::Builder::new().spawn(move || {
+            let is_ours = read_version(&mut &*watched).is_ok_and(|version| version == NODE_VERSION);
+            if is_ours {
+                has_answered.store(true, Relaxed);
+                let _ = (&*watched).read_exact(&mut [0]);
+                has_answered.store(false, Relaxed);
+            }
+            let _ = watched.shutdown(Shutdown::Both);
+            is_ours
+        })?;
+        Ok(Connection { stream, watcher })
+    }
 }
 
-/// A connection, and a thread that ends when the other node closes it.
-type Connection = (Arc<TcpStream>, JoinHandle<()>);
+struct Connection {
+    stream: Arc<TcpStream>,
+    /// Ends when the other node closes the connection, and returns whether that node has answered the greeting.
+    watcher: JoinHandle<bool>,
+}
 
-fn connect(address: SocketAddr, hello: &Hello) -> io::Result<Connection> {
-    let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    stream.set_nodelay(true)?;
-    stream.set_write_timeout(Some(PATIENCE))?;
-    greet(&mut stream, hello)?;
-    let stream = Arc::new(stream);
-    let watched = Arc::clone(&stream);
-    // The other end sends nothing, so the read returns when it shuts down. Writes alone may not
-    // notice that: under Wine, they succeed as long as a process that inherited its socket runs.
-    let watcher = std::thread::Builder::new().spawn(move || {
-        let _ = (&*watched).read_exact(&mut [0]);
-        let _ = watched.shutdown(Shutdown::Both);
-    })?;
-    Ok((stream, watcher))
+impl Connection {
+    /// Closes it, and returns whether the greeting was answered.
+    fn close(self) -> bool {
+        let _ = self.stream.shutdown(Shutdown::Both);
+        // Windows may not wake a thread that reads, and a greeting in doubt only costs one question.
+        self.watcher.is_finished() && self.watcher.join().unwrap_or(false)
+    }
 }

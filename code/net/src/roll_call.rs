@@ -16,15 +16,15 @@ use contract::layer::{NodeId, PerNode, SECONDS, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The first byte of a frame with a heading. Frames of earlier releases begin with their ordinal, which is never 0.
+/// The first byte of a frame with a heading. A bare packet begins with its ordinal, which is never 0.
 const HEADED: u8 = 0;
 /// The time between two greetings, by which nodes that exchange no packets hear of each other.
 const EVERY: Time = SECONDS;
 /// The greatest number of a node's packets that wait for its confirmation. Further ones are lost.
 const MOST_HELD: usize = 64;
 
-#[derive(Serialize, Deserialize)]
-struct Heading {
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Heading {
     to: NodeId,
     mine: Mark,
     /// What the sender has heard of each node.

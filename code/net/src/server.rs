@@ -175,8 +175,8 @@ pub fn stores<N: Real>(entry: &[u8]) -> Result<Option<Vec<Vec<Change<N>>>>, Stri
     if identity::is_start(entry) {
         return Ok(None);
     }
-    decode(entry).map(Some).map_err(|error| {
-        format!("the data on disk is from another algorithm or version: it {error}")
+    decode(entry).map(Some).map_err(|_| {
+        "the data on disk cannot be read, because it is from another algorithm or from a newer version of this one".to_owned()
     })
 }
 
@@ -193,7 +193,9 @@ impl Links {
     /// Sends a packet as a datagram, or buffers it until the end of the turn.
     fn send(&mut self, to: NodeId, payload: &[u8]) {
         let to = to.0 as usize;
+        // Only a connection can settle the version, and a node of another would log each datagram.
         if let Some(datagrams) = &self.datagrams
+            && self.peers[to].has_answered()
             && datagrams.send(self.addresses[to], payload)
         {
             return;

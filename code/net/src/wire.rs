@@ -31,11 +31,22 @@ impl<N> Real for N where
 {
 }
 
-/// Beginning of every connection and every datagram: a magic number, and the version of the
-/// protocol.
-pub const GREETING: [u8; 6] = [b'D', b'S', b'Y', b'S', b'\n', VERSION];
-/// Version of the protocol between nodes and clients. Other versions are rejected.
+/// Beginning of a client's connection: a magic number, and the version of the protocol.
+pub const GREETING: [u8; 6] = greeting(VERSION);
+/// Version of the protocol between a client and a node. Other versions are rejected.
 pub const VERSION: u8 = 1;
+
+/// Beginning of a node's connections and datagrams, and its answer to another node's greeting.
+#[doc(hidden)]
+pub const NODE_GREETING: [u8; 6] = greeting(NODE_VERSION);
+/// Version of the protocol between nodes, which must rise whenever a packet changes its form or its meaning. Nodes of
+/// version 1 do not answer a greeting.
+#[doc(hidden)]
+pub const NODE_VERSION: u8 = 2;
+
+const fn greeting(version: u8) -> [u8; 6] {
+    [b'D', b'S', b'Y', b'S', b'\n', version]
+}
 
 /// Maximum length in bytes of a frame between nodes, and of an answer to a client.
 pub const MOST_BETWEEN_NODES: u32 = 16 << 20;
@@ -57,6 +68,16 @@ pub enum Hello {
     },
     /// A client.
     Client,
+}
+
+/// The sender of a greeting.
+pub(crate) enum Caller {
+    /// A client, or a node of this version.
+    Known(Hello),
+    /// A node of version 1.
+    EarlierNode,
+    /// A program of this later version, whose first frame may have any form.
+    Later(u8),
 }
 
 /// Encodes a value.
@@ -81,28 +102,58 @@ pub fn put_frame(to: &mut Vec<u8>, payload: &[u8]) {
 
 /// Writes the greeting and the first frame.
 pub fn greet(to: &mut impl Write, hello: &Hello) -> io::Result<()> {
-    let mut bytes = GREETING.to_vec();
+    let mut bytes = if *hello == Hello::Client { GREETING } else { NODE_GREETING }.to_vec();
     put_frame(&mut bytes, &encode(hello).map_err(io::Error::other)?);
     to.write_all(&bytes)
 }
 
 /// Reads the greeting and the first frame.
 pub fn read_greeting(from: &mut impl Read) -> io::Result<Hello> {
-    let mut greeting = [0; GREETING.len()];
-    from.read_exact(&mut greeting)?;
-    check_greeting(greeting)?;
-    decode(&read_frame(from, MOST_OF_CLIENT)?).map_err(invalid)
+    match read_caller(from)? {
+        Caller::Known(hello) => Ok(hello),
+        Caller::EarlierNode => Err(other_version(VERSION)),
+        Caller::Later(version) => Err(other_version(version)),
+    }
+}
+
+/// Reads the greeting, and the first frame if its version is known.
+pub(crate) fn read_caller(from: &mut impl Read) -> io::Result<Caller> {
+    let version = read_version(from)?;
+    if ![VERSION, NODE_VERSION].contains(&version) {
+        return Ok(Caller::Later(version));
+    }
+    Ok(match decode(&read_frame(from, MOST_OF_CLIENT)?).map_err(invalid)? {
+        Hello::Node { .. } if version != NODE_VERSION => Caller::EarlierNode,
+        hello => Caller::Known(hello),
+    })
+}
+
+/// Reads a greeting, and returns its version.
+pub(crate) fn read_version(from: &mut impl Read) -> io::Result<u8> {
+    let mut bytes = [0; GREETING.len()];
+    from.read_exact(&mut bytes)?;
+    version_in(bytes)
 }
 
 /// Checks a greeting. The error describes what is wrong with it.
 pub fn check_greeting(greeting: [u8; GREETING.len()]) -> io::Result<()> {
-    match greeting {
-        GREETING => Ok(()),
-        [b'D', b'S', b'Y', b'S', b'\n', version] => {
-            Err(invalid(format!("speaks version {version}, and this node version {VERSION}")))
-        }
-        _ => Err(invalid("does not begin like a node or a client of this cluster".to_string())),
+    match version_in(greeting)? {
+        VERSION | NODE_VERSION => Ok(()),
+        version => Err(other_version(version)),
     }
+}
+
+fn version_in(bytes: [u8; GREETING.len()]) -> io::Result<u8> {
+    let [.., version] = bytes;
+    if bytes == greeting(version) {
+        return Ok(version);
+    }
+    Err(invalid("does not begin like a node or a client of this cluster".to_string()))
+}
+
+/// Returns the error for a greeting of another version.
+pub(crate) fn other_version(version: u8) -> io::Error {
+    invalid(format!("speaks version {version}, and this node version {NODE_VERSION}"))
 }
 
 /// Reads a frame of at most `most` bytes. Memory grows with the bytes that arrive, not with the

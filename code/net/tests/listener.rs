@@ -3,7 +3,7 @@
 use super::{Folder, cluster, done, golden, pair};
 use distsys::layer::NodeId;
 use net::cluster::client::Client;
-use net::wire::{GREETING, Hello, encode, greet, put_frame};
+use net::wire::{GREETING, Hello, NODE_GREETING, encode, greet, put_frame};
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::{Read as _, Write as _};
@@ -19,7 +19,8 @@ fn is_sent_away(address: SocketAddr, bytes: &[u8]) {
     let _ = stream.write_all(bytes);
     let mut answer = Vec::new();
     match stream.read_to_end(&mut answer) {
-        Ok(_) => assert_eq!(answer, b""),
+        // A node's greeting is answered before its frames are read.
+        Ok(_) => assert!(answer.is_empty() || answer == NODE_GREETING, "{answer:?}"),
         Err(error) => assert_eq!(error.kind(), std::io::ErrorKind::ConnectionReset),
     }
 }

@@ -26,6 +26,7 @@ mod sectors;
 mod session;
 mod simulated;
 mod soak;
+mod upgrades;
 
 use distsys::formats::{Datum, Format, Kind, Log};
 use distsys::layer::NodeId;

@@ -36,6 +36,9 @@ pub struct Algorithm {
     pub node: Box<RunNode>,
     /// Repeats in the simulator the run that its nodes recorded in a folder.
     pub replay: Box<Repeat>,
+    /// Decodes one of its packets. Through this, the test of the packets follows any change of the list below.
+    #[cfg(test)]
+    pub(crate) packet_as_text: fn(&[u8]) -> Result<String, String>,
 }
 
 // ANCHOR: algorithms
@@ -98,7 +101,8 @@ pub fn transactions<N: Real<Implements = AtomicCommit>>(
     build: fn(u32) -> N,
     read: fn(&N, char) -> Option<u64>,
 ) -> Algorithm {
-    algorithm(name, about, build, move |me, nodes| TransactionProtocol::new(me, nodes, read))
+    let desk = move |me, nodes| TransactionProtocol::new(me, nodes, read);
+    Algorithm { commands: Commands::of_transactions(), ..algorithm(name, about, build, desk) }
 }
 
 /// Describes an algorithm whose nodes answer clients from their own copy of a map.
@@ -142,5 +146,7 @@ pub fn algorithm<N: Real, D: ClientProtocol<N> + 'static>(
         commands: Commands::Map,
         node: Box::new(node),
         replay: Box::new(replay),
+        #[cfg(test)]
+        packet_as_text: crate::packet_tests::as_text::<(u64, N::Packet)>,
     }
 }

@@ -1,10 +1,10 @@
 //! Links between nodes that can be cut. The nodes only notice that nothing arrives.
 
 use crate::datagrams::receive;
-use crate::wire::{Hello, greet, read_greeting};
+use crate::wire::{Hello, NODE_GREETING, greet, read_greeting};
 use contract::layer::NodeId;
 use std::collections::BTreeSet;
-use std::io;
+use std::io::{self, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream, UdpSocket};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
@@ -82,6 +82,8 @@ impl Shared {
     }
 
     fn copy(&self, from: &Arc<TcpStream>) -> io::Result<()> {
+        // Only one direction is forwarded, so we answer for the node, which is this same program.
+        (&**from).write_all(&NODE_GREETING)?;
         let hello = read_greeting(&mut &**from)?;
         let Hello::Node { node, .. } = hello else { return Ok(()) };
         let to = Arc::new(TcpStream::connect(self.to)?);
