@@ -295,8 +295,6 @@ fn obliges(world: &mut dyn AnyWorld, property: &str) -> bool {
 fn fulfils(trace: &Trace<Erased>, record: &Record<Erased>, property: &str) -> bool {
     let cause = || record.cause.map(|cause| &trace.records[cause as usize].what);
     match (&record.what, property) {
-        // This is an upper bound, so a text keeps it thanks to the requests that inserted its characters.
-        (what, "text::only_inserted") => matches!(what, What::Request { .. }),
         // The broadcaster's own delivery is what obliges it to send.
         (What::Deliver { .. }, "gossip::relay") => matches!(cause(), Some(What::Receive { .. })),
         (What::Deliver { indication }, REMEMBERED) => {

@@ -62,7 +62,8 @@ pub fn of_text() -> Vec<Property<SharedText>> {
     let inserted = "in the end, the text has no character more often than it was inserted";
     let at_once = "a node shows its own edit without delay";
     vec![
-        named(Kind::Liveness, "text::only_inserted", inserted, shared_outcomes::only_inserted),
+        // An upper bound obliges no node to act, so it is no liveness property.
+        named(Kind::Safety, "text::only_inserted", inserted, shared_outcomes::only_inserted),
         named(Kind::Liveness, "text::at_once", at_once, shared_indications::shows_at_once),
     ]
 }

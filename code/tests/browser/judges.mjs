@@ -60,8 +60,9 @@ let failed = 0;
 for (const edit of cases) {
     const [local, published] = [await timed(served, edit), await timed(page, edit)];
     const [a, b] = [local.verdict, published.verdict];
-    // A mutant that both judges miss is no difference between them. The table shows it.
-    const isRight = b.judge === "thorough" && (b.outcome === "holds" || !("topic" in edit));
+    // Two judges that accept everything would agree too.
+    const expected = "topic" in edit ? ["holds"] : ["broken", "accident"];
+    const isRight = b.judge === "thorough" && expected.includes(b.outcome);
     const wrong = [...differences({ ...a, run: 0 }, { ...b, run: 0 }), ...differences(a.run, b.run).map((key) => `run.${key}`), ...(isRight ? [] : [`WRONG: ${b.headline}`])];
     const { bytes, seconds, memory, reply = "" } = playground.used.at(-1);
     const size = `${(reply.length / 1e6).toFixed(1)} (${(gzipSync(reply).length / 1e6).toFixed(1)})`;

@@ -9,7 +9,7 @@ use simulator::erased::ServiceTerms;
 use simulator::trace::Undone;
 use simulator::{Record, What};
 use std::sync::Arc;
-use support::{effort, sample};
+use support::sample;
 use toys::puppet::Strings;
 use toys::{Do, Puppet};
 
