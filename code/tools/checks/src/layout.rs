@@ -1,6 +1,7 @@
 //! Tests of the workspace's layout, as `cargo metadata` reports it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 
 use front::project::Project;
 use serde_json::Value;
@@ -148,6 +149,30 @@ fn a_topic_is_a_feature_and_a_test_target_of_the_same_name() {
         let targets = package("tests")["targets"].as_array().unwrap();
         assert!(targets.iter().any(|it| it["name"] == topic), "tests lacks the target {topic}");
     }
+}
+
+#[test]
+fn every_test_is_in_a_package_whose_tests_are_run() {
+    let (project, metadata) = (Project::find().unwrap(), metadata());
+    let run = metadata["workspace_default_members"].as_array().unwrap();
+    let packages = metadata["packages"].as_array().unwrap().iter();
+    let folders: BTreeMap<_, _> = packages
+        .map(|package| {
+            let manifest = Path::new(package["manifest_path"].as_str().unwrap());
+            (manifest.parent().unwrap(), run.contains(&package["id"]))
+        })
+        .collect();
+    let mut files = Vec::new();
+    shell::list_files(&project.code(), &mut files);
+    let is_never_run = |file: &&PathBuf| {
+        let package = file.ancestors().find(|folder| folder.join("Cargo.toml").is_file()).unwrap();
+        let has_test = |code: String| code.lines().any(|line| line.trim() == "#[test]");
+        file.extension().is_some_and(|ending| ending == "rs")
+            && folders.get(package) != Some(&true)
+            && has_test(shell::read_text(file).unwrap())
+    };
+    let never_run: Vec<_> = files.iter().map(|(file, ..)| file).filter(is_never_run).collect();
+    assert!(never_run.is_empty(), "no default member of the workspace has {never_run:?}");
 }
 
 #[test]

@@ -1,5 +1,8 @@
 //! The tables of measurements, made from `results.json`.
 
+#[cfg(test)]
+mod verdicts;
+
 use std::fmt::Write as _;
 use std::fs;
 
