@@ -6,6 +6,8 @@
 
 use std::process::Command;
 
+use front::project::Project;
+
 use super::Mode;
 
 /// Returns why a test that is ignored for this reason cannot run here, or `None` if it can.
@@ -21,6 +23,7 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
             "Python" => (front::script::Python::find().is_ok(), " 3 on the PATH"),
             "curl" => (is_installed("curl"), " on the PATH"),
             "git" => (is_installed("git"), " on the PATH"),
+            "the releases" => (has_releases(), " in git's history"),
             "Anki" => {
                 let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
                 let is_met = succeeds(&python, &["-c", "import anki.collection"]);
@@ -36,6 +39,17 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
 /// Returns whether a program starts. The tests of a broken program must fail, and not be skipped.
 fn is_installed(program: &str) -> bool {
     Command::new(program).arg("--version").output().is_ok()
+}
+
+/// Returns whether the notebook is a clone with the last two releases. A source archive and a shallow clone have none.
+fn has_releases() -> bool {
+    let Ok(project) = Project::find() else { return false };
+    let releases = shell::read_text(project.root().join(".ci/releases")).unwrap_or_default();
+    releases.lines().nth_back(1).is_some_and(|release| {
+        let mut git = Command::new("git");
+        git.current_dir(project.root()).env_remove("GIT_DIR").args(["cat-file", "-e", release]);
+        git.output().is_ok_and(|output| output.status.success())
+    })
 }
 
 fn can_make_namespaces() -> bool {

@@ -175,7 +175,8 @@ fn a_browser_area_runs_again_only_for_its_inputs_but_always_in_ci() {
         ("code/tools/pages/src/a.rs", "labs python pages"),
         ("unclaimed", "labs python pages"),
     ] {
-        let said = shell(&repository, &format!("mkdir -p $(dirname {file}); touch {file}; .ci/run")).1;
+        let said =
+            shell(&repository, &format!("mkdir -p $(dirname {file}); touch {file}; .ci/run")).1;
         let areas = checks_in(&said).into_iter().filter_map(|name| name.strip_prefix("browser_"));
         assert_eq!(areas.collect::<Vec<_>>().join(" "), expected, "{file}");
     }

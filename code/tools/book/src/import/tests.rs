@@ -532,3 +532,12 @@ fn exercises_in_python_come_along_unless_their_pages_are_private() {
     assert_eq!(brought.iter().find(|file| !is_copied(file)), None);
     assert_eq!(left.iter().find(|file| is_copied(file)), None);
 }
+
+#[test]
+fn a_folder_that_a_release_recorded_as_opting_in_still_does() {
+    let record = include_str!("../../tests/format-1/opting-in.txt");
+    let pages = [("src/notes/README.md", "# Open\n"), ("src/notes/Other.md", "# Other\n")];
+    let fixture = notebook(&[&pages[..], &[("own/opting-in.txt", record)]].concat());
+    write(&fixture, "src/SUMMARY.md", "- [Open](notes/README.md)\n");
+    assert!(!import(&fixture, "src/notes").1.contains("Other"));
+}

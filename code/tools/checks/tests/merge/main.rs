@@ -1,20 +1,21 @@
 //! An owner commits their work in a copy of the notebook, merges a newer notebook, and builds.
 #![cfg(test)]
 
+mod releases;
+
 use std::fs;
 use std::process::Command;
 
 use book::mdbook;
 use checks::tables;
-use front::course::is_of_the_course;
 use front::project::{Project, list_files};
 use notes::fixture::Fixture;
 use paper::deck;
 
 const SUMMARY: &str = "src/SUMMARY.md";
 const LESSON: &str = "src/ch04-broadcast/4.1-logical-time.md";
-/// The end of the course's chapters in SUMMARY.md. Owners add theirs after it, so it must never change.
-const LAST: &str = "  - [How long things take](engine/performance.md)\n";
+/// The last of the chapters in the small SUMMARY.md of these tests.
+const LAST: &str = "  - [Times](engine/performance.md)\n";
 
 /// A page with a term, an exercise, a card and a snippet that does not compile.
 const PAGE: &str = "A <dfn id=\"tick\" title=\"One step.\">tick</dfn> moves a clock.\n\n\
@@ -27,16 +28,8 @@ struct Repository(Fixture);
 impl Repository {
     /// Copies the notebook. Its SUMMARY.md lists only a few of the course's pages, to save time.
     fn new() -> Self {
-        let (real, copy) = (Project::find().unwrap(), Self(Fixture::new(&[])));
-        let mut files = Vec::new();
-        for part in [".gitattributes", ".gitignore", "README.md", "book.toml", "src", "code"] {
-            list_files(&real.root().join(part), &mut files);
-        }
-        for (path, ..) in files {
-            let to = copy.0.project().root().join(real.name_of(&path));
-            fs::create_dir_all(to.parent().unwrap()).unwrap();
-            fs::copy(&path, to).unwrap();
-        }
+        let copy = Self(Fixture::new(&[]));
+        copy.copy_notebook();
         let summary = format!(
             "[Front](introduction.md)\n\n- [Clocks]()\n  - [Logical time]({})\n- [Manuals]()\n{LAST}\n\
              # Study and reference\n\n---\n\n[Glossary](glossary.md)\n",
@@ -45,6 +38,21 @@ impl Repository {
         copy.write(SUMMARY, &summary);
         copy.git(&["init"]);
         copy
+    }
+
+    /// Copies the notebook's files as they are now.
+    fn copy_notebook(&self) {
+        let (real, mut files) = (Project::find().unwrap(), Vec::new());
+        for part in
+            [".gitattributes", ".gitignore", "LICENSE-MIT", "README.md", "book.toml", "src", "code"]
+        {
+            list_files(&real.root().join(part), &mut files);
+        }
+        for (path, ..) in files {
+            let to = self.0.project().root().join(real.name_of(&path));
+            fs::create_dir_all(to.parent().unwrap()).unwrap();
+            fs::copy(&path, to).unwrap();
+        }
     }
 
     fn read(&self, name: &str) -> String {
@@ -156,15 +164,6 @@ fn an_owner_s_commit_merges_with_a_newer_notebook_and_builds() {
 }
 
 #[test]
-fn the_lines_around_an_owner_s_chapters_are_those_of_the_last_release() {
-    let project = Project::find().unwrap();
-    let summary = shell::read_text(project.root().join(SUMMARY)).unwrap().replace('\r', "");
-    let pages = front::course::listed_pages(&project).unwrap();
-    let has_own = pages.iter().any(|page| !is_of_the_course(&format!("src/{page}")));
-    assert!(has_own || summary.contains(&format!("{LAST}\n# Study and reference\n")));
-}
-
-#[test]
 #[ignore = "needs git and mdBook"]
 fn both_sides_may_add_a_dependency() {
     let notebook = Repository::new();
@@ -203,17 +202,4 @@ fn both_sides_may_add_a_dependency() {
         assert!([ours, theirs].iter().all(|name| tree.contains(&format!(" {name} v"))), "{tree}");
         commit();
     }
-}
-
-/// An owner may have changed any line of these, so a change by the course could conflict.
-#[test]
-fn the_owner_s_files_are_as_they_were_released() {
-    let (project, mut files) = (Project::find().unwrap(), Vec::new());
-    ["code/my_code", "src/my-code.md"]
-        .iter()
-        .for_each(|it| list_files(&project.root().join(it), &mut files));
-    files.sort();
-    let texts =
-        files.iter().map(|(path, ..)| project.name_of(path) + &shell::read_text(path).unwrap());
-    assert_eq!(notes::hash::sha256(texts.collect::<String>(), 16), "9adfff29c0974a13");
 }
