@@ -120,7 +120,10 @@ mod tests {
         }
         for code in ["fn f() { #[test] fn it() {} }", "#[cfg(tests)] mod tests {}"] {
             fs::write(project.code().join("my_code/tests/b.rs"), code).unwrap();
-            assert!(test_afresh(project, None).unwrap().problems[0].what.contains("never run"), "{code}");
+            assert!(
+                test_afresh(project, None).unwrap().problems[0].what.contains("never run"),
+                "{code}"
+            );
         }
         fs::write(project.code().join("examples/c.rs"), "").unwrap();
         assert!(test_afresh(project, None).unwrap_err().to_string().contains("rename"));

@@ -27,7 +27,8 @@ pub fn option(project: &Project) -> Option<&'static str> {
     let is_shared = manifest.lines().any(|line| line.starts_with("shared_build"));
     let is_changed =
         !owner::modules_in_library(project).is_empty() || !originals::edited(project).is_empty();
-    (is_shared && !is_changed && !has_examples && !may_play_mutants).then_some("--features=shared_build/small_zoo")
+    (is_shared && !is_changed && !has_examples && !may_play_mutants)
+        .then_some("--features=shared_build/small_zoo")
 }
 
 #[cfg(test)]
