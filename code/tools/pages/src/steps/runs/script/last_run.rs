@@ -33,9 +33,9 @@ impl Inputs {
             script.folder().parent().filter(|above| looks_up && above.starts_with(project.src()));
         let others = [project.root().join(page), project.src().join(FOLDER), project.target()];
         let counts = |entry: &DirEntry| {
-            !entry.file_name().to_string_lossy().starts_with('.')
-                && !others.iter().any(|other| other == entry.path())
-                && !(entry.file_type().is_dir() && is_folder_of_a_tool(entry.path()))
+            let is_of_a_tool = entry.file_type().is_dir() && is_folder_of_a_tool(entry.path());
+            let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
+            !is_hidden && !is_of_a_tool && !others.iter().any(|other| other == entry.path())
         };
         let all = WalkDir::new(above.unwrap_or(script.folder())).min_depth(1).follow_links(true);
         let entries = all.into_iter().filter_entry(counts).flatten();
