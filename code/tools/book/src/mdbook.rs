@@ -10,6 +10,7 @@ use std::{env, fs};
 use anyhow::{Context as _, Error, Result, anyhow, bail};
 use front::project::Project;
 use pages::index::outline::Outline;
+use pages::index::public::held_back::private_attachments;
 use pages::index::public::{Files, Publication};
 use pages::output::left_out;
 use pages::output::preprocess::{MAY_BE_ABANDONED, ONLY, PREVIEW};
@@ -91,10 +92,24 @@ pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) ->
     }
     let mut mdbook = mdbook.spawn().with_context(|| cannot_start(program))?;
     let is_done = wait(&mut mdbook, build.is_outdated)?;
-    if is_done && build.only.is_none() && book_toml::settings(project)?.hides_solutions {
-        remove_private_files(project, build.folder)?;
+    if is_done && build.only.is_none() {
+        if book_toml::settings(project)?.hides_solutions {
+            remove_private_files(project, build.folder)?;
+        } else {
+            add_private_attachments(project, build.folder)?;
+        }
     }
     Ok(is_done)
+}
+
+fn add_private_attachments(project: &Project, preview: &Path) -> Result<()> {
+    for (name, file) in private_attachments(project) {
+        let copy = preview.join(&name);
+        fs::create_dir_all(copy.with_file_name(""))
+            .and_then(|()| fs::copy(file, copy))
+            .context(name)?;
+    }
+    Ok(())
 }
 
 /// Waits for the end of a build, or ends it once it is out of date.

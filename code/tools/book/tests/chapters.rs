@@ -163,3 +163,22 @@ fn an_owner_s_python_is_tested_with_its_page_until_it_has_passed() {
     let cause = "src/mine.md:3: src/ex24/main.py fails: AssertionError: not the most";
     assert!(!passes && said.contains(cause) && said.contains("Traceback"), "{said}");
 }
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_block_without_a_language_is_text_only_in_a_newly_imported_folder() {
+    let root = notebook("plain");
+    fs::create_dir_all(root.join("src/v")).and_then(|()| fs::create_dir(root.join("own"))).unwrap();
+    fs::write(root.join("src/SUMMARY.md"), "- [Ping](v/ping.md)\n").unwrap();
+    let plain = "```\n$ ping b\n```\n\n    64 bytes from b\n";
+    let rust = "```rust\nassert!(false);\n```\n";
+    for (page, are_text, passes) in
+        [(plain, false, false), (plain, true, true), (rust, true, false)]
+    {
+        let record = format!(r#"{{"v": {{"plain-blocks-are-text": {are_text}}}}}"#);
+        fs::write(root.join("own/folders.json"), record).unwrap();
+        fs::write(root.join("src/v/ping.md"), page).unwrap();
+        let (has_passed, said) = test(&root, &["--chapter", "Ping"]).unwrap();
+        assert_eq!(has_passed, passes, "{said}");
+    }
+}

@@ -58,7 +58,8 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
                     )
             };
             // Readers get only the text of such a link.
-            if vault.is_dropped(page.below_src(), &link.target) {
+            // A wiki link may lead to a note that is yet to be written, also as a label's target.
+            if link.target.starts_with("[[") || vault.is_dropped(page.below_src(), &link.target) {
                 continue;
             }
             match follow(project, &page.path, &link.target, &ids) {

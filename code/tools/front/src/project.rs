@@ -16,6 +16,7 @@ pub struct Project {
     root: PathBuf,
     target: OnceLock<PathBuf>,
     left_out: BTreeSet<String>,
+    added: Vec<String>,
 }
 
 impl Project {
@@ -38,7 +39,12 @@ impl Project {
 
     /// Creates the project with this root folder.
     pub fn at(root: &Path) -> Self {
-        Self { root: root.to_path_buf(), target: OnceLock::new(), left_out: BTreeSet::new() }
+        Self {
+            root: root.to_path_buf(),
+            target: OnceLock::new(),
+            left_out: BTreeSet::new(),
+            added: Vec::new(),
+        }
     }
 
     /// Returns the notebook as if SUMMARY.md did not list these pages below `src/`.
@@ -49,6 +55,16 @@ impl Project {
     /// Returns those pages.
     pub fn left_out(&self) -> &BTreeSet<String> {
         &self.left_out
+    }
+
+    /// Returns the notebook as if SUMMARY.md ended with these pages below `src/`.
+    pub fn with_pages(&self, added: Vec<String>) -> Self {
+        Self { added, ..self.clone() }
+    }
+
+    /// Returns those pages.
+    pub fn added(&self) -> &[String] {
+        &self.added
     }
 
     /// Returns the folder with book.toml.

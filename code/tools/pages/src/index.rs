@@ -3,6 +3,7 @@
 pub mod code_hash;
 pub(crate) mod facts;
 pub mod glossary;
+pub mod imported;
 pub(crate) mod opening;
 pub mod originals;
 pub mod outline;

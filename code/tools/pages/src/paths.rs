@@ -16,6 +16,14 @@ pub const HEAD: &str = "code/tools/book/theme/head.hbs";
 /// notes are not published.
 pub const IMPORTS: &str = "own/imports.json";
 
+/// The folder of the records that name private files, from the root of the notebook.
+pub const PRIVATE: &str = "own/private";
+/// The record of what imports have held back.
+pub(crate) const PRIVATE_RECORD: &str = "own/private/held-back.json";
+/// The attachments of the pages that imports have held back, by their paths below `src/`. They are kept apart, because stock
+/// mdBook publishes every file below `src/`.
+pub const PRIVATE_ATTACHMENTS: &str = "own/private/attachments";
+
 pub(crate) fn with_slashes(path: &Path) -> String {
     path.display().to_string().replace('\\', "/")
 }

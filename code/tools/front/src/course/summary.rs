@@ -29,6 +29,12 @@ impl Entry {
 pub(super) fn read(project: &Project) -> Result<Vec<Entry>, String> {
     let text = fs::read_to_string(project.src().join("SUMMARY.md"));
     let mut entries = parse(&text.map_err(|error| format!("src/SUMMARY.md: {error}"))?);
+    entries.extend(project.added().iter().map(|page| Entry {
+        title: page.trim_end_matches(".md").into(),
+        page: Some(page.clone()),
+        number: Vec::new(),
+        children: Vec::new(),
+    }));
     leave_out(&mut entries, project.left_out());
     Ok(entries)
 }

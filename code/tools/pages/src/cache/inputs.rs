@@ -13,6 +13,7 @@ use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 use xxhash_rust::xxh64::Xxh64;
 
+use crate::index::public::held_back::private_attachments;
 use crate::paths::{HEAD, beside, folded, with_slashes};
 
 /// Something that a result depends on, besides its arguments.
@@ -106,6 +107,13 @@ impl<'a> Inputs<'a> {
                 .entry(name)
                 .or_default()
                 .extend(entry.path().strip_prefix(&src).map(with_slashes));
+        }
+        // Only a preview adds pages, and its server has their attachments.
+        if !self.project.added().is_empty() {
+            for (file, _) in private_attachments(self.project) {
+                let name = folded(file.rsplit('/').next().unwrap_or(&file));
+                files.entry(name).or_default().push(file);
+            }
         }
         files
     }

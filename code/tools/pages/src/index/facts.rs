@@ -62,6 +62,7 @@ impl Facts {
         }
         warnings.extend(whole.includes().into_iter().flat_map(|it| it.problems.clone()));
         warnings.extend(doubts::surprises(whole));
+        warnings.extend(doubts::of_comments(&reader.vault, whole)?);
         Ok(Self {
             warnings,
             doubts: doubts::of_page(reader.vault.cache.project(), whole),

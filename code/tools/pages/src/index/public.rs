@@ -4,7 +4,11 @@
 //! made from that. mdBook copies every other file below `src/` by itself, so [`Files`] says which of the copies must go.
 
 pub mod doubts;
+pub mod exposed;
 mod files;
+mod folders;
+mod git;
+pub mod held_back;
 mod ignored;
 mod names;
 mod selected;
@@ -21,11 +25,13 @@ use front::project::Project;
 use notes::dialects::FrontMatter;
 use notes::problem::Problem;
 
+use super::imported::Imported;
 use super::outline::Outline;
 pub use files::Files;
+pub use git::Commit;
 pub use names::Names;
 use selected::unselected;
-pub use uses::{attachments, scripts_of, text_in};
+pub use uses::{attachments, read_for, scripts_of, text_in};
 
 /// Why a page or another file is not published.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,12 +40,20 @@ pub enum Reason {
     FrontMatter,
     /// Git ignores it.
     Ignored,
+    /// An import has held it back.
+    HeldBack,
     /// Its name or that of a folder around it begins with a dot.
     Dot,
     /// It is a backup, a conflict copy or an old version.
     Backup,
     /// Only private pages or comments use it.
     PrivateUse,
+    /// Only pages that SUMMARY.md does not list use it.
+    UnlistedUse,
+    /// Its folder has private pages, and no public one.
+    PrivateFolder,
+    /// A tool has filled its folder.
+    Tool,
     /// It is Markdown with comments, but mdBook does not take it for a page.
     Comments,
     /// An import has copied it, and no public page needs it.
@@ -54,9 +68,13 @@ impl Reason {
         match self {
             Self::FrontMatter => "because of front matter",
             Self::Ignored => "because of git's ignore rules",
+            Self::HeldBack => "until an import releases what it has held back",
             Self::Dot => "because of a dot in the name",
             Self::Backup => "as backups or other versions",
             Self::PrivateUse => "with private pages or comments",
+            Self::UnlistedUse => "with pages that SUMMARY.md does not list",
+            Self::PrivateFolder => "with folders that have only private pages",
+            Self::Tool => "as the folders of tools",
             Self::Comments => "because comments can be removed only from pages",
             Self::Unneeded => "as imported attachments that no page uses",
             Self::Solution => "with the solutions",
@@ -77,14 +95,19 @@ pub struct Publication {
 impl Publication {
     /// Reads the front matter of the pages, and the rules of Git.
     pub fn of(project: &Project) -> Result<Self> {
-        let mut names = Names::new(project.root());
+        Self::with(project, &mut Names::new(project.root()))
+    }
+
+    /// Like [`Publication::of`], but by these rules.
+    pub fn with(project: &Project, names: &mut Names) -> Result<Self> {
+        Imported::read(project)?;
         let mut private = BTreeMap::new();
         let mut doubts = Vec::from_iter(doubts::of_summary(project));
         for page in listed_pages(project).map_err(Error::msg)? {
             let name = format!("src/{page}");
             // Whoever reads the page next reports that it is missing.
             let text = fs::read_to_string(project.root().join(&name)).unwrap_or_default();
-            let reason = reason_for_page(&mut names, &name, &text)?;
+            let reason = reason_for_page(names, &name, &text)?;
             if reason == Some(Reason::FrontMatter) {
                 doubts.extend(doubts::of_front_matter(&name, &text));
             } else if reason.is_none() {

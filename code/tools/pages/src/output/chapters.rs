@@ -29,6 +29,7 @@ use snippets::editable::Recorded;
 use snippets::passes::{FRESH, Key, Passes, is_fresh_run};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
+use crate::index::imported::{Imported, PLAIN_BLOCKS_ARE_TEXT};
 use crate::index::public::doubts;
 use crate::index::small_zoo;
 use crate::steps::diagrams;
@@ -86,6 +87,7 @@ pub(crate) fn stand_ins(
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let results = format!("results-{}-{}.json", process::id(), now.as_nanos());
     let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
+    let imported = Imported::read(project)?;
     let is_own_crate_unused = !whole.iter().any(uses_own_crate);
     let passes = Passes::open(project, crates)?;
     let own_crate = owner::has_crate(project).then(|| own_crate::key(&passes).remembered());
@@ -97,11 +99,12 @@ pub(crate) fn stand_ins(
     let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
         warn(&includes(page, whole).warnings);
         // mdBook shows nothing of a test that passes, so this cannot wait for the job.
-        warn(&snippets::left_to_their_crates(project, &snippets_of(whole)));
+        let all = in_rust(whole, &imported);
+        warn(&snippets::left_to_their_crates(project, &all));
         let has_own_crate =
             is_own_crate_due && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
-        let snippets = for_jobs(whole, crates, edition);
-        snippet_count += snippets_of(whole).iter().filter(|it| !it.info.contains("ignore")).count();
+        let snippets = for_jobs(&all, crates, edition);
+        snippet_count += all.iter().filter(|it| !it.info.contains("ignore")).count();
         let mut keys: Vec<_> = snippets.iter().map(|snippet| snippet.key(&passes)).collect();
         keys.extend(editable::keys(project, whole, &passes));
         keys.extend(runs::key(project, page, &passes));
@@ -110,7 +113,7 @@ pub(crate) fn stand_ins(
         let has_mistakes = !mistakes(project, page, whole).is_empty()
             || uncompiled.iter().any(|it| it.file == page.name);
         if !has_own_crate && counts.len() == keys.len() && !has_mistakes {
-            return for_mdbook(whole, crates);
+            return for_mdbook(all, crates);
         }
         due_pages += 1;
         let names = pages[i..].iter().map(|page| &page.name);
@@ -119,7 +122,7 @@ pub(crate) fn stand_ins(
         let job = json!({
             "pages": names, "crates": crates, "edition": edition, "own": has_own_crate, "results": results,
         });
-        for_mdbook(whole, crates) + &starter(&program, &package, &job.to_string())
+        for_mdbook(all, crates) + &starter(&program, &package, &job.to_string())
     };
     let texts = pages.iter().zip(&whole).enumerate().map(stand_in).collect();
     if remembered > 0 {
@@ -139,10 +142,19 @@ pub(crate) fn stand_ins(
     Ok(StandIns { texts, last })
 }
 
-/// Returns the snippets that a job tests.
-fn for_jobs(page: &Document, crates: &[String], edition: Option<&str>) -> Vec<Snippet> {
-    let snippets = snippets_of(page).into_iter().filter(|it| !it.needs_search_path(crates));
-    snippets.map(|snippet| snippet.in_edition(edition)).collect()
+/// Returns the blocks of a page that count as Rust.
+fn in_rust(page: &Document, imported: &Imported) -> Vec<Snippet> {
+    let has_text_blocks = imported.says(PLAIN_BLOCKS_ARE_TEXT, page.below_src());
+    snippets_of(page)
+        .into_iter()
+        .filter(|it| !has_text_blocks || !it.info.trim().is_empty())
+        .collect()
+}
+
+/// Returns those of `all` snippets of a page that a job tests.
+fn for_jobs(all: &[Snippet], crates: &[String], edition: Option<&str>) -> Vec<Snippet> {
+    let snippets = all.iter().filter(|it| !it.needs_search_path(crates));
+    snippets.map(|snippet| snippet.clone().in_edition(edition)).collect()
 }
 
 /// Returns whether a page includes a file of the owner's crate, or has a snippet that names it.
@@ -153,8 +165,8 @@ fn uses_own_crate(page: &Document) -> bool {
 }
 
 /// Returns the snippets that mdBook must test itself, each at its line, because only mdBook knows its option `-L`.
-fn for_mdbook(page: &Document, crates: &[String]) -> String {
-    let (mut snippets, mut text) = (snippets_of(page), String::new());
+fn for_mdbook(mut snippets: Vec<Snippet>, crates: &[String]) -> String {
+    let mut text = String::new();
     snippets.retain(|snippet| snippet.needs_search_path(crates));
     for snippet in &snippets {
         text += &"\n".repeat(snippet.line.saturating_sub(text.lines().count() + 1));
@@ -226,7 +238,9 @@ impl Job {
         let pages = names.iter().map(read).collect::<Result<Vec<_>, _>>()?;
         let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
         let passes = Passes::open(project, &self.crates)?;
-        let ours = whole.iter().flat_map(|it| for_jobs(it, &self.crates, self.edition.as_deref()));
+        let (imported, edition) = (Imported::read(project)?, self.edition.as_deref());
+        let ours =
+            whole.iter().flat_map(|it| for_jobs(&in_rust(it, &imported), &self.crates, edition));
         let mut failures =
             snippets::run(project, &ours.collect::<Vec<_>>(), &self.crates, &passes)?.problems;
         let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };

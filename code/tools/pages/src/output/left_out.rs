@@ -8,7 +8,7 @@ use snippets::run_buttons::FOLDER;
 
 use super::beside::Written;
 use crate::index::outline::Outline;
-use crate::index::public::{Files, Publication};
+use crate::index::public::{Files, Publication, exposed};
 use crate::index::withheld::Withheld;
 
 /// The greatest number of files that one line names.
@@ -40,6 +40,10 @@ pub fn report(publication: &Publication, files: &Files) -> Result<String> {
         "Published, although only other pages beside them say `publish: true` or the like".into(),
         files.unselected.iter().collect(),
     );
+    lists.insert(
+        "Published, although git ignores the link that leads to them".into(),
+        files.linked.iter().collect(),
+    );
     lists.retain(|_, list| !list.is_empty());
 
     let mut report = String::new();
@@ -54,6 +58,7 @@ pub fn report(publication: &Publication, files: &Files) -> Result<String> {
     if lists.values().any(|list| list.len() > NAMED) {
         report += &format!("The whole lists are in {}.\n", file.display());
     }
+    report.extend(exposed::warnings(&publication.project)?.iter().flat_map(|it| [it, "\n"]));
     Ok(report)
 }
 

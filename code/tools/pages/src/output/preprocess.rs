@@ -161,6 +161,8 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     let keys = &config["preprocessor"]["notebook"];
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let is_preview = keys[PREVIEW] == true;
+    let project =
+        &if is_preview { private::add_held_back(project, book)? } else { project.clone() };
     let publication = Publication::of(project)?;
     let project = if is_preview { project } else { &publication.project };
     private::leave_out(book, project.left_out());
@@ -207,19 +209,31 @@ fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<St
     } else {
         partial::leave_out_the_rest(book, config)?;
     }
-    add_modules(project, &mut files)?;
-    let is_stock = keys[refusals::REMOVES_FILES] != true;
-    let source = is_stock.then(|| pyodide::Source::of(&pyodide::setting()));
-    pyodide::add(outline.cache(), source.as_ref(), &mut files)?;
-    beside::wait_for_turn(project, &settings, source.as_ref(), is_served(config))?;
     let head = previews::beyond_the_course(&rendered)
         + &previews::template(&rendered, settings.address.as_deref());
-    include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
-    beside::write(project, &files, all)?;
+    write_beside(&outline, config, &settings, head, files)?;
     if all && settings.hides_solutions {
         eprint!("{}", notice::text(project, &withheld)?);
     }
     Ok(contents)
+}
+
+/// Writes the `files` that the pages load, with the modules and the theme, whose pages get this `head`.
+fn write_beside(
+    outline: &Outline<'_>,
+    config: &Value,
+    settings: &Settings,
+    head: String,
+    mut files: Files,
+) -> Result<()> {
+    let (project, keys) = (outline.cache().project(), &config["preprocessor"]["notebook"]);
+    add_modules(project, &mut files)?;
+    let is_stock = keys[refusals::REMOVES_FILES] != true;
+    let source = is_stock.then(|| pyodide::Source::of(&pyodide::setting()));
+    pyodide::add(outline.cache(), source.as_ref(), &mut files)?;
+    beside::wait_for_turn(project, settings, source.as_ref(), is_served(config))?;
+    include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
+    beside::write(project, &files, keys[ONLY].is_null())
 }
 
 fn outline_for<'a>(

@@ -1,8 +1,9 @@
 //! The files and places that links can name, found as an editor finds them.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 
+use anyhow::Result;
 use front::course::is_of_the_course;
 use front::course::markdown::decoded;
 use front::project::Project;
@@ -10,7 +11,9 @@ use notes::dialects::{FrontMatter, property, without_comments};
 use notes::document::Document;
 
 use crate::cache::Cache;
-use crate::paths::{beside, folded};
+use crate::index::imported::{self, HAS_PRIVATE_PAGES, Imported};
+use crate::index::public::held_back::HeldBack;
+use crate::paths::{IMPORTS, PRIVATE_RECORD, beside, folded};
 
 /// The notes in `src/`. All paths are relative to that folder.
 pub struct Vault<'a> {
@@ -21,6 +24,8 @@ pub struct Vault<'a> {
     pub(crate) has_print_page: bool,
     /// The ids of the headings and blocks of each page, by their [`key`].
     places: RefCell<BTreeMap<String, BTreeMap<String, String>>>,
+    /// What imports have held back, and the folders that they have brought in.
+    records: OnceCell<(HeldBack, Imported)>,
 }
 
 impl<'a> Vault<'a> {
@@ -30,7 +35,13 @@ impl<'a> Vault<'a> {
     }
 
     pub(super) fn with(cache: Cache<'a>) -> Self {
-        Self { cache, draws_mermaid: false, has_print_page: true, places: RefCell::default() }
+        Self {
+            cache,
+            draws_mermaid: false,
+            has_print_page: true,
+            places: RefCell::default(),
+            records: OnceCell::new(),
+        }
     }
 
     /// Returns whether SUMMARY.md lists a page.
@@ -48,7 +59,10 @@ impl<'a> Vault<'a> {
         if may_be_private
             && !path.is_empty()
             && !path.contains(':')
-            && self.find(page, &name).is_some_and(|it| self.is_private(it))
+            && match self.find(page, &name) {
+                Some(file) => self.is_private(file),
+                None => path.ends_with(".md") && self.may_lack(&beside(page, &name)),
+            }
         {
             return true;
         }
@@ -64,6 +78,30 @@ impl<'a> Vault<'a> {
         self.cache.depend_on(&[format!("src/{page}")]);
         self.cache.project().left_out().contains(page)
             || FrontMatter::of(&self.cache.inputs.text(page)).is_private() == Ok(true)
+            || self.records().0.entry_for(page).is_some()
+    }
+
+    /// Returns whether a missing page may be a private one, because this is a clone, and its folder has such pages.
+    pub(super) fn may_lack(&self, page: &str) -> bool {
+        self.records().1.says(HAS_PRIVATE_PAGES, page) && !HeldBack::is_here(self.cache.project())
+    }
+
+    /// Returns whether an import has brought a page in or listed it.
+    pub(crate) fn is_imported(&self, page: &str) -> Result<bool> {
+        self.cache.depend_on(&[IMPORTS]);
+        Ok(self.records().1.has(page) || imported::copies(self.cache.project())?.contains(page))
+    }
+
+    fn records(&self) -> &(HeldBack, Imported) {
+        self.cache.depend_on(&[PRIVATE_RECORD, imported::FILE]);
+        let project = self.cache.project();
+        // The decision on what is public reports a damaged record.
+        self.records.get_or_init(|| {
+            (
+                HeldBack::read(project.root()).unwrap_or_default(),
+                Imported::read(project).unwrap_or_default(),
+            )
+        })
     }
 
     /// Returns whether there is a file with exactly this path.
@@ -80,7 +118,12 @@ impl<'a> Vault<'a> {
     pub(super) fn find(&self, page: &str, name: &str) -> Option<&str> {
         let shorter = name.match_indices('/').map(|(at, _)| &name[at + 1..]);
         let shorter = shorter.filter(|rest| rest.contains('/') && !name.contains(".."));
-        [name].into_iter().chain(shorter).find_map(|name| self.ending_in(page, name))
+        // Logseq keeps the page `Raft/Elections` in `Raft___Elections.md`.
+        let of_logseq =
+            || name.contains('/').then(|| self.ending_in(page, &name.replace('/', "___")))?;
+        self.ending_in(page, name)
+            .or_else(of_logseq)
+            .or_else(|| shorter.into_iter().find_map(|name| self.ending_in(page, name)))
     }
 
     fn ending_in(&self, page: &str, name: &str) -> Option<&str> {

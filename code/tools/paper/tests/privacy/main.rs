@@ -7,8 +7,9 @@ mod places;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Cursor, Read as _};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
 use front::project::{Project, list_files};
 use notes::fixture::Fixture;
@@ -19,6 +20,10 @@ use walkdir::WalkDir;
 /// The parts of the real notebook without which none can be built.
 const REAL: [&str; 3] =
     ["code/src/algorithms", "code/zoo/originals.txt", "code/tools/pages/cards.json"];
+
+/// The one copy of the tool. Other tests rebuild it meanwhile, and a second copy would remove the first.
+static TOOL: LazyLock<PathBuf> =
+    LazyLock::new(|| shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap());
 
 /// The texts of the files below a folder, by their paths. A folder has an empty text.
 type Texts = BTreeMap<String, String>;
@@ -31,8 +36,7 @@ struct Notebook {
 impl Notebook {
     /// Creates a notebook with every place. The seed chooses their order, their syntax and their line endings.
     fn new(seed: u64) -> Self {
-        let tool = shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap();
-        let command = format!("'{}' preprocess", tool.display());
+        let command = format!("'{}' preprocess", TOOL.display());
         let book = format!(
             "[preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n[output.html]\ntheme = 'code/tools/book/theme'\n"
         );
@@ -113,7 +117,7 @@ impl Notebook {
     fn run(&self, words: &str, variables: &[(&str, &str)]) -> (bool, String) {
         let (program, arguments) = words.split_once(' ').unwrap();
         let mut command = match program {
-            "paper" => Command::new(shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap()),
+            "paper" => Command::new(&*TOOL),
             other => Command::new(other),
         };
         command.args(arguments.split(' ')).current_dir(self.root());
@@ -243,4 +247,19 @@ fn a_doubt_stops_every_build_and_a_preview_shows_it() {
     let pages = notebook.texts("book");
     assert!(pages["book/place5/a.html"].contains(error));
     assert!(pages["book/place0/zsecret0x.html"].contains("<strong>Private.</strong>"));
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn only_a_preview_has_the_pages_that_an_import_has_held_back() {
+    let notebook = Notebook::new(0);
+    let record = r#"{"paths": ["v/home/"], "pages": ["v/home/visa.md"]}"#;
+    notebook.write("own/private/held-back.json", record);
+    notebook.write("own/private/attachments/v/scans/scan.png", "");
+    notebook.write("src/v/home/visa.md", "zheldback ![[scan.png]]\n");
+    notebook.succeeds("mdbook build", &PREVIEW);
+    let page = &notebook.texts("book")["book/v/home/visa.html"];
+    assert!(page.contains("<strong>Private.</strong>") && page.contains("v/scans/scan.png"));
+    notebook.succeeds("paper build", &[]);
+    assert_eq!(having("zheldback", &notebook.texts("code/target/book")), [""; 0]);
 }

@@ -1,8 +1,10 @@
 //! The mistakes that leave in doubt what is private. They stop a build and fail a test.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
 
+use anyhow::Result;
 use front::project::Project;
 use notes::dialects::{Comments, FrontMatter, visible, without_front_matter};
 use notes::document::Document;
@@ -10,6 +12,7 @@ use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::says_it_is_private;
+use crate::read::Vault;
 
 const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backticks";
 
@@ -131,6 +134,32 @@ pub(crate) fn surprises(page: &Document) -> Vec<Problem> {
         }
     }
     warnings
+}
+
+/// Returns a warning if a page that was not imported has `%%comments%%`. Its author may know only mdBook, which keeps such text.
+pub(crate) fn of_comments(vault: &Vault<'_>, page: &Document) -> Result<Option<Problem>> {
+    if !page.text().contains("%%") {
+        return Ok(None);
+    }
+    let page = without_front_matter(page);
+    let comments = Comments::of(&page);
+    // The surprising ones have warnings of their own.
+    let named: BTreeSet<_> = comments.surprising(&page).map(|it| it.start).collect();
+    let starts = comments.closed.iter().map(|it| it.start);
+    let starts: Vec<_> =
+        starts.filter(|at| page.text()[*at..].starts_with("%%") && !named.contains(at)).collect();
+    let Some(first) = starts.first() else { return Ok(None) };
+    if vault.is_imported(page.below_src())? {
+        return Ok(None);
+    }
+    let others = match starts.len() - 1 {
+        0 => String::new(),
+        more => format!(", and so is that of {more} more on this page"),
+    };
+    let what = format!(
+        "the text from this `%%` to the next is left out as a comment{others}. {ESCAPE}. In a folder that you have imported, comments get no warning"
+    );
+    Ok(Some(page.problem(*first, &what)))
 }
 
 /// Finds pairs of marks that hide nothing, in places that their author may take for prose.

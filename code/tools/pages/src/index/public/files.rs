@@ -4,20 +4,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Result};
-use front::course::is_of_the_course;
-use front::project::Project;
+use anyhow::{Context as _, Error, Result};
+use front::course::{is_of_the_course, listed_pages};
+use front::project::{Project, is_folder_of_a_tool};
 use notes::dialects::{Comments, FrontMatter, visible};
 use notes::document::{Document, Edits};
 use notes::page::Page;
 use walkdir::WalkDir;
 
+use super::folders::{self, Folders, Pages, around};
 use super::names::{Names, is_dot_name, is_for_hosts};
 use super::uses::{Uses, text_in};
-use super::{Reason, reason_for_page, unselected};
+use super::{Publication, Reason, reason_for_page, unselected};
+use crate::index::imported;
 use crate::index::outline::Outline;
 use crate::index::withheld::Withheld;
-use crate::paths::{IMPORTS, folded};
+use crate::paths::folded;
 use crate::read::Reading;
 use crate::read::solutions::Solutions;
 
@@ -29,7 +31,7 @@ const ALIAS: &str = ".cargo/config.toml";
 /// The files that deserve their owner's attention. All others are published.
 #[derive(Debug, Default)]
 pub struct Files {
-    /// Those that must not be published. A folder `.git` stands for all that is in it.
+    /// Those that must not be published. A folder, such as `.git` or that of a tool, stands for all that is in it.
     pub private: BTreeMap<String, Reason>,
     /// Those that are published although no page uses them.
     pub unused: Vec<String>,
@@ -37,6 +39,8 @@ pub struct Files {
     pub rescued: Vec<String>,
     /// The pages that are published although they do not opt in, as others beside them do.
     pub unselected: Vec<String>,
+    /// The links to folders whose files are published although git ignores the link.
+    pub linked: Vec<String>,
 }
 
 impl Files {
@@ -46,48 +50,106 @@ impl Files {
         withheld: &Withheld,
         is_written: &dyn Fn(&str) -> bool,
     ) -> Result<Self> {
+        let mut names = Names::new(outline.cache().project().root());
+        let mut files = Self::with(outline, withheld, is_written, &mut names)?;
+        files.linked = ignored_links(outline.cache().project(), &mut names)?;
+        Ok(files)
+    }
+
+    /// Decides on the owner's files by these rules, with all solutions shown, and without reading the course.
+    pub fn of_owner(project: &Project, names: &mut Names) -> Result<Self> {
+        let mut left_out =
+            BTreeSet::from_iter(Publication::with(project, names)?.private.into_keys());
+        let is_unread = |page: &String| {
+            is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
+        };
+        left_out.extend(listed_pages(project).map_err(Error::msg)?.into_iter().filter(is_unread));
+        let own = project.without_pages(left_out);
+        Self::with(&Outline::read(&own, true)?, &Withheld::default(), &|_| false, names)
+    }
+
+    fn with(
+        outline: &Outline<'_>,
+        withheld: &Withheld,
+        is_written: &dyn Fn(&str) -> bool,
+        names: &mut Names,
+    ) -> Result<Self> {
         let project = outline.cache().project();
         let mut files = Self::default();
         files
             .private
             .extend(withheld.files(project).into_iter().map(|it| (it.into(), Reason::Solution)));
-        let (pages, mut own): (Vec<_>, Vec<_>) = all_files(project).partition(|it| is_page(it));
+        let (mut pages, mut own): (Vec<_>, Vec<_>) = all_files(project).partition(|it| is_page(it));
+        own.retain(|file| {
+            !is_shipped(file) && !is_written(file) && !files.private.contains_key(file)
+        });
+        let of_tools = folders::of_tools(&project.src(), &own);
+        let folder_of_a_tool = |file: &str| around(file).find_map(|it| of_tools.get(it).copied());
+        pages.retain(|page| outline.pages.contains_key(page) || folder_of_a_tool(page).is_none());
         files.unselected = unselected_pages(project, &pages)
             .into_iter()
             .filter(|it| outline.pages.contains_key(it))
             .collect();
-        own.retain(|file| {
-            !is_shipped(file) && !is_written(file) && !files.private.contains_key(file)
-        });
         if own.is_empty() {
             return Ok(files);
         }
-        let mut names = Names::new(project.root());
-        let (uses, private_pages) = uses_of(outline, &pages, &mut names)?;
-        let imported = imported(project)?;
-        for file in own {
-            let name = format!("src/{file}");
-            let in_text = reason_in_text(outline, &file);
-            let reason = names.reason(&name)?.or(in_text);
-            let can_be_public = !matches!(in_text, Some(Reason::FrontMatter | Reason::Comments))
-                && !file.ends_with(".git");
-            if uses.public.contains(&name) && can_be_public {
-                files.rescued.extend(reason.map(|_| file));
-            } else if let Some(reason) = reason {
-                files.private.insert(file, reason);
-            } else if is_for_hosts(&file) {
-                // No page uses such a file, and none can withhold it.
-            } else if uses.private.contains(&name)
-                || goes_with_private_text(&file, &private_pages, &uses)
+        let (users, imported) = (Users::of(outline, &pages, names)?, imported::copies(project)?);
+        let used = users.uses.public.iter().chain(&users.uses.read);
+        let partly_used: BTreeSet<_> =
+            used.filter_map(|name| folder_of_a_tool(name.strip_prefix("src/")?)).collect();
+        for file in &own {
+            match folder_of_a_tool(file)
+                .filter(|_| !users.uses.public.contains(&format!("src/{file}")))
             {
-                files.private.insert(file, Reason::PrivateUse);
-            } else if imported.contains(&file) && !uses.read.contains(&name) {
-                files.private.insert(file, Reason::Unneeded);
-            } else if !uses.read.contains(&name) {
-                files.unused.push(file);
+                Some(folder) if !partly_used.contains(folder) => {
+                    files.withhold(folder, Reason::Tool)
+                }
+                Some(_) => files.withhold(file, Reason::Tool),
+                None => files.decide(outline, file, names, &users, imported.contains(file))?,
             }
         }
         Ok(files)
+    }
+
+    fn withhold(&mut self, file: &str, reason: Reason) {
+        self.private.insert(file.into(), reason);
+    }
+
+    fn decide(
+        &mut self,
+        outline: &Outline<'_>,
+        file: &str,
+        names: &mut Names,
+        users: &Users,
+        is_imported: bool,
+    ) -> Result<()> {
+        let (name, uses) = (format!("src/{file}"), &users.uses);
+        let in_text = reason_in_text(outline, file);
+        let reason = names.reason(&name)?.or(in_text);
+        let can_be_public = !matches!(in_text, Some(Reason::FrontMatter | Reason::Comments))
+            && !file.ends_with(".git");
+        if uses.public.contains(&name) && can_be_public {
+            self.rescued.extend(reason.map(|_| file.to_owned()));
+        } else if let Some(reason) = reason {
+            self.withhold(file, reason);
+        } else if is_for_hosts(file) {
+            // No page uses such a file, and none can withhold it.
+        } else if uses.private.contains(&name)
+            || goes_with_private_text(file, &users.private_pages, uses)
+        {
+            self.withhold(file, Reason::PrivateUse);
+        } else if uses.read.contains(&name) {
+            // A public page shows a part of it, or runs it.
+        } else if users.of_unlisted.contains(&name) {
+            self.withhold(file, Reason::UnlistedUse);
+        } else if users.folders.holds_back(file) {
+            self.withhold(file, Reason::PrivateFolder);
+        } else if is_imported {
+            self.withhold(file, Reason::Unneeded);
+        } else {
+            self.unused.push(file.into());
+        }
+        Ok(())
     }
 
     /// Removes the copies of the private files from a built site.
@@ -148,37 +210,75 @@ fn is_shipped(file: &str) -> bool {
     file == ALIAS || (is_script || is_picture) && !file.contains("/.")
 }
 
-/// Returns the uses of all pages, also of those that SUMMARY.md does not list, and the folded names of the private pages.
-fn uses_of(
-    outline: &Outline<'_>,
-    pages: &[String],
-    names: &mut Names,
-) -> Result<(Uses, BTreeSet<String>)> {
-    let vault = &outline.reader.vault;
-    let project = vault.cache.project();
-    let mut all = Uses::default();
-    let mut private_pages = BTreeSet::new();
-    for page in outline.pages.keys() {
-        all.add(vault.cache.get(&format!("uses of {page}"), &[], || {
-            let Reading { whole, published, .. } = &*outline.reader.page(page)?;
-            Ok(Uses::of(vault, whole, &without_html_comments(published)))
-        })?);
-    }
-    let unselected = unselected_pages(project, pages);
-    for page in pages.iter().filter(|page| !outline.pages.contains_key(*page)) {
-        let name = format!("src/{page}");
-        let path = project.root().join(&name);
-        let text = text_in(&path).unwrap_or_default();
-        let is_private =
-            reason_for_page(names, &name, &text)?.is_some() || unselected.contains(page);
-        private_pages.extend(is_private.then(|| folded(page)));
-        if is_private || !is_of_the_course(&name) {
+/// The pages as the users of files, also those that SUMMARY.md does not list.
+#[derive(Default)]
+struct Users {
+    uses: Uses,
+    /// The files that unlisted pages use.
+    of_unlisted: BTreeSet<String>,
+    /// The folded names of the private pages.
+    private_pages: BTreeSet<String>,
+    folders: Folders,
+}
+
+impl Users {
+    fn of(outline: &Outline<'_>, pages: &[String], names: &mut Names) -> Result<Self> {
+        let vault = &outline.reader.vault;
+        let project = vault.cache.project();
+        let mut users = Self::default();
+        for page in outline.pages.keys() {
+            users.folders.add(page, Pages::Public);
+            users.uses.add(vault.cache.get(&format!("uses of {page}"), &[], || {
+                let Reading { whole, published, .. } = &*outline.reader.page(page)?;
+                Ok(Uses::of(vault, whole, &without_html_comments(published)))
+            })?);
+        }
+        let unselected = unselected_pages(project, pages);
+        for page in pages.iter().filter(|page| !outline.pages.contains_key(*page)) {
+            let name = format!("src/{page}");
+            let path = project.root().join(&name);
+            let text = text_in(&path).unwrap_or_default();
+            let reason = reason_for_page(names, &name, &text)?;
+            let is_private = reason.is_some() || unselected.contains(page);
+            if !is_private && is_of_the_course(&name) {
+                users.folders.add(page, Pages::Public);
+                continue;
+            }
+            let is_included = users.uses.read.contains(&name);
             let whole = Page { name, path, text }.with_includes(project);
-            let harmless = if is_private { Document::of("") } else { visible(&whole) };
-            all.private.extend(Uses::of(vault, &whole, &harmless).private);
+            let all = Uses::of(vault, &whole, &Document::of("")).private;
+            if is_private {
+                users.private_pages.insert(folded(page));
+                users.uses.private.extend(all);
+                // An old version says nothing of the files beside it.
+                if !matches!(reason, Some(Reason::Backup | Reason::Dot)) {
+                    users.folders.add(page, Pages::Private);
+                }
+            } else {
+                users.uses.private.extend(Uses::of(vault, &whole, &visible(&whole)).private);
+                users.of_unlisted.extend(all.into_iter().filter(|_| !is_included));
+            }
+        }
+        Ok(users)
+    }
+}
+
+/// Returns the links to folders that git ignores. What is behind a link follows only its own rules.
+fn ignored_links(project: &Project, names: &mut Names) -> Result<Vec<String>> {
+    let all = WalkDir::new(project.src()).min_depth(1).sort_by_file_name().into_iter();
+    let entries = all.filter_entry(|entry| !is_dot_name(&entry.file_name().to_string_lossy()));
+    let mut links = Vec::new();
+    for link in entries.flatten().filter(|it| it.path_is_symlink() && it.path().is_dir()) {
+        let name = project.name_of(link.path());
+        if names.reason(&name)? == Some(Reason::Ignored)
+            && !around(&name)
+                .chain([&*name])
+                .any(|it| is_folder_of_a_tool(&project.root().join(it)))
+        {
+            links.push(name.replacen("src/", "", 1));
         }
     }
-    Ok((all, private_pages))
+    Ok(links)
 }
 
 /// Returns the owner's pages that do not opt in, although others in the same folder of `src/` do.
@@ -202,19 +302,6 @@ fn goes_with_private_text(file: &str, private_pages: &BTreeSet<String>, uses: &U
         private_pages.contains(&folded(&format!("{}.md", start.trim_end())))
             || uses.private.contains(&folder) && !uses.public.contains(&folder)
     })
-}
-
-/// Returns the files that imports have copied.
-fn imported(project: &Project) -> Result<BTreeSet<String>> {
-    let Ok(record) = fs::read(project.root().join(IMPORTS)) else { return Ok(BTreeSet::new()) };
-    let folders: BTreeMap<String, BTreeMap<String, String>> = serde_json::from_slice(&record)
-        .with_context(|| format!("{IMPORTS} is damaged: restore it or delete it"))?;
-    let mut files = BTreeSet::new();
-    for (original, hashes) in &folders {
-        let copy = original.rsplit('/').next().unwrap_or(original);
-        files.extend(hashes.keys().map(|file| format!("{copy}/{file}")));
-    }
-    Ok(files)
 }
 
 /// Such comments stay in a page's source, but an author who comments a picture out does not mean to publish it.

@@ -3,11 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::Output;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{env, fs, io, process};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, bail, ensure};
+
+use super::git::{self, Place};
+use super::held_back::without_our_rules;
+use crate::paths::{composed, with_slashes};
 
 /// The beginnings of the notebook's own rules, which name only what its commands write.
 const SHIPPED: [&str; 4] = ["/code/", "/book/", "/src/bundles/", "__pycache__/"];
@@ -35,45 +39,30 @@ impl Ignored {
         }
         let below = file.strip_prefix(tree)?;
         match &self.trees[tree] {
-            Some(ignored) => Ok(below.ancestors().any(|path| ignored.contains(path))),
+            Some(ignored) => {
+                // On macOS, git composes the accents of names that the folder lists apart.
+                let below = PathBuf::from(composed(&with_slashes(below)));
+                Ok(below.ancestors().any(|path| ignored.contains(path)))
+            }
             None => refuse_rules(tree, below).map(|()| false),
         }
     }
-}
-
-fn git(folder: &Path, arguments: &[OsString]) -> io::Result<Output> {
-    let mut git = Command::new("git");
-    // The configuration of notes that came from elsewhere must start no program.
-    git.current_dir(folder).args(["-c", "core.fsmonitor=false"]).args(arguments);
-    // A hook sets these for its own repository.
-    git.env_remove("GIT_DIR").env_remove("GIT_WORK_TREE").env_remove("GIT_INDEX_FILE");
-    git.stdin(Stdio::null()).output()
 }
 
 fn ignored_in(tree: &Path) -> Result<Option<BTreeSet<PathBuf>>> {
     let mut list = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"]
         .map(OsString::from)
         .to_vec();
-    // The status is 1 if the folder is in a repository that does not ignore all of it.
-    let output = match git(tree, &["check-ignore", "--quiet", "."].map(OsString::from)) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Ok(output) if output.status.code() == Some(1) => git(tree, &list),
-        _ => {
+    let output = match git::place_of(tree)? {
+        Place::NoGit => return Ok(None),
+        Place::Inside => git::run(tree, &list),
+        Place::Outside => {
             let exclude = tree.join(".git/info/exclude");
             list.extend(exclude.is_file().then(|| "--exclude-from=.git/info/exclude".into()));
             without_repository(tree, &list)
         }
     };
-    let Output { status, stdout, stderr } =
-        output.context("cannot ask git which files are ignored")?;
-    ensure!(
-        status.success(),
-        "git cannot say which files in {} are ignored: {}",
-        tree.display(),
-        String::from_utf8_lossy(&stderr).trim()
-    );
-    let paths = String::from_utf8_lossy(&stdout);
-    Ok(Some(paths.split_terminator('\0').map(PathBuf::from).collect()))
+    Ok(Some(git::paths(tree, output)?.iter().map(PathBuf::from).collect()))
 }
 
 /// Runs git in a folder that is no repository, by lending it an empty one.
@@ -83,16 +72,28 @@ fn without_repository(tree: &Path, arguments: &[OsString]) -> io::Result<Output>
     let empty = env::temp_dir().join(name);
     fs::create_dir(&empty)?;
     let lent = ["--work-tree=.".into(), "--git-dir".into(), empty.clone().into()];
-    let output = git(&empty, &["init", "--quiet", "--bare", "--template="].map(OsString::from))
-        .and_then(|_| git(tree, &[&lent, arguments].concat()));
+    let output = git::run(&empty, &["init", "--quiet", "--bare", "--template="])
+        .and_then(|_| git::run(tree, &[&lent, arguments].concat()));
     fs::remove_dir_all(empty)?;
     output
 }
 
 /// Fails if the owner has rules that may apply to a file, because without git nothing can follow them.
 fn refuse_rules(tree: &Path, file: &Path) -> Result<()> {
-    for rules in file.ancestors().skip(1).map(|folder| tree.join(folder).join(".gitignore")) {
+    let repository = git::repository_around(tree);
+    if let Some(link) = repository.as_ref().filter(|it| it.is_file()) {
+        bail!(
+            "{} leads to rules that may name private files, but git is not installed",
+            link.display()
+        );
+    }
+    let in_folders = file.ancestors().skip(1).map(|folder| tree.join(folder).join(".gitignore"));
+    let of_repository =
+        repository.iter().flat_map(|it| [it.join("info/exclude"), it.with_file_name(".gitignore")]);
+    for rules in in_folders.chain(of_repository) {
         let text = if rules.exists() { shell::read_text(&rules)? } else { String::new() };
+        // An import's rules only repeat its record, which a build reads by itself.
+        let text = without_our_rules(&text);
         let is_own = |line: &str| {
             !line.trim().is_empty()
                 && !line.starts_with('#')
@@ -105,4 +106,20 @@ fn refuse_rules(tree: &Path, file: &Path) -> Result<()> {
         );
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use notes::fixture::Fixture;
+
+    use super::*;
+
+    #[test]
+    fn without_git_the_rules_of_a_repository_stop_the_build_too() {
+        for (rules, is_refused) in [("# As git writes it.\n", false), ("marks.csv\n", true)] {
+            let fixture = Fixture::new(&[(".git/info/exclude", rules), ("notebook/a", "")]);
+            let refusal = refuse_rules(&fixture.project().root().join("notebook"), Path::new("a"));
+            assert_eq!(refusal.is_err(), is_refused);
+        }
+    }
 }

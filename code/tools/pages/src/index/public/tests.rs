@@ -15,6 +15,12 @@ fn files(notebook: &[(&str, &str)], solutions: bool) -> Files {
     Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false).unwrap()
 }
 
+fn git(fixture: &Fixture, arguments: &[&str]) {
+    let mut git = Command::new("git");
+    git.env_remove("GIT_DIR").args(arguments).current_dir(fixture.project().root());
+    assert!(git.status().unwrap().success());
+}
+
 #[test]
 fn the_course_has_no_unused_file() {
     let project = Project::find().unwrap();
@@ -99,17 +105,7 @@ fn git_decides_what_is_ignored() {
         ["Logs/a.md", "logs/a.md", "added.md", "marks.csv", "{{date}}.txt", "a.pdf", "Handout.pdf"];
     let fixture = Fixture::new(&files.map(|file| (file, "")));
     let root = fixture.project().root();
-    let git = |arguments: &[&str]| {
-        assert!(
-            Command::new("git")
-                .env_remove("GIT_DIR")
-                .args(arguments)
-                .current_dir(root)
-                .status()
-                .unwrap()
-                .success()
-        );
-    };
+    let git = |arguments: &[&str]| git(&fixture, arguments);
     let ignored = || {
         let mut names = Names::new(root);
         files.into_iter().filter(|it| names.reason(it).unwrap().is_some()).collect::<Vec<_>>()
@@ -139,11 +135,11 @@ fn what_only_an_unselected_page_uses_is_withheld() {
 fn cloned_notes_have_only_their_own_rules() {
     let fixture = Fixture::new(&[
         (".gitignore", "/src/n"),
-        ("src/n/.git/HEAD", ""),
         ("src/n/.gitignore", "\u{feff}Übung.md"),
         ("src/n/a.md", ""),
         ("src/n/Übung.md", ""),
     ]);
+    git(&fixture, &["init", "--quiet", "src/n"]);
     let mut names = Names::new(fixture.project().root());
     let reasons = ["src/n/a.md", "src/n/Übung.md"].map(|it| names.reason(it).unwrap());
     assert_eq!(reasons, [None, Some(Reason::Ignored)]);
@@ -155,4 +151,99 @@ fn an_imported_attachment_goes_when_no_page_uses_it() {
     let mut notebook = vec![("own/imports.json", record), ("src/v/a.md", "![](used.png)")];
     notebook.extend(["src/v/old.png", "src/v/used.png", "src/v/added.png"].map(|it| (it, "")));
     assert_eq!(files(&notebook, true).private, [("v/old.png".into(), Reason::Unneeded)].into());
+}
+
+#[test]
+fn files_follow_their_pages_and_folders() {
+    let mut notebook = vec![
+        ("src/SUMMARY.md", "- [A](v/a.md)\n"),
+        ("src/v/a.md", "![](both.png) ![](node_modules/used/logo.png)"),
+        ("src/v/unlisted.md", "![](both.png) ![](draft.png)"),
+        ("src/v/home/visa.md", PRIVATE),
+    ];
+    let others = [
+        "src/v/both.png",
+        "src/v/draft.png",
+        "src/v/home/scans/letter.txt",
+        "src/v/node_modules/used/index.js",
+        "src/v/node_modules/used/logo.png",
+        "src/v/slides.pdf",
+        "src/v/venv/lib/site.py",
+        "src/v/venv/pyvenv.cfg",
+    ];
+    notebook.extend(others.map(|it| (it, "")));
+    let files = files(&notebook, true);
+    let private = [
+        ("v/draft.png", Reason::UnlistedUse),
+        ("v/home/scans/letter.txt", Reason::PrivateFolder),
+        ("v/node_modules/used/index.js", Reason::Tool),
+        ("v/venv", Reason::Tool),
+    ];
+    assert_eq!(files.private, private.map(|(file, why)| (file.into(), why)).into());
+    assert_eq!(files.unused, ["v/slides.pdf"]);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_repository_that_git_cannot_read_stops_the_decision_with_its_message() {
+    let fixture = Fixture::new(&[("notebook/src/a.md", "")]);
+    let reason = || Names::new(&fixture.project().root().join("notebook")).reason("src/a.md");
+    assert_eq!(reason().unwrap(), None, "a source archive has no repository");
+    git(&fixture, &["init", "--quiet"]);
+    git(&fixture, &["config", "core.repositoryFormatVersion", "99"]);
+    let error = reason().unwrap_err().to_string();
+    assert!(error.starts_with("git cannot say") && error.contains("99"), "{error}");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn an_ignored_file_is_found_however_its_accents_are_saved() {
+    let fixture = Fixture::new(&[(".gitignore", "*.pdf"), ("\u{dc}bung.pdf", ""), ("a", "")]);
+    let reason = Names::new(fixture.project().root()).reason("U\u{308}bung.pdf").unwrap();
+    assert_eq!(reason, Some(Reason::Ignored));
+}
+
+#[test]
+#[cfg(unix)]
+#[ignore = "needs git"]
+fn a_build_names_an_ignored_link_and_a_private_page_that_git_tracks() {
+    let notebook = [(".gitignore", "/src/link"), ("home/a.pdf", ""), ("src/marks.md", PRIVATE)];
+    let fixture = Fixture::new(&notebook);
+    let project = fixture.project();
+    std::os::unix::fs::symlink("../home", project.src().join("link")).unwrap();
+    git(&fixture, &["init", "--quiet"]);
+    git(&fixture, &["add", "src/marks.md"]);
+    let publication = Publication::of(project).unwrap();
+    let outline = Outline::read(&publication.project, true).unwrap();
+    let files = Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false);
+    fs::create_dir_all(project.target()).unwrap();
+    let report = crate::output::left_out::report(&publication, &files.unwrap()).unwrap();
+    for said in ["leads to them: src/link\n", "git rm -r --cached -- src/marks.md\n"] {
+        assert!(report.contains(said), "{report}");
+    }
+}
+
+#[test]
+fn a_comment_gets_a_warning_unless_its_page_was_imported() {
+    let text = "%%time runs a cell, and %%timeit repeats it";
+    let fixture = Fixture::new(&[
+        ("own/folders.json", r#"{"new": {}}"#),
+        ("own/imports.json", r#"{"../old": {"a.md": ""}}"#),
+        ("src/SUMMARY.md", "- [A](a.md)\n- [A](new/a.md)\n- [A](old/a.md)\n"),
+        ("src/a.md", text),
+        ("src/new/a.md", text),
+        ("src/old/a.md", text),
+    ]);
+    let outline = Outline::read(fixture.project(), true).unwrap();
+    let warnings = outline.pages.values().flat_map(|it| &it.warnings);
+    assert_eq!(Vec::from_iter(warnings.map(|it| &*it.file)), ["src/a.md"]);
+}
+
+#[test]
+fn only_a_clone_takes_a_missing_page_for_a_private_one() {
+    let fixture = Fixture::new(&[("own/folders.json", r#"{"v": {"has-private-pages": true}}"#)]);
+    let is_dropped = |page| crate::read::Vault::new(fixture.project()).is_dropped(page, "visa.md");
+    assert!(is_dropped("v/a.md") && !is_dropped("w/a.md"));
+    held_back::HeldBack::default().write(fixture.project()).unwrap();
+    assert!(!is_dropped("v/a.md"));
 }

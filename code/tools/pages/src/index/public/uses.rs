@@ -90,14 +90,35 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
     let vault = Vault::new(project);
     let mut files = BTreeSet::new();
     for page in pages {
-        let mut page = Page::read(project, &project.src().join(page))?;
-        page.text = visible(&page.document()).text().to_owned();
-        let shown = visible(&page.with_includes(project));
+        let shown = shown(project, page)?;
         files.extend(linked(&vault, &shown));
-        files.extend(programs(&vault, &shown));
-        files.extend(shown.includes().into_iter().flat_map(|it| it.read.clone()));
+        files.extend(sources(&vault, &shown));
     }
     Ok(files)
+}
+
+/// Returns the files without which these pages below `src/` can be neither built nor tested.
+pub fn read_for(project: &Project, pages: &[String]) -> Result<BTreeSet<String>> {
+    let vault = Vault::new(project);
+    let of_scripts = scripts_of(project, pages)?.into_iter().flat_map(|it| it.files());
+    let mut files: BTreeSet<_> = of_scripts.map(|file| project.name_of(&file)).collect();
+    for page in pages {
+        files.extend(sources(&vault, &shown(project, page)?));
+    }
+    Ok(files)
+}
+
+fn shown(project: &Project, page: &str) -> Result<Document> {
+    let mut page = Page::read(project, &project.src().join(page))?;
+    page.text = visible(&page.document()).text().to_owned();
+    Ok(visible(&page.with_includes(project)))
+}
+
+/// Returns the files that a page includes, and its programs.
+fn sources(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
+    let mut files = programs(vault, page);
+    files.extend(page.includes().into_iter().flat_map(|it| it.read.clone()));
+    files
 }
 
 /// Returns the files that a page in its author's dialect links to or embeds, and those that these load in turn.

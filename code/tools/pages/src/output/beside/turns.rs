@@ -29,10 +29,11 @@ pub(crate) fn wait_for_turn(
 ) -> Result<()> {
     let folder = project.target().join(cache::FOLDER).join("claims");
     let settings = format!(
-        "{} {:?} {:?} {pyodide:?}",
+        "{} {:?} {:?} {:?} {pyodide:?}",
         settings.hides_solutions,
         settings.address,
-        project.left_out()
+        project.left_out(),
+        project.added()
     );
     claim(&folder, &settings, is_served).with_context(|| folder.display().to_string())
 }

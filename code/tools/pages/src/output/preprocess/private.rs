@@ -1,11 +1,36 @@
-//! Takes the private pages out of the book that mdBook renders, with all that the sidebar would tell of them.
+//! Takes the private pages out of the book that mdBook renders, with all that the sidebar would tell of them. For a preview,
+//! adds those that imports have held back.
 
 use std::collections::BTreeSet;
 
-use front::course::UNTITLED;
+use anyhow::{Error, Result};
+use front::course::{UNTITLED, listed_pages};
+use front::project::Project;
+use notes::page::Page;
 use serde_json::{Value, json};
 
 use super::page_of;
+use crate::index::public::held_back::HeldBack;
+
+/// Adds the held-back pages to a book, and returns the notebook with them. SUMMARY.md is committed, so it cannot name them.
+pub(super) fn add_held_back(project: &Project, book: &mut Value) -> Result<Project> {
+    let listed = BTreeSet::from_iter(listed_pages(project).map_err(Error::msg)?);
+    let (mut added, mut items) = (Vec::new(), vec![json!({ "PartTitle": "Held back" })]);
+    for path in HeldBack::read(project.root())?.pages.difference(&listed) {
+        // The owner may have deleted it since.
+        let Ok(page) = Page::read(project, &project.src().join(path)) else { continue };
+        items.push(json!({ "Chapter": {
+            "name": path.split_once('/').map_or(&**path, |it| it.1).trim_end_matches(".md"),
+            "content": page.with_includes(project).text(),
+            "number": null, "sub_items": [], "parent_names": [], "path": path, "source_path": path,
+        } }));
+        added.push(path.clone());
+    }
+    if let Some(all) = book["items"].as_array_mut().filter(|_| !added.is_empty()) {
+        all.extend(items);
+    }
+    Ok(project.with_pages(added))
+}
 
 /// Removes these pages from a book, and the titles of the chapters and parts that have no others.
 pub(super) fn leave_out(book: &mut Value, pages: &BTreeSet<String>) {

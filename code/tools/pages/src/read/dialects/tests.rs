@@ -10,7 +10,7 @@ use crate::cache::Cache;
 use crate::read::Reader;
 
 fn notebook(text: &str) -> Fixture {
-    let summary = "- [A](n/a.md)\n- [B](<m/Bo's page.md>)\n- [C](x/README.md)\n";
+    let summary = "- [A](n/a.md)\n- [B](<m/Bo's page.md>)\n- [C](x/README.md)\n- [D](<n/Raft___Split vote.md>)\n";
     Fixture::new(&[
         ("src/SUMMARY.md", summary),
         ("src/n/a.md", text),
@@ -19,6 +19,7 @@ fn notebook(text: &str) -> Fixture {
             "---\naliases:\n  - Other name\n  - Diagrams\n---\n# B\n## Why, then?\nA fact. ^fact1\n",
         ),
         ("src/x/README.md", "# C\n\nText\n"),
+        ("src/n/Raft___Split vote.md", ""),
         ("src/draft.md", ""),
         ("src/manual/diagrams.md", ""),
         ("src/img/p 1.png", ""),
@@ -318,4 +319,16 @@ fn a_link_finds_a_file_whose_accents_are_saved_as_on_macos() {
         page.text(),
         "[Übung](U%CC%88bung.md) [a](U%CC%88bung.md) ![](e%CC%81.png) [b](e%CC%81.pdf) [c](e%CC%81.pdf#page=2)"
     );
+}
+
+#[test]
+fn the_namespaces_and_labels_of_logseq_link() {
+    assert_shown(&[
+        ("[[raft/split vote]]", "Raft___Split%20vote.md\">raft/split vote</a>"),
+        ("[the *vote*]([[Raft/Split vote]]).", "Raft___Split%20vote.md\">the <em>vote</em></a>."),
+        ("[see]([[README]])", "<a href=\"../x/index.md\">see</a>"),
+        ("`[a]([[README]])`", "<code>[a]([[README]])</code>"),
+    ]);
+    let (text, problems) = translated("A [label]([[Unwritten]]).");
+    assert_eq!((&*text, problems.len()), ("A label.", 1));
 }

@@ -1,5 +1,6 @@
 //! Wiki links, and the pictures that they embed.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::panic::catch_unwind;
 
@@ -14,6 +15,7 @@ use crate::paths::beside;
 /// Replaces the wiki links of a page.
 pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, changes: &mut Edits) {
     let Parsed { text, markdown, .. } = *parsed;
+    let labelled = translate_labelled(vault, page, parsed, changes);
     if !parsed.signs('[').any(|at| markdown[at..].starts_with("[[")) {
         return;
     }
@@ -28,7 +30,7 @@ pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, chan
         || Parser::new_ext(markdown, options() | Options::ENABLE_WIKILINKS).into_offset_iter();
     let ranges: Vec<Range<usize>> =
         catch_unwind(|| events().filter_map(wiki).collect()).unwrap_or_default();
-    for Range { start, .. } in ranges {
+    for Range { start, .. } in ranges.into_iter().filter(|it| !labelled.contains(&it.start)) {
         let Some(end) = text[start..].find("]]").map(|at| start + at + 2) else { continue };
         let Some((mark, inner)) = text[start..end - 2].split_once("[[") else { continue };
         // Nested lists, citations such as `[[1]](address)` and indices such as `log[[i]]` are not wiki links.
@@ -44,6 +46,48 @@ pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, chan
             changes.replace(start..end, link);
         }
     }
+}
+
+/// Replaces the targets in Logseq's `[label]([[Other page]])`, and returns the places at which they begin.
+fn translate_labelled(
+    vault: &Vault<'_>,
+    page: &str,
+    parsed: &Parsed<'_>,
+    changes: &mut Edits,
+) -> BTreeSet<usize> {
+    let mut targets = BTreeSet::new();
+    if !parsed.markdown.contains("]([[") {
+        return targets;
+    }
+    // Markdown takes it for a link only if the page's name has no space.
+    let in_links = parsed.events.iter().filter_map(|(event, bytes)| match event {
+        Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with("[[") => {
+            Some(bytes.start + parsed.markdown[bytes.clone()].rfind("]([[")?)
+        }
+        _ => None,
+    });
+    for at in parsed.signs(']').chain(in_links) {
+        let (before, rest) = parsed.line_at(at);
+        let inner = rest.strip_prefix("]([[").and_then(|it| it.split_once("]])")).map(|it| it.0);
+        let Some((inner, label)) =
+            inner.filter(|it| !it.contains(['[', ']', '|'])).zip(before.rfind('['))
+        else {
+            continue;
+        };
+        let (opening, closing) =
+            (at - (before.len() - label), at..at + "]([[]])".len() + inner.len());
+        let mut warn = |why: &str| changes.warn(at, format!("the link [[{inner}]] {why}"));
+        let link =
+            link(vault, page, &format!("{inner}|label"), false, &mut warn).unwrap_or_default();
+        if let Some(closed) = link.strip_prefix("[label") {
+            changes.replace(closing, closed);
+        } else {
+            changes.replace(opening..opening + 1, "");
+            changes.replace(closing, "");
+        }
+        targets.insert(at + "](".len());
+    }
+    targets
 }
 
 /// Splits `name#place|label`.
@@ -87,7 +131,9 @@ fn link(
     }
     let is_page = extension(file) == "md";
     if file.is_empty() || (is_page && !vault.lists(&beside("", file))) {
-        if !vault.is_private(file) {
+        if !vault.is_private(file)
+            && (!file.is_empty() || is_picture(name) || !vault.may_lack(page))
+        {
             warn(missing(vault, file));
         }
         // People link to notes that they have yet to write. But `[[1, 2]]` and `[[ -f a ]]` are no links.
